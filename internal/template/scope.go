@@ -1,6 +1,7 @@
 package template
 
 import (
+	"fmt"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -36,6 +37,16 @@ var clusterScoped = map[string][]string{
 	"storage.k8s.io":               {"CSIDriver", "CSINode", "StorageClass", "VolumeAttachment", "VolumeAttributesClass"},
 	"storagemigration.k8s.io":      {"StorageVersionMigration"},
 	"templates.zaentrum.io":        nil,
+}
+
+// NamespacedMapping implements Source.Namespaced for a result of discovery. Discovery also accepts lower-case kinds, so
+// it refuses any other spelling of Secret, which would bypass the rules for Secrets.
+func NamespacedMapping(mapping *meta.RESTMapping) (bool, error) {
+	isSecret := mapping.Resource.GroupResource() == schema.GroupResource{Resource: "secrets"}
+	if kind := mapping.GroupVersionKind; isSecret && kind != secretKind {
+		return false, fmt.Errorf("kind %q must be spelled %s", kind.Kind, secretKind.Kind)
+	}
+	return mapping.Scope.Name() == meta.RESTScopeNameNamespace, nil
 }
 
 // Knows reports whether a kind is built in, or the snapshot has its CRD or one of its objects.

@@ -99,6 +99,7 @@ func TestClusterCommands(t *testing.T) {
 		diff("tenant-viewers", "renamed").expect(t, 0, "24 add, 0 update, 24 delete")
 		diff("io/tenant", "io/typo").expect(t, 0, "would be held", "72 delete")
 		diff("small: 10", "tiny: 10").expect(t, 1, "would fail:", "23 instances would fail")
+		diff("kind: Namespace", "kind: secret").expect(t, 1, "must be spelled Secret")
 		child := strings.Replace(strings.Split(original, "\n---\n")[1], "small: 10", "small: 20", 1)
 		run(t, child, "diff -o json -f -"+k).expect(t, 0, `"checked": 24, "changed": 24`, "spec.hard.pods")
 	})

@@ -47,7 +47,7 @@ func (s *liveSource) Namespaced(gvk schema.GroupVersionKind) (bool, error) {
 	if err != nil {
 		return false, s.record(err)
 	}
-	return mapping.Scope.Name() == meta.RESTScopeNameNamespace, nil
+	return template.NamespacedMapping(mapping)
 }
 
 func (s *liveSource) Get(ctx context.Context, gvk schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {

@@ -185,6 +185,11 @@ func TestSecretParameter_NeverLeaks(t *testing.T) {
 		f.instance(name, from)
 		f.await(name, "Failed")
 	}
+	for name, ref := range map[string]string{"lower-case": "name: in, jsonPath: .data.k", "lower-case-list": "jsonPath: .items"} {
+		f.template(name, `{{ fail (toJson .parameters.names) }}`)
+		f.instance(name, "valueFrom: {objectFieldRef: {apiVersion: v1, kind: secret, "+ref+"}}")
+		f.await(name, "Failed", "must be spelled Secret")
+	}
 	f.template("x", configMap+`{name: a}, data: {k: {{ .parameters.names }} }}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: out}, stringData: {k: {{ .parameters.names }}, token: initial}}`,

@@ -6,11 +6,12 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	toolscache "k8s.io/client-go/tools/cache"
+
+	"zaentrum.io/zae/internal/template"
 )
 
 // cachedSource implements template.Source on the shared watches.
@@ -21,7 +22,10 @@ type cachedSource struct {
 
 func (c cachedSource) Namespaced(kind schema.GroupVersionKind) (bool, error) {
 	mapping, err := c.watches.mapping(kind.GroupKind(), kind.Version)
-	return err == nil && mapping.Scope.Name() == meta.RESTScopeNameNamespace, err
+	if err != nil {
+		return false, err
+	}
+	return template.NamespacedMapping(mapping)
 }
 
 func (c cachedSource) Get(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
