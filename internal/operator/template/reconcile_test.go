@@ -218,6 +218,18 @@ func TestSecretParameter_NeverLeaks(t *testing.T) {
 	f.equal(f.field(secretKind, "out", "data"), map[string]string{"k": encode("rotated-value"), "token": encode("theirs")})
 }
 
+func TestSecretParameter_BinaryChangeIsRendered(t *testing.T) {
+	f := newFixture(t)
+	f.grant(f.ns, allVerbs, "secrets")
+	f.start()
+	f.template("x", `{apiVersion: v1, kind: Secret, metadata: {name: copy}, data: {key: {{ b64enc .parameters.names }} }}`)
+	f.instance("x", "valueFrom: {secretKeyRef: {name: source, key: key}}")
+	for _, value := range []string{"/w==", "/g=="} {
+		f.apply(`{apiVersion: v1, kind: Secret, metadata: {name: source}, data: {key: ` + value + `}}`)
+		f.awaitField(value, secretKind, "copy", "data", "key")
+	}
+}
+
 func TestSource_NamespacedGrantSuffices(t *testing.T) {
 	f := newFixture(t)
 	f.addNamespace("$NS-other", "")

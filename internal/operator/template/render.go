@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -70,7 +71,7 @@ const brokenRetry = 10 * time.Minute
 // render sets p.desired and p.ids.
 func (p *pass) render(ctx context.Context) error {
 	last := &p.state.rendered
-	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), p.parameters.Values})
+	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), lossless(p.parameters.Values)})
 	if inputs != last.inputs || last.err != nil && !p.Now().Before(last.retryAt) {
 		objects, err := p.renderObjects(ctx)
 		if !bytes.Equal(objects, last.objects) {
@@ -89,6 +90,18 @@ func (p *pass) render(ctx context.Context) error {
 	}
 	p.ids = qualifiedIDs(p.desired)
 	return p.checkChildren(ctx)
+}
+
+// lossless prepares parameters for hashing. A key of a Secret or ConfigMap can hold bytes that are not valid UTF-8, all
+// of which JSON would encode as the same character.
+func lossless(parameters map[string]any) map[string]any {
+	out := maps.Clone(parameters)
+	for name, value := range out {
+		if text, ok := value.(string); ok {
+			out[name] = []byte(text)
+		}
+	}
+	return out
 }
 
 func (p *pass) renderObjects(ctx context.Context) ([]byte, error) {
