@@ -16,9 +16,6 @@ import (
 func prepare(set manifest.Set, src Source, namespace string, params *Parameters) error {
 	scopes := map[schema.GroupVersionKind]bool{}
 	for i, o := range set {
-		if id := o.QualifiedID(); params.reveals(id.APIVersion + " " + id.String()) {
-			return fmt.Errorf("%s: object %d has a value from a Secret in its name, namespace or kind", o.Source, i+1)
-		}
 		if err := checkMetadata(o); err != nil {
 			return fmt.Errorf("%s: object %d: %w", o.Source, i+1, err)
 		}

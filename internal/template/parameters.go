@@ -32,8 +32,10 @@ type Parameters struct {
 	// Values share memory with the Source and must not be modified.
 	Values map[string]any
 
-	sensitive bool
-	secrets   []string // longest first
+	sensitive   bool
+	secrets     []string // in every encoding, longest first
+	plain       []string // the same, as they were read
+	secretNames []string // the parameters that hold them
 }
 
 // Resolve validates a template and its instance and reads the parameters. It wraps the errors of src.
@@ -49,12 +51,16 @@ func Resolve(ctx context.Context, src Source, t *templates.Template, instance *t
 	inherited := strings.Split(instance.Annotations[templates.AnnotationSensitiveParameters], ",")
 	r := resolver{src, instance.Namespace, p}
 	for _, param := range declared {
+		known := len(p.plain)
 		v, err := r.value(ctx, param)
 		if err != nil {
 			return nil, fmt.Errorf("parameter %q: %w", param.Name, err)
 		}
 		if slices.Contains(inherited, param.Name) {
 			p.addSecret(v)
+		}
+		if len(p.plain) > known {
+			p.secretNames = append(p.secretNames, param.Name)
 		}
 		p.Values[param.Name] = v
 	}

@@ -49,6 +49,9 @@ type Renderer struct {
 func (r Renderer) Render(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, params *Parameters) (manifest.Set, error) {
 	set, err := r.execute(ctx, t.Spec, instance, params)
 	if err == nil {
+		err = r.checkNames(ctx, t.Spec, instance, params, set)
+	}
+	if err == nil {
 		err = prepare(set, src, instance.Namespace, params)
 	}
 	if err != nil {

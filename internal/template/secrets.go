@@ -48,16 +48,22 @@ func (p *Parameters) addSecret(v any) {
 		}
 	}
 	for _, s := range found {
-		if s == "" {
-			continue
+		if s != "" {
+			p.plain, p.secrets = append(p.plain, s), append(p.secrets, encodings(s)...)
 		}
-		asJSON, _ := json.Marshal(s) // strings always encode
-		quoted := strconv.Quote(s)
-		p.secrets = append(p.secrets, s, strings.ToLower(s), strings.ToUpper(s), url.QueryEscape(s),
-			base64.StdEncoding.EncodeToString([]byte(s)), string(asJSON[1:len(asJSON)-1]), quoted[1:len(quoted)-1])
 	}
 	slices.SortFunc(p.secrets, func(a, b string) int { return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) })
 	p.secrets = slices.Compact(p.secrets)
+}
+
+// encodings returns the forms in which a secret is recognized.
+func encodings(s string) []string {
+	asJSON, _ := json.Marshal(s) // strings always encode
+	quoted := strconv.Quote(s)
+	return []string{
+		s, strings.ToLower(s), strings.ToUpper(s), url.QueryEscape(s),
+		base64.StdEncoding.EncodeToString([]byte(s)), string(asJSON[1 : len(asJSON)-1]), quoted[1 : len(quoted)-1],
+	}
 }
 
 // addSecretData records every value of a Secret.
