@@ -387,6 +387,14 @@ spec:
               message:
                 description: Message is a one-line summary.
                 type: string
+              needsDeletion:
+                description: |-
+                  NeedsDeletion names objects whose immutable fields would have to change. They are recreated if they are deleted,
+                  which strict sync allows for them.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               objects:
                 description: Objects is the number of managed objects.
                 type: integer

@@ -178,6 +178,11 @@ type TemplateInstanceStatus struct {
 	// Plan describes what resuming a suspended instance would change.
 	Plan *Plan `json:"plan,omitempty"`
 
+	// NeedsDeletion names objects whose immutable fields would have to change. They are recreated if they are deleted,
+	// which strict sync allows for them.
+	// +listType=atomic
+	NeedsDeletion []string `json:"needsDeletion,omitempty"`
+
 	// HeldPrune describes a mass deletion that needs approval.
 	HeldPrune *HeldPrune `json:"heldPrune,omitempty"`
 
@@ -231,7 +236,7 @@ func (p *Plan) Add(c Change) {
 	switch c.Action {
 	case ActionCreate:
 		p.Create++
-	case ActionUpdate:
+	case ActionUpdate, ActionReplace:
 		p.Update++
 	case ActionDelete:
 		p.Delete++
@@ -249,6 +254,8 @@ const (
 	ActionUpdate Action = "update"
 	ActionDelete Action = "delete"
 	ActionOrphan Action = "orphan"
+	// ActionReplace deletes and recreates an object. It counts as an update.
+	ActionReplace Action = "replace"
 )
 
 // Change is a planned change to one object.

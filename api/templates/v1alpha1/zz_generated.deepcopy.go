@@ -446,6 +446,11 @@ func (in *TemplateInstanceStatus) DeepCopyInto(out *TemplateInstanceStatus) {
 		*out = new(Plan)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.NeedsDeletion != nil {
+		in, out := &in.NeedsDeletion, &out.NeedsDeletion
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.HeldPrune != nil {
 		in, out := &in.HeldPrune, &out.HeldPrune
 		*out = new(HeldPrune)

@@ -39,9 +39,12 @@ func compare(live map[manifest.ID]manifest.Object, before, after template.Result
 			current, _ = project(live[id].Tree, desired).(map[string]any)
 		}
 		ignored.Copy(desired, current)
-		if fields := apply.ChangedFields(current, desired); len(fields) > 0 {
+		switch fields := apply.ChangedFields(current, desired); {
+		case template.Replaces(o.ID(), fields):
+			add(templates.ActionReplace, o, fields)
+		case len(fields) > 0:
 			add(templates.ActionUpdate, o, fields)
-		} else {
+		default:
 			plan.Unchanged++
 		}
 	}

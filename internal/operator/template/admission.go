@@ -36,13 +36,27 @@ func (r *reconciler) admit(ctx context.Context, req admission.Request) admission
 	if problem == "" || before.GetNamespace() != "" && r.namespaceDeleted(ctx, before.GetNamespace()) {
 		return admission.Allowed("")
 	}
-	// An instance that was deleted without a teardown must not lock its objects forever.
 	owner := before.GetAnnotations()[v1alpha1.AnnotationOwner]
-	if apierrors.IsNotFound(r.live.Get(ctx, parseKey(owner), &v1alpha1.TemplateInstance{})) {
+	if r.exempt(ctx, owner, &before, req.Operation) {
 		return admission.Allowed("")
 	}
 	r.Telemetry.Denied()
 	return admission.Denied(fmt.Sprintf("%s: the object is managed by TemplateInstance %s with sync: strict; change the instance or its Template instead", problem, owner))
+}
+
+// exempt reports whether an object's strict label is out of date, or deleting it is the only way to update it. A failed
+// instance changes nothing, so without this it would lock its objects forever.
+func (r *reconciler) exempt(ctx context.Context, owner string, o *unstructured.Unstructured, operation admissionv1.Operation) bool {
+	var instance v1alpha1.TemplateInstance
+	if err := r.live.Get(ctx, parseKey(owner), &instance); err != nil {
+		return apierrors.IsNotFound(err) // deleted without a teardown
+	}
+	id := manifest.Object{Tree: o.Object}.QualifiedID()
+	if operation == admissionv1.Delete && slices.Contains(instance.Status.NeedsDeletion, id.String()) {
+		return true
+	}
+	var tmpl v1alpha1.Template
+	return r.live.Get(ctx, instance.TemplateKey(), &tmpl) == nil && tmpl.Spec.Sync != v1alpha1.SyncStrict
 }
 
 // violation describes why strict sync forbids a change, or returns "" if it is allowed. For a delete, after is empty.

@@ -30,6 +30,9 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
+	if len(p.replacements) > 0 {
+		return p.replace(ctx)
+	}
 	if err := p.beforeApply(ctx, scopes, changes, removal); err != nil {
 		return err
 	}
@@ -82,10 +85,8 @@ func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 	case len(changes.Foreign) > 0:
 		return nil, because("OwnershipConflict", fmt.Errorf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s (%s)",
 			summarize(changes.Foreign), v1alpha1.AnnotationAdopt, p.instance.Key(), adoptionWarning(changes.Foreign)))
-	case len(changes.Refused) > 0:
-		return nil, errors.New(summarize(changes.Refused))
 	}
-	return changes, nil
+	return changes, p.checkRefusals(changes.Refused)
 }
 
 func adoptionWarning(ids []manifest.ID) string {

@@ -36,6 +36,7 @@ const (
 type ownership struct {
 	instance  metav1.Object
 	orphanAll bool
+	deleteAll bool
 	siblings  manifest.Set // the instance's other objects
 }
 
@@ -53,6 +54,9 @@ func (ownership) Adopts(o apply.Owner, m metav1.Object) bool {
 // instance with the same name can adopt the object again. Data also loses its owner references to the instance's other
 // objects, whose deletion would otherwise garbage collect it.
 func (w ownership) Release(m metav1.Object) (bool, error) {
+	if w.deleteAll {
+		return false, nil
+	}
 	var id manifest.ID
 	id.APIVersion, id.Kind = m.(runtime.Object).GetObjectKind().GroupVersionKind().ToAPIVersionAndKind()
 	if !w.orphanAll { // the object may have changed since it was classified

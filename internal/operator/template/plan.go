@@ -37,7 +37,11 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	add(v1alpha1.ActionDelete, nil, qualifiedIDs(removal.Deletes)...)
 	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(removal.Orphans)...)
 	for _, change := range changes.Changes {
-		add(v1alpha1.ActionUpdate, change.Fields, change.ID)
+		if change.Refused { // only a replacement gets here
+			add(v1alpha1.ActionReplace, []string{"roleRef"}, change.ID)
+		} else {
+			add(v1alpha1.ActionUpdate, change.Fields, change.ID)
+		}
 	}
 	add(v1alpha1.ActionCreate, nil, changes.Creates...)
 	plan.Changes = first(plan.Changes, maxListed)

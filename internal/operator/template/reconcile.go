@@ -38,13 +38,14 @@ type pass struct {
 	status     *v1alpha1.TemplateInstanceStatus // to be stored
 	checkpoint template.Checkpoint              // to be stored
 
-	template   v1alpha1.Template
-	parameters *template.Parameters
-	desired    manifest.Set
-	ids        []manifest.ID // of desired
-	observed   *apply.Observation
-	family     template.Family
-	unwatched  bool // a kind was not served, so no event will report its objects
+	template     v1alpha1.Template
+	parameters   *template.Parameters
+	desired      manifest.Set
+	ids          []manifest.ID // of desired
+	observed     *apply.Observation
+	replacements manifest.Set // live objects that must be recreated
+	family       template.Family
+	unwatched    bool // a kind was not served, so no event will report its objects
 }
 
 // Reconcile brings one instance's objects to their desired state, or removes them, and writes its status.

@@ -46,6 +46,9 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 			message += "; " + f.Hint
 		}
 		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), message)
+		if refused, ok := errors.AsType[refusedError](err); ok {
+			p.status.NeedsDeletion = refused.immutable()
+		}
 	}
 	writeErr := p.writeStatus(ctx)
 	if writeErr != nil && !isConflict(writeErr) {
@@ -66,7 +69,7 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	}
 	s := p.status
 	s.Phase, s.Message, s.ObservedGeneration = phase, p.redact(message), p.instance.Generation
-	s.Plan, s.HeldPrune, s.PendingPrune, s.Conditions = nil, nil, nil, nil
+	s.Plan, s.HeldPrune, s.PendingPrune, s.NeedsDeletion, s.Conditions = nil, nil, nil, nil, nil
 	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
 }
 

@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
@@ -64,6 +65,36 @@ func TestStrict(t *testing.T) {
 	f.equal(f.field(projectKind, "p", "spec", "roles"), "[map[name:viewer] map[jwtTokens:[map[iat:1]] name:owner]]")
 	f.equal(f.field(projectKind, "p", "metadata", "finalizers"), "[example.com/f]")
 	f.equal(f.field(projectKind, "p", "metadata", "labels", "a"), "b")
+
+	t.Log("a binding whose role changes is replaced")
+	f.grant("", allVerbs+" bind", "rolebindings.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io")
+	binding := schema.FromAPIVersionAndKind("rbac.authorization.k8s.io/v1", "RoleBinding")
+	f.template("role", `{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: team},
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ .parameters.names }} }}`, "sync: strict")
+	f.instance("role", "value: edit")
+	f.await("role", "Ready")
+	f.instance("role", "value: view", "suspend: true")
+	f.equal(f.await("role", "Planned", "1 to update").Plan.Changes[0].Action, v1alpha1.ActionReplace)
+	f.equal(f.field(binding, "team", "roleRef", "name"), "edit")
+	f.instance("role", "value: view")
+	f.await("role", "Ready")
+	f.equal(f.field(binding, "team", "roleRef", "name"), "view")
+
+	t.Log("another immutable object can be deleted, and a failed instance stops protecting once it is not strict")
+	const frozen = `{apiVersion: v1, kind: ConfigMap, metadata: {name: frozen}, immutable: true, data: {k: {{ .parameters.names }} }}`
+	f.template("frozen", frozen, "sync: strict")
+	f.instance("frozen", "value: old")
+	f.await("frozen", "Ready")
+	f.denied(f.delete(configMapKind, "frozen"), "cannot delete")
+	f.instance("frozen", "value: new")
+	f.await("frozen", "Failed", "delete the object")
+	f.must(f.delete(configMapKind, "frozen"))
+	f.awaitField("new", configMapKind, "frozen", "data", "k")
+	f.template("frozen", `{{ fail "broken" }}`, "sync: strict")
+	f.await("frozen", "Failed", "broken")
+	f.denied(f.delete(configMapKind, "frozen"), "cannot delete")
+	f.template("frozen", `{{ fail "broken" }}`, "sync: revert")
+	f.must(f.delete(configMapKind, "frozen"))
 
 	t.Log("a namespace can terminate; the test stands in for the namespace controller")
 	f.denied(f.delete(configMapKind, f.ns+"-doomed/c"), "cannot delete")
