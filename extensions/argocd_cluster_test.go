@@ -106,6 +106,25 @@ func (c *cluster) awaitArgoTeardown() {
 	}
 }
 
+func TestArgoCD_AdoptedProjectLosesItsAccess(t *testing.T) {
+	c := newArgoCluster(t)
+	defer c.deleteArgoTenants()
+	check(t, client.IgnoreNotFound(c.admin.Delete(t.Context(), argoProject("argo-b"))))
+	c.apply(`{apiVersion: argoproj.io/v1alpha1, kind: AppProject,
+  metadata: {name: argo-b, namespace: argocd, annotations: {templates.zaentrum.io/adopt: zaentrum/zae-argocd-argo-b}},
+  spec: {sourceRepos: [legacy], sourceNamespaces: [legacy], destinations: [{server: legacy, namespace: legacy}],
+    clusterResourceWhitelist: [{group: legacy, kind: Legacy}]}}`)
+	expect(t, c.zaeExtension(argoInstall+"-y"), "exit 0")
+	c.await("zae-argocd-argo-b", "Ready")
+	project := argoProject("argo-b")
+	check(t, c.admin.Get(t.Context(), client.ObjectKeyFromObject(project), project))
+	if spec := fmt.Sprint(project.Object["spec"]); strings.Contains(spec, "legacy") {
+		t.Errorf("the adopted project keeps its previous access: %s", spec)
+	}
+	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
+	c.awaitArgoTeardown()
+}
+
 func TestArgoCD_HelmUninstallFinishesTeardown(t *testing.T) {
 	c := newArgoCluster(t)
 	defer c.deleteArgoTenants()

@@ -39,9 +39,12 @@ metadata:
   name: acme
   namespace: argocd
 spec:
+  clusterResourceBlacklist: []
+  clusterResourceWhitelist: []
   destinations:
     - namespace: acme-dev
       server: https://kubernetes.default.svc
+  namespaceResourceBlacklist: []
   namespaceResourceWhitelist:
     - group: "*"
       kind: "*"
@@ -75,5 +78,7 @@ spec:
         - "p, proj:acme:acme-view, applications, get, acme/*, allow"
         - "p, proj:acme:acme-view, repositories, get, acme/*, allow"
         - "p, proj:acme:acme-view, logs, get, acme/*, allow"
+  sourceNamespaces: []
   sourceRepos:
     - https://git.example.org/shared
+  syncWindows: []

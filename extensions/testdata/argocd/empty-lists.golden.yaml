@@ -38,9 +38,13 @@ metadata:
   name: "123"
   namespace: argocd
 spec:
+  clusterResourceBlacklist: []
+  clusterResourceWhitelist: []
+  destinations: []
   namespaceResourceBlacklist:
     - group: "*"
       kind: "*"
+  namespaceResourceWhitelist: []
   roles:
     - groups:
         - admins
@@ -68,3 +72,6 @@ spec:
         - "p, proj:123:123-view, applications, get, 123/*, allow"
         - "p, proj:123:123-view, repositories, get, 123/*, allow"
         - "p, proj:123:123-view, logs, get, 123/*, allow"
+  sourceNamespaces: []
+  sourceRepos: []
+  syncWindows: []

@@ -42,6 +42,7 @@ spec:
   clusterResourceWhitelist:
     - group: storage.k8s.io
       kind: "*"
+  destinations: []
   namespaceResourceBlacklist:
     - group: ""
       kind: ResourceQuota
@@ -75,6 +76,7 @@ spec:
         - "p, proj:acme:acme-view, applications, get, acme/*, allow"
         - "p, proj:acme:acme-view, repositories, get, acme/*, allow"
         - "p, proj:acme:acme-view, logs, get, acme/*, allow"
+  sourceNamespaces: []
   sourceRepos:
     - "https://git.example.org/acme/*"
   syncWindows:

@@ -17,6 +17,7 @@ import (
 	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/ignore"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -79,6 +80,8 @@ func violation(before, after *unstructured.Unstructured) string {
 	ignored, _ := ignore.Parse(strings.Split(annotations[annotationIgnore], "\n")) // if empty, nothing is ignored
 	exceptMarks(ignored.Copy)(after.Object, before.Object)
 
+	restoreEmptyLists(after.Object, before.Object)
+
 	annotation := func(key string) string { return "metadata.annotations[" + key + "]" }
 	changed := slices.DeleteFunc(apply.ChangedFields(before.Object, after.Object), func(path string) bool {
 		return before.GroupVersionKind() == instanceKind && path == annotation(v1alpha1.AnnotationApprovePrune)
@@ -90,4 +93,18 @@ func violation(before, after *unstructured.Unstructured) string {
 		return ""
 	}
 	return "cannot change " + fault.JoinFirst(changed)
+}
+
+// restoreEmptyLists adds the empty lists of before that after omits. Most Go clients drop them when they write an object.
+func restoreEmptyLists(after, before map[string]any) {
+	if after == nil {
+		return
+	}
+	for key, value := range before {
+		if list, ok := value.([]any); ok && len(list) == 0 && after[key] == nil {
+			after[key] = list
+		} else if fields, ok := value.(map[string]any); ok {
+			restoreEmptyLists(object.Map(after[key]), fields)
+		}
+	}
 }

@@ -46,7 +46,7 @@ func TestStrict(t *testing.T) {
 	stop := f.startWithWebhook()
 	f.template("x", `{apiVersion: v1, kind: ConfigMap, metadata: {name: c, namespace: $NS-doomed}}
 ---
-{apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: p}, spec: {roles: [{{ range .parameters.names }}{name: {{ . }} },{{ end }}]}}`,
+{apiVersion: argoproj.io/v1alpha1, kind: AppProject, metadata: {name: p}, spec: {sourceRepos: [], roles: [{{ range .parameters.names }}{name: {{ . }} },{{ end }}]}}`,
 		"sync: strict", `ignoreFields: ["spec.roles[*].jwtTokens", metadata.finalizers, metadata.labels]`)
 	f.instance("x", literal("owner"))
 	f.await("x", "Ready")
@@ -57,6 +57,11 @@ func TestStrict(t *testing.T) {
 	f.denied(f.patch(projectKind, "p", "spec: {description: edited}"), "spec.description", f.ns+"/x")
 	f.denied(f.patch(projectKind, "p", "metadata: {labels: null}"), labelStrict)
 	f.must(f.patch(projectKind, "p", "{metadata: {labels: {a: b}, finalizers: [example.com/f]}, status: {jwtTokensByRole: {}}}"))
+
+	t.Log("an empty list can be dropped, as Argo CD does on every write, but not filled")
+	f.denied(f.patch(projectKind, "p", "spec: {sourceRepos: ['*']}"), "spec.sourceRepos")
+	f.must(f.patch(projectKind, "p", "spec: {sourceRepos: null}"))
+	f.awaitField("[]", projectKind, "p", "spec", "sourceRepos")
 
 	t.Log("ignored fields survive an apply that reorders their list")
 	f.must(f.patch(projectKind, "p", "spec: {roles: [{name: owner, jwtTokens: [{iat: 1}]}]}"))
