@@ -133,9 +133,6 @@ func TestVault_Lifecycle(t *testing.T) {
 	check(t, c.admin.Patch(t.Context(), mount, patch(`{"metadata": {"finalizers": null}}`)))
 	c.awaitObject("shop/bank/api/orders", secret)
 
-	if !c.useHelm {
-		expect(t, c.zaeExtension("uninstall vault --dry-run"), "Data that would be deleted: Namespace/zae-vault/bank", "SecretEngineMount/zae-vault/bank-kv")
-	}
 	c.uninstall()
 	c.awaitObject("not found", secret)
 	c.awaitObject("uid", vaultRef("v1", "ServiceAccount", vaultRelease, vaultRelease))

@@ -27,7 +27,8 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	h.waitField("templateinstances", ".items[*].status.phase", "Ready Ready Ready")
 	h.waitField("configmap/vault-config-web", ".data.VAULT_NAMESPACE", "shop")
 
-	h.zae(0, "extension", "uninstall", "vault", "--yes", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace)
+	h.checkOutput(h.zae(0, "extension", "uninstall", "vault", "--yes", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace),
+		`on cluster https://`, `Data that would be deleted:\s+Namespace/\S+/shared`, `SecretEngineMount/\S+/shop-kv`)
 	h.waitField("templateinstances", ".items[*].metadata.name", "")
 	h.waitField("configmap/vault-config-web", ".metadata.name", "")
 	for _, operator := range operators {

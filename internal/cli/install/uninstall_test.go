@@ -133,6 +133,9 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	}
 
 	t.Log("deleting the data deletes the values")
-	c.run(NewUninstall, "--yes --delete-addons --delete-data", "!Kept: the install values", "zae uninstalled")
+	for _, o := range addons { // --delete-addons would wait for the garbage collector
+		c.must(c.kube.Delete(t.Context(), o.Unstructured()))
+	}
+	c.run(NewUninstall, "--yes --timeout 1m --delete-data", "!Kept: the install values", "zae uninstalled")
 	c.run(NewInstall, install+"--dry-run", "!zae uninstall kept", "add PersistentVolumeClaim/zaentrum/zae-api-registry")
 }
