@@ -407,7 +407,7 @@ components:
       - entries
       type: object
     AuditEntry:
-      description: AuditEntry records one write request.
+      description: AuditEntry records one write, or one read of logs.
       properties:
         addon:
           type: string
@@ -459,6 +459,12 @@ components:
         verb:
           description: The OpenAPI operation id.
           type: string
+        workloads:
+          description: The components or Jobs that were restarted or rerun, or whose
+            logs were selected.
+          items:
+            type: string
+          type: array
       required:
       - id
       - time
@@ -1284,6 +1290,31 @@ components:
       required:
       - objects
       type: object
+    LogLine:
+      description: LogLine is a line that a container printed.
+      properties:
+        container:
+          type: string
+        pod:
+          type: string
+        text:
+          description: The text, without control characters other than tabs. It may
+            contain secrets.
+          type: string
+        time:
+          description: When the container runtime received the line.
+          format: date-time
+          type: string
+        workload:
+          description: The name of the component or Job.
+          type: string
+      required:
+      - time
+      - workload
+      - pod
+      - container
+      - text
+      type: object
     LoggedEvent:
       description: LoggedEvent is one Kubernetes event.
       properties:
@@ -1311,6 +1342,24 @@ components:
       - type
       - reason
       - note
+      type: object
+    Logs:
+      description: Logs is the response to GET /api/portal/addon-charts/{name}/logs,
+        and the data of a logs event.
+      properties:
+        lines:
+          description: The lines, oldest first.
+          items:
+            $ref: '#/components/schemas/LogLine'
+          type: array
+        notes:
+          description: Why some logs are missing, such as a container that has not
+            started.
+          items:
+            type: string
+          type: array
+      required:
+      - lines
       type: object
     Me:
       description: Me is the response to GET /api/portal/me.
@@ -1651,6 +1700,38 @@ components:
       - path
       - state
       type: object
+    Pod:
+      description: Pod is a pod of a component or Job.
+      properties:
+        containers:
+          description: The names of its containers, init containers first.
+          items:
+            type: string
+          type: array
+        name:
+          type: string
+        workload:
+          description: The name of the component or Job.
+          type: string
+      required:
+      - name
+      - workload
+      - containers
+      type: object
+    Pods:
+      description: Pods is the response to GET /api/portal/addon-charts/{name}/pods.
+      properties:
+        name:
+          type: string
+        pods:
+          description: The pods that the addon controls, newest first.
+          items:
+            $ref: '#/components/schemas/Pod'
+          type: array
+      required:
+      - name
+      - pods
+      type: object
     Preview:
       description: Preview is the response to POST /api/portal/addon-previews.
       properties:
@@ -1841,6 +1922,15 @@ components:
       - generatedValues
       - keptSecrets
       type: object
+    RerunRequest:
+      additionalProperties: false
+      description: RerunRequest is the body of POST /api/portal/addon-charts/{name}/rerun.
+      properties:
+        job:
+          type: string
+      required:
+      - job
+      type: object
     Resource:
       description: 'Resource is the response to GET /api/portal/addon-charts/{name}/resource:
         the ZaentrumAddon without server-set fields, ready for kubectl apply.'
@@ -1894,6 +1984,34 @@ components:
           type: array
       required:
       - chart
+      type: object
+    RestartAnswer:
+      description: RestartAnswer is the response to a restart or rerun.
+      properties:
+        name:
+          type: string
+        requestedAt:
+          description: The request has been applied once a component's restartedAt,
+            or the Job's rerunAt, is at least this time.
+          format: date-time
+          type: string
+        workloads:
+          description: The names of the components, or the name of the Job.
+          items:
+            type: string
+          type: array
+      required:
+      - name
+      - workloads
+      - requestedAt
+      type: object
+    RestartRequest:
+      additionalProperties: false
+      description: RestartRequest is the body of POST /api/portal/addon-charts/{name}/restart.
+      properties:
+        component:
+          description: Defaults to all components.
+          type: string
       type: object
     Rollback:
       description: Rollback is the response to GET /api/portal/addon-charts/{name}/rollback.
@@ -2148,7 +2266,16 @@ components:
           items:
             type: string
           type: array
+        data:
+          description: Data names the objects, as KIND/NAME, whose data the change
+            permanently deletes.
+          items:
+            type: string
+          type: array
         deletesData:
+          type: boolean
+        protected:
+          description: Protected is true if deletion protection refuses the change.
           type: boolean
         steps:
           description: Steps are in execution order. There are none if the spec is
@@ -2355,6 +2482,8 @@ components:
           - shutdown
           - expired
           - slow
+          - finished
+          - limit
           type: string
       required:
       - reason
@@ -3911,8 +4040,8 @@ paths:
             text/event-stream:
               schema:
                 description: Server-sent events. The data is an AddonChart for addon,
-                  Addons for addons, Deleted for deleted and StreamEnd for end. The
-                  stream closes after deleted or end.
+                  Addons for addons, Logs for logs, Deleted for deleted and StreamEnd
+                  for end. The stream closes after deleted or end.
                 type: string
           description: OK.
           headers:
@@ -4041,8 +4170,9 @@ paths:
       x-access: an admin's token
   /api/portal/addon-charts/{name}/history:
     get:
-      description: The operator keeps the last 5 revisions that differ in chart, values
-        or secret references. getRollback returns the patch that restores one.
+      description: The operator keeps the last 10 revisions, by default, that differ
+        in chart, values or valuesFrom. getRollback returns the patch that restores
+        one.
       operationId: getAddonHistory
       parameters:
       - description: The resource's name.
@@ -4161,7 +4291,8 @@ paths:
   /api/portal/addon-charts/{name}/install:
     post:
       description: The body is optional. Pass generation or If-Match to fail if the
-        plan has changed since you read it.
+        plan has changed since you read it. With atomic, the server rolls back unless
+        the addon becomes healthy.
       operationId: installAddonChart
       parameters:
       - description: The resource's name.
@@ -4398,6 +4529,492 @@ paths:
       - bearer: []
       summary: Install a chart addon's current plan.
       x-access: an admin's token
+  /api/portal/addon-charts/{name}/logs:
+    get:
+      description: Logs are not redacted, and each request is audited.
+      operationId: getAddonLogs
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: If true, read the previous run of each container that has restarted.
+        in: query
+        name: previous
+        schema:
+          type: string
+      - description: If true, read only the container that most likely explains why
+          the addon is not ready.
+        in: query
+        name: failing
+        schema:
+          type: string
+      - description: Only read this component or Job.
+        in: query
+        name: workload
+        schema:
+          type: string
+      - description: Only read containers with this name.
+        in: query
+        name: container
+        schema:
+          type: string
+      - description: Only return lines newer than this duration, such as 10m, or this
+          RFC 3339 time.
+        in: query
+        name: since
+        schema:
+          type: string
+      - description: The number of recent lines per container, from 0 to 10000. Defaults
+          to 200, or to 10000 if since is set.
+        in: query
+        name: tail
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Logs'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - busy
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'busy: busy; database-failed: database failed; sign-in-unavailable:
+            sign-in not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get the container logs of an addon's pods.
+      x-access: an admin's token
+  /api/portal/addon-charts/{name}/logs/events:
+    get:
+      description: The stream includes pods and containers that start later. A resumed
+        stream repeats up to ten seconds of lines.
+      operationId: followAddonLogs
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: Only read this component or Job.
+        in: query
+        name: workload
+        schema:
+          type: string
+      - description: Only read containers with this name.
+        in: query
+        name: container
+        schema:
+          type: string
+      - description: Only return lines newer than this duration, such as 10m, or this
+          RFC 3339 time.
+        in: query
+        name: since
+        schema:
+          type: string
+      - description: The number of recent lines per container, from 0 to 10000. Defaults
+          to 200, or to 10000 if since is set.
+        in: query
+        name: tail
+        schema:
+          type: string
+      - description: The id of the last event received, to resume a stream.
+        in: header
+        name: Last-Event-ID
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            text/event-stream:
+              schema:
+                description: Server-sent events. The data is an AddonChart for addon,
+                  Addons for addons, Logs for logs, Deleted for deleted and StreamEnd
+                  for end. The stream closes after deleted or end.
+                type: string
+          description: OK.
+          headers:
+            X-Accel-Buffering:
+              description: Always set to no, so that proxies do not buffer events.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - busy
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'busy: busy; database-failed: database failed; sign-in-unavailable:
+            sign-in not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Stream the container logs of an addon's pods as server-sent events.
+      x-access: an admin's token
+  /api/portal/addon-charts/{name}/pods:
+    get:
+      operationId: listAddonPods
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Pods'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the pods that an addon controls, and their containers.
+      x-access: an admin's token
   /api/portal/addon-charts/{name}/removal:
     get:
       operationId: getRemoval
@@ -4514,6 +5131,237 @@ paths:
       security:
       - bearer: []
       summary: List what deleting an addon would delete, including its PVCs.
+      x-access: an admin's token
+  /api/portal/addon-charts/{name}/rerun:
+    post:
+      description: The spec, its generation and the revision stay the same. The addon
+        must not be suspended or Failed.
+      operationId: rerunAddonJob
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RerunRequest'
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RestartAnswer'
+          description: Accepted.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Run a finished Job again.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/resource:
     get:
@@ -4632,6 +5480,237 @@ paths:
       security:
       - bearer: []
       summary: Export an addon's ZaentrumAddon for kubectl apply or a GitOps repository.
+      x-access: an admin's token
+  /api/portal/addon-charts/{name}/restart:
+    post:
+      description: The spec, its generation and the revision stay the same. The addon
+        must not be suspended or Failed.
+      operationId: restartAddon
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RestartRequest'
+        required: true
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RestartAnswer'
+          description: Accepted.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Replace the pods of one or all components with a rollout.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/resume:
     post:
@@ -4864,6 +5943,7 @@ paths:
       x-access: an admin's token
   /api/portal/addon-charts/{name}/rollback:
     get:
+      description: It changes nothing. The notes list what the patch cannot restore.
       operationId: getRollback
       parameters:
       - description: The resource's name.
@@ -6456,8 +7536,8 @@ paths:
             text/event-stream:
               schema:
                 description: Server-sent events. The data is an AddonChart for addon,
-                  Addons for addons, Deleted for deleted and StreamEnd for end. The
-                  stream closes after deleted or end.
+                  Addons for addons, Logs for logs, Deleted for deleted and StreamEnd
+                  for end. The stream closes after deleted or end.
                 type: string
           description: OK.
           headers:
@@ -6790,7 +7870,7 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: List audited write requests, newest first.
+      summary: List audited writes and reads of logs, newest first.
       x-access: an admin's token
   /api/portal/capabilities:
     get:
