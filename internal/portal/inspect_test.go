@@ -70,9 +70,11 @@ func TestHistory_NewestFirst(t *testing.T) {
 	b.expect(http.MethodGet, path, nil, http.StatusOK, &got)
 	text, err := json.Marshal(got.Installs)
 	b.must(err)
-	want := `[{"revision":2,"chart":{"ref":"` + exampleRef + `","version":"1.3.0"},"values":{},"valuesLeftOut":true,"secretRefs":{},"installedAt":"2031-05-04T12:00:00Z","ready":false},` +
+	want := `[{"revision":2,"chart":{"ref":"` + exampleRef + `","version":"1.3.0"},"values":{},"valuesLeftOut":true,"secretRefs":{},"installedAt":"2031-05-04T12:00:00Z","ready":false,` +
+		`"changes":["version 1.2.0 to 1.3.0","values: not recorded","secrets: database.url"]},` +
 		`{"revision":1,"chart":{"ref":"` + exampleRef + `","version":"1.2.0","digest":"sha256:a"},"values":{"worker":{"replicas":2}},` +
-		`"secretRefs":{"database.url":{"name":"zaentrum-addon-example-values-a","key":"url"}},"installedAt":"2031-05-04T12:00:00Z","ready":true}]`
+		`"secretRefs":{"database.url":{"name":"zaentrum-addon-example-values-a","key":"url"}},"installedAt":"2031-05-04T12:00:00Z","ready":true,` +
+		`"valuesFrom":[{"kind":"Secret","name":"zaentrum-addon-example-values-a","valuesKey":"url","targetPath":"database.url"}]}]`
 	if diff := cmp.Diff(want, string(text)); diff != "" {
 		t.Error(diff)
 	}

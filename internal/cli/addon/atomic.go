@@ -5,11 +5,13 @@ import (
 	"context"
 	"errors"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -22,6 +24,8 @@ const (
 	atomicTimeout = 5 * time.Minute
 	// verdictSlack is how long after its deadline the server may take to decide an atomic install.
 	verdictSlack = time.Minute
+	// logsLead is how long before the deadline a failing container's logs are read. The rollback deletes its pod.
+	logsLead = 3 * time.Second
 )
 
 // prepareAtomic decides whether the server can restore the deployed revision. If it cannot, the CLI has to.
@@ -67,7 +71,7 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 		view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name},
 	}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack, func(got *client.Response[apitype.AddonChart]) (bool, error) {
-		return f.observe(&got.Doc)
+		return f.observe(ctx, &got.Doc)
 	})
 	f.view.End()
 	if err == nil && f.status.State == v1alpha1.AtomicSucceeded {
@@ -87,9 +91,10 @@ type atomicFollower struct {
 	last        *apitype.AddonChart
 	status      apitype.AtomicStatus
 	brokenSince time.Time // when the restored revision became Failed or Degraded
+	printedLogs bool
 }
 
-func (f *atomicFollower) observe(doc *apitype.AddonChart) (bool, error) {
+func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (bool, error) {
 	ch := f.ch
 	switch {
 	case doc.Generation < f.installed:
@@ -103,6 +108,7 @@ func (f *atomicFollower) observe(doc *apitype.AddonChart) (bool, error) {
 	switch f.status.State {
 	case v1alpha1.AtomicPending, v1alpha1.AtomicSucceeded:
 		f.view.Update(doc, f.installed)
+		f.printLogs(ctx, doc)
 		return f.status.State == v1alpha1.AtomicSucceeded, nil
 	case v1alpha1.AtomicFailed:
 		return true, nil
@@ -125,6 +131,19 @@ func (f *atomicFollower) announce(action string) {
 	if f.status.Note != "" {
 		f.ch.a.Err.Printf("note: %s\n", f.status.Note)
 	}
+}
+
+// printLogs prints the logs of a failing container once, when the server is about to roll back.
+func (f *atomicFollower) printLogs(ctx context.Context, doc *apitype.AddonChart) {
+	failing := slices.ContainsFunc(doc.Components, func(c v1alpha1.Component) bool { return c.Failing })
+	expiring := f.ch.a.Process.Now().Sub(f.start) >= f.ch.flags.timeout-logsLead
+	doomed := doc.Phase == v1alpha1.PhaseDegraded || (failing && expiring)
+	if f.printedLogs || !doc.PlanCurrent() || !doomed {
+		return
+	}
+	f.printedLogs = true
+	f.view.End()
+	addondebug.PrintFailureLogs(ctx, f.ch.a, f.ch.c, f.ch.name)
 }
 
 // rolledBack reports whether the restored revision is healthy, or has been broken for too long to keep waiting.

@@ -19,7 +19,7 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.clock.stop()
-	h.create(h.example(), v1alpha1.PhaseInstalling)
+	h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	old := &corev1.Secret{}
 	h.eventually(func() string {
 		h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-values-a"), old))
@@ -102,7 +102,7 @@ func TestSecretGC_CountsFromLastReference(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.clock.stop()
-	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	const first, second = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b"
 	h.secret(second, "example", map[string]string{"database.url": canary})
 	h.waitAdopted(a, first)
@@ -141,7 +141,7 @@ func TestSecretGC_CountsFromLastReference(t *testing.T) {
 func TestSecretGC_KeepsDeployedSecret(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	const runs, second, third = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b", "zaentrum-addon-example-values-c"
 	h.waitAdopted(a, runs)
 	h.secret(second, "example", map[string]string{"database.url": canary})
@@ -192,7 +192,7 @@ func TestSecretGC_ToleratesClockJumps(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	h.clock.stop()
-	h.create(h.example(), v1alpha1.PhaseInstalling)
+	h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	const other = "zaentrum-addon-example-values-b"
 	h.clock.step(24 * 365 * time.Hour)
 	h.secret(other, "example", map[string]string{"database.url": canary})
@@ -311,7 +311,7 @@ func TestSecretGC_IgnoresKeptSecret(t *testing.T) {
 func TestSecretGC_OrphansNewlyKeptSecret(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	a := h.create(h.example(), v1alpha1.PhaseInstalling)
+	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
 	secrets := []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"}
 	h.waitAdopted(a, secrets...)
 	for _, name := range secrets {

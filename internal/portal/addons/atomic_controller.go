@@ -213,7 +213,7 @@ func (c *atomicController) remove(ctx context.Context, a *v1alpha1.ZaentrumAddon
 			return errAtomicChanged
 		}
 		audit.From(ctx).SetDeleted(true)
-		_, err = c.deleteResource(ctx, a.Name, true, &a.Generation)
+		_, err = c.deleteAddon(ctx, a.Name, deletion{keepValues: true, generation: &a.Generation})
 		return err
 	})
 }

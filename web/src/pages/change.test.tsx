@@ -181,7 +181,8 @@ describe('plan', () => {
   })
 
   it('confirms deletions, defaulting to No', async () => {
-    planned({ ...clean, changes: { removed: [{ kind: 'PersistentVolumeClaim', name: 'data' }] } })
+    const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
+    planned({ ...clean, changes: { removed: data }, deletesData: data })
     visit(instance, { page: 'plan', name: 'example' })
     await screen.findByRole('region', { name: 'Images and ports' })
     await ready()

@@ -5,7 +5,7 @@ import { applyChange, canRebase, rebase } from '../flow/draft'
 import { useDraft, useUnloadWarning } from '../flow/draft-context'
 import { installReviewed, saveDraft } from '../flow/install'
 import { parseValuesErrors, countBlockers } from '../flow/plan-errors'
-import { nameOf } from '../flow/plan-rows'
+import { deletesData, nameOf } from '../flow/plan-rows'
 import { usePreview, type Review } from '../flow/preview'
 import { useAddon, useDelayedFlag } from '../flow/watch'
 import { UnsavedTracker } from '../form'
@@ -258,7 +258,7 @@ function PlanColumn({ name, review: { doc, diff, current, error }, waiting }: { 
 }
 
 function DeletionDialog({ doc, onConfirm, onClose }: { doc: AddonChart; onConfirm: () => void; onClose: () => void }) {
-  const removed = doc.plan?.changes?.removed ?? []
+  const removed = [...(doc.plan?.deletesData ?? []), ...(doc.plan?.changes?.removed ?? []).filter((o) => !deletesData(doc.plan, o))]
   return (
     <Dialog
       title={`Install this plan for ${doc.name}?`}
@@ -277,7 +277,7 @@ function DeletionDialog({ doc, onConfirm, onClose }: { doc: AddonChart; onConfir
         {removed.map((o) => (
           <li key={nameOf(o)}>
             {nameOf(o)}
-            {o.kind === 'PersistentVolumeClaim' ? ': its data may be deleted' : ''}
+            {deletesData(doc.plan, o) ? ': its data may be deleted' : ''}
           </li>
         ))}
       </ul>

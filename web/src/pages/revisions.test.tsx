@@ -1,0 +1,45 @@
+import { fireEvent, screen } from '@testing-library/react'
+import { beforeEach, expect, it } from 'vitest'
+import type { Install } from '../api/types'
+import { fakeClock } from '../testing/clock'
+import { FakeServer, pending } from '../testing/fake-server'
+import { click, visit, waitForPage } from '../testing/visit'
+
+let instance: FakeServer
+
+beforeEach(fakeClock)
+beforeEach(() => {
+  instance = new FakeServer()
+})
+
+const revision = (number: number, more: Partial<Install> = {}): Install => ({
+  revision: number, chart: { ref: 'oci://registry.example.org/charts/example', version: `1.${number}.0` }, values: {}, secretRefs: {}, installedAt: '2026-01-02T00:00:00Z', ready: true, ...more,
+})
+
+it('shows what each revision changed, and a rollback that would change nothing', async () => {
+  instance.put('example')
+  instance.always('GET /addon-charts/example/history', () => Response.json({ installs: [revision(2, { changes: ['values: level'], changedBy: 'ada' }), revision(1)] }))
+  instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: {}, unchanged: true, notes: ['ConfigMap/old no longer exists'] }))
+  visit(instance, { page: 'addon', name: 'example' })
+  await screen.findByText('values: level; by ada')
+  await click('Plan rollback: 1.1.0 (revision 1)')
+  await screen.findByText('A rollback to revision 1 would change nothing')
+  expect(screen.getByText('ConfigMap/old no longer exists')).toBeTruthy()
+  expect(instance.writes()).toEqual([])
+})
+
+it('requests an atomic install', async () => {
+  instance.put('example', { suspended: true, phase: 'Planned', pending, features: ['atomic'], planDigest: 'sha256:1', plan: { chart: { name: 'example', version: '1.3.0' } } })
+  visit(instance, { page: 'plan', name: 'example' })
+  fireEvent.click(await screen.findByRole('checkbox', { name: 'Roll back if it fails' }))
+  await click('Install')
+  await waitForPage('example')
+  expect(instance.writes()).toEqual([['POST /addon-charts/example/install', { generation: 1, atomic: {} }]])
+})
+
+it('reports an automatic rollback with its reason', async () => {
+  instance.put('example', { atomic: { state: 'RolledBack', generation: 3, revision: 4, deadline: '2026-01-02T00:00:00Z', reason: 'failed: Job migrate failed' } })
+  visit(instance, { page: 'addon', name: 'example' })
+  await screen.findByText('The install failed and was rolled back to revision 4')
+  expect(screen.getByText('example failed: Job migrate failed')).toBeTruthy()
+})
