@@ -50,9 +50,13 @@ func (ch *change) notReady(format string, args ...any) error {
 func (f *readyWaiter) degraded() error {
 	err := f.ch.notReady("%s is Degraded after %s: %s", f.ch.name, f.elapsed(), f.state())
 	for _, j := range f.last.Jobs {
-		if j.State == v1alpha1.JobFailed && !j.Deleted {
-			return fault.From(err).WithHint("see: zae addon logs %[1]s %[2]s; to retry: zae addon rerun %[1]s %[2]s", f.ch.name, j.Name)
+		if j.State != v1alpha1.JobFailed || j.Deleted {
+			continue
 		}
+		if olderServer := f.last.RegistrationState == ""; olderServer { // it serves neither logs nor reruns
+			return fault.From(err).WithHint("run kubectl logs job/%s in the platform's namespace; the Job runs again when it changes", j.Name)
+		}
+		return fault.From(err).WithHint("see: zae addon logs %[1]s %[2]s; to retry: zae addon rerun %[1]s %[2]s", f.ch.name, j.Name)
 	}
 	return err
 }
