@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"zaentrum.io/zae/internal/testutil/tier"
 )
@@ -74,13 +75,15 @@ func (m *vaultModel) addAccount(tenant, namespace, name string) {
 		if m.rand.IntN(2) == 0 {
 			continue
 		}
-		peer := m.pick(m.tenants, vaultHostileText)
+		peer := m.pick(append(slices.Clone(m.tenants), "deleted"), vaultHostileText)
 		annotations = append(annotations, fmt.Sprintf("@%s: %q", option, peer))
-		valid = valid && peer != tenant && slices.Contains(m.tenants, peer)
-		if option == "share-with" {
-			valid = valid && access == "write"
+		valid = valid && peer != tenant && len(validation.IsDNS1123Label(peer)) == 0 && (option != "share-with" || access == "write")
+		switch {
+		case !slices.Contains(m.tenants, peer):
+			facts = append(facts, namespace+"/vault-config-"+name+".error")
+		case option == "share-with":
 			grant("shared", tenant+"/"+peer, true)
-		} else {
+		default:
 			grant("shared", peer+"/"+tenant, false)
 		}
 	}

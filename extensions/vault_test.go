@@ -134,3 +134,26 @@ func TestVault_MistakeYieldsOnlyAnErrorConfigMap(t *testing.T) {
 		expect(t, vaultField(got[0].Object, "data.error"), c.want)
 	}
 }
+
+func TestVault_DeletedPeerLeavesOwnAccess(t *testing.T) {
+	bootstrap, err := helmTemplate(t, "vault-bootstrap", vaultValues)
+	check(t, err)
+	input := bootstrap + vaultTenant("shop") + vaultNamespace("prod", "shop") +
+		vaultAccount("prod", "default", "@access: read, @read-from: deleted") + vaultDeployment("prod", "site", "@secrets: 'db=db,orders=deleted:orders'", "")
+	var names []string
+	for _, u := range vaultRender(t, newRenderer(t), input) {
+		names = append(names, u.GetKind()+"/"+u.GetName())
+		if strings.HasSuffix(u.GetName(), ".error") {
+			expect(t, vaultField(u.Object, "data.error"), `tenant "deleted" does not exist`)
+		}
+	}
+	for name, want := range map[string]bool{
+		"KubernetesAuthEngineRole/shop.prod.default": true, "KubernetesAuthEngineRole/shop.prod.default.shared": false,
+		"ExternalSecret/site.db": true, "ExternalSecret/site.orders": false,
+		"ConfigMap/vault-config-default.error": true, "ConfigMap/vault-secrets-site.error": true,
+	} {
+		if slices.Contains(names, name) != want {
+			t.Errorf("%s rendered = %t, want %t; got %v", name, !want, want, names)
+		}
+	}
+}

@@ -10,6 +10,8 @@
 {{-   if .errors }}
 {{-     include "vault.error" (list "vault-config" . .errors) }}
 {{-     continue }}
+{{-   else if .warnings }}
+{{-     include "vault.error" (list "vault-config" . .warnings) }}
 {{-   end }}
 {{-   include "vault.grant" (list $values $tenant .role (dict (print .path "/*") .access) $account) }}
 

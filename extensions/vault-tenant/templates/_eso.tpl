@@ -9,6 +9,8 @@
 {{-   if $parsed.errors }}
 {{-     include "vault.error" (list "vault-secrets" . $parsed.errors) }}
 {{-     continue }}
+{{-   else if $parsed.warnings }}
+{{-     include "vault.error" (list "vault-secrets" . $parsed.warnings) }}
 {{-   end }}
 {{-   range $name, $secret := $parsed.secrets }}
 {{-     $_ := set $stores (print $account.role .suffix) (dict "account" $account "suffix" .suffix) }}

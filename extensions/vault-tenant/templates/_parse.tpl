@@ -1,5 +1,6 @@
 {{/*
 All annotations are validated here. Each parser returns JSON with a list of errors, and never fails the render.
+A peer that does not exist is only a warning and loses only its own grant, so that deleting one tenant does not lock out another.
 Messages print tenant text with %+.80q, which truncates it and escapes it to ASCII.
 */}}
 
@@ -16,6 +17,8 @@ Messages print tenant text with %+.80q, which truncates it and escapes it to ASC
 {{- if not (has $access (list "read" "write")) }}
 {{-   $errors = append $errors (printf "%saccess must be \"read\" or \"write\", got %+.80q" $prefix $access) }}
 {{- end }}
+{{- $warnings := list }}
+{{- $missing := dict }}
 {{- $peers := dict "share-with" dict "read-from" dict }}
 {{- range $key, $text := omit $account.annotations (print $prefix "access") }}
 {{-   $option := trimPrefix $prefix $key }}
@@ -31,16 +34,19 @@ Messages print tenant text with %+.80q, which truncates it and escapes it to ASC
 {{-   range splitList "," $text }}
 {{-     if has (trim .) $others }}
 {{-       $_ := set (get $peers $option) (trim .) true }}
+{{-     else if and (ne (trim .) $values.tenant) (regexMatch "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$" (trim .)) }}
+{{-       $_ := set $missing (print $option "/" (trim .)) true }}
+{{-       $warnings = append $warnings (printf "%s: tenant %q does not exist, so this entry is ignored" $key (trim .)) }}
 {{-     else }}
 {{-       $errors = append $errors (printf "%s: %+.80q is not the name of another tenant" $key (trim .)) }}
 {{-     end }}
 {{-   end }}
 {{- end }}
 {{- $shareWith := get $peers "share-with" | keys | sortAlpha }}
-{{- if and $shareWith (eq $access "read") }}
+{{- if and (hasKey $account.annotations (print $prefix "share-with")) (eq $access "read") }}
 {{-   $errors = append $errors (printf "%sshare-with requires write access" $prefix) }}
 {{- end }}
-{{- $result := dict "name" $account.name "namespace" $account.namespace "errors" $errors }}
+{{- $result := dict "name" $account.name "namespace" $account.namespace "errors" $errors "warnings" $warnings "missingPeers" $missing }}
 {{- if not $errors }}
 {{-   $_ := set $result "access" $access }}
 {{-   $_ := set $result "role" (printf "%s.%s.%s" $values.tenant $account.namespace $account.name) }}
@@ -58,6 +64,7 @@ Messages print tenant text with %+.80q, which truncates it and escapes it to ASC
 {{- $entries := get $deployment.annotations $key | splitList "," }}
 {{- $unknown := omit $deployment.annotations $key | keys | sortAlpha }}
 {{- $errors := list }}
+{{- $warnings := list }}
 {{- $secrets := dict }}
 {{- if $unknown }}
 {{-   $errors = list (printf "unknown annotation %s; use secrets" (first $unknown)) }}
@@ -84,10 +91,12 @@ Messages print tenant text with %+.80q, which truncates it and escapes it to ASC
 {{-       $_ := set $secrets $name (dict "suffix" "" "key" (print $account.path "/" (last $parts))) }}
 {{-     else if has (index $parts 1) $account.readFrom }}
 {{-       $_ := set $secrets $name (dict "suffix" ".shared" "key" (printf "%s/%s/%s" (index $parts 1) $values.tenant (last $parts))) }}
+{{-     else if hasKey $account.missingPeers (print "read-from/" (index $parts 1)) }}
+{{-       $warnings = append $warnings (printf "%s: tenant %q does not exist, so %+.80q is ignored" $key (index $parts 1) (first $parts)) }}
 {{-     else }}
 {{-       $errors = append $errors (printf "%s: tenant %+.80q is not in the ServiceAccount's read-from annotation" $key (index $parts 1)) }}
 {{-     end }}
 {{-   end }}
 {{- end }}
-{{- dict "errors" $errors "secrets" $secrets | toJson }}
+{{- dict "errors" $errors "warnings" $warnings "secrets" $secrets | toJson }}
 {{- end }}
