@@ -14,5 +14,5 @@ func (e *Engine) Assess(owner apply.Owner, live manifest.Set, recorded health.Re
 	if e.Now != nil {
 		now = e.Now
 	}
-	return recorded.Assess(live, e.Cluster.Pods(owner), now())
+	return health.Assess(live, e.Cluster.Pods(owner), recorded, now())
 }

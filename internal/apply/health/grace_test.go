@@ -64,7 +64,7 @@ conditions: [{type: Progressing, status: "True", reason: NewReplicaSetAvailable,
 		if tc.recheck > 0 {
 			recheck = now.Add(tc.recheck)
 		}
-		got := health.Assess(applytest.Parse(t, tc.live), tc.pods, nil, now)
+		got := health.Assess(applytest.Parse(t, tc.live), tc.pods, health.Recorded{}, now)
 		if got.State != tc.state || !strings.Contains(got.Reason, tc.reason) || !got.RecheckAt.Equal(recheck) {
 			t.Errorf("%s: got state %v, reason %q, recheck at %v", name, got.State, got.Reason, got.RecheckAt)
 		}

@@ -45,14 +45,9 @@ type Recorded struct {
 	Jobs       []v1alpha1.JobRun
 }
 
-// Assess is Recorded.Assess for a status that records only Jobs.
-func Assess(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, now time.Time) Status {
-	return Recorded{Jobs: recorded}.Assess(live, pods, now)
-}
-
 // Assess computes the health of the live Deployments and Jobs. The reason comes from the first object in the worst
 // state; a Job counts only if it failed or cannot run. pods is optional.
-func (recorded Recorded) Assess(live manifest.Set, pods []*corev1.Pod, now time.Time) Status {
+func Assess(live manifest.Set, pods []*corev1.Pod, recorded Recorded, now time.Time) Status {
 	var h Status
 	grace := &gracePeriods{now: now}
 	for _, o := range live.InApplyOrder() {

@@ -123,7 +123,7 @@ func TestAssess_Deployments(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			live := applytest.Parse(t, tc.live)
 			want := health.Status{State: tc.state, Reason: tc.reason, Components: tc.comps}
-			if d := cmp.Diff(want, health.Assess(live, nil, nil, now)); d != "" {
+			if d := cmp.Diff(want, health.Assess(live, nil, health.Recorded{}, now)); d != "" {
 				t.Error(d)
 			}
 		})

@@ -105,7 +105,7 @@ func TestAssess_Jobs(t *testing.T) {
 				live = applytest.Parse(t, tc.live)
 			}
 			want := health.Status{State: tc.state, Reason: tc.reason, Jobs: tc.jobs}
-			if d := cmp.Diff(want, health.Assess(live, tc.pods, tc.remembered, now)); d != "" {
+			if d := cmp.Diff(want, health.Assess(live, tc.pods, health.Recorded{Jobs: tc.remembered}, now)); d != "" {
 				t.Error(d)
 			}
 		})
@@ -131,5 +131,67 @@ func TestMarkWaiting(t *testing.T) {
 	}
 	if want := []string{"a Waiting", "b Waiting", "c Complete"}; !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
+	}
+}
+
+// Each step sees only the objects of its moment and the status of the step before, like a restarted operator.
+func TestAssess_JobKeepsItsCause(t *testing.T) {
+	const (
+		exit7     = "container w exited with code 7"
+		noCommand = "RunContainerError: container w cannot be started: command not found in the image"
+		exceeded  = "BackoffLimitExceeded: "
+		failing   = `conditions: [{type: FailureTarget, status: "True"}]`
+	)
+	of := func(status string) *corev1.Pod { return health.SlimPod(podOf(t, "Job", "j", status)) }
+	notStarted := of("phase: Failed\ncontainerStatuses: [{name: w, state: {terminated: {exitCode: 128, reason: StartError, message: 'stat /c4n4ry: no such file or directory'}}}]")
+	running := of("phase: Running\ncontainerStatuses: [{name: w, state: {running: {}}}]")
+	restarted := of("containerStatuses: [{name: w, restartCount: 1, state: {running: {}}, lastState: {terminated: {exitCode: 7, message: c4n4ry}}}]")
+	crashing := of("containerStatuses: [{name: w, restartCount: 2, state: {terminated: {exitCode: 7}}}]")
+	killed := deletedAgo(of("phase: Failed\ncontainerStatuses: [{name: w, state: {terminated: {exitCode: 137}}}]"), 1)
+	type step struct {
+		status string
+		pods   pods
+		state  health.State
+		reason string
+	}
+	for name, steps := range map[string][]step{
+		"the command is missing": {
+			{"active: 1", pods{notStarted}, health.Degraded, noCommand},
+			{"failed: 1, active: 1", pods{notStarted, of(waitingStatus("ContainerCreating", ""))}, health.Degraded, noCommand},
+			{backoffExceeded, pods{notStarted, notStarted}, health.Degraded, exceeded + noCommand},
+			{backoffExceeded, nil, health.Degraded, exceeded + noCommand},
+		},
+		"a retry starts": {
+			{"failed: 1, active: 1", pods{notStarted, running}, health.Ready, noCommand},
+			{complete, pods{notStarted}, health.Ready, ""},
+		},
+		"the controller deletes a restarting pod": {
+			{"active: 1", pods{restarted}, health.Ready, exit7},
+			{"active: 1", pods{crashing}, health.Ready, "CrashLoopBackOff: " + exit7 + " repeatedly: run zae addon logs example j"},
+			{failing, pods{killed}, health.Degraded, "CrashLoopBackOff: " + exit7 + " repeatedly: run zae addon logs example j"},
+			{backoffExceeded, nil, health.Degraded, exceeded + exit7},
+			{backoffExceeded, nil, health.Degraded, exceeded + exit7},
+		},
+		"before the first reconcile": {
+			{backoffExceeded, pods{health.FinalState(restarted)}, health.Degraded, exceeded + exit7},
+			{backoffExceeded, nil, health.Degraded, exceeded + exit7},
+		},
+		"a problem that has passed": {
+			{"active: 1", pods{of(unschedulableStatus(""))}, health.Ready, "Unschedulable: no node is available"},
+			{"active: 1", pods{running}, health.Ready, ""},
+			{backoffExceeded, pods{killed}, health.Degraded, "BackoffLimitExceeded"},
+		},
+		"an eviction": {
+			{backoffExceeded, pods{of(evictedStatus(emptyDirMessage, 1))}, health.Degraded, exceeded + emptyDirReason},
+		},
+	} {
+		var recorded health.Recorded
+		for i, s := range steps {
+			h := health.Assess(applytest.Parse(t, job("j", "", s.status)), s.pods, recorded, now)
+			if h.State != s.state || h.Jobs[0].Reason != s.reason {
+				t.Errorf("%s, step %d: got state %v, reason %q; want %v, %q", name, i, h.State, h.Jobs[0].Reason, s.state, s.reason)
+			}
+			recorded.Jobs = h.Jobs
+		}
 	}
 }

@@ -385,6 +385,7 @@ var createErrors = []pattern{
 	{[]string{"security context constraint"}, "rejected by OpenShift's security context constraints: check runAsUser and fsGroup"},
 	{[]string{"failed calling webhook"}, "an admission webhook is unavailable"},
 	{[]string{"denied the request"}, "rejected by an admission webhook"},
+	{[]string{"validatingadmissionpolicy"}, "rejected by a ValidatingAdmissionPolicy"},
 	{[]string{"usage per", "cpu max limit", "memory max limit"}, "rejected by a LimitRange"},
 	{[]string{"is being terminated"}, "the namespace is being deleted"},
 }

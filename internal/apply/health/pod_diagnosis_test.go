@@ -94,6 +94,7 @@ func TestAssess_PodProblems(t *testing.T) {
 		"a runtime that fails":            {waitingStatus("CreateContainerError", "c4n4ry"), installing, "CreateContainerError: container w cannot be started: see the pod's events"},
 		"a command that is missing":       {waitingStatus("RunContainerError", `exec: "c4n4ry": executable file not found in $PATH`), degraded, noStart},
 		"the same, between two starts":    {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, " + never + "}]", degraded, noStart},
+		"a subPath that is missing":       {waitingStatus("RunContainerError", `error mounting "c4n4ry" to rootfs: no such file or directory`), degraded, "RunContainerError: container w cannot be started: a volume cannot be mounted"},
 		"a crash loop":                    {"containerStatuses: [{name: w, restartCount: 2, state: {waiting: {reason: CrashLoopBackOff, message: c4n4ry}}, " + ended + "}]", installing, crash},
 		"a crash loop, just crashed":      {"containerStatuses: [{name: w, restartCount: 4, state: {terminated: {exitCode: 3}}}]", installing, crash},
 		"a crash loop, just restarted":    {"containerStatuses: [{name: w, restartCount: 2, state: {running: {}}, " + ended + "}]", installing, crash},
@@ -127,7 +128,7 @@ func TestAssess_PodProblems(t *testing.T) {
 			live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))
 			p := pod(t, tc.status)
 			for which, p := range map[string]*corev1.Pod{"as it is": p, "slim": health.SlimPod(p), "slim twice": health.SlimPod(health.SlimPod(p))} {
-				h := health.Assess(live, []*corev1.Pod{p}, nil, now)
+				h := health.Assess(live, []*corev1.Pod{p}, health.Recorded{}, now)
 				if h.State != tc.state || h.Reason != "Deployment/d: "+tc.reason || h.Components[0].Reason != tc.reason {
 					t.Errorf("%s: %v, %s, want %v, %s", which, h.State, h.Reason, tc.state, tc.reason)
 				}
@@ -136,7 +137,7 @@ func TestAssess_PodProblems(t *testing.T) {
 				}
 			}
 			p.DeletionTimestamp = &metav1.Time{}
-			if h := health.Assess(live, []*corev1.Pod{p}, nil, now); h.State != installing || h.Reason != "Deployment/d: "+waits {
+			if h := health.Assess(live, []*corev1.Pod{p}, health.Recorded{}, now); h.State != installing || h.Reason != "Deployment/d: "+waits {
 				t.Errorf("being deleted: %v, %s", h.State, h.Reason)
 			}
 		})
@@ -146,7 +147,7 @@ func TestAssess_PodProblems(t *testing.T) {
 // Normal startup steps are reported only after the progress deadline.
 func TestAssess_ExplainsExceededDeadline(t *testing.T) {
 	past := strings.NewReplacer(`"True"`, `"False"`, "ReplicaSetUpdated", "ProgressDeadlineExceeded").Replace(rolling)
-	h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", past)), []*corev1.Pod{pod(t, "containerStatuses: [{name: w, state: {running: {}}}]")}, nil, now)
+	h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", past)), []*corev1.Pod{pod(t, "containerStatuses: [{name: w, state: {running: {}}}]")}, health.Recorded{}, now)
 	if want := "Deployment/d: ProgressDeadlineExceeded: 0 of 1 pods available, container w is running but not ready"; h.Reason != want || h.State != health.Degraded {
 		t.Errorf("%v, %s", h.State, h.Reason)
 	}
@@ -160,17 +161,17 @@ func TestAssess_OnlyCurrentReplicaSet(t *testing.T) {
 		"a Job's":                    podOf(t, "Job", "d-1", broken),
 		"a pod without a controller": {Status: pod(t, broken).Status},
 	} {
-		h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", rolling)), []*corev1.Pod{p}, nil, now)
+		h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", rolling)), []*corev1.Pod{p}, health.Recorded{}, now)
 		if h.State != health.Installing {
 			t.Errorf("%s: %v, %s", name, h.State, h.Reason)
 		}
 	}
 	unnamed := strings.Replace(rolling, `"d-1"`, "it", 1)
-	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", unnamed)), []*corev1.Pod{podOf(t, "ReplicaSet", "d-0", broken)}, nil, now); h.State != health.Degraded {
+	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", unnamed)), []*corev1.Pod{podOf(t, "ReplicaSet", "d-0", broken)}, health.Recorded{}, now); h.State != health.Degraded {
 		t.Errorf("a Deployment that does not name its ReplicaSet: %v, %s", h.State, h.Reason)
 	}
 	ready := "observedGeneration: 2, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1"
-	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", ready)), []*corev1.Pod{pod(t, broken)}, nil, now); h.State != health.Ready {
+	if h := health.Assess(applytest.Parse(t, deployment("d", "replicas: 1", ready)), []*corev1.Pod{pod(t, broken)}, health.Recorded{}, now); h.State != health.Ready {
 		t.Errorf("all available, and one pod too many: %v, %s", h.State, h.Reason)
 	}
 }
@@ -181,12 +182,12 @@ func TestAssess_IgnoresPodOrder(t *testing.T) {
 		pod(t, waitingStatus("ErrImagePull", "")), pod(t, "containerStatuses: [{name: w, state: {running: {}}}]"), pod(t, "{}"),
 	}
 	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))
-	want := health.Assess(live, pods, nil, now)
+	want := health.Assess(live, pods, health.Recorded{}, now)
 	if want.Reason != "Deployment/d: CreateContainerConfigError: container w: Secret a not found" {
 		t.Errorf("not the worst problem: %s", want.Reason)
 	}
 	slices.Reverse(pods)
-	if d := cmp.Diff(want, health.Assess(live, pods, nil, now)); d != "" {
+	if d := cmp.Diff(want, health.Assess(live, pods, health.Recorded{}, now)); d != "" {
 		t.Error(d)
 	}
 }
@@ -230,6 +231,9 @@ func TestPodChanged(t *testing.T) {
 		"stuck, and gone":                             {pulling, nil, true},
 		"new and stuck":                               {nil, pulling, true},
 		"stuck, and being deleted":                    {pulling, deleted(pulling), true},
+		"an old pod that has terminated":              {deleted(running), nil, true},
+		"an evicted pod":                              {running, pod(t, evictedStatus(emptyDirMessage, 1)), true},
+		"a pod that loses readiness":                  {running, podAged(t, "d-1", 60, readiness("False", 1)), true},
 		"a new pod of a Job":                          {nil, active, false},
 		"a pod of a Job that completed":               {active, succeeded, true}, // the Job may be gone
 		"a pod of a Job that failed":                  {active, failed, true},
@@ -249,7 +253,7 @@ func TestAssess_WaitsForOwnPVC(t *testing.T) {
 	t.Parallel()
 	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling)+"\n---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: own}\n")
 	for claim, want := range map[string]health.State{"own": health.Installing, "media": health.Degraded} {
-		h := health.Assess(live, []*corev1.Pod{pod(t, unschedulableStatus(`persistentvolumeclaim "`+claim+`" not found`))}, nil, now)
+		h := health.Assess(live, []*corev1.Pod{pod(t, unschedulableStatus(`persistentvolumeclaim "`+claim+`" not found`))}, health.Recorded{}, now)
 		if h.State != want {
 			t.Errorf("%s: %v, %s", claim, h.State, h.Reason)
 		}

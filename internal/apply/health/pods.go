@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -167,6 +168,19 @@ func PodChanged(before, after *corev1.Pod) bool {
 	terminated := wasTerminating && (after == nil || hasStopped(after))
 	jobPodStopped := object.ActiveJob(before) != "" && object.ActiveJob(after) == ""
 	return reportable(before) != reportable(after) || lostReadiness(before) != lostReadiness(after) || terminated || jobPodStopped
+}
+
+// FinalState returns a stopped copy of a deleted pod if it explains an eviction or a Job's failure, and nil otherwise.
+func FinalState(deleted *corev1.Pod) *corev1.Pod {
+	p := deleted.DeepCopy()
+	p.DeletionTimestamp = cmp.Or(p.DeletionTimestamp, &metav1.Time{})
+	if reportable(p) == (problem{}) {
+		return nil
+	}
+	if !hasStopped(p) {
+		p.Status.Phase = corev1.PodFailed
+	}
+	return p
 }
 
 // reportable returns the pod's problem unless it is a normal part of starting up.

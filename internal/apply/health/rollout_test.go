@@ -74,7 +74,7 @@ func (tc rolloutCase) check(t *testing.T, recorded health.Recorded) {
 		slim = append(pods{health.SlimPod(p)}, slim...)
 	}
 	for _, list := range []pods{tc.pods, slim} {
-		h := recorded.Assess(applytest.Parse(t, tc.live), list, now)
+		h := health.Assess(applytest.Parse(t, tc.live), list, recorded, now)
 		if got := h.Components[0].Reason; h.State != tc.state || got != tc.reason {
 			t.Errorf("got state %v, reason %q; want %v, %q", h.State, got, tc.state, tc.reason)
 		}

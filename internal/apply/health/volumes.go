@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -38,7 +39,9 @@ func diagnoseStartup(podSpec map[string]any, pods []*corev1.Pod, live manifest.S
 		}
 	}
 	slow := func(p *corev1.Pod) bool {
-		return isBeingCreated(p) && p.Status.StartTime != nil && grace.expired(p.Status.StartTime.Time, sandboxGrace)
+		// No event follows when the kubelet first reports the pod, so the check is scheduled before that.
+		since := cmp.Or(p.Status.StartTime, &p.CreationTimestamp).Time
+		return diagnose(p, nil).severity <= starting && grace.expired(since, sandboxGrace) && p.Status.StartTime != nil
 	}
 	if !slices.ContainsFunc(pending, slow) {
 		return problem{}
@@ -48,11 +51,6 @@ func diagnoseStartup(podSpec map[string]any, pods []*corev1.Pod, live manifest.S
 		text += "check " + strings.Join(slices.Compact(foreign), ", ") + " and "
 	}
 	return transient(slowStart, text+"see the pod's events")
-}
-
-// isBeingCreated reports whether p is on a node and none of its containers reports a problem.
-func isBeingCreated(p *corev1.Pod) bool {
-	return len(p.Status.ContainerStatuses) > 0 && diagnose(p, nil).severity == starting
 }
 
 // volumeSource is a ConfigMap or Secret that a volume requires.

@@ -33,6 +33,7 @@ type podWatch struct {
 	synced   chan struct{}                                  // closed after the first sync or denial
 	syncOnce sync.Once
 	running  sync.WaitGroup
+	deleted  deletedPods
 }
 
 const podWatchRetry = 5 * time.Second
@@ -48,7 +49,7 @@ func newPodWatch(s *operator.Shard) (*podWatch, error) {
 	return &podWatch{client: c, shard: s, synced: make(chan struct{})}, nil
 }
 
-// list returns an addon's cached pods. Callers must not modify them.
+// list returns an addon's cached pods, and deleted ones that explain a failure. Callers must not modify them.
 func (w *podWatch) list(namespace, addon string) []*corev1.Pod {
 	informer := w.informer.Load()
 	if informer == nil {
@@ -58,7 +59,7 @@ func (w *podWatch) list(namespace, addon string) []*corev1.Pod {
 	if err != nil {
 		return nil // only fails for an unknown index
 	}
-	pods := make([]*corev1.Pod, 0, len(items))
+	pods := w.deleted.list(namespace, addon)
 	for _, item := range items {
 		if p, ok := item.(*corev1.Pod); ok {
 			pods = append(pods, p)
@@ -136,7 +137,7 @@ func (w *podWatch) watch(ctx context.Context, q queue) {
 			toolscache.DefaultWatchErrorHandler(ctx, r, err)
 		}
 	})
-	_, _ = informer.AddEventHandler(podEvents(q))
+	_, _ = informer.AddEventHandler(w.handler(q))
 	var running sync.WaitGroup
 	running.Go(func() { informer.RunWithContext(ctx) })
 	if toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
@@ -179,7 +180,7 @@ func slim(item any) (any, error) {
 	return item, nil
 }
 
-func podEvents(q queue) toolscache.ResourceEventHandler {
+func (w *podWatch) handler(q queue) toolscache.ResourceEventHandler {
 	pod := func(item any) *corev1.Pod {
 		if last, ok := item.(toolscache.DeletedFinalStateUnknown); ok {
 			item = last.Obj
@@ -200,7 +201,12 @@ func podEvents(q queue) toolscache.ResourceEventHandler {
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc:    func(item any) { changed(nil, pod(item)) },
 		UpdateFunc: func(before, after any) { changed(pod(before), pod(after)) },
-		DeleteFunc: func(item any) { changed(pod(item), nil) },
+		DeleteFunc: func(item any) {
+			if p := pod(item); p != nil {
+				w.deleted.add(p)
+				changed(p, nil)
+			}
+		},
 	}
 }
 
