@@ -1,4 +1,4 @@
-# testbed.zaentrum.io/fault=fail: a Job's pod exits with code 1 after a second.
+# testbed.zaentrum.io/fault=fail with restartPolicy Never: a Job's pod exits with code 1 after a second.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -11,7 +11,7 @@ spec:
     matchExpressions:
     - jq: {key: '.metadata.deletionTimestamp', operator: DoesNotExist}
     - jq: {key: '.metadata.annotations["testbed.zaentrum.io/fault"]', operator: In, values: [fail]}
-    - jq: {key: '.metadata.ownerReferences.[].kind', operator: In, values: [Job]}
+    - jq: {key: '.spec.restartPolicy', operator: In, values: [Never]}
     - jq: {key: '.status.phase', operator: In, values: [Running]}
   delay:
     durationMilliseconds: 1000

@@ -10,7 +10,9 @@ spec:
   selector:
     matchExpressions:
     - jq: {key: '.metadata.deletionTimestamp', operator: DoesNotExist}
-    - jq: {key: '.metadata.annotations["testbed.zaentrum.io/fault"]', operator: NotIn, values: [image-pull, crash-loop, never-ready, root-image, missing-key]}
+    - jq: {key: '.metadata.annotations["testbed.zaentrum.io/fault"]', operator: NotIn, values: [image-pull, crash-loop, never-ready, root-image, missing-key, mount, no-command]}
+    # A failing Job's containers start only once.
+    - jq: {key: 'select(.metadata.annotations["testbed.zaentrum.io/fault"] == "fail") | .status.containerStatuses', operator: DoesNotExist}
     - jq: {key: '.status.phase', operator: In, values: [Pending, Running]}
     - jq:
         key: '.status.conditions.[] | select(.type == "Ready") | .status'
