@@ -106,7 +106,7 @@ var stalls = []stall{
 	{name: "no-node", container: "resources: {requests: {cpu: 5000}}", phase: "Installing", reason: "no node is available: not enough cpu"},
 
 	{name: "quota", container: "resources: {requests: {ephemeral-storage: 2Mi}}", phase: "Degraded", reason: "quota stalls exceeded (requests.ephemeral-storage)"},
-	{name: "limit-range", container: "resources: {limits: {memory: 2Gi}}", phase: "Degraded", reason: "rejected by a LimitRange"},
+	{name: "limit-range", container: "resources: {limits: {memory: 32Gi}}", phase: "Degraded", reason: "rejected by a LimitRange"},
 	{name: "policy", phase: "Degraded", reason: "rejected by a ValidatingAdmissionPolicy"},
 	{name: "webhook-down", phase: "Installing", reason: "an admission webhook is unavailable"},
 	{name: "paused", spec: "paused: true", phase: "Degraded", reason: "DeploymentPaused"},
@@ -164,7 +164,7 @@ spec: {hard: {requests.ephemeral-storage: 1Mi}}
 apiVersion: v1
 kind: LimitRange
 metadata: {name: stalls}
-spec: {limits: [{type: Container, max: {memory: 1Gi}, defaultRequest: {memory: 1Mi}}]}
+spec: {limits: [{type: Container, max: {memory: 16Gi}, defaultRequest: {memory: 1Mi}}]}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
