@@ -91,7 +91,7 @@ var stalls = []stall{
 	},
 	{
 		name: "evicted-cleanly", pod: stallFullDisk, container: stallMount + `command: [sh, -c, "` + stallFill + `trap 'exit 0' TERM; sleep 3600 & wait"]`,
-		phase: "Degraded", reason: "Evicted: the pod exceeded an emptyDir or ephemeral-storage limit", once: true,
+		phase: "Degraded", reason: "Evicted: ", once: true, // the kubelet keeps the cause only if it has to kill the container
 	},
 
 	{
