@@ -109,8 +109,9 @@ func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (er
 		return r.keepData(ctx, a)
 	case controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData):
 		return r.deleteData(ctx, a, !keepValues)
+	default: // a client that sets the values finalizer may have replaced the whole list
+		return r.deleteData(ctx, a, false)
 	}
-	return nil
 }
 
 // hasPlatform reports whether the namespace has a platform that is not being deleted.

@@ -177,9 +177,3 @@ func (keep retention) record(r *cluster.Resource) (changed bool) {
 	}
 	return controllerutil.RemoveFinalizer(r.Object, v1alpha1.FinalizerValues) || changed
 }
-
-// deleteResource is deleteAddon for a caller that leaves keepData to the annotation.
-func (s *Service) deleteResource(ctx context.Context, name string, keepValues bool, generation *int64) (bool, error) {
-	deleted, err := s.deleteAddon(ctx, name, deletion{keepValues: keepValues, generation: generation})
-	return deleted != nil, err
-}
