@@ -125,7 +125,11 @@ func (h *harness) checkDecorations() {
 			}
 		}
 		h.must(json.Unmarshal([]byte(h.get(object, "@")), &o))
-		if len(o.Metadata.OwnerReferences) != 1 || o.Metadata.OwnerReferences[0].UID != uid || !o.Metadata.OwnerReferences[0].Controller {
+		if o.Kind == "PersistentVolumeClaim" {
+			if owner := h.get(object, `.metadata.annotations.zaentrum\.io/owner`); len(o.Metadata.OwnerReferences) > 0 || owner != uid+"/"+o.Metadata.Name {
+				h.Errorf("%s: owner annotation %q and references %+v", object, owner, o.Metadata.OwnerReferences)
+			}
+		} else if len(o.Metadata.OwnerReferences) != 1 || o.Metadata.OwnerReferences[0].UID != uid || !o.Metadata.OwnerReferences[0].Controller {
 			h.Errorf("%s: owner references %+v", object, o.Metadata.OwnerReferences)
 		}
 		for label, want := range map[string]string{
@@ -246,7 +250,7 @@ func TestKeepValues_ForegroundDeletion(t *testing.T) {
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
 	h.eventually("the operator releases the values Secrets", func() bool {
-		return h.get("zaddon/example", ".metadata.finalizers") != "" &&
+		return h.hasValuesFinalizer() &&
 			h.get("secret/zaentrum-addon-example-generated", ".metadata.ownerReferences") == ""
 	})
 	h.kubectl("delete", "zaddon", "example", "--cascade=foreground")
@@ -346,9 +350,6 @@ spec:
 	h.eventually("the addon is registered", func() bool {
 		return h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/example", nil)["registered"] == true
 	})
-	if got := h.get("secret/zaentrum-addon-example-values", ".metadata.ownerReferences[0].name"); got != "example" {
-		t.Errorf("the values Secret was not adopted: %q", got)
-	}
 	// An unlabelled Secret is refused even if it is optional. Deployed objects are kept.
 	h.kubectl("patch", "zaddon", "example", "--type=json", "-p",
 		`[{"op":"add","path":"/spec/valuesFrom/-","value":{"kind":"Secret","name":"zaentrum-addon-example-other","valuesKey":"worker.logLevel","targetPath":"worker.logLevel","optional":true}}]`)
@@ -358,6 +359,10 @@ spec:
 	}
 	if n := len(h.owned("example")); n < 8 {
 		t.Errorf("only %d deployed objects are left", n)
+	}
+	h.kubectl("delete", "zaddon", "example")
+	if h.get("secret/zaentrum-addon-example-values", ".metadata.name") != "" {
+		t.Error("the values Secret was not deleted with the addon")
 	}
 }
 

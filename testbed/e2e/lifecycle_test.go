@@ -143,8 +143,9 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 	d.kubectl("annotate", "zaddon/archive", "zaentrum.io/adopt-")
 	d.waitPhase("archive", "PlanFailed")
 	d.run(0, "adopt archive --yes", "adopt PersistentVolumeClaim/archive", "resource-policy")
-	if got := d.get("pvc/archive", ".metadata.uid} {.metadata.ownerReferences[0].name"); got != uid+" archive" {
-		d.Errorf("UID and owner = %q, want %s archive", got, uid)
+	want := uid + " " + d.get("zaddon/archive", ".metadata.uid") + "/archive"
+	if got := d.get("pvc/archive", `.metadata.uid} {.metadata.annotations.zaentrum\.io/owner`); got != want {
+		d.Errorf("UID and owner = %q, want %s", got, want)
 	}
 	if got := d.get("zaddon/archive", ".metadata.annotations"); strings.Contains(got, "zaentrum.io/adopt") {
 		d.Errorf("the annotation was left behind: %s", got)

@@ -151,6 +151,10 @@ func (w *model) diffAddon(m *modelAddon, s *snapshot, expected map[string]bool) 
 	}
 	r, ok := s.resources[m.name]
 	phase := map[bool]string{true: "Planned", false: "Ready"}[m.suspended]
+	var finalizers []string
+	if m.applied != nil { // it has a PVC
+		finalizers = []string{"zaentrum.io/addon-data"}
+	}
 	switch {
 	case !ok:
 		return "the resource is gone"
@@ -158,7 +162,7 @@ func (w *model) diffAddon(m *modelAddon, s *snapshot, expected map[string]bool) 
 		return "the resource's UID changed"
 	case r.Status.Phase != phase || r.Status.ObservedGeneration != r.Metadata.Generation:
 		return fmt.Sprintf("phase %s at generation %d of %d, want %s: %s", r.Status.Phase, r.Status.ObservedGeneration, r.Metadata.Generation, phase, r.Status.Message)
-	case len(r.Metadata.Finalizers) > 0 || r.Metadata.DeletionTimestamp != nil:
+	case !slices.Equal(r.Metadata.Finalizers, finalizers) || r.Metadata.DeletionTimestamp != nil:
 		return fmt.Sprintf("it has finalizers %v", r.Metadata.Finalizers)
 	case m.applied != nil && r.Status.LastAppliedChart.Version != m.applied.version:
 		return fmt.Sprintf("last applied version = %q, want %s", r.Status.LastAppliedChart.Version, m.applied.version)
@@ -169,7 +173,12 @@ func (w *model) diffAddon(m *modelAddon, s *snapshot, expected map[string]bool) 
 		if o == nil || o.GetDeletionTimestamp() != nil {
 			return id + " is missing"
 		}
-		if refs := o.GetOwnerReferences(); len(refs) != 1 || refs[0].UID != m.uid || refs[0].Controller == nil || !*refs[0].Controller {
+		refs := o.GetOwnerReferences()
+		owned := ownedByOnly(refs, m.uid) && metav1.GetControllerOf(o) != nil
+		if id == "PersistentVolumeClaim/"+o.GetName() {
+			owned = len(refs) == 0 && o.GetAnnotations()["zaentrum.io/owner"] == string(m.uid)+"/"+o.GetName()
+		}
+		if !owned {
 			return fmt.Sprintf("%s has owners %v", id, refs)
 		}
 	}
@@ -211,7 +220,8 @@ func (w *model) diffSecrets(m *modelAddon, s *snapshot, expected map[string]bool
 		switch {
 		case !ok || secret.DeletionTimestamp != nil:
 			return nil, "Secret " + name + " is gone"
-		case !m.kept[name] && !ownedByOnly(secret.OwnerReferences, m.uid):
+		case m.applied != nil && len(secret.OwnerReferences) > 0, // the data finalizer deletes it
+			m.applied == nil && !m.kept[name] && !ownedByOnly(secret.OwnerReferences, m.uid):
 			return nil, fmt.Sprintf("Secret %s has owners %v", name, secret.OwnerReferences)
 		}
 		return &secret, ""

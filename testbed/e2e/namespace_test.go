@@ -34,11 +34,19 @@ func (h *harness) namespacePhase() string {
 	return h.get("namespace/"+h.Namespace, ".status.phase")
 }
 
-// An addon has no finalizer by default, so deleting its namespace needs no operator.
+func (h *harness) hasValuesFinalizer() bool {
+	return strings.Contains(h.get("zaddon/example", ".metadata.finalizers"), "zaentrum.io/addon-values")
+}
+
+// An addon without PVCs has no finalizer by default, so deleting its namespace needs no operator.
 func TestNamespaceDeletion_OperatorStopped(t *testing.T) {
 	h := newHarness(t)
 	h.login()
-	h.zae(0, h.addArgs("--yes", "--wait")...)
+	h.push("stateless", "1.0.0", map[string]string{
+		"templates/service.yaml": "apiVersion: v1\nkind: Service\nmetadata: {name: stateless}\nspec: {selector: {app: stateless}, ports: [{port: 80}]}\n",
+	})
+	h.zae(0, "addon", "add", h.ref("stateless"), "--version", "1.0.0", "--yes")
+	h.waitPhase("stateless", "Ready")
 	if err := h.Operator.Stop(); err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +61,7 @@ func TestNamespaceDeletion_FinalizerNeedsOperator(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the finalizer is added", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
+	h.eventually("the finalizer is added", h.hasValuesFinalizer)
 	if err := h.Operator.Stop(); err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +88,7 @@ func TestKeepValues_EveryCascadeMode(t *testing.T) {
 		values := h.get("zaddon/example", ".spec.valuesFrom[0].name")
 		key := h.get("secret/zaentrum-addon-example-generated", ".data.config\\.key")
 		h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-		h.eventually("the finalizer is added", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
+		h.eventually("the finalizer is added", h.hasValuesFinalizer)
 		h.kubectl("delete", "zaddon", "example", "--cascade="+cascade, "--timeout=60s")
 		left := h.owned("example")
 		if cascade == "orphan" {
@@ -109,7 +117,7 @@ func TestNamespaceDeletion_RemovesFinalizer(t *testing.T) {
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.kubectl("annotate", "zaddon", "example", "zaentrum.io/keep-values=true")
-	h.eventually("the finalizer is added", func() bool { return h.get("zaddon/example", ".metadata.finalizers") != "" })
+	h.eventually("the finalizer is added", h.hasValuesFinalizer)
 	h.waitIdle(0) // it will have only seconds to react
 	h.deleteNamespace("the operator runs")
 }
