@@ -61,7 +61,8 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 		return d.keepRunning()
 	}
 	d.step("Remove the addon and the database")
-	d.zae("addon", "remove", "example", "--yes", "--wait")
+	d.zae("addon", "remove", "example", "--yes")
+	d.waitFor("delete", "zaddon/example")
 	d.zae("service", "delete", "postgres/main", "--yes", "--wait")
 	if d.err == nil {
 		fmt.Println("\ndemo: done; make demo REAL=1 KEEP=1 leaves the addon running for a browser")
