@@ -38,6 +38,12 @@ var notRedacted = map[string]string{
 	"History.ValuesFrom.Name":       "copied from the spec for rollback",
 	"History.ValuesFrom.ValuesKey":  "copied from the spec for rollback",
 	"History.ValuesFrom.TargetPath": "copied from the spec for rollback",
+	"History.Sources.Kind":          "copied from the spec for rollback",
+	"History.Sources.Name":          "copied from the spec for rollback",
+	"History.Sources.Digest":        "a digest; compared with others",
+	"History.Sources.State":         "a constant",
+	"History.ValuesConfigMaps":      "the addon's name and a digest",
+	"History.ChangedBy":             "a user name, which is not derived from values",
 	"Plan.Chart.Requested.Ref":      "copied from the spec for comparison",
 	"Plan.Chart.Requested.Version":  "copied from the spec for comparison",
 	"Plan.Chart.Requested.Digest":   "a digest; compared with others",
@@ -74,6 +80,7 @@ func TestRedact_EveryStatusField(t *testing.T) {
 			t.Errorf("%s holds the secret: %q", path, text)
 		case !leaks && exempt:
 			t.Errorf("%s is redacted, and should not be: %s", path, notRedacted[path])
+		case path == "History.ValuesDigest": // recomputed when the values are omitted
 		case leftOut[path]:
 			if text != "" {
 				t.Errorf("%s is %q, and should be left out", path, text)

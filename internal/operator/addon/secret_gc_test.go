@@ -141,9 +141,8 @@ func TestSecretGC_CountsFromLastReference(t *testing.T) {
 func TestSecretGC_KeepsDeployedSecret(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	a := h.create(h.exampleWithoutData(), v1alpha1.PhaseInstalling)
+	h.create(h.example(), v1alpha1.PhaseInstalling)
 	const runs, second, third = "zaentrum-addon-example-values-a", "zaentrum-addon-example-values-b", "zaentrum-addon-example-values-c"
-	h.waitAdopted(a, runs)
 	h.secret(second, "example", map[string]string{"database.url": canary})
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) {
 		a.Spec.Suspend = true
@@ -232,7 +231,7 @@ func TestSecretGC_RequiresPrefixAndLabel(t *testing.T) {
 	} {
 		foreign[name] = h.secret(name, label, map[string]string{"database.url": canary})
 	}
-	a := h.addon("example", "example", "1.2.0")
+	a := h.exampleWithoutData()
 	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(db)}
 	a = h.create(a, v1alpha1.PhaseInstalling)
 	h.waitAdopted(a, db)
@@ -283,7 +282,7 @@ func TestSecretGC_IgnoresKeptSecret(t *testing.T) {
 	h.advance(2*time.Hour, "example")
 	same("without an addon")
 
-	a := h.addon("example", "example", "1.2.0")
+	a := h.exampleWithoutData()
 	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from(kept)}
 	a = h.create(a, v1alpha1.PhaseInstalling)
 	h.waitCollected("example")
