@@ -264,6 +264,8 @@ spec:
 		}
 	}
 	r.deploy("upgrade --set size=2Gi --set level=debug")
+	// No driver expands the volume, and Kubernetes lets a request shrink until that has happened.
+	r.kubectl("patch", "pvc", r.name, "--subresource=status", "--type=merge", "-p", `{"status":{"capacity":{"storage":"2Gi"}}}`)
 	r.run(1, "upgrade --set size=1500Mi --yes", "cannot shrink")
 
 	r.deploy("rollback", "PersistentVolumeClaim/grown keeps its size of 2Gi")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/cache"
 
@@ -159,12 +160,16 @@ func (c *atomicController) observe(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	return seen, nil
 }
 
-// unhealthyReason returns the status message, or else names a Job that keeps a Ready addon from being healthy.
+// unhealthyReason explains why an addon is not healthy. It avoids the status message, which also lists pending deletions
+// that the rollback cancels.
 func unhealthyReason(a *v1alpha1.ZaentrumAddon) string {
 	for _, job := range a.Status.Jobs {
 		if a.Status.Phase == v1alpha1.PhaseReady && !v1alpha1.JobsFinished([]v1alpha1.JobRun{job}) {
 			return "Job " + job.Name + " has not finished"
 		}
+	}
+	if ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady); ready != nil {
+		return ready.Message
 	}
 	return a.Status.Message
 }
