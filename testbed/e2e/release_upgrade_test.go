@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,23 +10,153 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// TestUpgradeFromRelease installs addons with the released binary and RBAC rules, swaps in the current binary, and
-// then drives the current API with the released CLI.
-func TestUpgradeFromRelease(t *testing.T) {
+// The commits that upgrades are tested from.
+const (
+	firstRelease  = "4a91e65"
+	latestRelease = "4e9ff69"
+)
+
+// releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
+func releaseDir(t *testing.T, commit string) string {
+	t.Helper()
+	dir := filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-"+commit)
+	if _, err := os.Stat(filepath.Join(dir, "bin", "zae")); err != nil {
+		t.Fatalf("release %s is not built: run this test through make: %v", commit, err)
+	}
+	return dir
+}
+
+// upgradeHarness starts with the binary and the RBAC rules of a release.
+type upgradeHarness struct {
+	*harness
+	released string
+}
+
+func newUpgradeHarness(t *testing.T, commit string) *upgradeHarness {
+	t.Helper()
+	dir, link := releaseDir(t, commit), filepath.Join(t.TempDir(), "zae")
+	released := filepath.Join(dir, "bin", "zae")
+	if err := os.Symlink(released, link); err != nil {
+		t.Fatal(err)
+	}
+	o := options{binary: link, manifests: filepath.Join(dir, "deploy"), operatorArgs: []string{"--resync", "500ms"}}
+	return &upgradeHarness{newHarnessWith(t, o), released}
+}
+
+// use selects the binary of later CLI commands and server starts.
+func (h *upgradeHarness) use(binary string) {
+	h.Helper()
+	h.must(os.Remove(h.Binary()))
+	h.must(os.Symlink(binary, h.Binary()))
+}
+
+// upgrade restarts the operator and the API with the current binary, and waits until the operator is idle.
+func (h *upgradeHarness) upgrade() {
+	h.Helper()
+	h.use(zae)
+	for _, server := range []*testbed.Process{h.Operator, h.API} {
+		h.must(server.Stop())
+		h.must(server.Start(h.ctx))
+	}
+	h.eventually("the new operator has reconciled", func() bool { return h.reconciles() >= 10 })
+	h.waitIdle(4)
+}
+
+// metadata returns the name, the UID and one more metadata field of every object of the kinds.
+func (h *upgradeHarness) metadata(field string, kinds ...string) (lines string) {
+	h.Helper()
+	for _, kind := range kinds {
+		lines += kind + ": " + h.get(kind, "range .items[*]}{.metadata.name} {.metadata.uid} {.metadata."+field+"}; {end") + "\n"
+	}
+	return lines
+}
+
+// The operator charts are stand-ins, and CloudNativePG is a fake. The CRDs are the current ones from the start;
+// TestUpgradeFromRelease_Installation upgrades those too.
+func TestUpgradeFromRelease_Latest(t *testing.T) {
+	h := newUpgradeHarness(t, latestRelease)
+	services := h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
+	templates := h.startController(&templatesLock, h.StartTemplates)
+	h.login()
+
+	h.applyStoresTemplate()
+	rendered, adopted := store{Kind: kindPVC, Name: "rendered"}, store{Kind: kindPVC, Name: "adopted"}
+	h.apply(adopted.adoptable(h.Namespace, "stores"))
+	h.apply(storesInstance("stores", []store{rendered, adopted}))
+	h.zae(0, "service", "create", "postgres/unbound", "--yes")
+	h.zae(0, "service", "create", "postgres/main", "--yes", "--wait")
+	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/main", "--yes", "--wait")
+	firstImage := h.get("deploy/example", ".spec.template.spec.containers[0].image")
+	h.zae(0, "addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
+	h.waitJob("example", "example-migrate Complete")
+	h.waitField("postgresclusters", ".items[*].status.phase", "Ready Ready")
+	h.waitField("templateinstance/stores", ".status.phase", "Ready")
+	h.waitIdle(4)
+
+	datastores := func(path string) string {
+		return h.kubectl("get", "clusters.postgresql.cnpg.io", "-o", "jsonpath={.items[*].metadata."+path+"}")
+	}
+	data := func() string { return h.metadata("deletionTimestamp", "pvc") + datastores("uid") }
+	snapshot := func() string {
+		return data() + h.metadata("generation", "deploy", "rs", "pod", "job", "secret", "cm", "zaddon", "templateinstances") +
+			h.get("zaddon/example", "range .status.history[*]}{.revision} {.chart.digest}; {end") +
+			h.kubectl("get", "secrets,pods", "-n", "cnpg-system", "-o", "name")
+	}
+	dataBefore, before := data(), snapshot()
+	if owners := datastores("ownerReferences[*].name"); owners != "unbound" {
+		t.Fatalf("the release left datastores with the owners %q, want unbound", owners)
+	}
+
+	t.Log("upgrade")
+	h.must(h.UpgradeManifests(h.ctx))
+	h.upgrade()
+	// The current binary may need other flags, so the controllers are started from scratch.
+	h.must(errors.Join(services.Stop(), templates.Stop()))
+	newServices, err := h.StartServices(h.ctx)
+	h.must(err)
+	newTemplates, err := h.StartTemplates(h.ctx)
+	h.must(err)
+	*services, *templates = *newServices, *newTemplates
+	h.eventually("no datastore has an owner reference", func() bool { return datastores("ownerReferences") == "" })
+	// Each of these changes proves that a new controller has reconciled an object of the release.
+	h.zae(0, "service", "update", "postgres/main", "--instances", "2", "--yes", "--wait")
+	h.kubectl("annotate", "pvc/rendered", "templates.zaentrum.io/instance-")
+	h.waitField("pvc/rendered", `.metadata.annotations.templates\.zaentrum\.io/instance`, h.Namespace+"/stores")
+	h.waitIdle(4)
+	h.waitPhase("example", "Ready")
+	if after := snapshot(); after != before {
+		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
+	}
+
+	t.Log("roll back to a revision that the release recorded")
+	h.zae(0, "addon", "rollback", "example", "--revision", "1", "--yes", "--wait")
+	h.waitField("deploy/example", ".spec.template.spec.containers[0].image", firstImage)
+	h.waitField("zaddon/example", ".status.history[*].revision", "3 2 1")
+	if after := data(); after != dataBefore {
+		t.Errorf("the rollback changed data:\nbefore:\n%s\nafter:\n%s", dataBefore, after)
+	}
+
+	t.Log("the released CLI works with the new servers, which delete what the release created")
+	h.use(h.released)
+	for _, command := range []string{
+		"addon status example", "addon history example", "service list", "capability list", "addon remove example --yes",
+		"service delete postgres/unbound --yes --wait",
+	} {
+		h.zae(0, strings.Fields(command)...)
+	}
+	if left := datastores("name"); left != "main" {
+		t.Errorf("datastores = %q after deleting postgres/unbound, want main", left)
+	}
+	h.kubectl("delete", "templateinstance/stores", "--timeout="+waitTimeout.String())
+	h.waitField("pvc", ".items[*].metadata.name", "adopted media")
+	h.waitField("pvc", ".items[*].metadata.deletionTimestamp", "")
+}
+
+// TestUpgradeFromRelease_First keeps the RBAC rules of the release, and drives the current API with the released CLI.
+func TestUpgradeFromRelease_First(t *testing.T) {
 	slow(t)
-	checkout := os.Getenv("ZAE_RELEASED")
-	if checkout == "" {
-		t.Fatal("ZAE_RELEASED is not set: run make test-all")
-	}
-	released, link := filepath.Join(checkout, "bin", "zae"), filepath.Join(t.TempDir(), "zae")
-	use := func(binary string) {
-		_ = os.Remove(link)
-		if err := os.Symlink(binary, link); err != nil {
-			t.Fatal(err)
-		}
-	}
-	use(released)
-	h := newHarnessWith(t, options{binary: link, manifests: filepath.Join(checkout, "deploy"), operatorArgs: []string{"--resync", "500ms"}})
+	h := newUpgradeHarness(t, firstRelease)
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	h.waitJob("example", "example-migrate Complete")
@@ -40,29 +171,12 @@ func TestUpgradeFromRelease(t *testing.T) {
 	h.waitPhase("integers", "Ready")
 
 	snapshot := func() string {
-		var out []string
-		for _, kind := range []string{"deploy", "rs", "pod", "job"} {
-			out = append(out, h.get(kind, "range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.generation}; {end"))
-		}
-		for _, kind := range []string{"secret", "cm"} {
-			out = append(out, h.get(kind, "range .items[*]}{.metadata.name} {.metadata.resourceVersion}; {end"))
-		}
-		return strings.Join(out, "\n")
+		return h.metadata("generation", "deploy", "rs", "pod", "job") + h.metadata("resourceVersion", "secret", "cm")
 	}
 	h.waitIdle(4)
 	before := snapshot()
 
-	use(zae)
-	for _, server := range []*testbed.Process{h.Operator, h.API} {
-		if err := server.Stop(); err != nil {
-			t.Fatal(err)
-		}
-		if err := server.Start(h.ctx); err != nil {
-			t.Fatal(err)
-		}
-	}
-	h.eventually("the new operator has reconciled", func() bool { return h.reconciles() >= 10 })
-	h.waitIdle(4)
+	h.upgrade()
 	h.waitPhase("example", "Ready")
 	h.waitPhase("integers", "Ready")
 	if after := snapshot(); after != before {
@@ -70,7 +184,7 @@ func TestUpgradeFromRelease(t *testing.T) {
 	}
 	h.zae(0, "whoami") // with the sign-in that the released CLI stored
 
-	use(released)
+	h.use(h.released)
 	for _, command := range []string{
 		"check", "addon list", "addon status example", "addon events example", "addon export example",
 		"addon upgrade example --version 1.3.0 --yes --wait",

@@ -91,7 +91,7 @@ func TestSelfInstall_BesidePlatformThenTakeOver(t *testing.T) {
 func TestSelfInstall_UpgradesReleasedManifests(t *testing.T) {
 	slow(t)
 	runParallel(t, false)
-	released := requiredEnv(t, "ZAE_RELEASED")
+	released := releaseDir(t, firstRelease)
 	h := newEmptyCluster(t, zae)
 	exported := h.install(0, h.pushFlags()+" --export=objects --image-binary "+filepath.Join(released, "bin", "zae"))
 	h.kubectl("create", "namespace", h.Namespace)
