@@ -1,0 +1,279 @@
+package e2e
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// statefulChart has a Deployment that mounts the PVC named by the value claim. The value fault fails its pods or a Job.
+func statefulChart() map[string]string {
+	return map[string]string{
+		"Chart.yaml":         "apiVersion: v2\nname: stateful\nversion: 1.0.0\nannotations: {zaentrum.io/addon: \"true\", zaentrum.io/primary: stateful}\n",
+		"values.yaml":        "claim: ''\nfault: none\n",
+		"values.schema.json": `{"type": "object", "properties": {"claim": {"type": "string"}, "fault": {"type": "string"}, "url": {"type": "string", "writeOnly": true}}}`,
+		"templates/all.yaml": `apiVersion: v1
+kind: Service
+metadata: {name: {{ .Release.Name }} }
+spec: {selector: {app: {{ .Release.Name }} }, ports: [{port: 80}]}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: {{ .Release.Name }} }
+stringData: {url: {{ .Values.url | default "none" | quote }} }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{ .Release.Name }} }
+spec:
+  revisionHistoryLimit: 1
+  selector: {matchLabels: {app: {{ .Release.Name }} }}
+  template:
+    metadata:
+      labels: {app: {{ .Release.Name }} }
+      {{- if not (has .Values.fault (list "none" "job")) }}
+      annotations: {testbed.zaentrum.io/fault: {{ .Values.fault }} }
+      {{- end }}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: main
+          image: example.org/main:1
+          envFrom: [{secretRef: {name: {{ .Release.Name }} }}]
+{{- with .Values.claim }}
+          volumeMounts: [{name: data, mountPath: /data}]
+      volumes: [{name: data, persistentVolumeClaim: {claimName: {{ . }} }}]
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: {{ . }} }
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+{{- end }}
+{{- if eq .Values.fault "job" }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: {{ .Release.Name }}-migrate}
+spec:
+  backoffLimit: 0
+  template:
+    metadata: {annotations: {testbed.zaentrum.io/fault: fail}}
+    spec:
+      restartPolicy: Never
+      containers: [{name: main, image: example.org/main:1}]
+{{- end }}
+`,
+	}
+}
+
+// pushStateful pushes the chart under an addon's name, because a chart names its primary Service.
+func (a *actor) pushStateful(name string) {
+	files := statefulChart()
+	files["Chart.yaml"] = strings.ReplaceAll(files["Chart.yaml"], "stateful", name)
+	var entries []tarEntry
+	for file, text := range files {
+		entries = append(entries, tarEntry{name: name + "/" + file, text: text})
+	}
+	_, _, err := a.h.PushArchive(a.ctx, tarball(a.h.T, entries...), name, "1.0.0")
+	a.must(err)
+}
+
+func addonObject(name string) string { return "zaentrumaddons.zaentrum.io/" + name }
+
+// addonValues are the values of statefulChart.
+type addonValues struct{ claim, fault string }
+
+func (v addonValues) healthy() bool { return v.fault == "none" }
+func (v addonValues) flags() string {
+	return fmt.Sprintf("--set claim=%s,fault=%s --yes", v.claim, v.fault)
+}
+
+func (a *actor) addonManifest(name string, v addonValues, annotations, valuesFrom string) string {
+	return fmt.Sprintf(`apiVersion: zaentrum.io/v1alpha1
+kind: ZaentrumAddon
+metadata: {name: %s, annotations: {%s}}
+spec:
+  values: {claim: %q, fault: %s}
+  suspend: false
+  valuesFrom: [%s]
+  chart: {ref: %q, version: 1.0.0}`, name, annotations, v.claim, v.fault, valuesFrom, a.h.ref(name))
+}
+
+// awaitRollout waits until the operator has applied the values, and has seen the rollout succeed or fail.
+func (a *actor) awaitRollout(name string, v addonValues) {
+	if v.healthy() {
+		a.awaitReady(addonObject(name))
+		return
+	}
+	symptom := map[string]string{"image-pull": "ImagePullBackOff", "crash-loop": "CrashLoopBackOff", "job": name + "-migrate"}[v.fault]
+	a.await(addonObject(name), "reports "+symptom, func(o *unstructured.Unstructured) bool {
+		stillInstalling := v.fault == "job" && fieldOf(o, "status.phase") == "Installing"
+		return observed(o) && !stillInstalling && strings.Contains(fieldOf(o, "status.message"), symptom)
+	})
+}
+
+// addonSubject models these rules:
+//   - A PVC that the chart no longer renders may be deleted once the new revision is healthy.
+//   - A removal deletes the addon's PVCs, unless it keeps the data or orphans the objects.
+//   - A new addon of the same name takes back the kept PVCs that it renders, and leaves the others alone.
+type addonSubject struct {
+	*actor
+	addon             string
+	exists, keepData  bool
+	values, lastReady addonValues
+	// The names of the PVCs that the addon has, that an earlier addon left, and that the user asked to delete.
+	owned, kept, deleted []string
+	// orphaned is the name of the addon that was just deleted without its objects.
+	orphaned string
+}
+
+func newAddonSubject(a *actor) subject { return &addonSubject{actor: a} }
+
+func claims(names ...string) (objects []string) {
+	for _, name := range names {
+		objects = append(objects, "persistentvolumeclaims/"+name)
+	}
+	return objects
+}
+
+func (s *addonSubject) operations(stopped bool) []operation {
+	if !s.exists {
+		return slices.Concat(
+			[]operation{{"create by GitOps", 4, func() { s.create(s.chance(80)); s.reapply() }}},
+			when(!stopped, operation{"add", 4, func() { s.create(s.chance(80)); s.zae("%s", s.addCommand()) }}),
+			when(!stopped && len(s.kept) > 0, operation{"failing add --atomic", 3, s.addAtomic}),
+		)
+	}
+	canRollBack := !s.values.healthy() && s.lastReady.healthy()
+	return slices.Concat(
+		[]operation{
+			{"upgrade by GitOps", 3, func() { s.change(s.newValues(true)); s.reapply() }},
+			{"failing upgrade by GitOps", 3, func() { s.change(s.newValues(false)); s.reapply() }},
+			{"re-apply", 1, s.reapply},
+			{"toggle keep-data", 1, func() { s.keepData = !s.keepData; s.reapply() }},
+			{"delete pods", 1, func() { s.kubectl("delete", "pods", "-l", "app="+s.addon, "--wait=false") }},
+			{"kubectl delete", 4, s.kubectlDelete},
+		},
+		when(!stopped,
+			operation{"upgrade", 2, func() { s.upgrade(true) }},
+			operation{"failing upgrade", 2, func() { s.upgrade(false) }},
+			operation{"remove", 1, func() { s.removed(s.keepData); s.zae("addon remove %s --yes", s.addon) }},
+			operation{"remove --keep-data", 2, func() { s.removed(true); s.zae("addon remove %s --keep-data --yes", s.addon) }},
+		),
+		when(!stopped && s.values.healthy(), operation{"failing upgrade --atomic", 3, s.upgradeAtomic}),
+		when(!stopped && canRollBack, operation{"rollback", 6, func() { s.change(s.lastReady); s.zae("addon rollback %s --yes", s.addon) }}),
+	)
+}
+
+// newValues selects a new PVC or an existing one.
+func (s *addonSubject) newValues(healthy bool) addonValues {
+	v := addonValues{claim: s.newName(), fault: oneOf(s.random, "image-pull", "crash-loop", "job")}
+	if existing := slices.Concat(s.owned, s.kept); len(existing) > 0 && s.chance(map[bool]int{true: 30, false: 80}[s.exists]) {
+		v.claim = oneOf(s.random, existing...)
+	}
+	if healthy {
+		v.fault = "none"
+	}
+	return v
+}
+
+func (s *addonSubject) create(healthy bool) {
+	if s.addon == "" {
+		s.addon = s.newName()
+		s.pushStateful(s.addon)
+	}
+	s.change(s.newValues(healthy))
+	s.exists = true
+}
+
+func (s *addonSubject) addCommand() string {
+	return fmt.Sprintf("addon add %s --version 1.0.0 %s", s.h.ref(s.addon), s.values.flags())
+}
+
+func (s *addonSubject) change(v addonValues) {
+	isClaim := func(name string) bool { return name == v.claim }
+	s.values, s.kept, s.owned = v, slices.DeleteFunc(s.kept, isClaim), slices.DeleteFunc(s.owned, isClaim)
+	if v.healthy() {
+		s.allow(claims(s.owned...)...)
+		s.lastReady, s.deleted, s.owned = v, s.owned, nil
+	}
+	s.owned = append(s.owned, v.claim)
+}
+
+func (s *addonSubject) reapply() {
+	annotations := ""
+	if s.keepData {
+		annotations = `zaentrum.io/keep-data: "true"`
+	}
+	s.apply(s.addonManifest(s.addon, s.values, annotations, ""))
+}
+
+func (s *addonSubject) upgrade(healthy bool) {
+	s.change(s.newValues(healthy))
+	s.zae("addon upgrade %s %s", s.addon, s.values.flags())
+}
+
+// upgradeAtomic asks for no deletion: the PVC of the failed revision never held data, and all others stay. Even a
+// healthy revision is rolled back, because a simulated pod serves no manifest to register.
+func (s *addonSubject) upgradeAtomic() {
+	failing := addonValues{claim: s.newName(), fault: s.newValues(s.chance(40)).fault}
+	s.zaeFails("addon upgrade %s %s --atomic --timeout 4s", s.addon, failing.flags())
+	// On a busy machine, the rollback can time out too.
+	if o := s.get(addonObject(s.addon)); fieldOf(o, "spec.values.claim") != s.values.claim || fieldOf(o, "spec.suspend") == "true" {
+		s.reapply()
+	}
+}
+
+// addAtomic fails a first install on a kept PVC. zae may remove the addon again, but not the PVC.
+func (s *addonSubject) addAtomic() {
+	s.values = addonValues{claim: oneOf(s.random, s.kept...), fault: "image-pull"}
+	s.zaeFails("%s --atomic --timeout 3s", s.addCommand())
+	if intact(s.get(addonObject(s.addon))) {
+		s.exists = true
+		s.change(s.values)
+		s.reapply()
+	}
+}
+
+func (s *addonSubject) kubectlDelete() {
+	if !s.keepData && s.chance(40) {
+		s.keepData = true
+		s.kubectl("annotate", addonObject(s.addon), "zaentrum.io/keep-data=true")
+	}
+	cascade := s.cascade()
+	s.removed(s.keepData || cascade == "orphan")
+	s.delete(addonObject(s.addon), cascade)
+	if cascade == "orphan" {
+		s.leave(claims(s.kept...)...)
+		s.orphaned, s.addon, s.kept = s.addon, "", nil
+	}
+}
+
+func (s *addonSubject) removed(keep bool) {
+	if keep {
+		s.kept = append(s.kept, s.owned...)
+	} else {
+		s.allow(claims(s.owned...)...)
+		s.deleted = s.owned
+	}
+	s.exists, s.keepData, s.owned, s.lastReady = false, false, nil, addonValues{}
+}
+
+func (s *addonSubject) settle() {
+	switch {
+	case s.exists:
+		s.awaitRollout(s.addon, s.values)
+		s.protect(claims(s.values.claim)...)
+	case s.orphaned != "":
+		s.awaitGone(addonObject(s.orphaned))
+		s.kubectl("delete", "deploy,job,svc", "-l", "zaentrum.io/addon="+s.orphaned, "--wait=false")
+	case s.addon != "":
+		for _, object := range []string{addonObject(s.addon), "deployments.apps/" + s.addon, "services/" + s.addon, "secrets/" + s.addon, "jobs.batch/" + s.addon + "-migrate"} {
+			s.awaitGone(object)
+		}
+	}
+	s.awaitDeleted(claims(s.deleted...)...)
+	s.deleted, s.orphaned = nil, ""
+}

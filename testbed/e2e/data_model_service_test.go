@@ -1,0 +1,287 @@
+package e2e
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// database is the spec of a PostgresCluster.
+type database struct {
+	// Either managed names the datastore, or external names a Secret.
+	managed, external                      string
+	retain, protected, skipVerify, abandon bool
+}
+
+func postgresObject(name string) string { return "postgresclusters.services.zaentrum.io/" + name }
+
+func deletionPolicy(retain bool) string {
+	return map[bool]string{true: "Retain", false: "Delete"}[retain]
+}
+
+func (d database) manifest(name string) string {
+	target := fmt.Sprintf("mode: managed, managed: {name: %s}", d.managed)
+	if d.external != "" {
+		target = fmt.Sprintf("mode: external, external: {secretName: %s}", d.external)
+	}
+	return fmt.Sprintf(`apiVersion: services.zaentrum.io/v1alpha1
+kind: PostgresCluster
+metadata: {name: %s, annotations: {zaentrum.io/abandon: "%t"}}
+spec: {%s, deletionPolicy: %s, deletionProtection: %t, skipVerify: %t}`, name, d.abandon, target, deletionPolicy(d.retain), d.protected, d.skipVerify)
+}
+
+// fate is what happens to a managed datastore.
+type fate int
+
+const (
+	inUse fate = iota
+	held
+	handedOver
+	deleted
+)
+
+// databaseSubject models a PostgresCluster and the addon that is bound to it. The rules are in fate. No connection
+// succeeds on the simulated testbed, so only skipVerify lets a migration delete a datastore.
+type databaseSubject struct {
+	*actor
+	service  string
+	spec     database
+	deleting bool
+	// datastore is the Cluster that holds the data, if there is one.
+	datastore string
+	// sameServer is true if the external URI names datastore.
+	sameServer bool
+	// switched is true once the pending migration may have published the new connection.
+	switched bool
+	// consumer is the name of the bound addon, if there is one.
+	consumer       string
+	consumerValues addonValues
+	// stuckPods are pods of the consumer that cannot finish terminating.
+	stuckPods []string
+}
+
+func newDatabaseSubject(a *actor) subject { return &databaseSubject{actor: a} }
+
+func (s *databaseSubject) cluster() string { return clusterResource + "/" + s.datastore }
+func (s *databaseSubject) migrating() bool { return s.datastore != "" && s.datastore != s.spec.managed }
+
+func (s *databaseSubject) fate() fate {
+	switch {
+	case s.deleting && s.spec.abandon:
+		return handedOver
+	case s.deleting && s.consumer != "":
+		return held
+	case !s.deleting && !s.migrating():
+		return inUse
+	case s.spec.retain:
+		return handedOver
+	case s.spec.protected && s.datastore != "":
+		return held
+	case s.deleting:
+		return deleted
+	case !s.spec.skipVerify, s.sameServer, len(s.stuckPods) > 0, s.consumer != "" && !s.consumerValues.healthy():
+		return held
+	}
+	return deleted
+}
+
+// decide records the effect of a change to the model. It runs before the cluster is changed.
+func (s *databaseSubject) decide() {
+	if s.fate() == deleted && s.datastore != "" {
+		s.allow(s.cluster())
+	}
+	if s.migrating() && s.spec.skipVerify && !s.spec.protected && !s.sameServer {
+		s.switched = true
+	}
+}
+
+// edit returns an operation that changes the spec and applies it.
+func (s *databaseSubject) edit(name string, weight int, change func()) operation {
+	return operation{name, weight, func() {
+		change()
+		s.decide()
+		s.apply(s.spec.manifest(s.service))
+	}}
+}
+
+func (s *databaseSubject) operations(bool) []operation {
+	if s.service == "" {
+		return []operation{
+			s.edit("create by GitOps", 5, s.create),
+			{"create", 5, func() { s.create(); s.zae("service create postgres/%s --yes", s.service) }},
+		}
+	}
+	stable := !s.deleting && !s.migrating()
+	return slices.Concat(
+		[]operation{
+			s.edit("re-apply", 1, func() {}),
+			s.edit("toggle Retain", 2, func() { s.spec.retain = !s.spec.retain }),
+			s.edit("toggle deletionProtection", 2, func() { s.spec.protected = !s.spec.protected }),
+		},
+		when(stable,
+			s.edit("migrate by GitOps", 6, s.migrate),
+			operation{"migrate", 2, s.migrateWithCLI},
+			operation{"delete", 1, s.deleteWithCLI},
+		),
+		when(stable && s.consumer == "", operation{"bind", 4, s.bind}),
+		when(stable && s.consumer != "" && s.consumerValues.healthy(), operation{"break the consumer", 3, func() { s.deployConsumer("crash-loop") }}),
+		when(s.consumer != "" && !s.consumerValues.healthy(), operation{"repair the consumer", 2, func() { s.deployConsumer("none") }}),
+		when(stable && s.consumer != "" && s.consumerValues.healthy() && len(s.stuckPods) == 0, operation{"block pod termination", 5, s.blockPods}),
+		when(len(s.stuckPods) > 0, operation{"unblock pod termination", 2, s.unblockPods}),
+		when(s.consumer != "", operation{"unbind", 2, s.unbind}),
+		when(!s.deleting, operation{"kubectl delete", 4, s.kubectlDelete}),
+		when(s.deleting, s.edit("abandon", 2, func() { s.spec.abandon = true })),
+		when(!s.deleting && s.migrating() && !s.spec.skipVerify, s.edit("set skipVerify", 4, func() { s.spec.skipVerify = true })),
+		when(!s.deleting && s.migrating() && !s.switched, s.edit("revert", 3, func() { s.spec.managed, s.spec.external = s.datastore, "" })),
+	)
+}
+
+func (s *databaseSubject) create() {
+	name := s.newName()
+	*s = databaseSubject{actor: s.actor, service: name, spec: database{managed: name}}
+}
+
+// migrate selects another managed datastore, an external one, or a URI that names the current datastore.
+func (s *databaseSubject) migrate() {
+	s.spec.managed, s.spec.external, s.spec.skipVerify, s.sameServer = s.newName(), "", s.chance(65), false
+	if s.datastore != "" && s.chance(70) {
+		s.useExternal(s.chance(45))
+	}
+}
+
+func (s *databaseSubject) useExternal(sameServer bool) {
+	// The controller on the simulated testbed neither resolves nor contacts these hosts.
+	address := "db.invalid/app"
+	if s.sameServer = sameServer; sameServer {
+		address = strings.ReplaceAll(oneOf(s.random, "N-rw/app", "N-rw,N-ro/app", "db.invalid:5432,N-rw:5432/app", "db.invalid/app?host=N-rw"), "N", s.datastore)
+	}
+	s.spec.managed, s.spec.external = "", s.newName()
+	s.kubectl("create", "secret", "generic", s.spec.external, "--from-literal=uri=postgresql://app:not-a-real-password@"+address)
+}
+
+func (s *databaseSubject) refusesDataLoss() bool {
+	return s.spec.protected && !s.spec.retain && s.datastore != ""
+}
+
+func (s *databaseSubject) migrateWithCLI() {
+	before := s.spec
+	s.useExternal(false)
+	s.spec.skipVerify = s.chance(65)
+	command := fmt.Sprintf("service update postgres/%s --external %s --skip-verify=%t --yes", s.service, s.spec.external, s.spec.skipVerify)
+	if s.refusesDataLoss() {
+		s.spec = before
+		s.zaeFails("%s", command)
+		return
+	}
+	s.decide()
+	s.zae("%s", command)
+}
+
+func (s *databaseSubject) deleteWithCLI() {
+	if s.consumer != "" || s.refusesDataLoss() {
+		s.zaeFails("service delete postgres/%s --yes", s.service)
+		return
+	}
+	s.deleting = true
+	s.decide()
+	s.zae("service delete postgres/%s --yes", s.service)
+}
+
+// kubectlDelete often adds a protection first, which the controller may not have seen yet.
+func (s *databaseSubject) kubectlDelete() {
+	if flag := oneOf(s.random, &s.spec.retain, &s.spec.protected, &s.spec.abandon, nil, nil); flag != nil && !s.migrating() {
+		*flag = true
+		s.apply(s.spec.manifest(s.service))
+	}
+	s.deleting = true
+	s.decide()
+	s.delete(postgresObject(s.service), s.cascade())
+}
+
+func (s *databaseSubject) bind() {
+	s.consumer = s.newName()
+	s.pushStateful(s.consumer)
+	s.deployConsumer("none")
+}
+
+func (s *databaseSubject) deployConsumer(fault string) {
+	s.consumerValues = addonValues{fault: fault}
+	s.decide()
+	binding := fmt.Sprintf("{kind: Secret, name: zaentrum-addon-%s-bind.postgres.%s, valuesKey: uri, targetPath: url}", s.consumer, s.service)
+	s.apply(s.addonManifest(s.consumer, s.consumerValues, "", binding))
+}
+
+func (s *databaseSubject) unbind() {
+	addon := addonObject(s.consumer)
+	s.consumer = ""
+	s.decide()
+	s.kubectl("delete", addon, "--wait=false")
+	s.unblockPods()
+}
+
+func (s *databaseSubject) blockPods() {
+	client, _ := s.resource("pods/")
+	pods, err := client.List(s.ctx, metav1.ListOptions{LabelSelector: "app=" + s.consumer})
+	s.must(err)
+	for _, pod := range pods.Items {
+		if intact(&pod) {
+			s.stuckPods = append(s.stuckPods, pod.GetName())
+			s.kubectl("patch", "pod", pod.GetName(), "-p", `{"metadata": {"finalizers": ["example.org/stuck"]}}`)
+		}
+	}
+}
+
+func (s *databaseSubject) unblockPods() {
+	pods := s.stuckPods
+	s.stuckPods = nil
+	s.decide()
+	for _, pod := range pods {
+		s.kubectl("patch", "pod", pod, "--type=merge", "-p", `{"metadata": {"finalizers": null}}`)
+	}
+}
+
+func (s *databaseSubject) settle() {
+	if s.service == "" {
+		return
+	}
+	service, fate := postgresObject(s.service), s.fate()
+	switch {
+	case fate == held:
+		s.awaitHeld(service)
+	case s.deleting:
+		s.awaitGone(service)
+		if s.consumer != "" {
+			s.unbind()
+		}
+		s.service = ""
+	default:
+		s.awaitReady(service)
+	}
+	if s.consumer != "" {
+		s.awaitRollout(s.consumer, s.consumerValues)
+	}
+	if fate == held {
+		return
+	}
+	if s.datastore != "" && fate == deleted {
+		s.awaitDeleted(s.cluster())
+	} else if s.datastore != "" && fate == handedOver {
+		s.leave(s.cluster())
+	}
+	s.datastore, s.switched = s.spec.managed, false
+	if s.service != "" && s.datastore != "" {
+		s.protect(s.cluster())
+	}
+}
+
+// awaitHeld waits until the status gives a reason for keeping the datastore.
+func (a *actor) awaitHeld(service string) {
+	reasons := []string{"InUse", "DeletionProtected", "DatastoreInUse", "VerificationFailed", "WaitingForConsumers"}
+	a.await(service, "reports why it keeps its datastore", func(o *unstructured.Unstructured) bool {
+		conditions := fieldOf(o, "status.conditions")
+		return observed(o) && slices.ContainsFunc(reasons, func(reason string) bool { return strings.Contains(conditions, "reason:"+reason+" ") })
+	})
+}
