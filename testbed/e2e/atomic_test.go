@@ -218,8 +218,12 @@ func TestAtomic_KilledAPI(t *testing.T) {
 		}()
 		select {
 		case <-p.fired:
-		case result := <-done:
-			t.Fatalf("%+v: the API was not killed:\n%s", at, result)
+		case result := <-done: // the CLI can see the last write before the kill has finished
+			if g.cancel(p) {
+				t.Fatalf("%+v: the API was not killed:\n%s", at, result)
+			}
+			done <- result
+			<-p.fired
 		}
 		h.eventually("the API has exited", func() bool { return !h.API.Running() })
 		h.must(h.API.Start(h.ctx))
