@@ -146,6 +146,9 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 	if len(from) > 0 {
 		spec["valuesFrom"] = from
 	}
+	if limit := r.Spec.RevisionHistoryLimit; limit != 0 {
+		spec["revisionHistoryLimit"] = int64(limit)
+	}
 	if r.Spec.Suspend {
 		spec["suspend"], x.suspended = true, true
 	}

@@ -88,6 +88,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	if doc.Pending != nil {
 		t.Row("pending", doc.Pending.Summary)
 	}
+	if atomic := doc.Atomic; atomic != nil && atomic.State != v1alpha1.AtomicSucceeded {
+		t.Row("atomic install", strings.Join(ui.NonEmpty(string(atomic.State), atomic.Reason, atomic.Note), "; "))
+	}
 	for _, object := range doc.PendingPrune {
 		t.Row("to be deleted", object.String()+", once the revision is healthy")
 	}
