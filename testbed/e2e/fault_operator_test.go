@@ -93,6 +93,17 @@ func (k *killer) round(kills int) {
 	}
 	// The first kill may happen before or during the steps.
 	k.arm(points[0])
+	restarted := false
+	k.onBlocked = func() {
+		select {
+		case <-points[0].fired:
+			if !restarted {
+				restarted = true
+				k.restart()
+			}
+		default:
+		}
+	}
 	for _, m := range k.addons {
 		steps = append(steps, k.step(m))
 	}
@@ -102,7 +113,9 @@ func (k *killer) round(kills int) {
 		if i+1 < len(points) {
 			k.arm(points[i+1])
 		}
-		k.restart()
+		if i > 0 || !restarted {
+			k.restart()
+		}
 	}
 	k.Logf("kill %d: %s", k.done, strings.Join(steps, ", "))
 	k.waitConverged()

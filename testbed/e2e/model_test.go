@@ -30,6 +30,8 @@ type model struct {
 	// lossy means that audit events can be lost, so create counts are checked only for being too high.
 	lossy bool
 	steps map[string]int // count by step name
+	// onBlocked, if set, is called while a step waits for the operator to finish a removal.
+	onBlocked func()
 }
 
 // modelAddon is one addon's desired and expected state.
@@ -195,6 +197,9 @@ func (w *model) createAddon(m *modelAddon) {
 			return err
 		}
 		if r.Metadata.UID == former {
+			if w.onBlocked != nil {
+				w.onBlocked()
+			}
 			return errors.New("the previous addon still exists")
 		}
 		m.uid = r.Metadata.UID
