@@ -114,7 +114,8 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 	}
 	for failures, opened := 0, false; ; {
 		resumed = maps.Clone(last)
-		gotEvent, end, err := w.stream(ctx)
+		start := time.Now()
+		_, end, err := w.stream(ctx)
 		switch {
 		case errors.Is(err, errStop):
 			return w.result
@@ -128,7 +129,7 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 			return fault.New(fault.TooLarge, "the log stream reached the server's size limit").WithHint("select fewer containers, or run the command again")
 		case err != nil && (!isTransient(err) || failures >= maxLogFailures || !opened):
 			return explainNoLogs(err, name)
-		case gotEvent || end != "":
+		case time.Since(start) > maxBackoff: // short streams back off, because each one is audited
 			failures = 0
 		}
 		if err := sleep(ctx, min(time.Second/4<<failures, maxBackoff)); err != nil {
