@@ -12,12 +12,14 @@ const destructive: ServicePlan = { data: ['Cluster/main'], deletesData: true, st
 
 let server: FakeServer
 let listed: () => Response
+let shown: unknown
 
 beforeEach(fakeClock)
 beforeEach(() => {
   server = new FakeServer()
   listed = () => json({ services: [main, cache] })
-  server.always('GET /services/postgres/main', () => json(main))
+  shown = main
+  server.always('GET /services/postgres/main', () => json(shown))
   server.always('GET /services', () => listed())
   server.always('GET /capabilities', () => json({ capabilities: [operator] }))
 })
@@ -91,9 +93,9 @@ describe('services', () => {
 
   it('shows a failed connection, and does not offer to delete protected data', async () => {
     const conditions = [{ type: 'Connected', status: 'False', reason: 'Unreachable', message: 'connection refused', lastTransitionTime: '2026-01-01T00:00:00Z' }]
-    server.always('GET /services/redis/cache', () => json({ ...cache, spec: { deletionProtection: true }, status: { phase: 'Ready', conditions } }))
+    shown = { ...main, spec: { deletionProtection: true }, status: { phase: 'Ready', conditions } }
     server.always('DELETE', planned({ ...destructive, protected: true }, 'c1'))
-    visit(server, { page: 'service', kind: 'redis', name: 'cache' })
+    visit(server, { page: 'service', kind: 'postgres', name: 'main' })
     await screen.findByText('No: connection refused')
     await press('Delete')
     await screen.findByText('This service has deletion protection')
