@@ -23,9 +23,10 @@ func deletionPolicy(retain bool) string {
 }
 
 func (d database) manifest(name string) string {
-	target := fmt.Sprintf("mode: managed, managed: {name: %s}", d.managed)
+	// Server-side apply cannot drop a block that the CLI has written too, so the unused one is always present.
+	target := fmt.Sprintf("mode: managed, managed: {name: %s}, external: {secretName: unused}", d.managed)
 	if d.external != "" {
-		target = fmt.Sprintf("mode: external, external: {secretName: %s}", d.external)
+		target = fmt.Sprintf("mode: external, managed: {name: unused}, external: {secretName: %s}", d.external)
 	}
 	return fmt.Sprintf(`apiVersion: services.zaentrum.io/v1alpha1
 kind: PostgresCluster

@@ -42,11 +42,11 @@ func TestDataModel(t *testing.T) {
 	}
 	running.Wait()
 	r.ledger.checkAll()
+	t.Logf("%d operations on %d objects that hold data: %s", r.operations, r.ledger.size(), formatCounts(r.counts))
+	t.Logf("faults: %s", formatCounts(r.faults))
 	if err := context.Cause(r.ctx); err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("%d operations on %d objects that hold data: %s", r.operations, r.ledger.size(), formatCounts(r.counts))
-	t.Logf("faults: %s", formatCounts(r.faults))
 }
 
 // dataRun is the state that all subjects share.
