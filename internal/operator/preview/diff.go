@@ -51,7 +51,7 @@ func (d *differ) object(ref v1alpha1.ObjectRef, action v1alpha1.DiffAction, chan
 	m := newMasker(ref, d.public[ref], d.isSecret)
 	before, after := leaves(d.live[ref]), leaves(d.desired[ref])
 	if action == v1alpha1.DiffCreate {
-		changed = slices.DeleteFunc(slices.Sorted(maps.Keys(after)), func(path string) bool { return isBelow(path, "metadata.ownerReferences") })
+		changed = slices.DeleteFunc(slices.Sorted(maps.Keys(after)), isOwnerMark)
 	} else {
 		changed = expand(changed, before, after, m)
 	}
@@ -94,6 +94,10 @@ func expand(changed []string, before, after map[string]any, m *masker) []string 
 		}
 	}
 	return out
+}
+
+func isOwnerMark(path string) bool {
+	return isBelow(path, "metadata.ownerReferences") || path == "metadata.annotations["+v1alpha1.AnnotationOwner+"]"
 }
 
 func isBelow(path, parent string) bool {
