@@ -86,6 +86,10 @@ var stalls = []stall{
 		phase: "Degraded", reason: "FailedMount: volume v: ConfigMap mount has no key setings",
 	},
 	{
+		name: "mount-secret", pod: "volumes: [{name: v, secret: {secretName: absent-tls}}]", container: stallMount + stallSleep,
+		phase: "Installing", reason: "ContainerCreating: the pod is still waiting for its volumes",
+	},
+	{
 		name: "evicted", pod: stallFullDisk, container: stallMount + `command: [sh, -c, "` + stallFill + `exec sleep 3600"]`,
 		phase: "Degraded", reason: "Evicted: emptyDir volume v exceeded its sizeLimit", once: true,
 	},

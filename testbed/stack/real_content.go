@@ -26,11 +26,14 @@ func (r *Real) PushImage(ctx context.Context, name string, image images.Image) (
 	return r.Image(name), image.Push(ctx, r.Bed.Registry+"/"+name)
 }
 
-// PushBusybox pushes the image that test charts name as REGISTRY/busybox:1.
+// PushBusybox pushes the image that test charts name as REGISTRY/busybox:1. On the node, busybox:1 works too.
 func (r *Real) PushBusybox(ctx context.Context) error {
 	busybox, err := images.Busybox(ctx, r.options.Progress)
 	if err == nil {
 		_, err = r.PushImage(ctx, "busybox:1", busybox)
+	}
+	if err == nil && r.Node != nil {
+		_, err = r.PushImage(ctx, "library/busybox:1", busybox)
 	}
 	return err
 }
