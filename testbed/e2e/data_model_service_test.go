@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 )
 
 // database is the spec of a PostgresCluster.
@@ -228,10 +230,13 @@ func (s *databaseSubject) blockPods() {
 	pods, err := client.List(s.ctx, metav1.ListOptions{LabelSelector: "app=" + s.consumer})
 	s.must(err)
 	for _, pod := range pods.Items {
-		if intact(&pod) {
-			s.stuckPods = append(s.stuckPods, pod.GetName())
-			s.kubectl("patch", "pod", pod.GetName(), "-p", `{"metadata": {"finalizers": ["example.org/stuck"]}}`)
+		patch := []byte(`{"metadata": {"finalizers": ["example.org/stuck"]}}`)
+		_, err := client.Patch(s.ctx, pod.GetName(), types.MergePatchType, patch, metav1.PatchOptions{})
+		if apierrors.IsNotFound(err) || apierrors.IsInvalid(err) {
+			continue // a rollout has deleted the pod
 		}
+		s.must(err)
+		s.stuckPods = append(s.stuckPods, pod.GetName())
 	}
 }
 
