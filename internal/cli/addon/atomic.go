@@ -131,6 +131,11 @@ func (f *atomicFollower) announce(action string) {
 	if f.status.Note != "" {
 		f.ch.a.Err.Printf("note: %s\n", f.status.Note)
 	}
+	for _, added := range f.ch.planned.Plan.Changes.Added {
+		if added.Kind == "PersistentVolumeClaim" {
+			f.ch.a.Err.Printf("note: this deletes %s, which the failed install created\n", added)
+		}
+	}
 }
 
 // printLogs prints the logs of a failing container once, when the server is about to roll back.

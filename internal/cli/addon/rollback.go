@@ -26,7 +26,7 @@ func newRollback(a *cmdutil.App) *cobra.Command {
 		Use:        "rollback NAME",
 		SuggestFor: []string{"undo", "revert"},
 		Short:      "roll back an addon to a previous revision",
-		Long: `Roll back to the previous healthy revision: its chart (by digest), plain values and valuesFrom entries.
+		Long: `Roll back to the previous healthy revision: its chart (by digest), plain values and valuesFrom.
 zae names anything that it cannot restore, shows the plan and installs it when you confirm. The
 addon's data is not rolled back, and a PVC that has grown keeps its size.
 

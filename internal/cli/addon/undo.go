@@ -22,6 +22,9 @@ func (ch *change) undo() string {
 	case ch.planned != nil && (ch.planned.Adopt != "" || ch.planned.Plan != nil && len(ch.planned.Plan.Changes.Adopted) > 0):
 		// Removal would delete the adopted objects.
 		return ""
+	case ch.installed && ch.planned != nil && ch.planned.Plan != nil && len(ch.planned.Plan.DeletesData) > 0:
+		// No command brings that data back, and the reverse change would delete what replaces it.
+		return ""
 	case ch.before == nil || ch.before.LastAppliedChart == nil:
 		return "zae addon remove " + ch.name
 	case ch.before.Suspended: // the previous spec was never deployed
