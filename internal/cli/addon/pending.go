@@ -20,8 +20,10 @@ func (ch *change) checkPending(ctx context.Context, replaced ...string) error {
 		return nil
 	}
 	pending := pendingChange(ch.before)
-	if pending == nil {
+	if pending == nil || ch.before.KeepSuspended {
 		ch.a.Err.Printf("note: %s is suspended; installing this change resumes it\n", ch.name)
+	}
+	if pending == nil {
 		return nil
 	}
 	inherited := slices.ContainsFunc(pending.Changes, func(part string) bool {

@@ -82,6 +82,9 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return err
 	}
+	if pending := ch.before.Pending; pending != nil && !target.ValuesLeftOut {
+		a.Err.Printf("note: this discards the pending change (%s), which is not in the history\n", pending.Summary)
+	}
 	ch.printNotes(rollback)
 	a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(target))
 	if o.dryRun {
