@@ -45,8 +45,8 @@ zae first lists what will be deleted. If that includes data, you must type the a
 confirm. Afterwards, zae prints the command to add the addon again.
 
 An addon that was registered by address is only unregistered and keeps running.`,
-		Example: `  zae addon remove example --keep-data
-  zae addon remove example --keep-values
+		Example: `  zae addon remove example --keep-values
+  zae addon remove example --keep-data
   zae addon remove example --yes`,
 		Args:    cmdutil.ExactArgs("NAME"),
 		PreRunE: checkNameArg,

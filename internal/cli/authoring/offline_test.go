@@ -237,7 +237,7 @@ func TestRender_MatchesOperator(t *testing.T) {
 			t.Fatalf("%d objects, the operator has %d", len(got), len(want))
 		}
 		for i := range want {
-			if refs := want[i].Unstructured().GetOwnerReferences(); len(refs) != 1 {
+			if !(apply.Owner{UID: "0b8a0f0e"}).Controls(want[i].ID(), want[i].Unstructured()) {
 				t.Fatalf("%s has no owner", want[i].ID())
 			}
 			stripClusterFields(want[i].Tree)

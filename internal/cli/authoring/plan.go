@@ -144,13 +144,14 @@ func (c *offlineChart) desired(checked *engine.Checked) manifest.Set {
 	return out
 }
 
-// stripClusterFields removes the owner reference and the digests, which depend on the resource's UID.
+// stripClusterFields removes the owner and the digests, which depend on the resource's UID.
 func stripClusterFields(tree map[string]any) {
 	meta, _ := tree["metadata"].(map[string]any)
 	delete(meta, "ownerReferences")
 	annotations, _ := meta["annotations"].(map[string]any)
 	delete(annotations, v1alpha1.AnnotationApplied)
 	delete(annotations, v1alpha1.AnnotationRun)
+	delete(annotations, v1alpha1.AnnotationOwner)
 	if len(annotations) == 0 {
 		delete(meta, "annotations")
 	}
