@@ -60,11 +60,11 @@ type PreviewSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	Addon string `json:"addon,omitempty"`
+	Addon string `json:"addon"`
 
 	// Proposed replaces the addon's spec. Its suspend field is ignored.
 	// +optional
-	Proposed ZaentrumAddonSpec `json:"proposed,omitzero"`
+	Proposed ZaentrumAddonSpec `json:"proposed"`
 
 	// ListKept asks for status.kept instead of a plan.
 	// +optional

@@ -11,6 +11,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -245,10 +246,12 @@ func TestDeletion_DataFollowsRequest(t *testing.T) {
 
 func (h *fixture) listKept() (names []string) {
 	h.Helper()
-	p := &v1alpha1.ZaentrumAddonPreview{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "kept-"}, Spec: v1alpha1.PreviewSpec{ListKept: true},
-	}
-	h.must(h.Create(h.Context(), p))
+	request := &unstructured.Unstructured{Object: map[string]any{
+		"metadata": map[string]any{"namespace": h.namespace, "generateName": "kept-"}, "spec": map[string]any{"listKept": true},
+	}}
+	request.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddonPreview))
+	h.must(h.Create(h.Context(), request))
+	p := &v1alpha1.ZaentrumAddonPreview{ObjectMeta: metav1.ObjectMeta{Name: request.GetName()}}
 	for _, k := range h.waitPreview(p, v1alpha1.PhasePlanned).Kept {
 		names = append(names, strings.TrimSpace(k.Addon+" "+k.Name+" "+k.Size))
 	}
