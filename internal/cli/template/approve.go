@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"slices"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -84,7 +85,9 @@ func printHeld(p *ui.Printer, key string, held *templates.HeldPrune) {
 	p.Printf("%s  digest %s\n", ui.Style(ui.Strong, "Held deletions of "+key), held.Digest)
 	planview.PrintDataList(p, "Data that would be deleted:", held.Data)
 	for _, object := range held.Objects {
-		p.Printf("  %s  %s\n", ui.Style(ui.Bad, "delete"), object)
+		if held.Data == nil || !slices.Contains(held.Data.Objects, object) {
+			p.Printf("  %s  %s\n", ui.Style(ui.Bad, "delete"), object)
+		}
 	}
 	if more := held.Count - len(held.Objects); more > 0 {
 		p.Printf("  … and %d more\n", more)

@@ -139,11 +139,11 @@ func TestClusterCommands(t *testing.T) {
 		}
 		run(t, "", "approve tenants -y"+k).expect(t, 1, "no held deletions")
 		updateStatus(t, c, "tenants", func(i *templates.TemplateInstance) {
-			i.Status.HeldPrune = &templates.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"first"}}
+			i.Status.HeldPrune = &templates.HeldPrune{Digest: "abc", Count: 24, Objects: []string{"Namespace/home", "first"}}
 			i.Status.HeldPrune.Data = &templates.DataList{Count: 2, Objects: []string{"Namespace/home"}}
 		})
-		run(t, "", "status tenants"+k).expect(t, 0, "PruneHeld", "digest abc", "zae template approve zaentrum/tenants --kubeconfig")
-		run(t, "", "approve tenants"+k).expect(t, 2, "Data that would be deleted: Namespace/home … and 1 more delete first … and 23 more", "--yes")
+		run(t, "", "status tenants"+k).expect(t, 0, "PruneHeld", "digest abc", "restore their sources", "zae template approve zaentrum/tenants --kubeconfig")
+		run(t, "", "approve tenants"+k).expect(t, 2, "Data that would be deleted: Namespace/home … and 1 more delete first … and 22 more", "--yes")
 		run(t, "", "approve tenants -y --digest old"+k).expect(t, 1, "do not match")
 		run(t, "", "approve zaentrum/tenants -y -n other"+k).expect(t, 2, "omit --namespace")
 		expectApproval("")

@@ -77,7 +77,7 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *statusOption
 		if root.HeldPrune != nil {
 			a.Out.Printf("\n")
 			printHeld(a.Out, root.key(), root.HeldPrune)
-			a.Err.Printf("hint: to delete them, run %s\n", c.command("approve", root.key()))
+			a.Err.Printf("hint: to keep them, restore their sources; to delete them, run %s\n", c.command("approve", root.key()))
 		}
 	})
 }

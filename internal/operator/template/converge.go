@@ -51,6 +51,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 		return err
 	}
 	if held != nil {
+		p.status.Objects = len(p.desired) + held.Count
 		p.setHeld(held)
 		return nil
 	}

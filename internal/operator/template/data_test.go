@@ -136,6 +136,7 @@ func TestBrake_CountsWhatIsBeneathAChild(t *testing.T) {
 	f.annotate(instanceKind, "x", "reconcile", "again")
 	f.idle()
 	held := f.await("x", "deleting 12 objects needs approval").HeldPrune
+	f.awaitField(8, instanceKind, "x", "status", "objects")
 	f.equal([]int{held.Count, held.Nested, len(f.owned(configMapKind))}, "[3 9 24]")
 }
 
