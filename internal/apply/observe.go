@@ -22,6 +22,8 @@ type Observation struct {
 	Owned manifest.Set
 	// Adopted are the Owned objects that are not controlled yet: kept data, and those that match Owner.Adopt.
 	Adopted []manifest.ID
+	// UnusedKept is the data that a removed owner of the same name kept, and that is not desired.
+	UnusedKept []manifest.ID
 	// Foreign are desired objects that exist but are not controlled by the owner.
 	Foreign []manifest.ID
 	// ForeignOwners names the controller of each Foreign object, if that controller is of the same kind as the owner.
@@ -62,6 +64,9 @@ func (c *Cluster) observe(ctx context.Context, o Owner, desired []manifest.ID, a
 			id := c.id(manifest.Object{Tree: items[i].Object})
 			listed[id] = true
 			u := c.newest(o, id, &items[i])
+			if u != nil && c.Ownership == nil && o.OriginOf(id, u).Kept && !slices.Contains(desired, id) {
+				obs.UnusedKept = append(obs.UnusedKept, id)
+			}
 			if u == nil || c.reserved(id.Name) || c.adopts(o, id, u) { // adoption needs the current, complete object
 				continue
 			}
@@ -181,7 +186,7 @@ func (o *Observation) addForeign(id manifest.ID, m metav1.Object, owner Owner) {
 
 func (o *Observation) sort() {
 	o.Owned = o.Owned.InApplyOrder()
-	for _, ids := range [][]manifest.ID{o.Adopted, o.Foreign, o.ForeignTerminating, o.Terminating} {
+	for _, ids := range [][]manifest.ID{o.Adopted, o.UnusedKept, o.Foreign, o.ForeignTerminating, o.Terminating} {
 		slices.SortFunc(ids, manifest.CompareIDs)
 	}
 }

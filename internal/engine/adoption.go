@@ -69,6 +69,18 @@ func adoptionWarnings(value string, obs *apply.Observation) []string {
 	return nil
 }
 
+// unusedKeptWarnings reports the kept data that a new addon would not take back, and so start without.
+func unusedKeptWarnings(obs *apply.Observation) (warnings []string) {
+	if installed := len(obs.Owned) > len(obs.Adopted); installed {
+		return nil
+	}
+	for _, id := range obs.UnusedKept {
+		warnings = append(warnings, id.String()+" was kept when the addon was removed, but is not taken back because this plan does not render it; "+
+			"to use its data, pass the chart and values of the removed addon")
+	}
+	return warnings
+}
+
 // addAdoptionEffects reports the kept data that is taken back, and adopted Secrets whose data changes, since stored
 // data may depend on the current values.
 func addAdoptionEffects(p *v1alpha1.Plan, owner apply.Owner, obs *apply.Observation, changes []apply.Change) {

@@ -130,7 +130,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	}
 	checked.Findings = slices.Concat(checked.Findings, checkOwnership(owner, out.Observed))
 	if checked.Objects != nil {
-		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), checked.Warnings)
+		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), unusedKeptWarnings(out.Observed), checked.Warnings)
 	}
 	out.KeptClaims = checked.keepClaimSizes(out.Observed.Owned, r.KeepsClaimSize)
 	out.Plan = checked.Plan(out.Observed.Owned)

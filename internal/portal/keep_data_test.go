@@ -1,11 +1,14 @@
 package portal_test
 
 import (
+	"errors"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -69,5 +72,29 @@ func TestWrite_RepeatedRefusedChangeIsPlannedAgain(t *testing.T) {
 		if !replanning() {
 			t.Fatal("the old refusal is reported as the result of the repeated request")
 		}
+	}
+}
+
+func TestListKept_AsksTheOperator(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	answered := make(chan reply, 1)
+	go func() { answered <- b.do(http.MethodGet, apitype.PathKept, nil) }()
+	var previews v1alpha1.ZaentrumAddonPreviewList
+	b.eventually("the request is stored", func() error {
+		if err := b.cluster.List(t.Context(), &previews, client.InNamespace(b.namespace)); err != nil || len(previews.Items) > 0 {
+			return err
+		}
+		return errors.New("no preview")
+	})
+	request := &previews.Items[0]
+	before := request.DeepCopy()
+	request.Status = v1alpha1.PreviewStatus{
+		Phase: v1alpha1.PhasePlanned, ObservedGeneration: request.Generation,
+		Kept: []v1alpha1.KeptObject{{Addon: "example", Kind: "PersistentVolumeClaim", Name: "left", CreatedAt: metav1.Now()}},
+	}
+	b.must(b.cluster.Status().Patch(t.Context(), request, client.MergeFrom(before)))
+	if got := <-answered; !before.Spec.ListKept || got.status != http.StatusOK || !strings.Contains(got.String(), `"name":"left"`) {
+		t.Errorf("listKept is %t, and the response is %s", before.Spec.ListKept, got)
 	}
 }

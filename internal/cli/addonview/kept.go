@@ -45,5 +45,6 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse)
 	}
 	t.Print(a.Out)
+	a.Err.Printf("also pass the removed addon's chart version and plain values, which can determine the names of its PVCs\n")
 	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
 }

@@ -284,6 +284,10 @@ func TestKeepData_NewAddonTakesItBack(t *testing.T) {
 	if fmt.Sprint(plan.Changes.Adopted) != "[PersistentVolumeClaim/db-old]" || !strings.Contains(fmt.Sprint(plan.Effects), "is taken back with its data") {
 		t.Errorf("the plan adopts %v with the effects %q", plan.Changes.Adopted, plan.Effects)
 	}
+	h.setDBValues(`{"claim":"new"}`)
+	if got := fmt.Sprint(h.waitPhase("db", v1alpha1.PhasePlanned).Status.Plan.Warnings); !strings.Contains(got, "db-old was kept when the addon was removed, but is not taken back") {
+		t.Errorf("a plan that would start on an empty PVC has the warnings %s", got)
+	}
 	h.must(h.Delete(t.Context(), planned))
 	h.waitDeleted("db")
 	h.wantIntact(claim)
