@@ -3,6 +3,9 @@ package e2e
 import (
 	"fmt"
 	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // searchSubject models a MeilisearchInstance, whose datastore is a Helm release. The release and its key are deleted
@@ -118,6 +121,9 @@ func (s *gatewaySubject) settle() {
 	if s.exists {
 		instance := "litellminstances.litellm.palena.ai/" + s.managedName + "-gateway"
 		s.await(instance, "exists", intact)
+		s.await(postgresObject(s.name), "lists its consumer", func(o *unstructured.Unstructured) bool {
+			return strings.Contains(fieldOf(o, "status.usedBy"), s.gateway)
+		})
 		if used := fieldOf(s.get(instance), "spec.saltKey.secretRef.name"); used != key {
 			s.fail("data loss: %s encrypts with the Secret %q, want %s, which outlives it", instance, used, key)
 		}

@@ -138,7 +138,8 @@ func (s *databaseSubject) operations(bool) []operation {
 		when(!s.deleting, operation{"kubectl delete", 4, s.kubectlDelete}),
 		when(s.deleting, s.edit("abandon", 2, func() { s.spec.abandon = true })),
 		when(!s.deleting && s.migrating() && !s.spec.skipVerify, s.edit("set skipVerify", 4, func() { s.spec.skipVerify = true })),
-		when(!s.deleting && s.migrating() && !s.switched, s.edit("revert", 3, func() { s.spec.managed, s.spec.external = s.datastore, "" })),
+		// Reverting from a managed datastore would be a migration that deletes it.
+		when(!s.deleting && s.migrating() && !s.switched && s.spec.external != "", s.edit("revert", 3, func() { s.spec.managed, s.spec.external = s.datastore, "" })),
 	)
 }
 
@@ -222,6 +223,7 @@ func (s *databaseSubject) unbind() {
 	s.consumer = ""
 	s.decide()
 	s.kubectl("delete", addon, "--wait=false")
+	s.awaitGone(addon)
 	s.unblockPods()
 }
 
