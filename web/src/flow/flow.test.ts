@@ -65,6 +65,7 @@ describe('plans', () => {
       removed: [{ kind: 'PersistentVolumeClaim', name: 'data' }],
       images: [{ kind: 'Deployment', name: 'a', container: 'a', from: 'ghcr.io/a:1', to: 'ghcr.io/a:2' }],
     },
+    effects: ['PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class'],
     violations: ['ConfigMap/no: is immutable'],
   }
 

@@ -12,6 +12,8 @@ export interface Row {
 
 const maxFields = 3
 
+const dataReason = 'no longer in the chart; its data may be deleted'
+
 const sameObject = (a: ObjectRef) => (b: ObjectRef) => a.kind === b.kind && a.name === b.name
 
 export const nameOf = (o: ObjectRef) => `${o.kind}/${o.name}`
@@ -33,8 +35,13 @@ export function planRows(plan: Plan): Row[] {
     if (object.kind === 'Job') return row('update', reason, '')
     return row('update', reason || 'values or chart changed')
   })
-  const data = (plan.deletesData ?? []).map((object): Row => ({ op: 'delete', object, reason: 'no longer in the chart; its data may be deleted', waitsFor: 'a healthy revision' }))
-  const removed = (changes.removed ?? []).filter((object) => !deletesData(plan, object)).map((object): Row => ({ op: 'delete', object, reason: 'no longer in the chart', waitsFor: 'deletion' }))
+  const data = (plan.deletesData ?? []).map((object): Row => ({ op: 'delete', object, reason: dataReason, waitsFor: 'a healthy revision' }))
+  const others = (changes.removed ?? []).filter((object) => !deletesData(plan, object))
+  const removed = others.map((object): Row => {
+    // An older operator reports deleted data only as an effect, and does not wait.
+    const holdsData = (plan.effects ?? []).some((e) => e.startsWith(`${nameOf(object)} is deleted; its data`))
+    return { op: 'delete', object, reason: holdsData ? dataReason : 'no longer in the chart', waitsFor: 'deletion' }
+  })
   return [...data, ...rows, ...removed]
 }
 
