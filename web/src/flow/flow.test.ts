@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { Addon, AddonChart, AuditEntry, Plan } from '../api/types'
+import type { Addon, AuditEntry, Plan } from '../api/types'
 import { parseValuesErrors } from './plan-errors'
 import { lastWrites, describeTransition } from './last-change'
 import { defaultName, isOlder, parseReference } from './reference'
