@@ -89,3 +89,11 @@ func TestCompute_DeletionProtection(t *testing.T) {
 		}
 	}
 }
+
+func TestCompute_RevertOfHeldMigrationHasNoWarning(t *testing.T) {
+	current, desired := postgres(t, "mode: external, external: {secretName: theirs}"), postgres(t, "mode: managed")
+	current.Status.Applied = &services.Applied{Target: serviceplan.Target(desired), Orphans: serviceplan.Desired(desired)}
+	if plan := serviceplan.Compute(current, desired, nil); len(plan.Warnings) > 0 || plan.DeletesData {
+		t.Errorf("got %+v", plan)
+	}
+}

@@ -92,6 +92,7 @@ func TestCompute_Warnings(t *testing.T) {
 	for _, test := range []struct{ from, to, want string }{
 		{"mode: managed", "mode: external, external: {secretName: theirs}", "not copied"},
 		{"mode: managed", "mode: external, external: {secretName: theirs}, skipVerify: true", "not tested"},
+		{"deletionPolicy: Retain", "deletionPolicy: Retain, mode: external, external: {secretName: theirs}", "not tested"},
 		{"", "mode: adopt, adopt: {name: theirs}, managed: {instances: 2}", "no effect"},
 		{"mode: managed", "managed: {storage: 500Mi}", "cannot shrink"},
 		{"mode: managed", "managed: {storage: 2Gi}", ""},

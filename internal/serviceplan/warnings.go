@@ -24,8 +24,13 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 		return
 	}
 	switch from, to := Primary(current), Primary(desired); {
+	case from != to && current.Status.Applied != nil && current.Status.Applied.Target == Target(desired):
+		// This reverts a migration that has not switched the consumers.
 	case from != to && current.Kind.IsDatastore():
 		warn("consumers switch from %s to %s; data is not copied", from, to)
+		if !p.DeletesData && desired.Mode() == services.ModeExternal {
+			warn("the external URI is not tested before consumers switch, because no data is deleted")
+		}
 	case !equality.Semantic.DeepEqual(current.Spec.PostgresRef, desired.Spec.PostgresRef):
 		warn("the gateway switches to another database; its keys and settings are not copied")
 	case managed && storageBytes(desired) < storageBytes(current):

@@ -3,9 +3,13 @@ package service
 import (
 	"context"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 )
 
@@ -65,6 +69,10 @@ func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.R
 	default:
 		result = "is Ready"
 		doc.Service, err = ch.waitReady(ctx, ch.a, c, ref)
+		connected := meta.FindStatusCondition(doc.Service.Status.Conditions, servicesv1.ConditionConnected)
+		if err == nil && connected != nil && connected.Status == metav1.ConditionFalse {
+			defer ch.a.Err.Printf("%s the controller cannot connect to %s: %s\n", ui.Style(ui.Changed, "warning:"), ref, connected.Message)
+		}
 	}
 	if err != nil {
 		return err

@@ -70,6 +70,9 @@ func printStatus(p *ui.Printer, s apitype.Service) {
 	if s.Status.Binding != nil {
 		t.Row("connection", "Secret/"+s.Status.Binding.Name)
 	}
+	if a, d := s.Status.Applied, s.Status.Datastore; a != nil && d != nil && a.Target != d.Target {
+		addRows(&t, "still points to", a.Ref)
+	}
 	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); c != nil {
 		t.Row("connected", strings.Join(ui.NonEmpty(connectedText[c.Status], c.Message), ": "))
 	}

@@ -73,7 +73,9 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 	}
 	err := p.checkProtection(ctx)
 	if len(status.UsedBy) > 0 {
-		err = blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion", strings.Join(status.UsedBy, ", "))
+		err = blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion; "+
+			"to keep the datastore instead, annotate the service with %s=true and recreate it in mode adopt",
+			strings.Join(status.UsedBy, ", "), services.AnnotationAbandon)
 	}
 	if err == nil {
 		return nil

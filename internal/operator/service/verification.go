@@ -64,8 +64,12 @@ func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _
 
 func (p *pass) unverified(kept *datastore, what string, cause error) error {
 	p.retryVerification()
-	return blocked(services.ReasonVerificationFailed, "%s is kept: %s: %v; fix the cause, or run zae service update %s --skip-verify",
-		kept, what, cause, p.svc.Ref())
+	revert := "revert the spec"
+	if p.svc.Mode() != services.ModeManaged {
+		revert = "go back with zae service update " + p.svc.Ref().String() + " --mode managed"
+	}
+	return blocked(services.ReasonVerificationFailed,
+		"%s is kept: %s: %v; fix the cause, or %s; --skip-verify would permanently delete %[1]s without this check", kept, what, cause, revert)
 }
 
 // retryVerification backs off with the age of the migration, since no watch reports that a server has become reachable.
