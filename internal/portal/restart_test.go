@@ -96,7 +96,9 @@ func TestRestart_Refusals(t *testing.T) {
 	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Jobs[0].State = v1alpha1.JobFailed })
 	b.expect("POST", chartPath("example")+"/rerun", migrate, 202, &first)
 
-	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Phase, a.Status.Message = v1alpha1.PhaseFailed, "plan blocked" })
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
+		a.Status.Phase, a.Status.Message = v1alpha1.PhaseFailed, "plan blocked"
+	})
 	refused("/restart", `{}`, 400, "invalid", "plan blocked")
 	var out apitype.WriteAnswer
 	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {

@@ -75,7 +75,7 @@ func startProgram(dir string, p program) (pid int, err error) {
 	defer log.Close()
 	cmd := exec.Command(p.Args[0], p.Args[1:]...) //nolint:noctx // it runs as long as init
 	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, log, log
-	cmd.Env = append(p.Env, "PATH="+filepath.Join(dir, "bin")+":"+systemPath, "TMPDIR=/run", "HOME=/run")
+	cmd.Env = append([]string{"PATH=" + filepath.Join(dir, "bin") + ":" + systemPath, "TMPDIR=/run", "HOME=/run"}, p.Env...)
 	if err := cmd.Start(); err != nil {
 		return 0, err
 	}

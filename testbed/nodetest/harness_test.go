@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -80,9 +79,6 @@ func wrap(t *testing.T, r *stack.Real, err error) *harness {
 	t.Cleanup(h.dumpIfFailed)
 	return h
 }
-
-// with returns the harness for a subtest.
-func (h *harness) with(t *testing.T) *harness { return &harness{T: t, Real: h.Real, ctx: h.ctx} }
 
 func (h *harness) must(err error) {
 	h.Helper()
@@ -231,14 +227,6 @@ func (h *harness) request(method, path, body string) (status int, answer string,
 	defer resp.Body.Close()
 	data, err := io.ReadAll(resp.Body)
 	return resp.StatusCode, string(data), err
-}
-
-// pushDir pushes a chart directory, such as testdata/NAME, and returns its reference; see [stack.Real.PushFS].
-func (h *harness) pushDir(name, dir string, edits ...string) string {
-	h.Helper()
-	ref, err := h.PushFS(h.ctx, name, os.DirFS(dir), edits...)
-	h.must(err)
-	return ref
 }
 
 // pushChart pushes version 1.0.0 of a chart with one template file and a primary Service of the chart's name.

@@ -19,7 +19,7 @@ func (s *Server) StartStandby(tb testing.TB) *Server {
 			tb.Fatal(err)
 		}
 	}
-	dir, err := os.MkdirTemp("", "postgrestest-")
+	dir, err := os.MkdirTemp("", "postgrestest-") //nolint:usetesting // the server's user cannot enter tb.TempDir
 	must(err)
 	standby := &Server{bin: s.bin, dir: dir, credential: s.credential}
 	tb.Cleanup(func() { must(standby.remove()) })

@@ -92,6 +92,7 @@ function LogLines({ lines, empty }: { lines: LogLine[]; empty: string }) {
       className="card log mono small"
       role="region"
       aria-label="Log lines"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- so that the keyboard can scroll it
       tabIndex={0}
       onScroll={({ currentTarget: e }) => {
         atEnd.current = e.scrollHeight - e.scrollTop - e.clientHeight < 20
