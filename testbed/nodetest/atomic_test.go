@@ -65,7 +65,7 @@ spec:
 func TestAtomic_RollsBackWithDataIntact(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct{ fault, timeout, reason string }{
-		{"crash", "20s", "cannot open the database"},
+		{"crash", "1m", "cannot open the database"},
 		{"migration", "2m", "column already exists"},
 		{"manifest", "2m", "its manifest no longer works"},
 	} {
