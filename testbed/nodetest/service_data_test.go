@@ -74,7 +74,9 @@ func (h *harness) migrateWithVerification(keptPassword string) {
 		{sourcePassword, "db.aliases.svc", "leads to Cluster/source"},
 	} {
 		setTarget(attempt.password, attempt.host)
-		h.eventually("the status has "+attempt.want, func() bool { return strings.Contains(h.get("postgresclusters/source", ".status.message"), attempt.want) })
+		h.eventually("the status has "+attempt.want, func() bool {
+			return strings.Contains(h.get("postgresclusters/source", ".status.message"), attempt.want)
+		})
 		if got := h.queryService("source", "kept", countNotes); got != "source|100" {
 			h.Fatalf("with the host %s, the published URI leads to %q", attempt.host, got)
 		}
