@@ -1,7 +1,9 @@
 package e2e
 
 import (
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -171,7 +173,9 @@ func TestUpgradeFromRelease_First(t *testing.T) {
 	h.waitPhase("integers", "Ready")
 
 	snapshot := func() string {
-		return h.metadata("generation", "deploy", "rs", "pod", "job") + h.metadata("resourceVersion", "secret", "cm")
+		// The values Secrets lose their owner reference, so only their UIDs and content stay the same.
+		secrets := fmt.Sprintf("%x %s", sha256.Sum256([]byte(h.get("secret", ".items[*].data"))), h.get("secret/example-env", ".metadata.resourceVersion"))
+		return h.metadata("generation", "deploy", "rs", "pod", "job", "secret") + h.metadata("resourceVersion", "cm") + secrets
 	}
 	h.waitIdle(4)
 	before := snapshot()
