@@ -16,6 +16,7 @@ interface Chart {
   secretRefs: Record<string, { name: string }>
   chart: { version: string }
   generation: number
+  pendingPrune?: unknown[]
 }
 
 async function addon(): Promise<Chart> {
@@ -204,6 +205,8 @@ test('upgrades to the latest version and rolls back', async () => {
   await waitInstalled(v)
   await waitVisible(v.page.getByRole('progressbar', { name: 'example-worker: 3 of 3 ready' }))
   expect((await addon()).chart.version).toBe('1.3.0')
+  // The obsolete ConfigMap is pruned once the Job has completed, which would change the plan under review.
+  await eventually('the obsolete ConfigMap is pruned', async () => ((await addon()).pendingPrune ?? []).length === 0)
 
   await v.button(/^Plan rollback: 1.2.0/).first().click()
   await waitVisible(v.page.getByRole('row', { name: 'spec.replicas 3 1' }))
