@@ -18,6 +18,10 @@ func TestServiceData(t *testing.T) {
 	h.run(0, "service status postgres/source --wait")
 	h.Cleanup(func() { h.kubectl("delete", "--ignore-not-found", "--wait=false", "clusters.postgresql.cnpg.io/kept") })
 	for _, name := range []string{"source", "kept"} {
+		h.eventually("kube-proxy routes to "+name, func() bool {
+			_, err := h.Kubectl(h.ctx, "", "exec", name+"-1", "-c", "postgres", "--", "pg_isready", "-h", name+"-rw")
+			return err == nil
+		})
 		h.queryService(name, name, fmt.Sprintf("CREATE TABLE notes AS SELECT '%s' AS origin FROM generate_series(1, 100)", name))
 	}
 	if h.get("clusters.postgresql.cnpg.io/source", ".spec.imageName") == "" {
