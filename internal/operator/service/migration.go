@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -140,4 +141,16 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 		record.TakenOver = nil
 	}
 	return nil
+}
+
+// checkPublishable returns nil if consumers may receive the connection c of the datastore d. A migration only switches
+// to a datastore that is ready and, if the old one is to be deleted, verified.
+func (p *pass) checkPublishable(ctx context.Context, c connection.Connection, d *datastore) error {
+	if !p.switching() {
+		return nil
+	}
+	if d.notReady != nil {
+		return d.notReady
+	}
+	return p.checkReplacement(ctx, c)
 }

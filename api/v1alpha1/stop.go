@@ -1,0 +1,24 @@
+package v1alpha1
+
+import "k8s.io/apimachinery/pkg/api/meta"
+
+// A service stops its addons while it copies its data. The request is on the binding Secret instead of the addon, where
+// a GitOps sync could remove it.
+const (
+	// AnnotationStop on a values Secret makes the operator scale the addon to zero and apply nothing. The value is
+	// <requester>:<request ID>.
+	AnnotationStop = "zaentrum.io/stop"
+	// AnnotationStopped on that Secret repeats the request once the operator has scaled the Deployments down.
+	AnnotationStopped = "zaentrum.io/stopped"
+	// AnnotationResume on a stopped Deployment records what is needed to start it again.
+	AnnotationResume = "zaentrum.io/resume"
+)
+
+// ReasonStopped is the reason of ConditionReady while a service has stopped the addon.
+const ReasonStopped = "Stopped"
+
+// Stopped reports whether a service has stopped the addon. Changes to its spec take effect afterwards.
+func (a *ZaentrumAddon) Stopped() bool {
+	ready := meta.FindStatusCondition(a.Status.Conditions, ConditionReady)
+	return ready != nil && ready.Reason == ReasonStopped
+}
