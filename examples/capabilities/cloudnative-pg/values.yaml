@@ -1,4 +1,6 @@
 standIn:
   version: v1
   crds:
+    backups.postgresql.cnpg.io: Backup
     clusters.postgresql.cnpg.io: Cluster
+    scheduledbackups.postgresql.cnpg.io: ScheduledBackup

@@ -1,0 +1,4 @@
+standIn:
+  version: v1
+  crds:
+    objectstores.barmancloud.cnpg.io: ObjectStore
