@@ -47,6 +47,8 @@ type ClickHouseInstance struct {
 
 	// +optional
 	// +kubebuilder:default={}
+	// +kubebuilder:validation:XValidation:rule="!has(self.backup) && !has(self.restore)",message="backup and restore are only supported for postgres"
+	// +kubebuilder:validation:XValidation:rule="!has(self.copyData) && !has(self.copyAttempt)",message="copyData is only supported for postgres"
 	Spec   DatastoreSpec `json:"spec"`
 	Status ServiceStatus `json:"status,omitempty"`
 }
@@ -76,6 +78,8 @@ type RedisInstance struct {
 
 	// +optional
 	// +kubebuilder:default={}
+	// +kubebuilder:validation:XValidation:rule="!has(self.backup) && !has(self.restore)",message="backup and restore are only supported for postgres"
+	// +kubebuilder:validation:XValidation:rule="!has(self.copyData) && !has(self.copyAttempt)",message="copyData is only supported for postgres"
 	Spec   RedisSpec     `json:"spec"`
 	Status ServiceStatus `json:"status,omitempty"`
 }
@@ -107,6 +111,8 @@ type MeilisearchInstance struct {
 	// +kubebuilder:default={}
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.name)",message="managed.name is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.instances)",message="managed.instances is not supported for this kind"
+	// +kubebuilder:validation:XValidation:rule="!has(self.backup) && !has(self.restore)",message="backup and restore are only supported for postgres"
+	// +kubebuilder:validation:XValidation:rule="!has(self.copyData) && !has(self.copyAttempt)",message="copyData is only supported for postgres"
 	Spec   DatastoreSpec `json:"spec"`
 	Status ServiceStatus `json:"status,omitempty"`
 }
@@ -136,6 +142,7 @@ type Gateway struct {
 
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storage)",message="managed.storage is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storageClass)",message="managed.storageClass is not supported for this kind"
+	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.version)",message="managed.version is not supported for this kind"
 	Spec   GatewaySpec   `json:"spec"`
 	Status ServiceStatus `json:"status,omitempty"`
 }
@@ -166,6 +173,7 @@ type ChatUI struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.name)",message="managed.name is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storage)",message="managed.storage is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storageClass)",message="managed.storageClass is not supported for this kind"
+	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.version)",message="managed.version is not supported for this kind"
 	Spec   ChatUISpec    `json:"spec"`
 	Status ServiceStatus `json:"status,omitempty"`
 }

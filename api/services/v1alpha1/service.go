@@ -116,8 +116,14 @@ type ServiceSpec struct {
 	GatewayRef     *LocalReference `json:"gatewayRef,omitempty"`
 	MeilisearchRef *LocalReference `json:"meilisearchRef,omitempty"`
 
-	DeletionProtection bool `json:"deletionProtection,omitempty"`
-	SkipVerify         bool `json:"skipVerify,omitempty"`
+	DeletionProtection bool  `json:"deletionProtection,omitempty"`
+	SkipVerify         bool  `json:"skipVerify,omitempty"`
+	CopyData           bool  `json:"copyData,omitempty"`
+	CopyAttempt        int64 `json:"copyAttempt,omitempty"`
+	PasswordRevision   int64 `json:"passwordRevision,omitempty"`
+
+	Backup  *Backup  `json:"backup,omitempty"`
+	Restore *Restore `json:"restore,omitempty"`
 }
 
 // FromUnstructured converts a resource of any service kind.

@@ -43,17 +43,22 @@ type CommonSpec struct {
 
 	// DeletionProtection holds any deletion or migration that would delete data, until it is set to false.
 	DeletionProtection bool `json:"deletionProtection,omitempty"`
+
+	// PasswordRevision replaces the generated password each time it is increased.
+	// +kubebuilder:validation:Minimum=0
+	PasswordRevision int64 `json:"passwordRevision,omitempty"`
 }
 
 // DatastoreSpec is the desired state of a datastore.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'adopt' || has(self.adopt)",message="mode adopt requires adopt.name"
 // +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'external' || has(self.external)",message="mode external requires external.secretName"
+// +kubebuilder:validation:XValidation:rule="!has(self.restore) || has(oldSelf.restore) && self.restore == oldSelf.restore",message="restore can only be set when the service is created; restore into a new service"
 type DatastoreSpec struct {
 	CommonSpec `json:",inline"`
 
 	// Mode is managed (zae creates the datastore), adopt (it exists in this namespace) or external (it runs elsewhere).
-	// Changing it does not copy data.
+	// Changing it does not copy data, unless copyData is set.
 	// +kubebuilder:default=managed
 	Mode Mode `json:"mode,omitempty"`
 
@@ -66,6 +71,19 @@ type DatastoreSpec struct {
 	// SkipVerify lets a migration delete the old datastore without connecting to the new one. A URI that names the old
 	// datastore is still refused. Remove the field after the migration, or it applies to the next one too.
 	SkipVerify bool `json:"skipVerify,omitempty"`
+
+	// CopyData makes a migration copy the data to the new datastore. Only PostgresCluster supports it.
+	CopyData bool `json:"copyData,omitempty"`
+	// CopyAttempt retries a failed copy each time it is increased.
+	// +kubebuilder:validation:Minimum=0
+	CopyAttempt int64 `json:"copyAttempt,omitempty"`
+
+	// Backup enables scheduled backups and continuous WAL archiving. It is ignored in adopt and external mode. Only
+	// PostgresCluster supports it.
+	Backup *Backup `json:"backup,omitempty"`
+	// Restore fills the service's first managed database from an archive, and has no effect after that. Only
+	// PostgresCluster supports it.
+	Restore *Restore `json:"restore,omitempty"`
 }
 
 // RedisSpec is the desired state of a RedisInstance.
@@ -105,6 +123,11 @@ type Managed struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name,omitempty"`
+
+	// Version is the version of the datastore, such as 7.2.11. If it is not set, a running datastore keeps its version.
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[0-9]+([.][0-9]+){0,3}$')",message="must be a version such as 17.5 or 7.2.11, without a prefix"
+	Version string `json:"version,omitempty"`
 
 	// Instances is the number of replicas. The default is 1, or 2 for Redis replication.
 	// +kubebuilder:validation:Minimum=1

@@ -26,6 +26,9 @@ const (
 	// ConditionConnected reports whether the controller can connect with the published credentials. It does not affect
 	// the phase.
 	ConditionConnected = "Connected"
+	// ConditionReconciling and ConditionStalled follow kstatus: each is either true or absent.
+	ConditionReconciling = "Reconciling"
+	ConditionStalled     = "Stalled"
 )
 
 // Reasons of ConditionReady while the controller keeps data that the spec would have it delete.
@@ -62,6 +65,14 @@ type ServiceStatus struct {
 	// UsedBy lists the addons and services that block deletion, such as addon/notes or gateway/llm.
 	UsedBy []string `json:"usedBy,omitempty"`
 
+	// Backup is set while backups are enabled. The condition BackedUp reports any failure.
+	Backup  *BackupStatus  `json:"backup,omitempty"`
+	Restore *RestoreStatus `json:"restore,omitempty"`
+	// Copy is set while a migration copies data, and after the copy has failed.
+	Copy *CopyStatus `json:"copy,omitempty"`
+	// PasswordRevision is the last spec.passwordRevision whose password was published.
+	PasswordRevision int64 `json:"passwordRevision,omitempty"`
+
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
@@ -83,6 +94,19 @@ type Datastore struct {
 	ObjectUID  string `json:"objectUID,omitempty"`
 	// ChartVersion is set if the datastore is a Helm release.
 	ChartVersion string `json:"chartVersion,omitempty"`
+	// Version is the version that the datastore ran when it was last ready.
+	Version string `json:"version,omitempty"`
+	// Storage describes the existing volumes of a managed datastore.
+	Storage *Volumes `json:"storage,omitempty"`
+}
+
+// Volumes describes the data volumes of a datastore.
+type Volumes struct {
+	// Size is the size that the smallest volume requests.
+	Size  string `json:"size"`
+	Class string `json:"class,omitempty"`
+	// Expandable reports whether the storage class allows volumes to grow.
+	Expandable bool `json:"expandable,omitempty"`
 }
 
 // Applied records the datastore that the connection Secret points to, and everything that must be cleaned up. Objects

@@ -113,6 +113,15 @@ spec:
                     maxLength: 253
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
+                  version:
+                    description: Version is the version of the datastore, such as
+                      7.2.11. If it is not set, a running datastore keeps its version.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a version such as 17.5 or 7.2.11, without a
+                        prefix
+                      rule: self.matches('^[0-9]+([.][0-9]+){0,3}$')
                 type: object
               meilisearchRef:
                 description: MeilisearchRef names a MeilisearchInstance, which enables
@@ -125,6 +134,12 @@ spec:
                 required:
                 - name
                 type: object
+              passwordRevision:
+                description: PasswordRevision replaces the generated password each
+                  time it is increased.
+                format: int64
+                minimum: 0
+                type: integer
             required:
             - gatewayRef
             type: object
@@ -135,6 +150,8 @@ spec:
               rule: '!has(self.managed) || !has(self.managed.storage)'
             - message: managed.storageClass is not supported for this kind
               rule: '!has(self.managed) || !has(self.managed.storageClass)'
+            - message: managed.version is not supported for this kind
+              rule: '!has(self.managed) || !has(self.managed.version)'
           status:
             description: ServiceStatus is the observed state of a service.
             properties:
@@ -212,6 +229,35 @@ spec:
                     type: array
                   type:
                     type: string
+                type: object
+              backup:
+                description: Backup is set while backups are enabled. The condition
+                  BackedUp reports any failure.
+                properties:
+                  archive:
+                    description: Archive names the PostgresArchive.
+                    type: string
+                  dueAt:
+                    description: DueAt is the first scheduled time that no successful
+                      backup has followed.
+                    format: date-time
+                    type: string
+                  firstRecoverableAt:
+                    description: FirstRecoverableAt is the earliest point in time
+                      that can be restored.
+                    format: date-time
+                    type: string
+                  lastSuccessfulAt:
+                    description: LastSuccessfulAt is when the latest successful backup
+                      finished.
+                    format: date-time
+                    type: string
+                  request:
+                    description: Request is the last value of the annotation zaentrum.io/backup-request
+                      for which a backup was started.
+                    type: string
+                required:
+                - archive
                 type: object
               binding:
                 description: Binding names the connection Secret. The name is the
@@ -345,6 +391,62 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              copy:
+                description: Copy is set while a migration copies data, and after
+                  the copy has failed.
+                properties:
+                  attempt:
+                    description: Attempt is the value of spec.copyAttempt that started
+                      the copy.
+                    format: int64
+                    type: integer
+                  cluster:
+                    description: Cluster names the CloudNativePG Cluster whose image
+                      provides pg_dump.
+                    type: string
+                  id:
+                    description: ID identifies this attempt in the names of its Jobs.
+                    type: string
+                  message:
+                    description: Message is the cause of a failure.
+                    type: string
+                  phase:
+                    description: Phase is Checking, Stopping, Copying, Switching or
+                      Failed.
+                    type: string
+                  since:
+                    description: Since is when the phase began.
+                    format: date-time
+                    type: string
+                  sourceRevision:
+                    description: SourceRevision is the revision of the connection
+                      Secret that leads to the old datastore.
+                    type: string
+                  target:
+                    description: Target is the datastore that receives the data.
+                    properties:
+                      mode:
+                        description: Mode selects who owns a datastore.
+                        enum:
+                        - managed
+                        - adopt
+                        - external
+                        type: string
+                      ref:
+                        description: Ref is the third-party operator's custom resource,
+                          the Helm release or the external Secret, as KIND/NAME.
+                        type: string
+                      type:
+                        type: string
+                    type: object
+                required:
+                - cluster
+                - id
+                - phase
+                - since
+                - sourceRevision
+                - target
+                type: object
               datastore:
                 description: Datastore is the datastore that the spec selects.
                 properties:
@@ -367,7 +469,27 @@ spec:
                     description: Ref is the third-party operator's custom resource,
                       the Helm release or the external Secret, as KIND/NAME.
                     type: string
+                  storage:
+                    description: Storage describes the existing volumes of a managed
+                      datastore.
+                    properties:
+                      class:
+                        type: string
+                      expandable:
+                        description: Expandable reports whether the storage class
+                          allows volumes to grow.
+                        type: boolean
+                      size:
+                        description: Size is the size that the smallest volume requests.
+                        type: string
+                    required:
+                    - size
+                    type: object
                   type:
+                    type: string
+                  version:
+                    description: Version is the version that the datastore ran when
+                      it was last ready.
                     type: string
                 type: object
               message:
@@ -376,10 +498,29 @@ spec:
               observedGeneration:
                 format: int64
                 type: integer
+              passwordRevision:
+                description: PasswordRevision is the last spec.passwordRevision whose
+                  password was published.
+                format: int64
+                type: integer
               phase:
                 description: Phase summarizes the conditions of a service. It is empty
                   before the first reconcile.
                 type: string
+              restore:
+                description: RestoreStatus records the restore that a service was
+                  created with.
+                properties:
+                  archive:
+                    type: string
+                  completedAt:
+                    format: date-time
+                    type: string
+                  time:
+                    type: string
+                required:
+                - archive
+                type: object
               usedBy:
                 description: UsedBy lists the addons and services that block deletion,
                   such as addon/notes or gateway/llm.

@@ -67,6 +67,68 @@ spec:
                 required:
                 - name
                 type: object
+              backup:
+                description: |-
+                  Backup enables scheduled backups and continuous WAL archiving. It is ignored in adopt and external mode. Only
+                  PostgresCluster supports it.
+                properties:
+                  destination:
+                    description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each
+                      archive is a directory in it, so services can share it.
+                    maxLength: 512
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be an s3 URL with a bucket and an optional path
+                      rule: self.matches('^s3://[a-zA-Z0-9][-._a-zA-Z0-9]*(/[-._=a-zA-Z0-9]+)*/?$')
+                  endpoint:
+                    description: Endpoint is the URL of the S3 server. The default
+                      is Amazon S3.
+                    maxLength: 512
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be an http or https URL without credentials or
+                        a query
+                      rule: self.matches('^https?://[^@?#/ ]+(/[^@?# ]*)?$')
+                  retention:
+                    default: 30d
+                    description: Retention is how far back the database can be restored,
+                      in days (d), weeks (w) or months (m).
+                    maxLength: 6
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a number of days, weeks or months, such as
+                        30d, 8w or 6m
+                      rule: self.matches('^[1-9][0-9]*[dwm]$')
+                  schedule:
+                    default: 0 3 * * *
+                    description: Schedule is a cron expression with five fields, in
+                      UTC.
+                    maxLength: 128
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a cron expression with five fields, such as
+                        0 3 * * *
+                      rule: self.matches('^[-*?,/a-zA-Z0-9]+( +[-*?,/a-zA-Z0-9]+){4}$')
+                  secretName:
+                    description: |-
+                      SecretName names a Secret in the same namespace with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and
+                      optionally AWS_REGION and ca.crt. zae never modifies the Secret.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                    type: string
+                required:
+                - destination
+                - secretName
+                type: object
+              copyAttempt:
+                description: CopyAttempt retries a failed copy each time it is increased.
+                format: int64
+                minimum: 0
+                type: integer
+              copyData:
+                description: CopyData makes a migration copy the data to the new datastore.
+                  Only PostgresCluster supports it.
+                type: boolean
               deletionPolicy:
                 default: Delete
                 description: |-
@@ -128,17 +190,78 @@ spec:
                     maxLength: 253
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
+                  version:
+                    description: Version is the version of the datastore, such as
+                      7.2.11. If it is not set, a running datastore keeps its version.
+                    maxLength: 32
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a version such as 17.5 or 7.2.11, without a
+                        prefix
+                      rule: self.matches('^[0-9]+([.][0-9]+){0,3}$')
                 type: object
               mode:
                 default: managed
                 description: |-
                   Mode is managed (zae creates the datastore), adopt (it exists in this namespace) or external (it runs elsewhere).
-                  Changing it does not copy data.
+                  Changing it does not copy data, unless copyData is set.
                 enum:
                 - managed
                 - adopt
                 - external
                 type: string
+              passwordRevision:
+                description: PasswordRevision replaces the generated password each
+                  time it is increased.
+                format: int64
+                minimum: 0
+                type: integer
+              restore:
+                description: |-
+                  Restore fills the service's first managed database from an archive, and has no effect after that. Only
+                  PostgresCluster supports it.
+                properties:
+                  archive:
+                    description: Archive is the name of the archive's directory in
+                      the destination.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                    type: string
+                  destination:
+                    description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each
+                      archive is a directory in it, so services can share it.
+                    maxLength: 512
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be an s3 URL with a bucket and an optional path
+                      rule: self.matches('^s3://[a-zA-Z0-9][-._a-zA-Z0-9]*(/[-._=a-zA-Z0-9]+)*/?$')
+                  endpoint:
+                    description: Endpoint is the URL of the S3 server. The default
+                      is Amazon S3.
+                    maxLength: 512
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be an http or https URL without credentials or
+                        a query
+                      rule: self.matches('^https?://[^@?#/ ]+(/[^@?# ]*)?$')
+                  secretName:
+                    description: |-
+                      SecretName names a Secret in the same namespace with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and
+                      optionally AWS_REGION and ca.crt. zae never modifies the Secret.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
+                    type: string
+                  time:
+                    description: Time is the point in time to restore, in RFC 3339
+                      format. The default is the end of the archive.
+                    format: date-time
+                    maxLength: 40
+                    type: string
+                required:
+                - archive
+                - destination
+                - secretName
+                type: object
               skipVerify:
                 description: |-
                   SkipVerify lets a migration delete the old datastore without connecting to the new one. A URI that names the old
@@ -150,10 +273,18 @@ spec:
               rule: '!has(self.managed) || !has(self.managed.name)'
             - message: managed.instances is not supported for this kind
               rule: '!has(self.managed) || !has(self.managed.instances)'
+            - message: backup and restore are only supported for postgres
+              rule: '!has(self.backup) && !has(self.restore)'
+            - message: copyData is only supported for postgres
+              rule: '!has(self.copyData) && !has(self.copyAttempt)'
             - message: mode adopt requires adopt.name
               rule: '!has(self.mode) || self.mode != ''adopt'' || has(self.adopt)'
             - message: mode external requires external.secretName
               rule: '!has(self.mode) || self.mode != ''external'' || has(self.external)'
+            - message: restore can only be set when the service is created; restore
+                into a new service
+              rule: '!has(self.restore) || has(oldSelf.restore) && self.restore ==
+                oldSelf.restore'
           status:
             description: ServiceStatus is the observed state of a service.
             properties:
@@ -231,6 +362,35 @@ spec:
                     type: array
                   type:
                     type: string
+                type: object
+              backup:
+                description: Backup is set while backups are enabled. The condition
+                  BackedUp reports any failure.
+                properties:
+                  archive:
+                    description: Archive names the PostgresArchive.
+                    type: string
+                  dueAt:
+                    description: DueAt is the first scheduled time that no successful
+                      backup has followed.
+                    format: date-time
+                    type: string
+                  firstRecoverableAt:
+                    description: FirstRecoverableAt is the earliest point in time
+                      that can be restored.
+                    format: date-time
+                    type: string
+                  lastSuccessfulAt:
+                    description: LastSuccessfulAt is when the latest successful backup
+                      finished.
+                    format: date-time
+                    type: string
+                  request:
+                    description: Request is the last value of the annotation zaentrum.io/backup-request
+                      for which a backup was started.
+                    type: string
+                required:
+                - archive
                 type: object
               binding:
                 description: Binding names the connection Secret. The name is the
@@ -364,6 +524,62 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              copy:
+                description: Copy is set while a migration copies data, and after
+                  the copy has failed.
+                properties:
+                  attempt:
+                    description: Attempt is the value of spec.copyAttempt that started
+                      the copy.
+                    format: int64
+                    type: integer
+                  cluster:
+                    description: Cluster names the CloudNativePG Cluster whose image
+                      provides pg_dump.
+                    type: string
+                  id:
+                    description: ID identifies this attempt in the names of its Jobs.
+                    type: string
+                  message:
+                    description: Message is the cause of a failure.
+                    type: string
+                  phase:
+                    description: Phase is Checking, Stopping, Copying, Switching or
+                      Failed.
+                    type: string
+                  since:
+                    description: Since is when the phase began.
+                    format: date-time
+                    type: string
+                  sourceRevision:
+                    description: SourceRevision is the revision of the connection
+                      Secret that leads to the old datastore.
+                    type: string
+                  target:
+                    description: Target is the datastore that receives the data.
+                    properties:
+                      mode:
+                        description: Mode selects who owns a datastore.
+                        enum:
+                        - managed
+                        - adopt
+                        - external
+                        type: string
+                      ref:
+                        description: Ref is the third-party operator's custom resource,
+                          the Helm release or the external Secret, as KIND/NAME.
+                        type: string
+                      type:
+                        type: string
+                    type: object
+                required:
+                - cluster
+                - id
+                - phase
+                - since
+                - sourceRevision
+                - target
+                type: object
               datastore:
                 description: Datastore is the datastore that the spec selects.
                 properties:
@@ -386,7 +602,27 @@ spec:
                     description: Ref is the third-party operator's custom resource,
                       the Helm release or the external Secret, as KIND/NAME.
                     type: string
+                  storage:
+                    description: Storage describes the existing volumes of a managed
+                      datastore.
+                    properties:
+                      class:
+                        type: string
+                      expandable:
+                        description: Expandable reports whether the storage class
+                          allows volumes to grow.
+                        type: boolean
+                      size:
+                        description: Size is the size that the smallest volume requests.
+                        type: string
+                    required:
+                    - size
+                    type: object
                   type:
+                    type: string
+                  version:
+                    description: Version is the version that the datastore ran when
+                      it was last ready.
                     type: string
                 type: object
               message:
@@ -395,10 +631,29 @@ spec:
               observedGeneration:
                 format: int64
                 type: integer
+              passwordRevision:
+                description: PasswordRevision is the last spec.passwordRevision whose
+                  password was published.
+                format: int64
+                type: integer
               phase:
                 description: Phase summarizes the conditions of a service. It is empty
                   before the first reconcile.
                 type: string
+              restore:
+                description: RestoreStatus records the restore that a service was
+                  created with.
+                properties:
+                  archive:
+                    type: string
+                  completedAt:
+                    format: date-time
+                    type: string
+                  time:
+                    type: string
+                required:
+                - archive
+                type: object
               usedBy:
                 description: UsedBy lists the addons and services that block deletion,
                   such as addon/notes or gateway/llm.
