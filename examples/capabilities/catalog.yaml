@@ -5,6 +5,8 @@ capabilities:
     readiness: {webhooks: []}
   - id: cloudnative-pg
     chart: {repo: "oci://REGISTRY/charts", name: cloudnative-pg, version: 0.1.0}
+  - id: plugin-barman-cloud
+    chart: {repo: "oci://REGISTRY/charts", name: plugin-barman-cloud, version: 0.1.0}
   - id: clickhouse-operator
     chart: {repo: "oci://REGISTRY/charts", name: clickhouse-operator, version: 0.1.0}
   - id: redis-operator

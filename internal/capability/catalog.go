@@ -26,6 +26,7 @@ import (
 const (
 	CertManager     = "cert-manager"
 	CloudNativePG   = "cloudnative-pg"
+	BarmanCloud     = "plugin-barman-cloud"
 	ClickHouse      = "clickhouse-operator"
 	Redis           = "redis-operator"
 	LiteLLM         = "litellm-operator"
@@ -152,19 +153,19 @@ func (c *Catalog) dependents(id string) (ids []string) {
 	return ids
 }
 
+// parseCatalog merges each document of override into the built-in catalog, in order.
 func parseCatalog(override []byte) (*Catalog, error) {
-	var sections, overrides map[string][]map[string]any
-	err := cmp.Or(
-		yaml.UnmarshalStrict(override, &Catalog{}), // reports unknown fields and wrong types
-		yaml.Unmarshal(override, &overrides),
-		yaml.Unmarshal(builtinCatalog, &sections),
-	)
+	var sections map[string][]map[string]any
+	if err := yaml.Unmarshal(builtinCatalog, &sections); err != nil {
+		return nil, err
+	}
+	documents, err := values.Documents(override)
 	if err != nil {
 		return nil, err
 	}
-	for name, entries := range overrides {
-		for _, entry := range entries {
-			sections[name] = mergeEntry(sections[name], entry)
+	for _, document := range documents {
+		if err := mergeDocument(sections, document); err != nil {
+			return nil, err
 		}
 	}
 	merged, err := json.Marshal(sections)
@@ -177,6 +178,26 @@ func parseCatalog(override []byte) (*Catalog, error) {
 	}
 	catalog.setDefaults()
 	return catalog, catalog.validate()
+}
+
+func mergeDocument(sections map[string][]map[string]any, document any) error {
+	data, err := json.Marshal(document)
+	if err != nil {
+		return err
+	}
+	if err := yaml.UnmarshalStrict(data, &Catalog{}); err != nil { // reports unknown fields and wrong types
+		return err
+	}
+	var overrides map[string][]map[string]any
+	if err := json.Unmarshal(data, &overrides); err != nil {
+		return err
+	}
+	for name, entries := range overrides {
+		for _, entry := range entries {
+			sections[name] = mergeEntry(sections[name], entry)
+		}
+	}
+	return nil
 }
 
 // mergeEntry merges override into the entry with the same ID, like Helm values, or appends it.

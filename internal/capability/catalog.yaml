@@ -45,6 +45,20 @@ capabilities:
       - scheduledbackups.postgresql.cnpg.io
       - subscriptions.postgresql.cnpg.io
 
+  - id: plugin-barman-cloud
+    release: {name: plugin-barman-cloud, namespace: cnpg-system} # CloudNativePG only finds plugins in its own namespace
+    chart:
+      repo: https://cloudnative-pg.github.io/charts
+      version: 0.7.0
+      digest: sha256:683494c04cc94f7d33c4ac5f3d8d64c209634b48bd0e84da31d7d1fad22cdcdb
+    prerequisites: [cloudnative-pg]
+    identity:
+      labels: [{app.kubernetes.io/name: plugin-barman-cloud}]
+      images: [ghcr.io/cloudnative-pg/plugin-barman-cloud]
+    readiness: {crdVersion: v1}
+    crdsRequired: [objectstores.barmancloud.cnpg.io]
+    crds: [objectstores.barmancloud.cnpg.io]
+
   - id: clickhouse-operator
     release: {name: clickhouse-operator, namespace: clickhouse-operator-system}
     chart:
@@ -96,6 +110,7 @@ capabilities:
       labels: [{app.kubernetes.io/name: litellm-operator, control-plane: controller-manager}]
       images: [ghcr.io/palenaai/litellm-operator]
       excludeImages: [ghcr.io/bbdsoftware/litellm-operator]
+    scopeHints: {flags: [--watch-namespaces]}
     readiness: {crdVersion: v1alpha1}
     crdsRequired: [litellminstances.litellm.palena.ai]
     crds:
@@ -150,7 +165,10 @@ capabilities:
     chart:
       repo: https://redhat-cop.github.io/vault-config-operator
       version: v1.0.3
-    values: # an override must add VAULT_ADDR to the list env
+    values:
+      env: # rewrites a recreated auth mount's roles and renews the reviewer's token; an override of this list must repeat both
+        - {name: ENABLE_DRIFT_DETECTION, value: "true"}
+        - {name: SYNC_PERIOD_SECONDS, value: "600"}
       enableCertManager: true
       enableMonitoring: false
     identity:

@@ -67,7 +67,7 @@ func detect(d *Descriptor, o *observation) Status {
 }
 
 func detectOwned(s Status, d *Descriptor, o *observation, controllers []*liveWorkload) Status {
-	s.Provenance, s.uninstalling = Owned, o.record.Uninstalling()
+	s.Provenance, s.uninstalling, s.values = Owned, o.record.Uninstalling(), o.record.Values
 	if o.record.Chart != d.Chart.Name {
 		return nameOccupied(s, d, o)
 	}

@@ -94,6 +94,7 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 			return err
 		}
 	}
+	spec.OnHookProblem = state.setHookProblem
 	err = state.helm.Apply(ctx, spec)
 	if err == nil {
 		m.reportApplied(d, state, op)

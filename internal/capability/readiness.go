@@ -108,20 +108,21 @@ func (r Readiness) missingFrom(crd *apiextensionsv1.CustomResourceDefinition) st
 		return "version " + r.CRDVersion
 	}
 	for _, path := range r.CRDFields {
-		if schema := crd.Spec.Versions[i].Schema; schema != nil && !hasField(schema.OpenAPIV3Schema, path) {
+		if schema := crd.Spec.Versions[i].Schema; schema != nil && !HasField(schema.OpenAPIV3Schema, path) {
 			return "field " + path
 		}
 	}
 	return ""
 }
 
-func hasField(schema *apiextensionsv1.JSONSchemaProps, path string) bool {
+// HasField reports whether a CRD schema accepts the field at a dotted path.
+func HasField(schema *apiextensionsv1.JSONSchemaProps, path string) bool {
 	if schema == nil || path == "" {
 		return true
 	}
 	name, rest, _ := strings.Cut(path, ".")
 	if child, ok := schema.Properties[name]; ok {
-		return hasField(&child, rest)
+		return HasField(&child, rest)
 	}
 	return ptr.Deref(schema.XPreserveUnknownFields, false)
 }

@@ -28,18 +28,26 @@ type releaseState struct {
 	notify     func()
 	fresh      atomic.Bool // observed is current
 
-	mu       sync.Mutex
-	observed observation
-	poll     backoff
-	op       operation // the running or last operation
-	running  bool
-	err      error // result of op
-	retry    backoff
-	reported Status // the status that events were last emitted for
+	mu          sync.Mutex
+	observed    observation
+	poll        backoff
+	op          operation // the running or last operation
+	running     bool
+	err         error  // result of op
+	hookProblem string // of the running operation
+	retry       backoff
+	reported    Status // the status that events were last emitted for
 }
 
 func (s *releaseState) invalidate() {
 	s.fresh.Store(false)
+	s.notify()
+}
+
+func (s *releaseState) setHookProblem(problem string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.hookProblem = problem
 	s.notify()
 }
 
@@ -149,7 +157,7 @@ func (m *Manager) launch(d *Descriptor, state *releaseState, op operation, run f
 func (m *Manager) finish(state *releaseState, err error) {
 	state.mu.Lock()
 	defer state.mu.Unlock()
-	state.running, state.err = false, err
+	state.running, state.err, state.hookProblem = false, err, ""
 	if err == nil {
 		state.retry.reset()
 	} else {
@@ -187,6 +195,8 @@ func (s *releaseState) withProgress(status Status) Status {
 		return status.notReady(ReasonCRDsNewer, "%v", s.err)
 	case s.err != nil:
 		return status.notReady(ReasonInstallFailed, "%v", s.err)
+	case s.hookProblem != "":
+		return status.notReady(ReasonInstalling, "installing %s %s: %s", status.Name, s.op.version, s.hookProblem)
 	}
 	return status.notReady(ReasonInstalling, "installing %s %s", status.Name, s.op.version)
 }

@@ -70,7 +70,11 @@ type Status struct {
 	Claimable bool `json:"claimable,omitempty"`
 
 	uninstalling bool // according to the release record
+	values       map[string]any
 }
+
+// DeployedValues returns the values of an owned release, or nil. The caller must not modify them.
+func (s Status) DeployedValues() map[string]any { return s.values }
 
 // Uninstalling reports whether an uninstall has begun, even if it was interrupted.
 func (s Status) Uninstalling() bool { return s.uninstalling || s.Reason == ReasonUninstalling }

@@ -37,6 +37,7 @@ func (c *Client) run(ctx context.Context, spec Spec, do func(*action.Configurati
 		return err
 	}
 	objects := &guardedClient{Client: kube.New(getter), release: spec.Release, spared: c.spared}
+	objects.hooks = &hookMonitor{ctx: ctx, kube: c.kube, onChange: spec.OnHookProblem}
 	objects.Namespace = spec.Release.Namespace
 	cfg := &action.Configuration{
 		RESTClientGetter: getter,
@@ -54,7 +55,7 @@ func (c *Client) run(ctx context.Context, spec Spec, do func(*action.Configurati
 			}
 		}()
 		err := do(cfg)
-		done <- redact(errors.Join(err, objects.deleteErr), spec)
+		done <- objects.hooks.explain(redact(errors.Join(err, objects.deleteErr), spec))
 	}()
 	select {
 	case err := <-done:

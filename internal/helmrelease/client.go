@@ -69,6 +69,8 @@ type Spec struct {
 	SkipCRD func(name string) bool
 	// Timeout limits the wait for each hook and CRD.
 	Timeout time.Duration
+	// OnHookProblem, if set, is called when the problem of a running hook's pods changes. It receives "" if there is none.
+	OnHookProblem func(problem string)
 }
 
 // Apply installs or upgrades a release, recovering from any interrupted operation. It waits for hooks but not for

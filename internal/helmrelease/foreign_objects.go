@@ -24,6 +24,7 @@ type guardedClient struct {
 	spared  []manifest.ID
 	// deleteErr is the cause of a failed uninstall, which Helm does not return.
 	deleteErr error
+	hooks     *hookMonitor
 }
 
 // Build skips client-side validation, which downloads the cluster's OpenAPI schema.

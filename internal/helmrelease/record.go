@@ -48,6 +48,8 @@ type Content struct {
 	Workloads []ObjectRef
 	// CRDs are the names of the templated CRDs and those in the crds directory.
 	CRDs []string
+	// Values are set only for an owned release, because those of others can hold credentials.
+	Values map[string]any
 }
 
 // ObjectRef identifies a workload.
@@ -106,6 +108,9 @@ func (c *Client) Get(ctx context.Context, key types.NamespacedName, previous *Re
 		return nil, fmt.Errorf("read Helm release %s: Secret %s is corrupt", key, record.secret.Name)
 	}
 	record.Content, err = summarize(found[0])
+	if record.Owned() {
+		record.Values = found[0].Config
+	}
 	return record, err
 }
 
