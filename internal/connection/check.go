@@ -31,6 +31,12 @@ type Error struct{ Reason, Message string }
 
 func (e *Error) Error() string { return e.Message }
 
+// IsRefused reports whether a check failed because nothing accepts connections at the address.
+func IsRefused(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Message == syscall.ECONNREFUSED.Error()
+}
+
 // ErrSameServer means that a connection leads to the old datastore or to one of its replicas.
 var ErrSameServer = errors.New("both connections lead to the same server")
 

@@ -15,15 +15,18 @@ import (
 	"strings"
 )
 
-// Connection describes how to reach a datastore. Its exported fields are the keys of a connection Secret.
+// Connection describes how to reach a datastore. Its exported strings are the keys of a connection Secret.
 type Connection struct {
 	URI string
 	// Host and Port are comma-separated if the URI has several hosts. Port is a single value if all hosts share it.
 	Host, Port                   string
 	Username, Password, Database string
+	// TLS makes InCluster publish a URI that uses TLS.
+	TLS bool
 
-	protocol *Protocol
-	hosts    []string
+	inCluster bool
+	protocol  *Protocol
+	hosts     []string
 	// unchecked explains why only the consumers can use the connection, for example because it names their files.
 	unchecked string
 }
@@ -31,9 +34,14 @@ type Connection struct {
 // Hosts returns every name or address that a client could connect to.
 func (c Connection) Hosts() []string { return c.hosts }
 
+// IsInCluster reports whether the host is a Service of a managed or adopted datastore.
+func (c Connection) IsInCluster() bool { return c.inCluster }
+
 // Protocol is the wire protocol of a kind of datastore.
 type Protocol struct {
-	schemes []scheme // the first is used in the cluster
+	schemes []scheme // the first is used in the cluster, and the second there with TLS
+	// bearer is true if the password is a bearer token, which has no place in the URI.
+	bearer bool
 	// parse returns false if the URI is invalid.
 	parse func(uri string, s scheme) (Connection, bool)
 	ping  func(ctx context.Context, dial Dialer, c Connection) error
@@ -55,22 +63,28 @@ func (p *Protocol) Parse(uri string) (Connection, error) {
 			return c, nil
 		}
 	}
-	return Connection{}, fmt.Errorf("must have the form %s://[USER:PASSWORD@]HOST[:PORT], with special characters percent-encoded", p.schemes[0].name)
+	return Connection{}, fmt.Errorf("must have the form %s://[USER:PASSWORD@]HOST[:PORT], with special characters percent-encoded (@ as %%40, / as %%2F, ? as %%3F, # as %%23)", p.schemes[0].name)
 }
 
 // InCluster completes a connection whose host is the name of a Service.
 func (p *Protocol) InCluster(c Connection, namespace string) Connection {
 	s := p.schemes[0]
+	if c.TLS {
+		s = p.schemes[1]
+	}
 	c.Host, c.Port = c.Host+"."+namespace+".svc", cmp.Or(c.Port, s.port)
 	u := url.URL{Scheme: s.name, Host: net.JoinHostPort(c.Host, c.Port), Path: c.Database}
+	if s.name == "clickhouses" { // more clients support the parameter than the scheme
+		u.Scheme, u.RawQuery = "clickhouse", "secure=true"
+	}
 	switch {
-	case s.name == "http": // the password is a bearer token
+	case p.bearer:
 	case c.Password != "":
 		u.User = url.UserPassword(c.Username, c.Password)
 	case c.Username != "":
 		u.User = url.User(c.Username)
 	}
-	c.URI, c.protocol, c.hosts = u.String(), p, []string{c.Host}
+	c.URI, c.protocol, c.hosts, c.inCluster = u.String(), p, []string{c.Host}, true
 	return c
 }
 

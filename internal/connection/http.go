@@ -11,9 +11,9 @@ var httpSchemes = []scheme{{"http", "80"}, {"https", "443"}}
 
 // The HTTP protocols. The password of their connections is a bearer token.
 var (
-	Meilisearch = &Protocol{schemes: httpSchemes, parse: parseURL, ping: get("version", "application/json"), distinct: distinctByCredentials}
-	LiteLLM     = &Protocol{schemes: httpSchemes, parse: parseURL, ping: get("v1/models", "application/json")}
-	LibreChat   = &Protocol{schemes: httpSchemes, parse: parseURL, ping: get("health", "text/")}
+	Meilisearch = &Protocol{schemes: httpSchemes, bearer: true, parse: parseURL, ping: get("version", "application/json"), distinct: distinctByCredentials}
+	LiteLLM     = &Protocol{schemes: httpSchemes, bearer: true, parse: parseURL, ping: get("v1/models", "application/json")}
+	LibreChat   = &Protocol{schemes: httpSchemes, bearer: true, parse: parseURL, ping: get("health", "text/")}
 )
 
 // get returns a check that requests a path. It uses no proxy and follows no redirect. The content type tells the API

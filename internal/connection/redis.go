@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strconv"
 	"sync"
 
 	"github.com/redis/go-redis/v9"
@@ -18,6 +19,9 @@ var Redis = &Protocol{
 		c, ok := parseURL(uri, s)
 		if options, err := redis.ParseURL(uri); err == nil {
 			c.setAddresses([]string{options.Addr}, s.port)
+			if options.DB != 0 { // it can also come from the parameter db
+				c.Database = strconv.Itoa(options.DB)
+			}
 		} else { // other clients have other options
 			c.unchecked = "the URI has a database or a parameter that the controller's Redis client does not support"
 		}
