@@ -3,45 +3,70 @@ package serviceplan
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/api/resource"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 )
 
-// DefaultStorage is the volume size if managed.storage is not set.
-const DefaultStorage = "1Gi"
+func (p *planner) warn(format string, args ...any) {
+	p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...))
+}
 
-// addWarnings warns about effects that the plan's steps do not show. current is nil if the service is being created.
+// addWarnings warns about effects that the plan's steps do not show. current is nil for a creation, and desired is nil
+// for a deletion.
 func (p *planner) addWarnings(current, desired *services.Service) {
-	warn := func(format string, args ...any) { p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...)) }
-	managed := desired.Mode() == services.ModeManaged
-	if !managed && desired.Spec.Managed != nil && (current == nil || !equality.Semantic.DeepEqual(current.Spec.Managed, desired.Spec.Managed)) {
-		warn("instances and storage settings have no effect in mode %s", desired.Mode())
+	p.warnAboutKeptVolumes()
+	if desired == nil {
+		return
+	}
+	isManaged := desired.Mode() == services.ModeManaged
+	if !isManaged && desired.Spec.Managed != nil && (current == nil || !equality.Semantic.DeepEqual(current.Spec.Managed, desired.Spec.Managed)) {
+		p.warn("instances, storage and version settings have no effect in mode %s", desired.Mode())
 	}
 	if current == nil {
 		return
 	}
+	shrinks := Smaller(cmp.Or(managed(desired).Storage, DefaultStorage), cmp.Or(managed(current).Storage, DefaultStorage))
 	switch from, to := Primary(current), Primary(desired); {
 	case from != to && current.Status.Applied != nil && current.Status.Applied.Target == Target(desired):
 		// This reverts a migration that has not switched the consumers.
+	case from != to && desired.Spec.CopyData:
+		// The plan of the copy has its own warnings.
 	case from != to && current.Kind.IsDatastore():
-		warn("consumers switch from %s to %s; data is not copied", from, to)
+		p.warn("consumers switch from %s to %s; data is not copied", from, to)
 		if !p.DeletesData && desired.Mode() == services.ModeExternal {
-			warn("the external URI is not tested before consumers switch, because no data is deleted")
+			p.warn("the external URI is not tested before consumers switch, because no data is deleted")
 		}
 	case !equality.Semantic.DeepEqual(current.Spec.PostgresRef, desired.Spec.PostgresRef):
-		warn("the gateway switches to another database; its keys and settings are not copied")
-	case managed && storageBytes(desired) < storageBytes(current):
-		warn("existing volumes cannot shrink, so the smaller size may be rejected")
+		p.warn("the gateway switches to another database; its keys and settings are not copied")
+	case isManaged && shrinks && observedDatastore(current).Storage == nil: // otherwise Check decides
+		p.warn("existing volumes cannot shrink, so the smaller size may be rejected")
+	}
+	if keepsDatastore(current, desired) {
+		p.warnAboutVersion(current, managed(desired).Version)
 	}
 	if p.DeletesData && desired.Spec.SkipVerify && desired.DeletionTimestamp == nil {
-		warn("the new datastore is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
+		p.warn("the new datastore is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
 	}
 }
 
-func storageBytes(s *services.Service) int64 {
-	size, _ := resource.ParseQuantity(cmp.Or(cmp.Or(s.Spec.Managed, &services.Managed{}).Storage, DefaultStorage)) // validated by the CRD
-	return size.Value()
+func (p *planner) warnAboutVersion(current *services.Service, to string) {
+	switch running := observedDatastore(current).Version; {
+	case to == "" && running == VersionLatest:
+		p.warn("the image tag is latest, so a restart can change the version; pin it with --version and the result of SELECT version()")
+	case to != "" && !strings.HasPrefix(running+".", to+".") && to != managed(current).Version:
+		p.warn("the version changes from %s to %s: %s", cmp.Or(running, "an unknown one"), to, versionEffect(current.Kind, running, to))
+	}
+}
+
+// warnAboutKeptVolumes covers the ClickHouse operator, the only one that leaves the volumes of a deleted datastore.
+func (p *planner) warnAboutKeptVolumes() {
+	for _, step := range p.Steps {
+		if step.Action == Delete && step.Kind == KindClickHouse {
+			p.warn("the ClickHouse operator does not delete volumes, and a new datastore named %s would reuse them; "+
+				"to delete them, run kubectl delete pvc -l 'app in (%[1]s-clickhouse,%[1]s-keeper)'", step.Name)
+		}
+	}
 }

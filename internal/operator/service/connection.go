@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -17,24 +16,17 @@ import (
 
 const reasonInvalidSecret = "InvalidSecret"
 
-func notReady(o services.ObjectReference, detail string) error {
-	return waiting("DatastoreNotReady", "%s", strings.TrimSuffix(o.String()+" is not ready: "+detail, ": "))
-}
-
-// connect publishes the connection Secret and waits for the datastore. A migration only switches to a datastore that is
-// ready and, if the old one is to be deleted, verified.
+// connect publishes the connection Secret and waits for the datastore.
 func (p *pass) connect(ctx context.Context) error {
 	c, d, err := p.observe(ctx)
 	if err != nil {
-		return err
+		if e := classify(err); d != nil && e.reason == reasonWaitingForSecret { // a pod's problem may be the cause
+			e.subject = d.ObjectReference
+		}
+		return p.diagnose(ctx, err)
 	}
-	if p.switching() {
-		if d.notReady != nil {
-			return d.notReady
-		}
-		if err := p.checkReplacement(ctx, c); err != nil {
-			return err
-		}
+	if err := p.checkPublishable(ctx, c, d); err != nil {
+		return p.diagnose(ctx, err)
 	}
 	name := p.svc.Ref().ConnectionSecretName()
 	p.connection, err = p.writeSecret(ctx, name, func(s *corev1.Secret) error {
@@ -50,7 +42,11 @@ func (p *pass) connect(ctx context.Context) error {
 	}
 	p.published, status.Applied.Target, status.Binding = c, target, &services.LocalReference{Name: name}
 	p.monitorConnection(c, d.notReady == nil)
-	return d.notReady
+	if d.notReady != nil {
+		return p.diagnose(ctx, d.notReady)
+	}
+	status.Datastore.Version = d.version
+	return p.awaitFirstCheck()
 }
 
 // observe reads the datastore that the spec selects, and its connection.
@@ -71,8 +67,10 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 	}
 	d.adopted = p.svc.Mode() == services.ModeAdopt
 	p.svc.Status.Datastore.ObjectUID, p.svc.Status.Datastore.ChartVersion = d.UID, d.chartVersion
-	c, err = p.connectionOf(ctx, d)
-	return c, d, err
+	if c, err = p.connectionOf(ctx, d); err != nil {
+		return c, d, err
+	}
+	return c, d, p.checkReadiness(ctx, d, strings.TrimSuffix(c.Host, "."+p.svc.Namespace+".svc"))
 }
 
 // connectionOf returns the connection of a datastore in the service's namespace.
@@ -81,7 +79,7 @@ func (p *pass) connectionOf(ctx context.Context, d *datastore) (connection.Conne
 	return p.driver.protocol.InCluster(c, p.svc.Namespace), err
 }
 
-// externalConnection reads the user's Secret. Separate keys supply what the URI lacks.
+// externalConnection reads the user's Secret.
 func (p *pass) externalConnection(ctx context.Context, secret string) (c connection.Connection, _ error) {
 	if p.publishes(secret) {
 		return c, blocked(reasonInvalidSecret, "Secret %s is published by this service; use a Secret of your own", secret)
@@ -90,12 +88,9 @@ func (p *pass) externalConnection(ctx context.Context, secret string) (c connect
 	if err != nil {
 		return c, err
 	}
-	if c, err = p.driver.protocol.Parse(strings.TrimSpace(string(data[services.KeyURI]))); err != nil {
-		return c, blocked(reasonInvalidSecret, "key uri of Secret %s %v", secret, err)
+	if c, err = p.driver.protocol.FromSecret(data); err != nil {
+		return c, blocked(reasonInvalidSecret, "Secret %s: %v", secret, err)
 	}
-	c.Username = cmp.Or(c.Username, string(data[services.KeyUsername]))
-	c.Password = cmp.Or(c.Password, string(data[services.KeyPassword]))
-	c.Database = cmp.Or(c.Database, string(data[services.KeyDatabase]))
 	return c, nil
 }
 
@@ -118,6 +113,7 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 			d.notReady = notReady(o, "it is being deleted")
 		}
 		d.object, d.UID = live, string(live.GetUID())
+		d.spec, _ = live.Object["spec"].(tree)
 		return d, nil
 	}
 	release, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.track(o.Kind, o.Name))
@@ -127,6 +123,7 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 	if !release.Ready {
 		d.notReady = notReady(o, release.Message)
 	}
+	d.spec = release.DeployedValues()
 	d.workload, d.chartVersion, d.deleting = release.Controller, release.InstalledChartVersion, release.Uninstalling()
 	return d, nil
 }

@@ -18,6 +18,10 @@ const (
 	checkInterval   = 10 * time.Minute
 	firstCheckRetry = 5 * time.Second
 	maxChecks       = 16 // at a time
+	// routeTimeout is how long a Service in the cluster may refuse connections after it got a ready endpoint, until
+	// kube-proxy has caught up. A NetworkPolicy can have the same effect, and for good.
+	routeTimeout = 30 * time.Second
+	routeRetry   = 500 * time.Millisecond
 )
 
 // monitor checks the published connections in the background, so that an unreachable server delays no reconcile. It
@@ -86,10 +90,9 @@ func (m *monitor) result(k key) (_ *metav1.Condition, watched bool) {
 }
 
 func (m *monitor) run(ctx context.Context, k key, state *check, c connection.Connection) {
-	for retry := firstCheckRetry; ; {
-		m.slots <- struct{}{}
-		result := connectedCondition(m.dial.Ping(ctx, c))
-		<-m.slots
+	routed := time.Now().Add(routeTimeout)
+	for retry := firstCheckRetry; ; routed = (time.Time{}) {
+		result := connectedCondition(m.ping(ctx, c, routed))
 		if ctx.Err() != nil {
 			return
 		}
@@ -109,6 +112,23 @@ func (m *monitor) run(ctx context.Context, k key, state *check, c connection.Con
 		case <-ctx.Done():
 			return
 		case <-time.After(delay):
+		}
+	}
+}
+
+// ping checks a connection. Until routed, it retries if a Service in the cluster refuses the connection.
+func (m *monitor) ping(ctx context.Context, c connection.Connection, routed time.Time) error {
+	for {
+		m.slots <- struct{}{}
+		err := m.dial.Ping(ctx, c)
+		<-m.slots
+		if !c.IsInCluster() || !connection.IsRefused(err) || time.Now().After(routed) {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(routeRetry):
 		}
 	}
 }
@@ -133,6 +153,15 @@ func (p *pass) monitorConnection(c connection.Connection, ready bool) {
 		return
 	}
 	p.monitor.watch(p.key, p.connection.Annotations[annotationRevision], c, meta.FindStatusCondition(*conditions, services.ConditionConnected))
+}
+
+// awaitFirstCheck keeps a service from becoming ready before its connection has been checked. The result does not matter,
+// because consumers may reach a server that the controller cannot.
+func (p *pass) awaitFirstCheck() error {
+	if result, watched := p.monitor.result(p.key); watched && result == nil && !p.wasReady() {
+		return waiting("CheckingConnection", "checking the connection")
+	}
+	return nil
 }
 
 // reportConnection copies the monitor's latest result to the status.

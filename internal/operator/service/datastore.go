@@ -3,22 +3,32 @@ package service
 import (
 	"cmp"
 	"context"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
-	"zaentrum.io/zae/internal/values"
 )
 
 // reader gives drivers read-only access to the service's namespace.
 type reader interface {
 	getObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error)
 	getStatefulSet(ctx context.Context, name string) (*appsv1.StatefulSet, error)
+	get(ctx context.Context, name string, into client.Object) error
+	listPods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error)
 	requireSecret(ctx context.Context, name string, keys ...string) (secretData, error)
+}
+
+// reasonPasswordUnavailable means that zae cannot read the credentials of an adopted datastore.
+const reasonPasswordUnavailable = "PasswordUnavailable"
+
+// get reads an object of a kind that is not watched. It leaves into empty if the object does not exist.
+func (p *pass) get(ctx context.Context, name string, into client.Object) error {
+	return client.IgnoreNotFound(p.live.Get(ctx, client.ObjectKey{Namespace: p.svc.Namespace, Name: name}, into))
 }
 
 // getStatefulSet returns an empty StatefulSet if it does not exist.
@@ -33,9 +43,11 @@ type datastore struct {
 	adopted      bool
 	object       *unstructured.Unstructured // nil for a release
 	workload     *capability.Controller     // the release's workload, if it has one
+	spec         tree                       // of the object, or the values of an owned release
 	chartVersion string
+	version      string // of the engine, if known
 	deleting     bool
-	// notReady explains why the datastore cannot accept connections yet.
+	// notReady explains why the datastore cannot accept connections, or why its spec is not in effect yet.
 	notReady error
 }
 
@@ -43,15 +55,9 @@ type datastore struct {
 func (d *datastore) waitFor(err error) { d.notReady = cmp.Or(d.notReady, err) }
 
 // field returns the value at a dotted path, or nil.
-func (d *datastore) field(path string) any {
-	v, _ := values.Get(d.object.Object, strings.Split(path, "."))
-	return v
-}
+func (d *datastore) field(path string) any { return valueAt(d.object.Object, path) }
 
-func (d *datastore) stringField(path string) string {
-	s, _ := d.field(path).(string)
-	return s
-}
+func (d *datastore) stringField(path string) string { return stringAt(d.object.Object, path) }
 
 // secretValue follows the Secret key selector at path. It returns "" if there is none.
 func (d *datastore) secretValue(ctx context.Context, r reader, path string) (string, error) {
@@ -66,22 +72,22 @@ func secretValue(ctx context.Context, r reader, name, key string) (string, error
 	return string(data[key]), err
 }
 
-// readyCondition returns the status of the Ready condition, and whether it refers to an earlier generation.
-func (d *datastore) readyCondition() (ready, outdated bool) {
+// condition returns the status of a condition, or "", and whether it refers to an earlier generation.
+func (d *datastore) condition(name string) (status string, outdated bool) {
 	conditions, _ := d.field("status.conditions").([]any)
 	for _, c := range conditions {
-		if c, _ := c.(tree); c["type"] == "Ready" {
+		if c, _ := c.(tree); c["type"] == name {
 			observed, ok := c["observedGeneration"].(int64)
-			return c["status"] == "True", ok && observed != d.object.GetGeneration()
+			return stringAt(c, "status"), ok && observed != d.object.GetGeneration()
 		}
 	}
-	return false, false
+	return "", false
 }
 
 // checkReady returns an error unless the Ready condition is true and current. It omits the condition's message, in
 // which an operator may quote credentials.
 func (d *datastore) checkReady() error {
-	if ready, outdated := d.readyCondition(); !ready || outdated {
+	if status, outdated := d.condition("Ready"); status != "True" || outdated {
 		return notReady(d.ObjectReference, d.stringField("status.phase"))
 	}
 	return nil

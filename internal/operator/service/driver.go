@@ -3,9 +3,11 @@ package service
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -17,6 +19,17 @@ import (
 // tree is a JSON object.
 type tree = map[string]any
 
+// valueAt returns the value at a dotted path, or nil.
+func valueAt(t tree, path string) any {
+	v, _ := values.Get(t, strings.Split(path, "."))
+	return v
+}
+
+func stringAt(t tree, path string) string {
+	s, _ := valueAt(t, path).(string)
+	return s
+}
+
 // driver holds what differs between the kinds of service. Package serviceplan names their objects.
 type driver struct {
 	bindingType  string // the connection Secret's type key
@@ -26,13 +39,22 @@ type driver struct {
 	// labelsRestartPods is true if the operator copies the labels of its resource to the pod template.
 	labelsRestartPods bool
 
-	// credentials fills in the data of the generated Secret, if the kind has one.
+	// passwordKey is the key of the generated Secret that holds the published password, if there is one.
+	passwordKey string
+	// credentials fills in any other data of the generated Secret.
 	credentials func(in input, data secretData)
+	// prepare reads what spec needs from the cluster. It is optional.
+	prepare func(p *pass, ctx context.Context, in *input) error
 	// spec returns the spec of an upstream resource, or the values of a release.
 	spec func(in input, kind string) tree
 	// connect returns the connection of a managed or adopted datastore, with the name of its Service as the host.
 	// It also records in d whether the datastore is ready.
 	connect func(ctx context.Context, r reader, d *datastore) (connection.Connection, error)
+	// pods and volumes return the labels of a datastore's pods and data volumes.
+	pods, volumes func(name string) labels.Set
+	// storage returns the size and class that a result of spec requests for the data volumes. They are not checked if
+	// storage is nil or the size is empty.
+	storage func(spec tree) (size, class string)
 }
 
 var drivers = map[services.Kind]driver{
@@ -55,6 +77,10 @@ type input struct {
 	bookkeeping []string                   // the annotations that zae sets on an upstream resource
 	saltKey     tree                       // selects a gateway's encryption key
 	live        *unstructured.Unstructured // the upstream resource, if it exists
+	deployed    tree                       // the spec of that resource, or the values of the release
+	running     string                     // the version that the datastore ran when it was last ready
+	namespace   string
+	postgres    postgresInput
 	// legacy omits the fields that earlier versions of zae did not set.
 	legacy bool
 }
@@ -63,6 +89,7 @@ func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (
 	primary := serviceplan.Primary(s)
 	in.Managed = *cmp.Or(s.Spec.Managed, &services.Managed{})
 	in.Name, in.Storage, in.authSecret = primary.Name, cmp.Or(in.Storage, serviceplan.DefaultStorage), serviceplan.AuthSecretName(primary)
+	in.namespace, in.running = s.Namespace, cmp.Or(s.Status.Datastore, &services.Datastore{}).Version
 	in.references = map[services.Kind]*corev1.Secret{}
 	for _, ref := range s.References() {
 		in.references[ref.Kind] = references[ref]
@@ -95,6 +122,17 @@ func (in input) pvcSpec() tree {
 	})
 }
 
-func (in input) passwordRef() tree { return tree{"name": in.authSecret, "key": services.KeyPassword} }
+// pvcRequest returns a driver's storage function for a spec that has a PVC's spec at path.
+func pvcRequest(path string) func(tree) (size, class string) {
+	return func(spec tree) (size, class string) {
+		return stringAt(spec, path+".resources.requests.storage"), stringAt(spec, path+".storageClassName")
+	}
+}
 
-func generatePassword(_ input, data secretData) { generate(data, services.KeyPassword, 32) }
+const passwordKey = services.KeyPassword
+
+func (in input) passwordRef() tree { return tree{"name": in.authSecret, "key": passwordKey} }
+
+func appLabel(name string) labels.Set { return labels.Set{"app": name} }
+
+func instanceLabel(name string) labels.Set { return labels.Set{"app.kubernetes.io/instance": name} }

@@ -16,6 +16,7 @@ var chatUIDriver = driver{
 	chart:       capability.ChatUI,
 	credentials: chatUICredentials,
 	spec:        chatUIValues,
+	pods:        instanceLabel,
 	connect: func(_ context.Context, _ reader, d *datastore) (connection.Connection, error) {
 		return connection.Connection{Host: d.Name, Port: "3080"}, nil
 	},
@@ -40,6 +41,12 @@ func chatUICredentials(in input, data secretData) {
 	generate(data, "CREDS_IV", 16)
 	generate(data, "JWT_SECRET", 32)
 	generate(data, "JWT_REFRESH_SECRET", 32)
+	delete(data, "MONGO_URI")
+	if mongoHasPassword(in) {
+		generate(data, mongoPasswordKey, 32)
+		generate(data, "mongodb-root-password", 32)
+		data["MONGO_URI"] = fmt.Appendf(nil, "mongodb://%s:%s@%s.%s.svc:27017/%s", mongoUser, data[mongoPasswordKey], mongoName(in), in.namespace, mongoDatabase)
+	}
 	gateway := in.references[services.KindGateway].Data
 	data["GATEWAY_URL"], data["GATEWAY_API_KEY"] = fmt.Appendf(nil, "%s/v1", gateway[services.KeyURI]), gateway[services.KeyPassword]
 	delete(data, "MEILI_HOST")
@@ -49,9 +56,39 @@ func chatUICredentials(in input, data secretData) {
 	}
 }
 
+// The chart's MongoDB, which stores accounts and chats.
+const (
+	mongoUser        = "librechat"
+	mongoDatabase    = "LibreChat"
+	mongoPasswordKey = "mongodb-passwords"
+)
+
+func mongoName(in input) string { return in.Name + "-mongodb" }
+
+// mongoHasPassword reports whether zae manages the credentials of the chart's MongoDB. The image creates users only in
+// an empty volume, so a release that was installed without them relies on the NetworkPolicy alone.
+func mongoHasPassword(in input) bool {
+	ownServer := valueAt(in.overrides, "mongodb.enabled") == false || valueAt(in.overrides, "librechat.configEnv.MONGO_URI") != nil
+	switch {
+	case ownServer, valueAt(in.overrides, "mongodb.auth") != nil:
+		return false
+	case in.deployed == nil:
+		return true
+	}
+	return stringAt(in.deployed, "mongodb.auth.existingSecret") == in.authSecret
+}
+
 func chatUIValues(in input, _ string) tree {
 	search := strconv.FormatBool(in.references[services.KindMeilisearch] != nil)
+	mongo := tree{"networkPolicy": tree{"allowExternal": false, "extraIngress": []any{tree{
+		"from": []any{tree{"podSelector": tree{"matchLabels": tree{"app.kubernetes.io/instance": in.Name}}}},
+	}}}}
+	if mongoHasPassword(in) {
+		mongo["fullnameOverride"] = mongoName(in)
+		mongo["auth"] = tree{"enabled": true, "existingSecret": in.authSecret, "usernames": []any{mongoUser}, "databases": []any{mongoDatabase}}
+	}
 	return in.merge(tree{
+		"mongodb":      mongo,
 		"replicaCount": in.replicas(1),
 		"librechat":    tree{"configYamlContent": libreChatConfig, "configEnv": tree{"SEARCH": search}},
 	}, tree{

@@ -3,6 +3,9 @@ package service
 import (
 	"cmp"
 	"context"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
@@ -14,50 +17,89 @@ import (
 // restart, such as one caused by an operator upgrade, could change the engine.
 const clickHouseVersion = "25.8"
 
+const clickHouseImagePath = "containerTemplate.image"
+
 var clickHouseDriver = driver{
 	bindingType: "clickhouse",
 	protocol:    connection.ClickHouse,
-	credentials: generatePassword,
+	passwordKey: passwordKey,
 	spec:        clickHouseSpec,
 	connect:     connectClickHouse,
+	pods:        clickHouseLabels,
+	volumes:     clickHouseLabels,
+	storage:     pvcRequest("dataVolumeClaimSpec"),
 }
+
+func clickHouseLabels(name string) labels.Set { return appLabel(name + "-clickhouse") }
+
+func keeperLabels(name string) labels.Set { return appLabel(name + "-keeper") }
 
 func clickHouseSpec(in input, kind string) tree {
 	spec := tree{"replicas": in.replicas(1), "dataVolumeClaimSpec": in.pvcSpec()}
-	_, overridden := values.Get(in.overrides, []string{"containerTemplate", "image"})
-	if tag := clickHouseTag(in); tag != "" && (!overridden || kind == serviceplan.KindKeeper) {
-		spec["containerTemplate"] = tree{"image": tree{"tag": tag}}
+	if !in.legacy {
+		spec["settings"] = clickHouseLogLimits(kind)
 	}
 	if kind == serviceplan.KindKeeper {
 		if in.Instances > 1 {
 			spec["replicas"] = int64(3) // the smallest quorum that tolerates a failure
 		}
-		return spec
+		in.overrides = nil
+		return in.merge(spec, clickHouseImage(in))
 	}
-	return in.merge(spec, tree{
+	return in.merge(spec, values.Overlay(clickHouseImage(in), tree{
 		"keeperClusterRef": tree{"name": in.Name},
 		"settings":         tree{"defaultUserPassword": tree{"secret": in.passwordRef()}},
-	})
+	}))
 }
 
-// clickHouseTag returns the image tag to set, or "". An existing resource keeps the one that it has.
-func clickHouseTag(in input) string {
-	switch {
-	case in.legacy:
-		return ""
-	case in.live == nil:
-		return clickHouseVersion
+// clickHouseLogLimits returns the settings that keep logs from filling the data volume. By default, the operator keeps
+// 50 GB of trace logs, and the system log tables grow without limit.
+func clickHouseLogLimits(kind string) tree {
+	settings := tree{"logger": tree{"level": "information", "size": "10M", "count": int64(5)}}
+	if kind == serviceplan.KindClickHouse {
+		const ttl = "event_date + INTERVAL 7 DAY DELETE"
+		settings["extraConfig"] = tree{
+			"query_log": tree{"ttl": ttl}, "part_log": tree{"ttl": ttl}, "text_log": tree{"ttl": ttl, "level": "warning"},
+			// Later versions of the operator enable these two, which grow by the second.
+			"metric_log": tree{"@remove": "1"}, "asynchronous_metric_log": tree{"@remove": "1"},
+		}
 	}
-	return (&datastore{object: in.live}).stringField("spec.containerTemplate.image.tag")
+	return settings
+}
+
+// clickHouseImage returns the part of a spec that selects the version. An existing resource keeps the tag that it has.
+func clickHouseImage(in input) tree {
+	const tagPath = clickHouseImagePath + ".tag"
+	overridden := stringAt(in.overrides, tagPath) != "" || stringAt(in.overrides, clickHouseImagePath+".hash") != ""
+	tag := cmp.Or(stringAt(in.overrides, tagPath), stringAt(in.deployed, tagPath))
+	switch {
+	case in.Version != "" && in.Version != tagVersion(tag):
+		tag = in.Version
+	case overridden, in.legacy:
+		return nil
+	case in.live == nil:
+		tag = clickHouseVersion
+	case tag == "":
+		return nil
+	}
+	return tree{"containerTemplate": tree{"image": tree{"tag": tag}}}
 }
 
 func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
 	const password = "spec.settings.defaultUserPassword"
-	if cmp.Or(d.stringField(password+".passwordType"), "password") != "password" || d.field(password+".configMap") != nil {
-		return c, blocked("PasswordUnavailable", "the password of %s is hashed or not in a Secret; set spec.mode to external instead", d)
+	if cmp.Or(d.stringField(password+".passwordType"), "password") != "password" || d.field(password+".configMap") != nil || redefinesDefaultUser(d) {
+		return c, blocked(reasonPasswordUnavailable, "the password of %s is hashed or not in a Secret; set spec.mode to external instead", d)
 	}
-	c = connection.Connection{Host: d.Name + "-clickhouse-headless", Username: "default", Database: "default"}
-	defer func() { d.waitFor(d.checkReady()) }() // after Keeper, on which it depends
+	c = connection.Connection{
+		Host: d.Name + "-clickhouse-headless", Username: "default", Database: "default",
+		TLS: d.field("spec.settings.tls.enabled") == true && d.field("spec.settings.tls.required") == true,
+	}
+	tag := stringAt(d.spec, clickHouseImagePath+".tag")
+	d.version = tagVersion(tag)
+	if unpinned := tag == "" && stringAt(d.spec, clickHouseImagePath+".hash") == ""; unpinned || tag == serviceplan.VersionLatest {
+		d.version = serviceplan.VersionLatest
+	}
+	defer func() { d.waitFor(checkClickHouse(d)) }() // after Keeper, on which it depends
 	if c.Password, err = d.secretValue(ctx, r, password+".secret"); err != nil || d.adopted {
 		return c, err
 	}
@@ -65,6 +107,30 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 	if keeper.object, err = r.getObject(ctx, keeper.ObjectReference); keeper.object == nil {
 		return c, cmp.Or(err, notReady(keeper.ObjectReference, "not found"))
 	}
-	d.waitFor(keeper.checkReady())
+	d.waitFor(checkClickHouse(keeper))
 	return c, nil
+}
+
+func redefinesDefaultUser(d *datastore) bool {
+	user, _ := d.field("spec.settings.extraUsersConfig.users.default").(tree)
+	for setting := range user {
+		if strings.HasPrefix(setting, "password") {
+			return d.adopted
+		}
+	}
+	return false
+}
+
+// checkClickHouse checks a ClickHouseCluster or a KeeperCluster. Their Ready condition needs only one replica per shard,
+// or a quorum, whichever spec it runs.
+func checkClickHouse(d *datastore) error {
+	if err := d.checkReady(); err != nil || d.adopted {
+		return err
+	}
+	for _, name := range []string{"SpecValid", "ClusterSizeAligned", "ConfigurationInSync", "Healthy"} {
+		if status, outdated := d.condition(name); outdated || status != "" && status != "True" {
+			return notReady(d.ObjectReference, "waiting for its condition "+name)
+		}
+	}
+	return nil
 }

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"strconv"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -12,12 +13,16 @@ import (
 // envRevision restarts a gateway when the connection of its database changes.
 const envRevision = "ZAE_CONNECTION_REVISION"
 
+// liteLLMTag is the long-term release that new gateways run. The operator's default is main-latest.
+const liteLLMTag = "v1.108.2"
+
 var gatewayDriver = driver{
 	bindingType:  "litellm",
 	protocol:     connection.LiteLLM,
 	referencedBy: services.KindChatUI,
 	spec:         gatewaySpec,
 	connect:      connectGateway,
+	pods:         instanceLabel,
 }
 
 func gatewaySpec(in input, _ string) tree {
@@ -26,6 +31,11 @@ func gatewaySpec(in input, _ string) tree {
 	defaults := tree{"replicas": in.replicas(1)}
 	if in.overrides["saltKey"] == nil && !in.legacy {
 		defaults["saltKey"] = tree{"secretRef": in.saltKey}
+	}
+	if in.live == nil {
+		defaults["image"] = tree{"tag": liteLLMTag}
+	} else if tag := stringAt(in.deployed, "image.tag"); tag != "" && !in.legacy {
+		defaults["image"] = tree{"tag": tag}
 	}
 	return in.merge(defaults, tree{
 		"masterKey":    tree{"autoGenerate": true},
@@ -37,8 +47,13 @@ func gatewaySpec(in input, _ string) tree {
 func connectGateway(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
 	port, _ := d.field("spec.service.port").(int64)
 	c = connection.Connection{Host: d.Name, Port: strconv.FormatInt(cmp.Or(port, 4000), 10)}
-	if _, outdated := d.readyCondition(); outdated || d.field("status.ready") != true {
+	if _, outdated := d.condition("Ready"); outdated || d.field("status.ready") != true {
 		d.waitFor(notReady(d.ObjectReference, ""))
+	}
+	desired, _ := d.field("spec.replicas").(int64)
+	autoscaled := d.field("spec.autoscaling.enabled") == true
+	if ready, reported := d.field("status.readyReplicas").(int64); reported && ready < desired && !autoscaled {
+		d.waitFor(notReady(d.ObjectReference, fmt.Sprintf("%d of %d instances ready", ready, desired)))
 	}
 	if c.Password, err = d.secretValue(ctx, r, "spec.masterKey.secretRef"); err == nil && c.Password == "" {
 		c.Password, err = secretValue(ctx, r, d.Name+"-master-key", "master-key")

@@ -3,6 +3,11 @@ package service
 import (
 	"cmp"
 	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
@@ -17,49 +22,83 @@ var meilisearchDriver = driver{
 	protocol:     connection.Meilisearch,
 	chart:        capability.Meilisearch,
 	referencedBy: services.KindChatUI,
-	credentials:  func(_ input, data secretData) { generate(data, meilisearchKey, 32) },
+	passwordKey:  meilisearchKey,
 	spec:         meilisearchValues,
 	connect:      connectMeilisearch,
+	pods:         instanceLabel,
+	volumes:      instanceLabel,
+	storage: func(spec tree) (size, class string) {
+		return stringAt(spec, "persistence.size"), strings.TrimPrefix(stringAt(spec, "persistence.storageClass"), "-") // "-" is no class
+	},
 }
 
+// meilisearchValues sets no image tag unless one was set before, because the release keeps its chart, whose default applies.
 func meilisearchValues(in input, _ string) tree {
-	return in.merge(
-		tree{"persistence": in.withStorageClass("storageClass", tree{"size": in.Storage})},
-		tree{"fullnameOverride": in.Name, "auth": tree{"existingMasterKeySecret": in.authSecret}, "service": tree{"port": int64(7700)}},
-	)
+	defaults := tree{"persistence": in.withStorageClass("storageClass", tree{"size": in.Storage})}
+	fixed := tree{"fullnameOverride": in.Name, "auth": tree{"existingMasterKeySecret": in.authSecret}, "service": tree{"port": int64(7700)}}
+	tag := cmp.Or(stringAt(in.overrides, "image.tag"), stringAt(in.deployed, "image.tag"))
+	if in.Version != "" && in.Version != tagVersion(tag) {
+		tag = "v" + in.Version
+	}
+	if tag != "" {
+		fixed["image"] = tree{"tag": tag}
+	}
+	// Meilisearch refuses to open the database of another version, unless it may upgrade it. The setting stays, because
+	// removing it would restart the server.
+	upgrade := "MEILI_UPGRADE_DB"
+	if serviceplan.Older(tagVersion(tag), "1.51", 2) {
+		upgrade = "MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE"
+	}
+	if deployed := valueAt(in.deployed, "environment."+upgrade); deployed != nil {
+		defaults["environment"] = tree{upgrade: deployed}
+	}
+	if in.Version != "" && in.running != "" && in.Version != in.running {
+		defaults["environment"] = tree{upgrade: true}
+	}
+	return in.merge(defaults, fixed)
 }
 
 func connectMeilisearch(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
-	c = connection.Connection{Host: d.Name, Port: "7700"}
-	switch {
-	case !d.adopted:
-		c.Password, err = secretValue(ctx, r, serviceplan.AuthSecretName(d.ObjectReference), meilisearchKey)
-	case d.workload == nil || d.workload.Kind != kindStatefulSet:
-		err = blocked("AdoptTargetNotFound", "%s has no Meilisearch StatefulSet", d)
-	default:
-		c.Host = d.workload.Name // the chart uses one name for the Service and the StatefulSet
-		c.Password, err = adoptedMasterKey(ctx, r, d.workload.Name)
+	name := d.Name
+	if d.adopted {
+		if d.workload == nil || d.workload.Kind != kindStatefulSet {
+			return c, blocked("AdoptTargetNotFound", "%s has no Meilisearch StatefulSet", d)
+		}
+		name = d.workload.Name // the chart uses one name for the Service and the StatefulSet
 	}
+	set, err := r.getStatefulSet(ctx, name)
+	if err != nil {
+		return c, err
+	}
+	d.version = tagVersion(set.Labels["app.kubernetes.io/version"])
+	if d.adopted {
+		return adoptedMeilisearch(ctx, r, d, name, set.Spec.Template.Spec.Containers)
+	}
+	c = connection.Connection{Host: name, Port: "7700"}
+	c.Password, err = secretValue(ctx, r, serviceplan.AuthSecretName(d.ObjectReference), meilisearchKey)
 	return c, err
 }
 
-// adoptedMasterKey finds the master key in the Secrets that the chart passes with envFrom.
-func adoptedMasterKey(ctx context.Context, r reader, statefulSet string) (masterKey string, _ error) {
-	set, err := r.getStatefulSet(ctx, statefulSet)
+// adoptedMeilisearch derives the connection from the release's Service and from the environment of its first container.
+func adoptedMeilisearch(ctx context.Context, r reader, d *datastore, name string, containers []corev1.Container) (c connection.Connection, _ error) {
+	var service corev1.Service
+	if err := r.get(ctx, name, &service); err != nil {
+		return c, err
+	}
+	if len(service.Spec.Ports) == 0 || len(containers) == 0 {
+		return c, blocked("AdoptTargetNotFound", "%s has no Service and StatefulSet named %s", d, name)
+	}
+	env, err := containerEnv(ctx, r, &containers[0])
 	if err != nil {
-		return "", err
+		return c, err
 	}
-	for _, container := range set.Spec.Template.Spec.Containers {
-		for _, from := range container.EnvFrom {
-			if from.SecretRef == nil {
-				continue
-			}
-			data, err := r.requireSecret(ctx, from.SecretRef.Name)
-			if err != nil {
-				return "", err
-			}
-			masterKey = cmp.Or(string(data[meilisearchKey]), masterKey)
-		}
+	command := strings.Join(slices.Concat(containers[0].Command, containers[0].Args), " ")
+	configFile := env["MEILI_CONFIG_FILE_PATH"] != "" || strings.Contains(command, "--config-file-path")
+	if strings.Contains(command, "--master-key") || configFile && env[meilisearchKey] == "" {
+		return c, blocked(reasonPasswordUnavailable, "the master key of %s is not in its environment; set spec.mode to external instead", d)
 	}
-	return masterKey, nil
+	return connection.Connection{
+		Host: name, Port: strconv.Itoa(int(service.Spec.Ports[0].Port)), Password: env[meilisearchKey],
+		TLS: env["MEILI_SSL_CERT_PATH"] != "" || strings.Contains(command, "--ssl-cert-path"),
+	}, nil
 }

@@ -1,35 +1,47 @@
 package service
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
 
-const redisImage = "quay.io/opstree/redis:v7.0.15"
+const (
+	redisImage     = "quay.io/opstree/redis:v7.0.15"
+	redisImagePath = "kubernetesConfig.image"
+)
 
 var redisDriver = driver{
 	bindingType: "redis",
 	protocol:    connection.Redis,
-	credentials: generatePassword,
+	passwordKey: passwordKey,
 	spec:        redisSpec,
 	connect:     connectRedis,
+	pods:        appLabel,
+	volumes:     appLabel,
+	storage:     pvcRequest("storage.volumeClaimTemplate.spec"),
 
 	labelsRestartPods: true,
 }
 
 func redisSpec(in input, kind string) tree {
 	spec := tree{
-		"kubernetesConfig":   tree{"image": redisImage},
 		"podSecurityContext": tree{"runAsUser": int64(1000), "fsGroup": int64(1000)}, // makes the volume writable
 		"storage":            tree{"volumeClaimTemplate": tree{"spec": in.pvcSpec()}},
 	}
 	if kind == serviceplan.KindRedisReplication {
 		spec["clusterSize"] = in.replicas(2)
 	}
-	config := tree{"redisSecret": in.passwordRef()}
+	config := tree{"image": selectRedisImage(in), "redisSecret": in.passwordRef()}
 	if !in.legacy { // the operator copies all other annotations to the pod template
 		overridden, _ := values.Get(in.overrides, []string{"kubernetesConfig", "ignoreAnnotations"})
 		ignored, _ := values.Clone(overridden).([]any)
@@ -41,19 +53,71 @@ func redisSpec(in input, kind string) tree {
 	return in.merge(spec, tree{"kubernetesConfig": config})
 }
 
+func selectRedisImage(in input) string {
+	image := cmp.Or(stringAt(in.overrides, redisImagePath), stringAt(in.deployed, redisImagePath), redisImage)
+	if in.Version == "" || in.Version == imageVersion(image) {
+		return image
+	}
+	if _, tag := splitImage(image); strings.HasPrefix(tag, "v") { // the official images have no such prefix
+		return withTag(image, "v"+in.Version)
+	}
+	return withTag(image, in.Version)
+}
+
 // connectRedis takes readiness from the StatefulSet, because the operator does not report it.
-func connectRedis(ctx context.Context, r reader, d *datastore) (connection.Connection, error) {
-	c := connection.Connection{Host: d.Name}
+func connectRedis(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
+	const password = "spec.kubernetesConfig.redisSecret"
+	if d.adopted && d.field("spec.acl") != nil && d.field(password) == nil {
+		return c, blocked(reasonPasswordUnavailable, "the credentials of %s are only in its ACL file; set spec.mode to external instead", d)
+	}
+	c = connection.Connection{Host: d.Name, TLS: d.field("spec.TLS") != nil}
 	if d.Kind == serviceplan.KindRedisReplication {
 		c.Host += "-master"
 	}
+	d.version = imageVersion(stringAt(d.spec, redisImagePath))
+	switch problem, err := redisProblem(ctx, r, d); {
+	case err != nil:
+		return c, err
+	case problem != "":
+		d.waitFor(notReady(d.ObjectReference, problem))
+	}
+	c.Password, err = d.secretValue(ctx, r, password)
+	return c, err
+}
+
+// redisProblem returns why a Redis is not ready, or "".
+func redisProblem(ctx context.Context, r reader, d *datastore) (string, error) {
+	// The Service comes first, so that the StatefulSet is at least as recent.
+	var service corev1.Service
+	if err := r.get(ctx, d.Name, &service); err != nil {
+		return "", err
+	}
 	set, err := r.getStatefulSet(ctx, d.Name)
 	if err != nil {
-		return c, err
+		return "", err
 	}
-	if ready := set.Status.ReadyReplicas; ready == 0 || ready < *set.Spec.Replicas || set.Status.ObservedGeneration != set.Generation {
-		d.waitFor(notReady(d.ObjectReference, "waiting for StatefulSet "+d.Name))
+	size, _ := d.field("spec.clusterSize").(int64)
+	switch status := set.Status; {
+	case set.UID == "" || status.ObservedGeneration != set.Generation:
+		return "waiting for StatefulSet " + d.Name, nil
+	case !d.adopted && !redisSpecApplied(d, set, &service):
+		return "waiting for redis-operator to apply the spec", nil
+	case status.ReadyReplicas == 0 || status.ReadyReplicas < *set.Spec.Replicas:
+		return fmt.Sprintf("%d of %d instances ready", status.ReadyReplicas, *set.Spec.Replicas), nil
+	case !d.adopted && (status.UpdatedReplicas < *set.Spec.Replicas || status.Replicas > *set.Spec.Replicas):
+		return "rollout in progress", nil
+	case size > 1 && d.stringField("status.masterNode") == "": // the operator reports only a master that has replicas
+		return "waiting for redis-operator to select a master", nil
 	}
-	c.Password, err = d.secretValue(ctx, r, "spec.kubernetesConfig.redisSecret")
-	return c, err
+	return "", nil
+}
+
+// redisSpecApplied reports whether the StatefulSet reflects the current spec. The operator reports no generation, but
+// after updating the StatefulSet it copies the resource's annotations, including zae's checksum, to the Service.
+func redisSpecApplied(d *datastore, set *appsv1.StatefulSet, service *corev1.Service) bool {
+	if checksum, ok := service.Annotations[addons.AnnotationApplied]; ok && checksum != d.object.GetAnnotations()[addons.AnnotationApplied] {
+		return false
+	}
+	size, _ := d.field("spec.clusterSize").(int64)
+	return int64(*set.Spec.Replicas) == cmp.Or(size, 1)
 }

@@ -10,7 +10,7 @@ import (
 func TestServices(t *testing.T) {
 	f := startCluster(t)
 	f.provision(db, "")
-	for _, tests := range []map[string]func(*fixture){driverTests, migrationTests, finalizerTests, bindingTests, dataTests, verificationTests, keyTests} {
+	for _, tests := range []map[string]func(*fixture){driverTests, migrationTests, finalizerTests, bindingTests, dataTests, verificationTests, keyTests, readinessTests, defaultsTests, adoptionTests} {
 		f.parallel(tests)
 	}
 }

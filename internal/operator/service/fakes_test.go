@@ -39,8 +39,10 @@ func (f *fixture) fakeReconcile(kind, name string) (err error) {
 		return client.IgnoreAlreadyExists(server.admin.Create(context.Background(), f.object(ref, fields)))
 	}
 	switch kind {
-	case "Redis", "RedisReplication":
+	case "Redis":
 		return create("StatefulSet/"+name, workloadSpec)
+	case "RedisReplication":
+		err = create("StatefulSet/"+name, strings.Replace(workloadSpec, "{", "{replicas: 2, ", 1))
 	case "Cluster":
 		err = create("Secret/"+name+"-app", "stringData: {username: app, password: "+canary+"}")
 	case "LiteLLMInstance":
@@ -55,6 +57,9 @@ func (f *fixture) fakeReconcile(kind, name string) (err error) {
 func (f *fixture) fakeReady(ref string) error {
 	if strings.HasPrefix(ref, "LiteLLMInstance/") {
 		return f.fakeStatus(ref, "ready: true")
+	}
+	if name, ok := strings.CutPrefix(ref, "RedisReplication/"); ok {
+		return f.fakeStatus(ref, "masterNode: "+name+"-0")
 	}
 	return f.fakeStatus(ref, `conditions: [{type: Ready, status: "True", reason: Fake, message: "", lastTransitionTime: "2026-01-01T00:00:00Z"}]`)
 }

@@ -79,23 +79,60 @@ func (p *pass) applyObjects(ctx context.Context) error {
 			return err
 		}
 	}
+	if len(p.svc.Status.Applied.Objects) == 0 {
+		return nil
+	}
+	if in, err = p.withDeployed(ctx, serviceplan.Primary(p.svc), in); err != nil {
+		return err
+	}
+	if p.driver.prepare != nil {
+		if err := p.driver.prepare(p, ctx, &in); err != nil {
+			return err
+		}
+	}
+	refusal := p.checkChange(ctx, in)
 	for i := range p.svc.Status.Applied.Objects {
-		switch o := &p.svc.Status.Applied.Objects[i]; o.Kind {
-		case serviceplan.KindSecret:
-			_, err = p.writeSecret(ctx, o.Name, func(s *corev1.Secret) error {
-				p.driver.credentials(in, s.Data)
-				return nil
-			})
-		case serviceplan.KindRelease:
+		switch o := &p.svc.Status.Applied.Objects[i]; {
+		case o.Kind == serviceplan.KindSecret:
+			err = p.writeCredentials(ctx, o.Name, in)
+		case refusal != nil:
+			_ = p.connect(ctx) // the datastore keeps running, so its connection stays current; the refusal is reported
+			return refusal
+		case o.Kind == serviceplan.KindRelease:
 			err = p.applyRelease(ctx, *o, p.driver.spec(in, o.Kind))
 		default:
 			err = p.applyResource(ctx, o, in)
 		}
 		if err != nil {
-			return err
+			return p.diagnose(ctx, err)
 		}
 	}
 	return nil
+}
+
+// withDeployed adds the current state of an upstream resource or release to in.
+func (p *pass) withDeployed(ctx context.Context, o services.ObjectReference, in input) (input, error) {
+	in.live, in.deployed = nil, nil
+	d, err := p.getDatastore(ctx, o)
+	if d != nil {
+		in.live, in.deployed = d.object, d.spec
+	}
+	return in, err
+}
+
+// checkChange rejects a spec that the managed datastore cannot take on, by the rules that the plan uses.
+func (p *pass) checkChange(ctx context.Context, in input) error {
+	if in.deployed == nil {
+		in.running = ""
+		if err := serviceplan.CheckName(p.svc); err != nil {
+			return rejected(err)
+		}
+	}
+	if err := serviceplan.CheckVersion(p.svc.Kind, in.running, in.Version); err != nil {
+		return rejected(err)
+	}
+	primary := serviceplan.Primary(p.svc)
+	return p.checkStorage(ctx, primary.Name, in.deployed, p.driver.spec(in, primary.Kind))
 }
 
 func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, chartValues tree) error {
@@ -128,11 +165,13 @@ func (p *pass) newResource(o services.ObjectReference, in input) *unstructured.U
 
 // applyResource applies an upstream resource unless it is up to date, and stores its UID in o.
 func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, in input) error {
-	live, err := p.getObject(ctx, *o)
-	if err != nil {
-		return err
+	var err error
+	if !o.Is(serviceplan.Primary(p.svc)) {
+		if in, err = p.withDeployed(ctx, *o, in); err != nil {
+			return err
+		}
 	}
-	in.live = live
+	live := in.live
 	desired := p.newResource(*o, in)
 	annotate(desired, addons.AnnotationApplied, values.Checksum(desired.Object)) // detects removed fields
 	switch {

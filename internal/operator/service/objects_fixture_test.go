@@ -27,6 +27,8 @@ var apiVersions = map[string]string{
 	"RedisReplication":         "redis.redis.opstreelabs.in/v1beta2",
 	"LiteLLMInstance":          "litellm.palena.ai/v1alpha1",
 	"Deployment":               "apps/v1",
+	"StorageClass":             "storage.k8s.io/v1",
+	"EndpointSlice":            "discovery.k8s.io/v1",
 	"StatefulSet":              "apps/v1",
 	"CustomResourceDefinition": "apiextensions.k8s.io/v1",
 	"Capability":               services.GroupVersion.String(),

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/capability"
 )
 
 // maxMessage keeps messages within the limit of an event's note.
@@ -24,6 +26,7 @@ type pendingError struct {
 	reason, message string
 	blocked         bool // the user must act
 	cause           error
+	subject         services.ObjectReference // the object that is not ready, if any
 }
 
 func (e *pendingError) Error() string { return e.message }
@@ -34,6 +37,14 @@ func waiting(reason, format string, args ...any) *pendingError {
 
 func blocked(reason, format string, args ...any) *pendingError {
 	return &pendingError{reason: reason, message: fmt.Sprintf(format, args...), blocked: true}
+}
+
+// rejected reports a spec that cannot work. It returns nil if err is nil.
+func rejected(err error) error {
+	if err == nil {
+		return nil
+	}
+	return blocked("Rejected", "%v", err)
 }
 
 func failed(reason string, cause error) *pendingError {
@@ -93,6 +104,27 @@ func (p *pass) setResult(name string, err error) bool {
 	return p.setCondition(name, false, e.reason, e.message)
 }
 
+// setProgress sets the conditions of kstatus. GitOps tools stop waiting when they see Stalled, so a service that waits
+// for something they may apply next, or for a retry, is Reconciling.
+func (p *pass) setProgress(result error) {
+	for _, name := range []string{services.ConditionReconciling, services.ConditionStalled} {
+		if result != nil && name == progressCondition(classify(result)) {
+			e := classify(result)
+			p.setCondition(name, true, e.reason, e.message)
+		} else {
+			meta.RemoveStatusCondition(&p.svc.Status.Conditions, name)
+		}
+	}
+}
+
+func progressCondition(e *pendingError) string {
+	transient := []string{reasonSecretNotFound, "ReferenceNotFound", "AdoptTargetNotFound", capability.ReasonInstallFailed}
+	if e.blocked && !slices.Contains(transient, e.reason) {
+		return services.ConditionStalled
+	}
+	return services.ConditionReconciling
+}
+
 // report writes the result of a reconcile to the status. It returns an error if the reconcile must be retried.
 func (p *pass) report(ctx context.Context, result error) error {
 	if isStale(result) {
@@ -102,6 +134,7 @@ func (p *pass) report(ctx context.Context, result error) error {
 	status.ObservedGeneration = p.svc.Generation
 	p.reportConnection()
 	changed := p.setResult(services.ConditionReady, result)
+	p.setProgress(result)
 	if result == nil {
 		status.Phase, status.Message = services.PhaseReady, "using "+status.Applied.Ref
 		return p.save(ctx)

@@ -94,6 +94,7 @@ func (r *reconciler) watch(ctx context.Context) error {
 	}
 	handlers[metadataOnly("v1", serviceplan.KindSecret)] = r.dependencyChanged(serviceplan.KindSecret)
 	handlers[metadataOnly("apps/v1", kindStatefulSet)] = r.dependencyChanged(kindStatefulSet)
+	handlers[metadataOnly("storage.k8s.io/v1", kindStorageClass)] = r.dependencyChanged(kindStorageClass)
 	handlers[&services.CapabilityRequest{}] = r.requestChanged
 	handlers[&services.Capability{}] = func(before, after client.Object) {
 		r.tracker.queue.AddAfter(capabilityKey(cmp.Or(after, before).GetName()), batchDelay)

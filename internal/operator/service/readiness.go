@@ -1,0 +1,144 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// The limits of the interval at which a datastore that is not ready is checked. Its pods, volumes and endpoints are not
+// watched.
+const (
+	minReadinessPoll = 2 * time.Second
+	maxReadinessPoll = 30 * time.Second
+)
+
+// notReady reports that a datastore cannot accept connections, or that its spec is not in effect yet.
+func notReady(o services.ObjectReference, detail string) error {
+	e := waiting("DatastoreNotReady", "%s is not ready", o)
+	if e.subject = o; detail != "" {
+		e.message += ": " + detail
+	}
+	return e
+}
+
+// checkReadiness adds the checks that are the same for every kind to those of the driver.
+func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string) error {
+	steps := []func(context.Context) error{func(ctx context.Context) error { return p.awaitEndpoint(ctx, d, service) }}
+	if !d.adopted {
+		steps = append(steps,
+			func(ctx context.Context) error { return p.awaitCapacity(ctx, d) },
+			func(ctx context.Context) error { return p.awaitNewPassword(ctx, d) })
+	}
+	for _, step := range steps {
+		if d.notReady != nil {
+			return nil
+		}
+		if err := step(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// wasReady reports whether an earlier reconcile found the datastore ready with the current spec.
+func (p *pass) wasReady() bool {
+	c := meta.FindStatusCondition(p.svc.Status.Conditions, services.ConditionDatastoreReady)
+	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == p.svc.Generation
+}
+
+// awaitEndpoint keeps a datastore from becoming ready before its Service has a ready endpoint. Kubernetes maintains at
+// least one EndpointSlice for every Service with a selector.
+func (p *pass) awaitEndpoint(ctx context.Context, d *datastore, service string) error {
+	if p.wasReady() {
+		return nil
+	}
+	var list discoveryv1.EndpointSliceList
+	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), client.MatchingLabels{discoveryv1.LabelServiceName: service})
+	ready := slices.ContainsFunc(list.Items, func(slice discoveryv1.EndpointSlice) bool {
+		return slices.ContainsFunc(slice.Endpoints, func(e discoveryv1.Endpoint) bool { return ptr.Deref(e.Conditions.Ready, true) })
+	})
+	if len(list.Items) > 0 && !ready {
+		d.waitFor(notReady(d.ObjectReference, "Service "+service+" has no ready endpoint"))
+	}
+	return err
+}
+
+// podsOf returns the pods of an upstream resource or release, including those of its Jobs.
+func (p *pass) podsOf(ctx context.Context, o services.ObjectReference) ([]corev1.Pod, error) {
+	selector := p.driver.pods
+	if o.Kind == serviceplan.KindKeeper {
+		selector = keeperLabels
+	}
+	if selector == nil {
+		return nil, nil
+	}
+	return p.listPods(ctx, selector(o.Name))
+}
+
+func (p *pass) listPods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error) {
+	var list corev1.PodList
+	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), client.MatchingLabels(selector))
+	return list.Items, err
+}
+
+// diagnose adds the problem of a datastore's pods to an error from notReady, and schedules the next check.
+func (p *pass) diagnose(ctx context.Context, result error) error {
+	e, ok := errors.AsType[*pendingError](result)
+	if !ok || e.subject.Name == "" {
+		return result
+	}
+	delay := minReadinessPoll
+	if c := meta.FindStatusCondition(p.svc.Status.Conditions, services.ConditionDatastoreReady); c != nil && c.Status == metav1.ConditionFalse {
+		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/8, delay), maxReadinessPoll)
+	}
+	p.requeueWithin(delay)
+	pods, err := p.podsOf(ctx, e.subject)
+	if err == nil && p.svc.Mode() == services.ModeManaged {
+		err = p.replaceStuckPods(ctx, pods)
+	}
+	if problem := health.PodProblem(pods); problem != "" {
+		e.message += "; " + problem
+	}
+	e.cause = err
+	return e
+}
+
+// replaceStuckPods deletes the pods that never started and belong to an earlier revision of a StatefulSet. Kubernetes
+// would wait for them forever, so correcting a wrong version would have no effect.
+func (p *pass) replaceStuckPods(ctx context.Context, pods []corev1.Pod) error {
+	for _, pod := range pods {
+		owner := metav1.GetControllerOf(&pod)
+		if owner == nil || owner.Kind != kindStatefulSet || pod.Status.Phase != corev1.PodPending || pod.DeletionTimestamp != nil {
+			continue
+		}
+		set, err := p.getStatefulSet(ctx, owner.Name)
+		if err != nil {
+			return err
+		}
+		revision := set.Status.UpdateRevision
+		if revision == "" || set.Status.ObservedGeneration != set.Generation || pod.Labels[appsv1.StatefulSetRevisionLabel] == revision {
+			continue
+		}
+		err = p.live.Delete(ctx, &pod, client.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion})
+		if client.IgnoreNotFound(err) != nil && !isStale(err) {
+			return fmt.Errorf("replace pod %s: %w", pod.Name, err)
+		}
+	}
+	return nil
+}

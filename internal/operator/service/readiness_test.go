@@ -1,0 +1,148 @@
+package service_test
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+const cache = "redis/cache"
+
+// createVolume creates a bound PVC of 1Gi, and a StorageClass for it that is named after the namespace.
+func (f *fixture) createVolume(name, app string) {
+	f.create("StorageClass/"+f.namespace, "provisioner: example.org/fake")
+	f.create("PersistentVolumeClaim/"+name, fmt.Sprintf(`metadata: {labels: {app: %s}},
+		spec: {storageClassName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`, app, f.namespace))
+	f.must(f.fakeStatus("PersistentVolumeClaim/"+name, "phase: Bound, capacity: {storage: 1Gi}"))
+}
+
+// progress returns the conditions of kstatus that a service has.
+func (f *fixture) progress(ref string) (names []string) {
+	for _, name := range []string{services.ConditionReconciling, services.ConditionStalled} {
+		if meta.FindStatusCondition(f.service(ref).Status.Conditions, name) != nil {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+const imageNotFound = `containerStatuses: [{name: a, image: "redis:9.9.9", imageID: "", ready: false, restartCount: 0,
+	state: {waiting: {reason: ErrImagePull, message: not found}}}]`
+
+var readinessTests = map[string]func(*fixture){
+	"readiness/rejects storage changes until they can take effect": func(f *fixture) {
+		const requested = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
+		f.createVolume("data", "cache-redis")
+		f.create("Pod/server", `metadata: {labels: {app: cache-redis}},
+			spec: {containers: [{name: a, image: a}], volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]}`)
+		f.provision(cache, "")
+		f.equal("volumes", services.Volumes{Size: "1Gi", Class: f.namespace}, *f.service(cache).Status.Datastore.Storage)
+		f.equal("kstatus when ready", "[]", f.progress(cache))
+		for change, want := range map[string]string{
+			"storage: 1Gi, storageClass: fast": "cannot change from storage class", "storage: 500Mi, storageClass: null": "cannot shrink",
+		} {
+			f.patch(cache, "spec: {managed: {"+change+"}}")
+			f.waitMessage(cache, "Rejected", want)
+		}
+		f.patch(cache, "spec: {managed: {storage: 5Gi, storageClass: null}}")
+		f.waitMessage(cache, "Rejected", "does not set allowVolumeExpansion")
+		f.equal("kstatus when rejected", "[Stalled]", f.progress(cache))
+		f.equal("generation of the Redis", 1, f.get("Redis/cache-redis").GetGeneration())
+
+		f.patch("StorageClass/"+f.namespace, "allowVolumeExpansion: true")
+		f.waitMessage(cache, "DatastoreNotReady", "PersistentVolumeClaim data has 1Gi of 5Gi")
+		f.equal("kstatus while resizing", "[Reconciling]", f.progress(cache))
+		f.equal("requested size", "5Gi", f.field("Redis/cache-redis", requested))
+		f.must(f.fakeStatus("PersistentVolumeClaim/data", "capacity: {storage: 5Gi}"))
+		f.wait(cache, "Ready")
+	},
+	"readiness/redis waits for its operator and the rollout of a version": func(f *fixture) {
+		const set = "StatefulSet/cache-redis"
+		checksum := func() string {
+			return "metadata: {annotations: {zaentrum.io/applied: '" + f.get("Redis/cache-redis").GetAnnotations()["zaentrum.io/applied"] + "'}}"
+		}
+		f.provision(cache, "")
+		f.create("Service/cache-redis", checksum()+", spec: {clusterIP: None}")
+		f.update(cache, "managed: {version: 7.0.15}", "Ready")
+		f.equal("generation after pinning the running version", 1, f.get("Redis/cache-redis").GetGeneration())
+
+		f.patch(cache, "spec: {managed: {version: 7.2.11}}")
+		f.waitMessage(cache, "DatastoreNotReady", "waiting for redis-operator to apply the spec")
+		f.must(f.fakeStatus(set, "updatedReplicas: 0"))
+		f.patch("Service/cache-redis", checksum())
+		f.patch(set, "metadata: {labels: {changed: 'true'}}")
+		f.waitMessage(cache, "DatastoreNotReady", "rollout in progress")
+		f.equal("version during the rollout", "7.0.15", f.service(cache).Status.Datastore.Version)
+		f.must(f.fakeStatus(set, "updatedReplicas: 1"))
+		f.wait(cache, "Ready")
+		f.equal("version", "7.2.11", f.service(cache).Status.Datastore.Version)
+
+		f.update(cache, "managed: {version: 7.0.15}", "Rejected")
+		f.update(cache, "managed: {version: null}", "Ready")
+		f.equal("image", "quay.io/opstree/redis:v7.2.11", f.field("Redis/cache-redis", "spec.kubernetesConfig.image"))
+	},
+	"readiness/redis replication waits for a master and its endpoint": func(f *fixture) {
+		const ref = "redis/slow"
+		f.create("EndpointSlice/master", "metadata: {labels: {kubernetes.io/service-name: slow-redis-repl-master}}, addressType: IPv4")
+		f.create(ref, "spec: {type: replication}")
+		f.waitMessage(ref, "DatastoreNotReady", "select a master")
+		f.must(f.fakeReady("RedisReplication/slow-redis-repl"))
+		f.waitMessage(ref, "DatastoreNotReady", "Service slow-redis-repl-master has no ready endpoint")
+		f.patch("EndpointSlice/master", "endpoints: [{addresses: [192.0.2.1]}]")
+		f.wait(ref, "Ready")
+	},
+	"readiness/waits until the Service is routed": func(f *fixture) {
+		const host = "main-rw."
+		closed, err := (&net.ListenConfig{}).Listen(context.Background(), "tcp", "127.0.0.1:0")
+		f.must(err)
+		f.startPostgres("routed")
+		f.must(closed.Close())
+		f.hosts.Store(host+f.namespace+".svc", closed.Addr().String())
+		f.create(db, "")
+		f.wait(db, "CheckingConnection")
+		address, _ := f.hosts.Load("routed." + f.namespace + ".svc")
+		f.hosts.Store(host+f.namespace+".svc", address)
+		f.wait(db, "Ready")
+		f.equal("Connected when Ready", true, meta.IsStatusConditionTrue(f.service(db).Status.Conditions, services.ConditionConnected))
+	},
+	"readiness/restores a deleted password": func(f *fixture) {
+		f.provision(cache, "")
+		password := f.connection(cache, "password")
+		f.delete("Secret/cache-redis-auth")
+		f.eventually("restored password", password, func() any { return f.secret("cache-redis-auth", "password") })
+		f.equal("published password", password, f.connection(cache, "password"))
+	},
+	"readiness/names a stuck bootstrap Job": func(f *fixture) {
+		f.create("Pod/init", `metadata: {labels: {app: slow-keeper},
+			ownerReferences: [{apiVersion: batch/v1, kind: Job, name: bootstrap, uid: a, controller: true}]}, spec: {containers: [{name: a, image: a}]}`)
+		f.must(f.fakeStatus("Pod/init", imageNotFound))
+		f.create("clickhouse/slow", "")
+		f.waitMessage("clickhouse/slow", "DatastoreNotReady", "KeeperCluster/slow is not ready; Job/bootstrap: ImagePullBackOff: image redis:9.9.9 not found")
+	},
+	"readiness/replaces only the stuck pod of an earlier revision": func(f *fixture) {
+		f.provision(cache, "")
+		for _, revision := range []string{"earlier", "current"} {
+			f.create("Pod/"+revision, `metadata: {labels: {app: cache-redis, controller-revision-hash: `+revision+`},
+				ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: cache-redis, uid: a, controller: true}]}, spec: {containers: [{name: a, image: a}]}`)
+			f.must(f.fakeStatus("Pod/"+revision, imageNotFound))
+		}
+		f.must(f.fakeStatus("StatefulSet/cache-redis", "readyReplicas: 0, availableReplicas: 0, updateRevision: current"))
+		f.waitMessage(cache, "DatastoreNotReady", "0 of 1 instances ready; Pod/current: ImagePullBackOff")
+		f.waitField("Pod/earlier", "metadata.uid", nil)
+		f.checkExists(true, "Pod/current")
+	},
+	"readiness/clickhouse waits until every replica has the spec": func(f *fixture) {
+		const ref = "clickhouse/olap"
+		f.provision(ref, "")
+		condition := `{type: TYPE, status: "STATUS", reason: Fake, message: "", lastTransitionTime: "2026-01-01T00:00:00Z"}`
+		f.must(f.fakeStatus("ClickHouseCluster/olap", fmt.Sprintf("conditions: [%s, %s]",
+			strings.NewReplacer("TYPE", "Ready", "STATUS", "True").Replace(condition),
+			strings.NewReplacer("TYPE", "ConfigurationInSync", "STATUS", "False").Replace(condition))))
+		f.waitMessage(ref, "DatastoreNotReady", "ConfigurationInSync")
+	},
+}

@@ -1,0 +1,55 @@
+package service
+
+import (
+	"fmt"
+	"testing"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+func TestMeilisearchValues_KeepOrUpgradeTheEngine(t *testing.T) {
+	var deployed tree
+	for _, step := range []struct{ version, running, want string }{
+		{"", "", "<nil> <nil>"},
+		{"1.48.3", "1.48.3", "v1.48.3 <nil>"},
+		{"1.49.0", "1.48.3", "v1.49.0 map[MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE:true]"},
+		{"1.49.0", "1.49.0", "v1.49.0 map[MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE:true]"},
+		{"1.51.0", "1.49.0", "v1.51.0 map[MEILI_UPGRADE_DB:true]"},
+		{"", "1.51.0", "v1.51.0 map[MEILI_UPGRADE_DB:true]"},
+	} {
+		deployed = meilisearchValues(input{Managed: services.Managed{Version: step.version}, running: step.running, deployed: deployed}, "")
+		if got := fmt.Sprintf("%v %v", valueAt(deployed, "image.tag"), deployed["environment"]); got != step.want {
+			t.Errorf("version %q while %q runs: got %s, want %s", step.version, step.running, got, step.want)
+		}
+	}
+}
+
+func TestChatUIValues_EnableAuthenticationOnlyForANewMongoDB(t *testing.T) {
+	fresh := input{authSecret: "chat-auth"}
+	for name, test := range map[string]struct {
+		deployed, overrides tree
+		want                any
+	}{
+		"new release":           {want: true},
+		"release with password": {deployed: chatUIValues(fresh, ""), want: true},
+		"earlier release":       {deployed: tree{"replicaCount": 1}},
+		"the user's MongoDB":    {overrides: tree{"mongodb": tree{"enabled": false}}},
+	} {
+		in := fresh
+		in.deployed, in.overrides = test.deployed, test.overrides
+		got := chatUIValues(in, "")
+		if valueAt(got, "mongodb.auth.enabled") != test.want || valueAt(got, "mongodb.networkPolicy.allowExternal") != false {
+			t.Errorf("%s: got %v, want auth.enabled %v and no external access", name, got["mongodb"], test.want)
+		}
+	}
+}
+
+func TestImageVersion(t *testing.T) {
+	for image, want := range map[string]string{
+		"mirror:5000/postgresql:18.7-system-trixie@sha256:0a": "18.7", "redis:v7.0.15": "7.0.15", "mirror:5000/redis": "", "redis@sha256:0a": "", "redis:latest": "",
+	} {
+		if got := imageVersion(image); got != want {
+			t.Errorf("%s: got %q, want %q", image, got, want)
+		}
+	}
+}

@@ -1,0 +1,34 @@
+package services
+
+import (
+	"context"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// checkNameFree refuses a change that would create a datastore whose name is taken, for example by a retained one. It
+// ignores a failed read: the CRD or the permission may be missing, and the controller checks again.
+func (h *Handlers) checkNameFree(ctx context.Context, current, desired *servicesv1.Service) error {
+	primary := serviceplan.Primary(desired)
+	resource, upstream := serviceplan.UpstreamResources[primary.Kind]
+	if !upstream || !desired.Kind.IsDatastore() || desired.Mode() != servicesv1.ModeManaged {
+		return nil
+	}
+	if current != nil && (serviceplan.Target(current) == serviceplan.Target(desired) || slices.ContainsFunc(serviceplan.Owned(current), primary.Is)) {
+		return nil
+	}
+	live := &metav1.PartialObjectMetadata{}
+	live.SetGroupVersionKind(resource.GroupVersion().WithKind(primary.Kind))
+	exists := h.Cluster.API.Get(ctx, client.ObjectKey{Namespace: desired.Namespace, Name: primary.Name}, live) == nil
+	if !exists || live.DeletionTimestamp != nil || live.Annotations[serviceplan.AnnotationOwner] == desired.Ref().String() {
+		return nil
+	}
+	return fault.New(fault.NameTaken, "%s exists and does not belong to service %s", primary, desired.Ref()).
+		WithHint("use it with --adopt " + primary.Name + ", or choose another name")
+}

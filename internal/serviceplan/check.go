@@ -1,0 +1,107 @@
+package serviceplan
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+// DefaultStorage is the volume size if managed.storage is not set.
+const DefaultStorage = "1Gi"
+
+// Check returns an error if the change from current to desired cannot work. Either may be nil. It checks only what
+// changes, so that an existing problem does not prevent other changes.
+func Check(current, desired *services.Service) error {
+	if desired == nil || desired.Mode() != services.ModeManaged {
+		return nil
+	}
+	from, to := managed(current), managed(desired)
+	if !keepsDatastore(current, desired) {
+		return cmp.Or(CheckName(desired), CheckVersion(desired.Kind, "", to.Version))
+	}
+	observed := observedDatastore(current)
+	if from.Version != to.Version {
+		if err := CheckVersion(desired.Kind, observed.Version, to.Version); err != nil {
+			return err
+		}
+	}
+	var change Storage
+	if to.StorageClass != from.StorageClass {
+		change.Class = to.StorageClass
+	}
+	if to.Storage != from.Storage {
+		change.Size = cmp.Or(to.Storage, DefaultStorage)
+	}
+	return CheckStorage(observed.Storage, cmp.Or(from.Storage, DefaultStorage), change)
+}
+
+func managed(s *services.Service) services.Managed {
+	if s == nil || s.Spec.Managed == nil {
+		return services.Managed{}
+	}
+	return *s.Spec.Managed
+}
+
+// keepsDatastore reports whether both specs select the same managed datastore.
+func keepsDatastore(current, desired *services.Service) bool {
+	return current != nil && desired.Mode() == services.ModeManaged && Target(current) == Target(desired)
+}
+
+// observedDatastore returns what the status reports about the datastore that the spec selects.
+func observedDatastore(s *services.Service) services.Datastore {
+	if d := s.Status.Datastore; d != nil && d.Target == Target(s) {
+		return *d
+	}
+	return services.Datastore{}
+}
+
+// maxStatefulSetName leaves room for the hash that Kubernetes appends in the label controller-revision-hash.
+const maxStatefulSetName = 52
+
+// CheckName returns an error if Kubernetes would refuse the pods of a managed datastore because of its name.
+func CheckName(s *services.Service) error {
+	if s.Kind != services.KindClickHouse {
+		return nil
+	}
+	lastReplica := max(managed(s).Instances-1, 0)
+	limit := maxStatefulSetName - len("-clickhouse-0-"+strconv.Itoa(int(lastReplica)))
+	if len(Primary(s).Name) > limit {
+		return fmt.Errorf("the name of a managed ClickHouse can have at most %d characters; use a shorter name, or set managed.name", limit)
+	}
+	return nil
+}
+
+// Storage is a request for volumes. An empty field requests nothing.
+type Storage struct{ Size, Class string }
+
+// CheckStorage returns an error if existing volumes, which may be nil, cannot satisfy a request. previousSize is the
+// size that was requested before: volumes that the user has expanded beyond it do not count as shrinking.
+func CheckStorage(volumes *services.Volumes, previousSize string, request Storage) error {
+	const migrate = "or migrate to a new datastore"
+	switch {
+	case volumes == nil:
+		return nil
+	case request.Class != "" && request.Class != volumes.Class:
+		return fmt.Errorf("existing volumes cannot change from storage class %q to %q; keep the class, %s", volumes.Class, request.Class, migrate)
+	case Smaller(volumes.Size, request.Size) && !volumes.Expandable:
+		return fmt.Errorf("existing volumes cannot grow to %s, because storage class %q does not set allowVolumeExpansion; keep the size %s, %s",
+			request.Size, volumes.Class, volumes.Size, migrate)
+	case Smaller(request.Size, volumes.Size) && Smaller(request.Size, previousSize):
+		return fmt.Errorf("existing volumes cannot shrink to %s; keep the size %s, %s", request.Size, volumes.Size, migrate)
+	}
+	return nil
+}
+
+// Smaller reports whether a and b are both quantities, and a is less than b.
+func Smaller(a, b string) bool {
+	first, firstErr := resource.ParseQuantity(a)
+	second, secondErr := resource.ParseQuantity(b)
+	return firstErr == nil && secondErr == nil && first.Cmp(second) < 0
+}
+
+// AnnotationOwner names the service, as KIND/NAME, that an object belongs to.
+const AnnotationOwner = "zaentrum.io/owner"
