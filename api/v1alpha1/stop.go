@@ -12,6 +12,8 @@ const (
 	AnnotationStopped = "zaentrum.io/stopped"
 	// AnnotationResume on a stopped Deployment records what is needed to start it again.
 	AnnotationResume = "zaentrum.io/resume"
+	// AnnotationRevision on a binding Secret changes with its data.
+	AnnotationRevision = "zaentrum.io/revision"
 )
 
 // ReasonStopped is the reason of ConditionReady while a service has stopped the addon.

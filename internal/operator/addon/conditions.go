@@ -12,12 +12,6 @@ import (
 // setConditions writes the outcome's conditions to the next status, following kstatus: Ready is true only if the spec
 // is deployed and healthy.
 func setConditions(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) {
-	set := func(conditionType string, c condition) {
-		meta.SetStatusCondition(&s.Conditions, metav1.Condition{
-			Type: conditionType, Status: c.status, Reason: c.reason, Message: c.message,
-			ObservedGeneration: a.Generation, LastTransitionTime: now,
-		})
-	}
 	ready, next := o.ready, *a
 	next.Status = *s
 	if a.Spec.Suspend && s.LastAppliedChart != nil && s.Plan != nil {
@@ -28,16 +22,27 @@ func setConditions(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o
 				cmp.Or(next.DeployedVersion(), "the previous revision") + " is deployed: " + ready.message}
 		}
 	}
-	set(v1alpha1.ConditionPlanned, o.planned)
-	set(v1alpha1.ConditionReady, ready)
+	setCondition(s, a, v1alpha1.ConditionPlanned, o.planned, now)
+	setCondition(s, a, v1alpha1.ConditionReady, ready, now)
 
 	cause := ready
 	if o.planned.status == metav1.ConditionFalse {
 		cause = o.planned
 	}
+	setAbnormalConditions(s, a, cause, now)
+}
+
+func setCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, conditionType string, c condition, now metav1.Time) {
+	meta.SetStatusCondition(&s.Conditions, metav1.Condition{
+		Type: conditionType, Status: c.status, Reason: c.reason, Message: c.message,
+		ObservedGeneration: a.Generation, LastTransitionTime: now,
+	})
+}
+
+func setAbnormalConditions(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, cause condition, now metav1.Time) {
 	for _, conditionType := range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled} {
 		if conditionType == abnormalCondition(cause.reason) {
-			set(conditionType, condition{metav1.ConditionTrue, cause.reason, cause.message})
+			setCondition(s, a, conditionType, condition{metav1.ConditionTrue, cause.reason, cause.message}, now)
 		} else {
 			meta.RemoveStatusCondition(&s.Conditions, conditionType)
 		}
@@ -50,7 +55,7 @@ func abnormalCondition(reason string) string {
 	switch reason {
 	case reasonReady, reasonNotApplied, v1alpha1.ReasonPlanPending:
 		return ""
-	case reasonProgressing, reasonCluster, v1alpha1.ReasonRegistry:
+	case reasonProgressing, reasonCluster, v1alpha1.ReasonRegistry, v1alpha1.ReasonStopped:
 		return v1alpha1.ConditionReconciling
 	}
 	return v1alpha1.ConditionStalled

@@ -104,6 +104,7 @@ func (r *reconciler) recordRepublished(ctx context.Context, a *v1alpha1.Zaentrum
 
 // recordApply updates the metrics after an apply, and reports any drift that it corrected.
 func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet, report apply.Report) {
+	report.Drifted = withoutStop(report.Drifted)
 	r.state(a).contention.Record(report.Live)
 	r.telemetry.Applied(ctx, report)
 	deleted := drift.DeletedByOthers(a, report.Created)

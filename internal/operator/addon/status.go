@@ -23,8 +23,12 @@ import (
 func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.ValuesSecret, now metav1.Time) v1alpha1.ZaentrumAddonStatus {
 	s := a.Status
 	if o.waiting != "" {
+		s = *s.DeepCopy()
 		s.Message = o.waiting
-		return *s.DeepCopy()
+		if o.ready.reason == v1alpha1.ReasonStopped {
+			setStopped(&s, a, o, now)
+		}
+		return s
 	}
 	s.Phase, s.Message, s.ObservedGeneration = o.phase, o.message, a.Generation
 	s.Plan, s.ValuesSecrets = o.plan, secrets

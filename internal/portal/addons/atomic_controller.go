@@ -25,6 +25,8 @@ const (
 	// atomicRetry is the delay after a failed step.
 	atomicRetry       = 2 * time.Second
 	atomicStepTimeout = 15 * time.Second
+	// stoppedGrace is about how long an addon that a service has stopped may take to become healthy once it is started.
+	stoppedGrace = 5 * time.Minute
 )
 
 // atomicController carries out atomic requests. Each step is one conditional write that stores the request's next state
@@ -107,6 +109,17 @@ func (c *atomicController) stepAll(ctx context.Context, all []*v1alpha1.Zaentrum
 	}
 }
 
+// postpone keeps the deadline ahead while a service has stopped the addon, with at most one write a minute.
+func (c *atomicController) postpone(ctx context.Context, a *v1alpha1.ZaentrumAddon, request *v1alpha1.AtomicRequest, state *openRequest) error {
+	state.progress, state.since = rollingOut, c.Now()
+	if request.Deadline.Sub(c.Now()) > stoppedGrace-time.Minute {
+		return nil
+	}
+	next := *request
+	next.Deadline.Time = c.Now().Add(stoppedGrace)
+	return c.advance(ctx, a, &next, nil)
+}
+
 func (c *atomicController) step(ctx context.Context, a *v1alpha1.ZaentrumAddon, request *v1alpha1.AtomicRequest, state *openRequest) error {
 	ctx, cancel := context.WithTimeout(ctx, atomicStepTimeout)
 	defer cancel()
@@ -115,6 +128,9 @@ func (c *atomicController) step(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		return c.remove(ctx, a, request)
 	case v1alpha1.AtomicRollingBack:
 		return c.unpin(ctx, a, request)
+	}
+	if a.Stopped() {
+		return c.postpone(ctx, a, request, state)
 	}
 	seen, err := c.observe(ctx, a, state)
 	if err != nil {

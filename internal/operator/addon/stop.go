@@ -1,0 +1,189 @@
+package addon
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// stopManager is the field manager that scales a stopped addon.
+const stopManager = "zaentrum-addon-stop"
+
+// resumeState is the value of AnnotationResume. One write stores it and scales the Deployment to zero.
+type resumeState struct {
+	Replicas int32 `json:"replicas"`
+	// Bindings identifies the connections that the pods had.
+	Bindings string `json:"bindings"`
+}
+
+// planAndApplyUnlessStopped is planAndApply, except while a service has stopped the addon. Afterwards it starts the
+// Deployments again. If a connection has changed meanwhile, it does so only once the new one is applied: a pod with the
+// old connection would write to a datastore that has already been copied.
+func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*outcome, error) {
+	key := client.ObjectKeyFromObject(a)
+	secrets, err := valuesSecrets(ctx, r.client, key, client.UnsafeDisableDeepCopy)
+	if err != nil {
+		return nil, err
+	}
+	bindings := bindingRevisions(secrets)
+	requests := slices.DeleteFunc(secrets, func(s unstructured.Unstructured) bool { return s.GetAnnotations()[v1alpha1.AnnotationStop] == "" })
+	if len(requests) > 0 {
+		return r.stop(ctx, a, requests, bindings)
+	}
+	deployments, err := cachedObjects(ctx, r.client, key, "Deployment")
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(deployments, func(d manifest.Object) bool { return isStopped(a, d.Unstructured()) }) {
+		return r.planAndApply(ctx, a, known)
+	}
+	starting := &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}
+	remaining, err := r.resume(ctx, a, func(s resumeState) bool { return s.Bindings == bindings })
+	if err != nil || !remaining {
+		return starting, err
+	}
+	o, err := r.planAndApply(ctx, a, known)
+	if err != nil {
+		return nil, err
+	}
+	if o.applied == nil {
+		o.appendMessage("the addon stays stopped until its new connection is applied")
+		return o, nil
+	}
+	_, err = r.resume(ctx, a, func(resumeState) bool { return true })
+	return starting, err
+}
+
+// bindingRevisions returns a string that changes with the data of any binding Secret.
+func bindingRevisions(secrets []unstructured.Unstructured) string {
+	var revisions []string
+	for i := range secrets {
+		if revision := secrets[i].GetAnnotations()[v1alpha1.AnnotationRevision]; revision != "" {
+			revisions = append(revisions, revision)
+		}
+	}
+	slices.Sort(revisions)
+	return strings.Join(revisions, ",")
+}
+
+func isStopped(a *v1alpha1.ZaentrumAddon, deployment metav1.Object) bool {
+	return metav1.IsControlledBy(deployment, a) && deployment.GetAnnotations()[v1alpha1.AnnotationResume] != ""
+}
+
+// stop scales the addon to zero and then acknowledges the requests. An addon's reconciles never overlap, so no apply
+// can follow the acknowledgment.
+func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, requests []unstructured.Unstructured, bindings string) (*outcome, error) {
+	err := r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
+		if *d.Spec.Replicas == 0 {
+			return false
+		}
+		if !isStopped(a, d) {
+			state, _ := json.Marshal(resumeState{*d.Spec.Replicas, bindings}) // plain data
+			metav1.SetMetaDataAnnotation(&d.ObjectMeta, v1alpha1.AnnotationResume, string(state))
+		}
+		d.Spec.Replicas = new(int32(0))
+		return true
+	})
+	if err != nil {
+		return nil, err
+	}
+	var requesters []string
+	for i := range requests {
+		secret := metadataOf(&requests[i])
+		request := secret.Annotations[v1alpha1.AnnotationStop]
+		requester, _, _ := strings.Cut(request, ":")
+		requesters = append(requesters, requester)
+		if secret.Annotations[v1alpha1.AnnotationStopped] == request {
+			continue
+		}
+		before := optimisticPatch(secret)
+		secret.Annotations[v1alpha1.AnnotationStopped] = request
+		if err := r.client.Patch(ctx, secret, before); ignoreStale(err) != nil {
+			return nil, fmt.Errorf("acknowledge the stop on Secret %s: %w", secret.Name, err)
+		}
+	}
+	observed, err := r.engine.Cluster.Observe(ctx, owner(a), nil)
+	if err != nil {
+		return nil, err
+	}
+	slices.Sort(requesters)
+	message := "stopped while " + strings.Join(requesters, " and ") + " copies its data; changes are applied afterwards"
+	return &outcome{
+		waiting: message, ready: condition{metav1.ConditionFalse, v1alpha1.ReasonStopped, message},
+		health: new(r.engine.Assess(owner(a), observed.Owned, health.Recorded{Components: a.Status.Components, Jobs: a.Status.Jobs})),
+	}, nil
+}
+
+// resume starts the stopped Deployments that may start, and reports whether others remain.
+func (r *reconciler) resume(ctx context.Context, a *v1alpha1.ZaentrumAddon, mayStart func(resumeState) bool) (remaining bool, _ error) {
+	err := r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
+		if !isStopped(a, d) {
+			return false
+		}
+		var state resumeState
+		_ = json.Unmarshal([]byte(d.Annotations[v1alpha1.AnnotationResume]), &state) // an edited value counts as a changed connection
+		if !mayStart(state) {
+			remaining = true
+			return false
+		}
+		delete(d.Annotations, v1alpha1.AnnotationResume)
+		if *d.Spec.Replicas == 0 { // otherwise the apply has set the chart's count
+			d.Spec.Replicas = new(max(state.Replicas, 1))
+		}
+		return true
+	})
+	return remaining, err
+}
+
+// editDeployments patches the addon's Deployments for which edit returns true. It bypasses the cache, which may not
+// have the last apply yet.
+func (r *reconciler) editDeployments(ctx context.Context, a *v1alpha1.ZaentrumAddon, edit func(*appsv1.Deployment) bool) error {
+	var list appsv1.DeploymentList
+	if err := r.live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels{v1alpha1.LabelAddon: a.Name}); err != nil {
+		return err
+	}
+	for i := range list.Items {
+		d := &list.Items[i]
+		before := optimisticPatch(d)
+		if !metav1.IsControlledBy(d, a) || !edit(d) {
+			continue
+		}
+		if err := r.client.Patch(ctx, d, before, client.FieldOwner(stopManager)); client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("scale Deployment %s: %w", d.Name, err)
+		}
+	}
+	return nil
+}
+
+// setStopped reports a stop in the status. It keeps observedGeneration and the plan, because the spec is not read.
+func setStopped(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) {
+	if !a.Spec.Suspend {
+		s.Phase = v1alpha1.PhaseInstalling
+	}
+	s.Components = slices.Clone(o.health.Components)
+	setCondition(s, a, v1alpha1.ConditionReady, o.ready, now)
+	setAbnormalConditions(s, a, o.ready, now)
+}
+
+// withoutStop removes the replica counts that a stop has changed from the drift that an apply found.
+func withoutStop(drifts []apply.Drift) (rest []apply.Drift) {
+	for _, d := range drifts {
+		d.Fields = slices.DeleteFunc(slices.Clone(d.Fields), func(f apply.DriftedField) bool { return f.Manager == stopManager })
+		if len(d.Fields) > 0 {
+			rest = append(rest, d)
+		}
+	}
+	return rest
+}
