@@ -16,9 +16,11 @@ type Progress struct {
 	Printer *ui.Printer
 	Now     func() time.Time
 	Name    string
-	shown   map[string]string
-	block   int // number of lines to erase before redrawing
-	start   time.Time
+	// OmitReady leaves out the addon's row once it is Ready, for a caller that reports success itself.
+	OmitReady bool
+	shown     map[string]string
+	block     int // number of lines to erase before redrawing
+	start     time.Time
 }
 
 // Rows returns a row for the addon, then one for each component and Job.
@@ -57,6 +59,9 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 		g.shown = map[string]string{}
 	}
 	rows := g.Rows(doc, generation)
+	if g.OmitReady && g.Printer.Events == nil && rows[0].mark == ui.Good {
+		rows = rows[1:]
+	}
 	if g.Printer.Live {
 		if lines := g.lines(rows); len(lines) < max(g.Printer.Height, 2) {
 			g.Printer.Redraw(g.block, lines)
@@ -84,9 +89,9 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 func (g *Progress) lines(rows []Row) []string {
 	var out []string
 	elapsed := g.Now().Sub(g.start).Round(time.Second)
-	for i, r := range rows {
+	for _, r := range rows {
 		status := r.Status
-		if i == 0 {
+		if r.addon != nil {
 			status += fmt.Sprintf("  %s", elapsed)
 		}
 		mark := g.Printer.Mark(r.mark)
@@ -100,17 +105,21 @@ func (g *Progress) lines(rows []Row) []string {
 	return out
 }
 
-// Line prints a line with a timestamp: the time of day on a terminal, otherwise RFC 3339.
+// Line prints a line with a timestamp.
 func (g *Progress) Line(subject, status string) {
 	if g.Printer.Events != nil {
 		g.Printer.Printf("%s: %s\n", subject, status)
 		return
 	}
-	at := g.Now().Format(time.TimeOnly)
-	if !g.Printer.TTY {
-		at = g.Now().UTC().Format(time.RFC3339)
+	g.Printer.Printf("%s %-24s %s\n", Timestamp(g.Printer, g.Now()), subject, status)
+}
+
+// Timestamp formats the time of a progress line: the time of day on a terminal, otherwise RFC 3339.
+func Timestamp(p *ui.Printer, at time.Time) string {
+	if p.TTY {
+		return at.Format(time.TimeOnly)
 	}
-	g.Printer.Printf("%s %-24s %s\n", at, subject, status)
+	return at.UTC().Format(time.RFC3339)
 }
 
 // End leaves the last drawn block on the screen.

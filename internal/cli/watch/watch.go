@@ -1,4 +1,4 @@
-// Package watch follows the status of an addon and prints its progress.
+// Package watch follows the status of an addon or a service and prints its progress.
 package watch
 
 import (
@@ -18,13 +18,21 @@ var ErrTimeout = errors.New("timed out")
 // Addon calls observe on every change and every tick, until it returns true or an error. It also stops if the addon is
 // deleted (fault.NotFound), ctx is done or the timeout expires. A zero timeout means no limit.
 func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration, observe func(*client.Response[apitype.AddonChart]) (bool, error)) error {
+	return follow(ctx, a, timeout, func(ctx context.Context, deliver func(*client.Response[apitype.AddonChart]) (bool, error)) error {
+		return c.Watch(ctx, name, deliver)
+	}, observe)
+}
+
+// follow runs source, which delivers documents, and passes the latest one to observe on every delivery and every tick.
+// It returns only after source has.
+func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, source func(context.Context, func(*T) (bool, error)) error, observe func(*T) (bool, error)) error {
 	limited, cancel := context.WithCancel(ctx)
-	seen := make(chan *client.Response[apitype.AddonChart])
+	seen := make(chan *T)
 	ended := make(chan struct{})
 	var end error
 	go func() {
 		defer close(ended)
-		end = c.Watch(limited, name, func(update *client.Response[apitype.AddonChart]) (bool, error) {
+		end = source(limited, func(update *T) (bool, error) {
 			select {
 			case seen <- update:
 				return false, nil
@@ -45,7 +53,7 @@ func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, t
 	}
 	tick := time.NewTicker(a.Timing.Tick) // lets observe notice that a state persists
 	defer tick.Stop()
-	var last *client.Response[apitype.AddonChart]
+	var last *T
 	for {
 		select {
 		case <-ctx.Done():
