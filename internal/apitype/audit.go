@@ -31,6 +31,8 @@ type AuditEntry struct {
 	Code   string `json:"code,omitempty"`
 	Status int    `json:"status,omitempty"`
 	Trace  string `json:"trace,omitempty"`
+	// A one-line description of the changes.
+	Summary string `json:"summary,omitempty"`
 	AuditChanges
 }
 
@@ -47,6 +49,8 @@ type AuditChanges struct {
 	After  *AuditState `json:"after,omitempty"`
 	// The sorted paths of the inputs or spec fields that were added, removed or changed.
 	Changed []string `json:"changed,omitempty"`
+	// Why the server acted, for a write that it made by itself.
+	Note string `json:"note,omitempty"`
 }
 
 // AuditState is an addon's state before or after a write.
@@ -59,6 +63,8 @@ type AuditState struct {
 	SecretInputs []string `json:"secretInputs,omitempty"`
 	// Whether a deleted addon's values Secrets were kept.
 	KeptValues bool `json:"keptValues,omitempty"`
+	// Whether a deleted addon's PVCs were kept.
+	KeptData bool `json:"keptData,omitempty"`
 	// Set for addons registered by address.
 	Address string `json:"address,omitempty"`
 }

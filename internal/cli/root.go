@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/addon"
 	"zaentrum.io/zae/internal/cli/addondebug"
+	"zaentrum.io/zae/internal/cli/audit"
 	"zaentrum.io/zae/internal/cli/auth"
 	"zaentrum.io/zae/internal/cli/authoring"
 	"zaentrum.io/zae/internal/cli/check"
@@ -67,7 +68,7 @@ Addons can declare commands: list them with zae discover, and run one as zae SER
 		}
 	}
 	root.AddCommand(
-		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a),
+		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a), audit.New(a),
 		check.New(a), check.NewDoctor(a), discovery.NewDiscover(a), discovery.NewRequire(a),
 		install.NewInstall(a), install.NewUninstall(a), config.NewContext(a), newVersion(a),
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),

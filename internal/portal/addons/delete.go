@@ -38,7 +38,6 @@ func (s *Service) Delete(c *httpx.Call, _ httpx.Empty) (apitype.DeleteAnswer, er
 	if deleted != nil {
 		out.Resource, out.KeptValues, out.KeptData = true, deleted.values, deleted.data
 	}
-	audit.From(c.WriteCtx).SetDeleted(out.KeptValues)
 	if out.Removed, err = s.Store.Remove(c.WriteCtx, c.Name, store.SourceChart); err != nil {
 		return out, err
 	}
@@ -105,7 +104,12 @@ func queryGeneration(c *httpx.Call) (*int64, error) {
 }
 
 // deleteAddon records on the addon what to keep, then deletes it. It returns nil if the addon did not exist.
-func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (*retention, error) {
+func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (result *retention, _ error) {
+	defer func() {
+		if result != nil {
+			audit.From(ctx).SetKept(result.values, result.data)
+		}
+	}()
 	action := "delete addon " + name
 	var first types.UID
 	var keep retention

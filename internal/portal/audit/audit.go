@@ -181,6 +181,9 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 	if c := n.changes; len(c.Changed) > 0 {
 		attrs = append(attrs, slog.Any("changed", c.Changed))
 	}
+	if c := n.changes; c.Note != "" {
+		attrs = append(attrs, slog.String("note", c.Note))
+	}
 	a.Log.LogAttrs(ctx, slog.LevelInfo, "audit", attrs...)
 }
 
@@ -204,6 +207,9 @@ func (n *Entry) SetAddon(addon string) { n.row.Addon = addon }
 
 // SetWorkloads records which components or Jobs the request is for.
 func (n *Entry) SetWorkloads(names []string) { n.changes.Workloads = truncatePaths(names) }
+
+// SetNote records why the server made a write by itself. The note must not contain a value.
+func (n *Entry) SetNote(note string) { n.changes.Note = note }
 
 // SetDryRun marks the request as a dry run.
 func (n *Entry) SetDryRun() { n.dryRun = true }
@@ -243,6 +249,7 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 		if err := json.Unmarshal(e.Changes, &wire.AuditChanges); err != nil {
 			return out, fmt.Errorf("cannot decode the changes of audit entry %d", e.ID)
 		}
+		wire.Summary = summarize(wire.AuditChanges)
 		out.Entries = append(out.Entries, wire)
 	}
 	return out, nil

@@ -35,9 +35,12 @@ func (entry *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, secrets []string) {
 }
 
 // SetDeleted records that the addon is being deleted, and whether its values are kept.
-func (entry *Entry) SetDeleted(kept bool) {
-	if kept {
-		entry.changes.After = &apitype.AuditState{KeptValues: true}
+func (entry *Entry) SetDeleted(kept bool) { entry.SetKept(kept, false) }
+
+// SetKept records what outlives a deleted addon.
+func (entry *Entry) SetKept(values, data bool) {
+	if values || data {
+		entry.changes.After = &apitype.AuditState{KeptValues: values, KeptData: data}
 	}
 }
 

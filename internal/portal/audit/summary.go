@@ -1,0 +1,48 @@
+package audit
+
+import (
+	"strings"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// summarize describes the effect of a write in one line.
+func summarize(c apitype.AuditChanges) string {
+	parts := stateChanges(c.Before, c.After)
+	if len(c.Changed) > 0 {
+		parts = append(parts, "changed: "+fault.JoinFirst(c.Changed))
+	}
+	if len(c.Workloads) > 0 {
+		parts = append(parts, "workloads: "+fault.JoinFirst(c.Workloads))
+	}
+	if c.DeletesData {
+		parts = append(parts, "deletes data")
+	}
+	if c.Note != "" {
+		parts = append(parts, c.Note)
+	}
+	return strings.Join(parts, "; ")
+}
+
+func stateChanges(before, after *apitype.AuditState) []string {
+	switch {
+	case after == nil:
+		return nil
+	case after.KeptData:
+		return []string{"data and values kept"}
+	case after.KeptValues:
+		return []string{"values kept"}
+	case after.Address != "":
+		return []string{"address " + after.Address}
+	case after.Chart == nil:
+		return nil
+	case before == nil || before.Chart == nil || before.Chart.Ref != after.Chart.Ref:
+		return []string{strings.TrimSpace("chart " + after.Chart.Ref + " " + after.Chart.Version)}
+	case before.Chart.Version != after.Chart.Version:
+		return []string{"version " + before.Chart.Version + " to " + after.Chart.Version}
+	case after.Chart.Version != "":
+		return []string{"version " + after.Chart.Version}
+	}
+	return nil
+}
