@@ -13,6 +13,10 @@ type Me struct {
 	// Whether the token grants admin access, which depends on both its roles and its client.
 	IsAdmin   bool   `json:"isAdmin"`
 	AdminRole string `json:"adminRole"`
+	// Whether the token grants only viewer access: no writes, values, previews or logs. False for an admin.
+	IsViewer bool `json:"isViewer,omitempty"`
+	// The role that grants viewer access. Omitted if there is none.
+	ViewerRole string `json:"viewerRole,omitempty"`
 	// The OAuth client that the token was issued to.
 	Client    string      `json:"client"`
 	ExpiresAt metav1.Time `json:"expiresAt"`

@@ -49,6 +49,8 @@ type Install struct {
 	ValuesLeftOut bool `json:"valuesLeftOut,omitempty"`
 	// Whether the values are left out only because of the size of this response. getRollback returns them.
 	ValuesStored bool `json:"valuesStored,omitempty"`
+	// Whether the values are left out because the caller is a viewer.
+	ValuesHidden bool `json:"valuesHidden,omitempty"`
 	// The source of each secret input.
 	SecretRefs  map[string]SecretRef `json:"secretRefs"`
 	InstalledAt metav1.Time          `json:"installedAt"`

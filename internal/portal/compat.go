@@ -27,7 +27,11 @@ func (s *Server) platformRoutes() []route {
 	h := &platform.Handlers{Addons: s.addons, Registration: s.registration, Store: s.o.Store}
 	routes := s.routes()
 	for i, r := range routes {
-		switch r.id {
+		id := r.id
+		if r.method == http.MethodGet {
+			r.id = "" // viewers cannot call the variants, because viewer.Redact does not know their types
+		}
+		switch id {
 		case "getAddonChart":
 			routes[i] = endpoint(s, r, h.GetChart)
 		case "listAddons":

@@ -17,9 +17,11 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/idempotency"
 	"zaentrum.io/zae/internal/portal/sse"
+	"zaentrum.io/zae/internal/portal/viewer"
 )
 
-// access is the authorization that an endpoint requires. Each level includes the ones before it.
+// access is the authorization that an endpoint requires. Each level includes the ones before it. For the
+// operations that package viewer lists, a viewer's token counts as an admin's.
 type access int
 
 const (
@@ -107,13 +109,16 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 		}
 		return out, 0, err
 	}
-	c := &httpx.Call{Request: r, Caller: from.Key(), Name: r.PathValue("name"), Header: w.Header(), Status: rt.status, Ctx: ctx, WriteCtx: writeCtx}
+	c := &httpx.Call{Request: r, Caller: from.Key(), Viewer: from.Viewer, Name: r.PathValue("name"), Header: w.Header(), Status: rt.status, Ctx: ctx, WriteCtx: writeCtx}
 	if rt.audited() {
 		entry := s.audit.Begin(c, from, rt.id)
 		err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics
 		defer func() { s.audit.End(r, entry, rt.status, w.Header().Get(apitype.HeaderReplayed) != "", err) }()
 	}
 	out, err = decodeAndHandle(s, rt, c, w, do)
+	if from.Viewer && err == nil {
+		out = viewer.Redact(out).(Out)
+	}
 	return out, c.Status, err
 }
 
@@ -178,7 +183,8 @@ func (s *Server) authorize(ctx context.Context, rt route, r *http.Request) (from
 	case signedIn:
 		return s.auth.Authenticate(ctx, r)
 	}
-	if from, err = s.auth.RequireAdmin(ctx, r); err != nil {
+	from, err = s.auth.RequireAdmin(ctx, r)
+	if viewable := from.Viewer && viewer.MayCall(rt.id); err != nil && !viewable {
 		return from, err
 	}
 	if rt.audited() {

@@ -35,6 +35,7 @@ func DefaultUsers() []User {
 	return []User{
 		{Name: "admin", Email: "admin@zaentrum.test", FullName: "Ada Admin", Roles: []string{"zaentrum-admin", "user"}},
 		{Name: "viewer", Email: "viewer@zaentrum.test", FullName: "Vera Viewer", Roles: []string{"user"}},
+		{Name: "auditor", Email: "auditor@zaentrum.test", FullName: "Audrey Auditor", Roles: []string{"zaentrum-addon-viewer", "user"}},
 	}
 }
 

@@ -92,6 +92,9 @@ func printHistory(a *cmdutil.App, doc *apitype.AddonChart, installs []apitype.In
 }
 
 func valuesCount(revision apitype.Install) string {
+	if revision.ValuesHidden {
+		return "hidden"
+	}
 	if revision.ValuesStored {
 		return "large"
 	}

@@ -1,4 +1,4 @@
-// Package auth verifies OpenID Connect bearer tokens and decides who is an admin.
+// Package auth verifies OpenID Connect bearer tokens and decides who is an admin or a viewer.
 package auth
 
 import (
@@ -34,7 +34,7 @@ type Config struct {
 	AudienceAsClient bool
 	// Audience, when set, must be in a token's aud.
 	Audience string
-	// Clients lists the clients (azp, else client_id) whose tokens may grant admin access. Default zae and
+	// Clients lists the clients (azp, else client_id) whose tokens may grant a role. Default zae and
 	// zaentrum-web.
 	Clients []string
 	// ServiceAccounts lists the machine clients that may be admins, by client id or token subject.
@@ -43,6 +43,8 @@ type Config struct {
 	RoleClaim string
 	// AdminRole defaults to zaentrum-admin.
 	AdminRole string
+	// ViewerRole grants read access without values, previews or logs. If empty, there are no viewers.
+	ViewerRole string
 	// Algorithms lists the accepted signature algorithms, all asymmetric. Default RS256, PS256, ES256 and EdDSA.
 	Algorithms []string
 	// Transport optionally overrides the transport for requests to the issuer.
@@ -125,6 +127,8 @@ type Caller struct {
 	Client  string // azp, else client_id
 	Name    string // preferred_username; for display only, since users can change it
 	Expires time.Time
+	// Viewer is true for a caller who has the viewer role and is not an admin.
+	Viewer bool
 }
 
 // Key identifies one user of one client, or one service account.
@@ -137,7 +141,10 @@ func (a *Authenticator) RequireAdmin(ctx context.Context, r *http.Request) (Call
 	if err != nil {
 		return Caller{}, err
 	}
-	return who, a.checkAdmin(claims)
+	if who.Viewer {
+		return who, forbidden("the viewer role cannot make changes or read values, previews or logs")
+	}
+	return who, a.checkRole(claims, a.Config.AdminRole)
 }
 
 // Authenticate returns the caller. It fails with fault.Unauthenticated if the token is missing or invalid, and with
@@ -170,6 +177,7 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (Caller, ma
 	}
 	return Caller{
 		Subject: token.Subject, Client: a.issuedTo(claims), Name: stringClaim(claims, "preferred_username"), Expires: token.Expiry,
+		Viewer: a.isViewer(claims),
 	}, claims, nil
 }
 
@@ -197,7 +205,12 @@ func BearerToken(r *http.Request) (string, error) {
 	return raw, nil
 }
 
-func (a *Authenticator) checkAdmin(claims map[string]any) error {
+func (a *Authenticator) isViewer(claims map[string]any) bool {
+	return a.Config.ViewerRole != "" && a.checkRole(claims, a.Config.ViewerRole) == nil && a.checkRole(claims, a.Config.AdminRole) != nil
+}
+
+// checkRole requires a role in a token of a trusted client. Its errors explain why the caller is not an admin.
+func (a *Authenticator) checkRole(claims map[string]any, role string) error {
 	client := a.issuedTo(claims)
 	if !slices.Contains(a.Config.Clients, client) && !a.isServiceAccount(claims, client) {
 		if client == "" {
@@ -205,7 +218,7 @@ func (a *Authenticator) checkAdmin(claims map[string]any) error {
 		}
 		return forbidden("the token was issued to a client without admin access")
 	}
-	if !slices.Contains(stringsAt(claims, a.Config.RoleClaim), a.Config.AdminRole) {
+	if !slices.Contains(stringsAt(claims, a.Config.RoleClaim), role) {
 		return forbidden("the token has no admin role")
 	}
 	return nil

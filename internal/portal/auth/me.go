@@ -16,6 +16,7 @@ func (a *Authenticator) Me(c *httpx.Call, _ httpx.Empty) (apitype.Me, error) {
 	return apitype.Me{
 		Username: who.Name, Subject: who.Subject, Client: who.Client, ExpiresAt: metav1.NewTime(who.Expires),
 		Roles:   append([]string{}, stringsAt(claims, a.Config.RoleClaim)...),
-		IsAdmin: a.checkAdmin(claims) == nil, AdminRole: a.Config.AdminRole,
+		IsAdmin: a.checkRole(claims, a.Config.AdminRole) == nil, AdminRole: a.Config.AdminRole,
+		IsViewer: who.Viewer, ViewerRole: a.Config.ViewerRole,
 	}, nil
 }

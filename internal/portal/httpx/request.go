@@ -31,6 +31,8 @@ type Call struct {
 	Request *http.Request
 	// Caller is the caller's auth.Caller.Key.
 	Caller string
+	// Viewer is true if the caller may not read values. Their response is redacted afterwards.
+	Viewer bool
 	// Name is the resource name in the path.
 	Name string
 	// Header holds the response headers.

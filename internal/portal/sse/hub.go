@@ -21,6 +21,7 @@ import (
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/viewer"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -78,6 +79,15 @@ type event struct {
 	id    string
 	frame []byte
 	final bool // the stream closes after this event
+	// redacted returns the frame for viewers. It is nil if the event has no document.
+	redacted func() []byte
+}
+
+func (e *event) frameFor(to auth.Caller) []byte {
+	if to.Viewer && e.redacted != nil {
+		return e.redacted()
+	}
+	return e.frame
 }
 
 // Subscriber is an open stream. It must be passed to Serve, which releases it.
@@ -104,13 +114,19 @@ func deliver(subscribers map[*Subscriber]struct{}, r *Subscriber, e *event) {
 
 // documentEvent encodes doc. The event id is a hash of salt and doc, so it is the same on every replica.
 func documentEvent(kind, salt string, doc any) *event {
-	data, err := json.Marshal(doc)
-	if err != nil { // unreachable for API types
-		data = []byte("{}")
-	}
+	data := encode(doc)
 	sum := sha256.Sum256(append([]byte(salt), data...))
 	id := base64.RawURLEncoding.EncodeToString(sum[:15])
-	return &event{id: id, frame: frame(kind, id, data)}
+	redacted := sync.OnceValue(func() []byte { return frame(kind, id, encode(viewer.Redact(doc))) })
+	return &event{id: id, frame: frame(kind, id, data), redacted: redacted}
+}
+
+func encode(doc any) []byte {
+	data, err := json.Marshal(doc)
+	if err != nil { // unreachable for API types
+		return []byte("{}")
+	}
+	return data
 }
 
 func finalEvent(kind string, data any) *event {
@@ -185,7 +201,7 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, from auth.Caller, su
 				out.write(finalEvent(apitype.EventEnd, apitype.StreamEnd{Reason: apitype.EndSlow}).frame)
 				return
 			}
-			if !out.write(e.frame) {
+			if !out.write(e.frameFor(from)) {
 				reason = telemetry.StreamSlow
 				return
 			}

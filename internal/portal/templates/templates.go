@@ -48,6 +48,9 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 	}
 	words := strings.Fields(strings.ToLower(query.Get("q")))
 	err = h.each(c.Ctx, func(doc apitype.TemplateInstance) {
+		if c.Viewer {
+			doc.Outputs = nil // a search would reveal them
+		}
 		if query.Has("parent") && doc.Parent != query.Get("parent") || !matches(doc, words) {
 			return
 		}
