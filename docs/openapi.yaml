@@ -434,6 +434,9 @@ components:
         id:
           description: Later entries have higher ids.
           type: integer
+        note:
+          description: Why the server acted, for a write that it made by itself.
+          type: string
         outcome:
           description: One of done, replayed (an idempotent retry), refused (nothing
             changed), forbidden, dry-run, failed (possibly applied in part) or begun
@@ -448,6 +451,9 @@ components:
         subject:
           description: The token's sub claim. Together with client, it identifies
             the caller; user is a display name.
+          type: string
+        summary:
+          description: A one-line description of the changes.
           type: string
         time:
           format: date-time
@@ -487,6 +493,9 @@ components:
           items:
             type: string
           type: array
+        keptData:
+          description: Whether a deleted addon's PVCs were kept.
+          type: boolean
         keptValues:
           description: Whether a deleted addon's values Secrets were kept.
           type: boolean
@@ -681,6 +690,35 @@ components:
           type: string
       required:
       - ref
+      type: object
+    ChartSignature:
+      description: ChartSignature is the result of checking a chart archive against
+        the trust policy.
+      properties:
+        enforced:
+          description: Enforced is true if the policy refuses new archives from this
+            location unless they are verified.
+          type: boolean
+        issuer:
+          description: Issuer is the OpenID issuer of a keyless signer.
+          type: string
+        message:
+          description: Message explains why the archive is not verified.
+          type: string
+        method:
+          description: Method is cosign-key, keyless or provenance. It is set if the
+            archive is verified.
+          type: string
+        signer:
+          description: Signer is the key's name in the policy, the certificate's identity
+            or the OpenPGP user ID.
+          type: string
+        verified:
+          description: Verified is true if a signer that the policy trusts has signed
+            the archive.
+          type: boolean
+      required:
+      - verified
       type: object
     ChartVersions:
       description: ChartVersions is the response to GET /api/portal/addon-charts/{name}/versions.
@@ -1191,6 +1229,9 @@ components:
           items:
             $ref: '#/components/schemas/ValuesSource'
           type: array
+        valuesHidden:
+          description: Whether the values are left out because the caller is a viewer.
+          type: boolean
         valuesLeftOut:
           description: Whether values is empty because the values contained a secret,
             are lost, or do not fit in this response.
@@ -1376,6 +1417,10 @@ components:
           description: Whether the token grants admin access, which depends on both
             its roles and its client.
           type: boolean
+        isViewer:
+          description: 'Whether the token grants only viewer access: no writes, values,
+            previews or logs. False for an admin.'
+          type: boolean
         roles:
           items:
             type: string
@@ -1383,6 +1428,9 @@ components:
         subject:
           type: string
         username:
+          type: string
+        viewerRole:
+          description: The role that grants viewer access. Omitted if there is none.
           type: string
       required:
       - username
@@ -1680,6 +1728,10 @@ components:
           $ref: '#/components/schemas/AppliedChart'
           description: Requested is spec.chart at the time of the plan. It lets the
             operator apply the planned content even if the tag has moved since.
+        signature:
+          $ref: '#/components/schemas/ChartSignature'
+          description: Signature is the result of verifying the archive. It is omitted
+            unless a rule of the trust policy covers the chart.
         version:
           type: string
       type: object

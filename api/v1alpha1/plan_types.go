@@ -173,6 +173,10 @@ type PlanChart struct {
 	// has moved since.
 	// +optional
 	Requested *AppliedChart `json:"requested,omitempty"`
+
+	// Signature is the result of verifying the archive. It is omitted unless a rule of the trust policy covers the chart.
+	// +optional
+	Signature *ChartSignature `json:"signature,omitempty"`
 }
 
 // ObjectRef names an object in the addon's namespace.

@@ -52,6 +52,19 @@ api:
   extraArgs: []
   extraEnv: []
 
+# The addon catalog and the check for updates.
+catalog:
+  # Each source has a name and a url: an https:// Helm repository or an oci:// chart. Credentials come from registrySecret.
+  sources: []
+  # How often to check for newer chart versions. The default is 15m. "0" turns off the check and automatic updates.
+  updateInterval: ""
+
+# The trust policy for chart signatures; see docs/signatures.md. Without rules, nothing is verified.
+trust:
+  rules: []
+  # The content of Sigstore's trusted_root.json, for keyless signers. Pass it with --set-file.
+  trustedRoot: ""
+
 # The services controller, one per cluster. It is cluster-admin, so it runs in a namespace without addons.
 services:
   enabled: false
@@ -86,6 +99,7 @@ signIn:
   adminClients: []
   serviceAccounts: []
   adminRole: ""
+  viewerRole: ""
   roleClaim: ""
   audience: ""
   audienceAsClient: false

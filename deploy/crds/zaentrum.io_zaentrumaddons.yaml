@@ -598,6 +598,37 @@ spec:
                         required:
                         - ref
                         type: object
+                      signature:
+                        description: Signature is the result of verifying the archive.
+                          It is omitted unless a rule of the trust policy covers the
+                          chart.
+                        properties:
+                          enforced:
+                            description: Enforced is true if the policy refuses new
+                              archives from this location unless they are verified.
+                            type: boolean
+                          issuer:
+                            description: Issuer is the OpenID issuer of a keyless
+                              signer.
+                            type: string
+                          message:
+                            description: Message explains why the archive is not verified.
+                            type: string
+                          method:
+                            description: Method is cosign-key, keyless or provenance.
+                              It is set if the archive is verified.
+                            type: string
+                          signer:
+                            description: Signer is the key's name in the policy, the
+                              certificate's identity or the OpenPGP user ID.
+                            type: string
+                          verified:
+                            description: Verified is true if a signer that the policy
+                              trusts has signed the archive.
+                            type: boolean
+                        required:
+                        - verified
+                        type: object
                       version:
                         type: string
                     type: object

@@ -25,7 +25,7 @@ var layers = [][]string{
 	{"internal/engine", "internal/capability", "internal/template", "internal/connection"},
 	{"internal/worker", "internal/helmrelease", "extensions", "deploy"},
 	{"internal/chart", "internal/render", "internal/apply", "internal/lenient", "internal/client", "internal/session", "internal/store", "internal/image"},
-	{"internal/apitype"},
+	{"internal/apitype", "internal/trust"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan"},
 	{"hack/epoch", "internal/fault", "internal/manifest", "internal/trace", "internal/lazy", "internal/lastwrite", "internal/atomicfile", "api"},
 	{"web", "docs", "examples", "internal/scaffold"}, // embedded files
@@ -72,6 +72,7 @@ var restricted = []struct {
 	{[]string{"database/sql", "modernc.org/sqlite", "github.com/pressly/goose"}, []string{"internal/store"}},
 	{[]string{"github.com/jackc/pgx"}, []string{"internal/store", "internal/connection", "examples"}},
 	{[]string{"github.com/redis/go-redis", "github.com/ClickHouse"}, []string{"internal/connection"}},
+	{[]string{"github.com/sigstore", "github.com/ProtonMail"}, []string{"internal/trust"}},
 	{[]string{"github.com/prometheus"}, []string{"internal/telemetry"}},
 	{[]string{"go.opentelemetry.io"}, []string{"internal/telemetry", "internal/trace"}},
 	{[]string{module + "/internal/telemetry"}, []string{"internal/operator", "internal/portal", "internal/cli"}},

@@ -18,6 +18,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/trust"
 )
 
 // DefaultTimeout is the default time limit for one fetch.
@@ -46,6 +47,8 @@ type FetcherOptions struct {
 	// RegistryConfig is the path of a Docker config.json with credentials for OCI registries. The file is read again
 	// when a registry rejects them, so it can be rotated without a restart.
 	RegistryConfig string
+	// Trust optionally lists who must have signed the charts.
+	Trust *trust.Policy
 	// Now defaults to time.Now.
 	Now func() time.Time
 	// Sleep waits between retries. It defaults to a timer.
@@ -83,6 +86,7 @@ type Fetcher struct {
 	cache     *cache
 	parsed    *lru[*Chart]
 	keychain  registryConfig
+	trust     *trust.Policy
 	timeout   time.Duration
 	stats     counts
 	now       func() time.Time
@@ -110,6 +114,8 @@ type Archive struct {
 	Digest string // sha256:… of Bytes
 	// Stale is a warning, set when the archive came from the cache because the registry was unavailable.
 	Stale string
+	// Signature is set if a rule of the trust policy covers the chart.
+	Signature *v1alpha1.ChartSignature
 	// Symlinks lists the links that Pack followed, as "name -> target".
 	Symlinks []string
 
@@ -135,6 +141,7 @@ func NewFetcher(o FetcherOptions) (*Fetcher, error) {
 		cache:     &cache{store: store},
 		parsed:    newLRU[*Chart](parsedBytes),
 		keychain:  registryConfig(o.RegistryConfig),
+		trust:     o.Trust,
 		timeout:   o.Timeout,
 		now:       o.Now,
 		flights:   map[request]*flight{},
@@ -158,12 +165,13 @@ func (f *Fetcher) Close() error {
 // registry is not contacted. Otherwise the cached archive is revalidated.
 //
 // Error codes are Invalid (bad src), ChartMissing, Digest, Registry (unavailable and not cached), Chart (not a chart,
-// too large or at a forbidden address) and Internal.
+// too large or at a forbidden address), Unverified (refused by the trust policy) and Internal.
 func (f *Fetcher) Fetch(ctx context.Context, src v1alpha1.ChartSource) (*Archive, error) {
 	return f.wait(ctx, src, false)
 }
 
-// Resolve is like Fetch, for callers that need only the digest. Bytes may be nil if the archive is cached.
+// Resolve is like Fetch, for callers that need only the digest and the signature. Bytes may be nil. It reports an
+// archive that the trust policy refuses in Signature, not as an error.
 func (f *Fetcher) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*Archive, error) {
 	return f.wait(ctx, src, true)
 }
@@ -215,8 +223,12 @@ func (f *Fetcher) join(req request) (*flight, error) {
 			close(fl.done)
 		}()
 		var how outcome
-		fl.archive, how, fl.err = f.fetch(f.transport.retries.withDeadline(ctx, f.timeout), req)
+		ctx = f.transport.retries.withDeadline(ctx, f.timeout)
+		fl.archive, how, fl.err = f.fetch(ctx, req)
 		f.stats.count(how, fl.archive)
+		if fl.err == nil {
+			fl.archive, fl.err = f.applyPolicy(ctx, req, fl.archive)
+		}
 	})
 	return fl, nil
 }

@@ -42,6 +42,8 @@ type Request struct {
 	Namespace string
 	Chart     v1alpha1.ChartSource
 	Platform  *v1alpha1.Zaentrum
+	// Deployed lists the digests of archives that are used even if the trust policy refuses them.
+	Deployed []string
 
 	Spec map[string]any // spec.values
 	From []values.From  // spec.valuesFrom, resolved, in order
@@ -177,7 +179,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if err != nil {
 		return nil, err
 	}
-	archive, err := e.Fetch.Fetch(ctx, r.Chart)
+	archive, err := e.fetch(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -187,6 +189,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if err != nil {
 		return nil, inspectError(r.Chart, err)
 	}
+	c = withSignature(c, archive.Signature)
 	out := &Checked{
 		Chart: c, Stale: archive.Stale, ValuesErrors: slices.Clone(r.FromErrors), PartOf: stringAt(platform, "partOf"),
 	}
@@ -215,7 +218,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		r.OnTaint(out.Taint)
 	}
 	out.Nondeterministic = len(result.Warnings) > 0
-	out.Warnings = slices.Concat(result.Warnings, result.Leaks, result.Notes, e.checkKubeVersion(ctx, c.KubeVersion))
+	out.Warnings = slices.Concat(signatureWarnings(r.Chart, c.Facts), result.Warnings, result.Leaks, result.Notes, e.checkKubeVersion(ctx, c.KubeVersion))
 	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
 	if len(out.ValuesErrors) == 0 {
 		out.Objects = result.Objects

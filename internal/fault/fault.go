@@ -45,6 +45,7 @@ const (
 	ChartMissing    Code = "chart-not-found"     // there is no such chart or version
 	Registry        Code = "registry"            // the chart's registry failed
 	Digest          Code = "digest-mismatch"     // the archive does not have the requested digest
+	Unverified      Code = "chart-unverified"    // the trust policy refuses the chart
 	AddonDown       Code = "addon-unreachable"   // the addon's server is unreachable or overloaded
 	AddonFailed     Code = "addon-failed"        // the addon's server misbehaved
 	KeyReused       Code = "key-reused"          // the idempotency key was used for a different request
@@ -94,6 +95,7 @@ var table = map[Code]Meaning{
 	ChartMissing:    {1, 422, "chart not found", true},
 	Registry:        {1, 502, "chart registry failed", true},
 	Digest:          {1, 422, "digest mismatch", false},
+	Unverified:      {1, 422, "chart not verified", true},
 	AddonDown:       {1, 503, "addon unreachable", true},
 	AddonFailed:     {1, 502, "addon failed", true},
 	KeyReused:       {1, 422, "idempotency key reused", false},

@@ -1,5 +1,5 @@
 {{/*
-A component's ServiceAccount, Deployment, CA certificates and PodMonitor.
+A component's ServiceAccount, Deployment, CA certificates, trust policy and PodMonitor.
 Arguments: root, component (its key in the values), namespace, container, args, ports.
 */}}
 {{- define "zae.component" -}}
@@ -8,6 +8,7 @@ Arguments: root, component (its key in the values), namespace, container, args, 
 {{- $name := print "zae-" .component }}
 {{- $api := eq .component "api" }}
 {{- $sqlite := and $api (not $all.postgresql.url) }}
+{{- $trust := ternary (toYaml $all.trust) "" (not (empty $all.trust.rules)) }}
 {{- $probes := ternary "http" "probes" $api -}}
 apiVersion: v1
 kind: ServiceAccount
@@ -35,13 +36,16 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: {{ $name }}
-      {{- if or $all.privateCA $own.catalog }}
+      {{- if or $all.privateCA $own.catalog $trust }}
       annotations:
         {{- with $all.privateCA }}
         checksum/ca: {{ sha256sum . | quote }}
         {{- end }}
         {{- with $own.catalog }}
         checksum/catalog: {{ sha256sum . | quote }}
+        {{- end }}
+        {{- with $trust }}
+        checksum/trust: {{ sha256sum . | quote }}
         {{- end }}
       {{- end }}
     spec:
@@ -63,6 +67,9 @@ spec:
             {{- end }}
             {{- if $all.registrySecret }}
             - --registry-config=/etc/zae/registry/.dockerconfigjson
+            {{- end }}
+            {{- if $trust }}
+            - --trust-policy=/etc/zae/trust/policy.yaml
             {{- end }}
             {{- range concat $all.extraArgs $own.extraArgs }}
             - {{ quote . }}
@@ -126,6 +133,9 @@ spec:
             {{- if $own.catalog }}
             - {name: catalog, mountPath: /etc/zae/catalog, readOnly: true}
             {{- end }}
+            {{- if $trust }}
+            - {name: trust, mountPath: /etc/zae/trust, readOnly: true}
+            {{- end }}
       volumes:
         {{- if $sqlite }}
         - name: registry
@@ -148,6 +158,11 @@ spec:
           configMap:
             name: {{ $name }}-catalog
         {{- end }}
+        {{- if $trust }}
+        - name: trust
+          configMap:
+            name: {{ $name }}-trust
+        {{- end }}
         {{- with $all.registrySecret }}
         - name: registry-config
           secret:
@@ -162,6 +177,16 @@ metadata:
   namespace: {{ .namespace }}
 data:
   ca.crt: {{ quote $all.privateCA }}
+{{- end }}
+{{- with $trust }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-trust
+  namespace: {{ $.namespace }}
+data:
+  policy.yaml: {{ quote . }}
 {{- end }}
 {{- if $all.monitoring.enabled }}
 ---

@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/trust"
 )
 
 // runController runs one controller until ctx is canceled.
@@ -29,6 +30,9 @@ var controllers = map[string]func(*pflag.FlagSet) runController{
 	"services":  servicesController,
 	"templates": templatesController,
 }
+
+// chartUses selects the rules of the trust policy that apply to each controller.
+var chartUses = map[string]trust.Use{"addons": trust.Addons, "services": trust.Capabilities, "templates": trust.Templates}
 
 // operatorOptions holds the flags and dependencies that the controllers share.
 type operatorOptions struct {
@@ -93,6 +97,7 @@ func (o *operatorOptions) register(flags *pflag.FlagSet) {
 	flags.StringVar(&o.fetch.Proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
 	cmdutil.RegisterLoopback(flags, &o.fetch.AllowLoopback)
 	cmdutil.RegisterRegistryConfig(flags, &o.fetch.RegistryConfig)
+	registerTrustPolicy(flags, &o.fetch.Trust)
 }
 
 // registerControllers adds every controller's flags. The returned function selects a controller, and fails if a flag of
@@ -139,6 +144,7 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chart.Fetcher, sto
 	}
 	guard := operator.NewAPIServerGuard(ctx, o.Config, o.app.Env("KUBERNETES_SERVICE_HOST"), o.Log)
 	o.fetch.CacheBytes, o.fetch.Deny = size.Value(), guard.Deny
+	o.fetch.Trust = o.fetch.Trust.For(chartUses[o.controller])
 	fetcher, err := chart.NewFetcher(o.fetch)
 	if err != nil {
 		return nil, nil, fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")

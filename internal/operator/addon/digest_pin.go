@@ -3,7 +3,10 @@ package addon
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
+
+	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
@@ -12,8 +15,13 @@ import (
 
 // resolvedChart is what a chart reference currently points to.
 type resolvedChart struct {
-	digest string
-	stale  string // why a cached archive is used instead of the registry's; empty otherwise
+	digest    string
+	stale     string                  // why a cached archive is used instead of the registry's; empty otherwise
+	signature v1alpha1.ChartSignature // zero unless the trust policy covers the chart
+}
+
+func newResolvedChart(digest, stale string, signature *v1alpha1.ChartSignature) resolvedChart {
+	return resolvedChart{digest, stale, ptr.Deref(signature, v1alpha1.ChartSignature{})}
 }
 
 // resolveChart looks up the digest of the addon's chart without reading the archive.
@@ -25,14 +33,14 @@ func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		// The fetcher serves a pinned digest from its cache.
 		src.Digest = plannedDigest(a)
 		stale := fmt.Sprintf("%s; %s, %s", err, chart.StaleMarker, src.Digest)
-		if _, err = r.charts.Resolve(ctx, src); err == nil {
-			return resolvedChart{src.Digest, stale}, nil
+		if archive, err = r.charts.Resolve(ctx, src); err == nil {
+			return newResolvedChart(src.Digest, stale, archive.Signature), nil
 		}
 	}
 	if err != nil {
 		return resolvedChart{}, err
 	}
-	return resolvedChart{archive.Digest, archive.Stale}, nil
+	return newResolvedChart(archive.Digest, archive.Stale, archive.Signature), nil
 }
 
 // digestPin is the decision about which archive to apply.
@@ -43,7 +51,8 @@ type digestPin struct {
 }
 
 // pinDigest handles a tag that may have moved since it was planned. An addon that was ever planned while suspended
-// stays on the reviewed archive until the new one is planned too. Any other addon follows the tag.
+// stays on the reviewed archive until the new one is planned too. Any other addon follows the tag, if the trust
+// policy allows it.
 func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (digestPin, error) {
 	planned := plannedDigest(a)
 	if a.Spec.Chart.Digest != "" || planned == "" {
@@ -61,6 +70,8 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 		pin.republished = &republished{planned, current.digest, "keeping the reviewed content; " + replanHint(a)}
 	case current.stale != "":
 		// This replica's cached archive may be older than the one that another replica deployed.
+	case current.signature.Refused() && slices.Contains(deployedDigests(a), planned):
+		pin.republished = &republished{planned, current.digest, "keeping the deployed content, because the new one is " + current.signature.String()}
 	default:
 		pin.digest = current.digest
 		pin.republished = &republished{planned, current.digest, "rolling out the new content"}
@@ -122,6 +133,23 @@ func plannedDigest(a *v1alpha1.ZaentrumAddon) string {
 		return s.LastAppliedChart.Digest
 	}
 	return ""
+}
+
+// deployedDigests returns the archives that are exempt from the trust policy: the deployed one, and the one that a failed
+// atomic upgrade is restoring.
+func deployedDigests(a *v1alpha1.ZaentrumAddon) (digests []string) {
+	if deployed := a.Status.LastAppliedChart; deployed != nil {
+		digests = append(digests, deployed.Digest)
+	}
+	restoring := []v1alpha1.AtomicState{v1alpha1.AtomicRollingBack, v1alpha1.AtomicRolledBack}
+	if request := a.AtomicRequest(); request != nil && slices.Contains(restoring, request.State) {
+		for _, revision := range a.Status.History {
+			if revision.Revision == request.Revision {
+				digests = append(digests, revision.Chart.Digest)
+			}
+		}
+	}
+	return digests
 }
 
 func matchesSpec(a *v1alpha1.ZaentrumAddon, c *v1alpha1.AppliedChart) bool {

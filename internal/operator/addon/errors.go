@@ -70,6 +70,8 @@ func faultOutcome(a *v1alpha1.ZaentrumAddon, message string, f *fault.Fault) *ou
 		return failedOutcome(a, reasonCluster, message, clusterRetry)
 	case f.Code == fault.Registry:
 		return failedOutcome(a, v1alpha1.ReasonRegistry, message, slowRetry)
+	case f.Code == fault.Unverified: // publishers sign after they push
+		return failedOutcome(a, v1alpha1.ReasonUnverified, message, slowRetry)
 	case f.Code.Meaning().Retry:
 		return failedOutcome(a, reasonChart, message, slowRetry)
 	}

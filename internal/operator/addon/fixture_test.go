@@ -45,6 +45,7 @@ import (
 	"zaentrum.io/zae/internal/testutil/charttest"
 	"zaentrum.io/zae/internal/testutil/clustertest"
 	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/trust"
 	"zaentrum.io/zae/internal/worker"
 )
 
@@ -147,6 +148,7 @@ type fixture struct {
 	resync         time.Duration
 	allowRules     guard.AllowList
 	registryConfig string
+	trust          *trust.Policy
 	unpushed       map[string][]string // example directories by chart name
 	registryHost   string              // the registry, or a proxy in front of it
 	rules          []rbacv1.PolicyRule // currently granted to the service account
@@ -236,6 +238,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	fetcher, err := chart.NewFetcher(chart.FetcherOptions{
 		CacheDir: cacheDir, AllowLoopback: []string{cmp.Or(h.registryHost, h.registry.Host), h.slow}, RegistryConfig: h.registryConfig,
+		Trust: h.trust,
 	})
 	h.must(err)
 	counted := &counting{Worker: renderPool, Fetcher: fetcher}

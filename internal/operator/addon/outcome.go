@@ -185,7 +185,7 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 // on randomness or on uncached reads.
 func (o *outcome) markUnchanged(p *engine.Previewed) {
 	if !p.Nondeterministic && !p.Observed.CacheMiss {
-		o.unchanged = &unchanged{resolvedChart{p.Chart.Facts.Digest, p.Stale}, p.Observed.Owned}
+		o.unchanged = &unchanged{newResolvedChart(p.Chart.Facts.Digest, p.Stale, p.Chart.Facts.Signature), p.Observed.Owned}
 	}
 }
 

@@ -224,6 +224,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Name: a.Name, Namespace: a.Namespace, Chart: a.Spec.Chart, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
+		Deployed:       deployedDigests(a),
 		KeepsClaimSize: keepsClaimSize(a),
 		OnApplied:      func(report apply.Report) { r.recordApply(ctx, a, known, report) },
 		OnTaint: func(found *worker.Taint) {

@@ -1,0 +1,105 @@
+package chart
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/Masterminds/semver/v3"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/trust"
+)
+
+// UnverifiedError is the cause of a fault with the code Unverified. It holds the refused archive, for a caller that has
+// already deployed it and must keep maintaining it.
+type UnverifiedError struct{ Archive *Archive }
+
+func (e *UnverifiedError) Error() string { return e.Archive.Signature.String() }
+
+// applyPolicy checks a fetched archive against the trust policy. Every archive that leaves the fetcher passes through it.
+func (f *Fetcher) applyPolicy(ctx context.Context, req request, a *Archive) (*Archive, error) {
+	rule := f.trust.Match(req.ref.String())
+	if rule == nil {
+		return a, nil
+	}
+	a.Signature = new(f.verify(ctx, rule, req, a))
+	switch {
+	case req.digestOnly:
+		a.Bytes = nil
+	case a.Signature.Refused() && !f.trust.IsReportOnly():
+		return nil, fault.New(fault.Unverified, "chart %s is refused by the trust policy: %s", req, a.Signature.Message).
+			WithHint("use a version that a trusted signer has signed, or ask an admin to change the policy").WithCause(&UnverifiedError{a})
+	}
+	return a, nil
+}
+
+// verify looks for one signature that the rule trusts. That signature is cached and checked again on each fetch, so a
+// verified archive needs no further request, survives a registry outage and still follows changes to the policy.
+func (f *Fetcher) verify(ctx context.Context, rule *trust.Rule, req request, a *Archive) v1alpha1.ChartSignature {
+	unverified := func(message string) v1alpha1.ChartSignature {
+		return v1alpha1.ChartSignature{Enforced: rule.Enforce, Message: message}
+	}
+	if !rule.AcceptsCosign() && !rule.AcceptsProvenance() {
+		return unverified("no signer is trusted for this location")
+	}
+	key := "signature\x00" + req.key() + "\x00" + a.Digest
+	if cached, ok := f.cache.signature(key); ok {
+		if signer, err := rule.Verify(cached); err == nil {
+			return signer
+		}
+	}
+	const unavailable = "cannot read its signatures, because the registry is unavailable"
+	if a.Stale != "" {
+		return unverified(unavailable)
+	}
+	var signer v1alpha1.ChartSignature
+	var problems []string
+	search := &signatureSearch{f: f, rule: rule, archive: a.Digest, accept: func(s trust.Signature) bool {
+		var err error
+		if signer, err = rule.Verify(s); err == nil {
+			f.cache.putSignature(key, s)
+		} else if !errors.Is(err, trust.ErrAttestation) {
+			problems = append(problems, err.Error())
+		}
+		return err == nil
+	}}
+	if search.run(ctx, req) {
+		return signer
+	}
+	slices.Sort(problems) // a registry may list signatures in any order, and the message must be stable
+	problems = slices.Compact(problems)
+	if search.outage {
+		problems = slices.Insert(problems, 0, unavailable)
+	}
+	if len(problems) == 0 {
+		return unverified(search.missing())
+	}
+	return unverified(strings.Join(problems[:min(len(problems), 2)], "; "))
+}
+
+func (c *cache) signature(key string) (s trust.Signature, ok bool) {
+	known := c.records(key)
+	if len(known) == 0 {
+		return s, false
+	}
+	data, ok := c.store.getBlob(known[0].Archive)
+	return s, ok && json.Unmarshal(data, &s) == nil
+}
+
+func (c *cache) putSignature(key string, s trust.Signature) {
+	data, _ := json.Marshal(s) // strings and bytes always encode
+	c.putBlob(digestOf(data), data)
+	c.addRecord(key, record{Archive: digestOf(data)})
+}
+
+// IsOtherVersion reports whether src has an OCI tag that is a complete version, and the chart's own version differs. A
+// signature covers the content but not the tag, so a signed release can be republished as another one.
+func IsOtherVersion(src v1alpha1.ChartSource, chartVersion string) bool {
+	normalize := func(version string) string { return strings.ReplaceAll(strings.TrimPrefix(version, "v"), "_", "+") }
+	_, err := semver.StrictNewVersion(normalize(src.Version))
+	return err == nil && strings.HasPrefix(src.Ref, SchemeOCI) && normalize(src.Version) != normalize(chartVersion)
+}

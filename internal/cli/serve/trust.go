@@ -1,0 +1,22 @@
+package serve
+
+import (
+	"os"
+
+	"github.com/spf13/pflag"
+
+	"zaentrum.io/zae/internal/trust"
+)
+
+// registerTrustPolicy adds --trust-policy. The file is read while the flags are parsed, so a process never starts with
+// an invalid policy.
+func registerTrustPolicy(flags *pflag.FlagSet, policy **trust.Policy) {
+	flags.Func("trust-policy", "verify chart signatures with the policy in `FILE`", func(path string) error {
+		data, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		*policy, err = trust.Parse(data)
+		return err
+	})
+}
