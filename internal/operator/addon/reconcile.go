@@ -90,7 +90,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	o, err := r.planAndApply(ctx, a, known)
+	o, err := r.planAndApplyUnlessStopped(ctx, a, known)
 	if err != nil {
 		if o, err = r.outcomeOfError(ctx, a, err); err != nil {
 			return requeue(0, err)
