@@ -94,3 +94,16 @@ groups:
         annotations:
           summary: addon registration is failing
           description: Run zae addon list to see the affected addons and their errors.
+      - alert: ZaeBackupFailing
+        expr: max by (namespace, name) (zae_service_backup_healthy{reason!~"NoBackupYet|BackupOverdue"}) == 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: postgres/{{ $labels.name }} in {{ $labels.namespace }} is not being backed up
+          description: Run zae service status postgres/{{ $labels.name }} for the cause. WAL that cannot be archived fills the database's volume.
+      - alert: ZaeBackupOverdue
+        expr: max by (namespace, name) (time() - zae_service_backup_due_timestamp_seconds) > 6 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: the backup of postgres/{{ $labels.name }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }} late
+          description: The last successful backup is older than the schedule allows. Run zae service backups postgres/{{ $labels.name }}.

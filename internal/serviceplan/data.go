@@ -13,6 +13,9 @@ import (
 // UpstreamResources maps the kinds of the third-party operators to their API resources.
 var UpstreamResources = map[string]schema.GroupVersionResource{
 	KindCluster:          {Group: "postgresql.cnpg.io", Version: "v1", Resource: "clusters"},
+	KindBackup:           {Group: "postgresql.cnpg.io", Version: "v1", Resource: "backups"},
+	KindScheduledBackup:  {Group: "postgresql.cnpg.io", Version: "v1", Resource: "scheduledbackups"},
+	KindObjectStore:      {Group: "barmancloud.cnpg.io", Version: "v1", Resource: "objectstores"},
 	KindKeeper:           {Group: "clickhouse.com", Version: "v1alpha1", Resource: "keeperclusters"},
 	KindClickHouse:       {Group: "clickhouse.com", Version: "v1alpha1", Resource: "clickhouseclusters"},
 	KindRedis:            {Group: "redis.redis.opstreelabs.in", Version: "v1beta2", Resource: "redis"},

@@ -6,6 +6,8 @@ import (
 	"errors"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
@@ -13,6 +15,9 @@ import (
 
 var (
 	servicePhase        = prometheus.NewDesc("zae_service_phase", "1 for the current phase of each service.", []string{"namespace", "kind", "name", "mode", "phase"}, nil)
+	backupLastSuccess   = prometheus.NewDesc("zae_service_backup_last_success_timestamp_seconds", "When the latest successful backup finished, or 0 if there is none.", []string{"namespace", "name"}, nil)
+	backupDue           = prometheus.NewDesc("zae_service_backup_due_timestamp_seconds", "The first scheduled time that no successful backup has followed.", []string{"namespace", "name"}, nil)
+	backupHealthy       = prometheus.NewDesc("zae_service_backup_healthy", "1 if the service's BackedUp condition is true, otherwise 0.", []string{"namespace", "name", "reason"}, nil)
 	capabilityReady     = prometheus.NewDesc("zae_capability_ready", "1 if the capability is ready, otherwise 0.", []string{"name", "provenance", "version"}, nil)
 	capabilityConsumers = prometheus.NewDesc("zae_capability_consumers", "Services that need the capability.", []string{"name"}, nil)
 )
@@ -41,6 +46,9 @@ type serviceCollector struct{ snapshot ServiceSnapshot }
 
 func (serviceCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- servicePhase
+	ch <- backupLastSuccess
+	ch <- backupDue
+	ch <- backupHealthy
 	ch <- capabilityReady
 	ch <- capabilityConsumers
 }
@@ -52,6 +60,7 @@ func (c serviceCollector) Collect(ch chan<- prometheus.Metric) {
 	for _, s := range all {
 		phase := cmp.Or(string(s.Status.Phase), string(noPhase))
 		ch <- sample(servicePhase, prometheus.GaugeValue, 1, s.Namespace, string(s.Kind), s.Name, string(s.Mode()), phase)
+		collectBackups(ch, s)
 	}
 	for _, c := range capabilities {
 		var ready float64
@@ -61,4 +70,24 @@ func (c serviceCollector) Collect(ch chan<- prometheus.Metric) {
 		ch <- sample(capabilityReady, prometheus.GaugeValue, ready, c.Name, c.Status.Provenance, c.Status.InstalledChartVersion)
 		ch <- sample(capabilityConsumers, prometheus.GaugeValue, float64(c.Status.Consumers), c.Name)
 	}
+}
+
+func collectBackups(ch chan<- prometheus.Metric, s *services.Service) {
+	if s.Spec.Backup == nil || s.Mode() != services.ModeManaged || s.DeletionTimestamp != nil {
+		return
+	}
+	status := cmp.Or(s.Status.Backup, &services.BackupStatus{})
+	var last, healthy float64
+	if status.LastSuccessfulAt != nil {
+		last = float64(status.LastSuccessfulAt.Unix())
+	}
+	ch <- sample(backupLastSuccess, prometheus.GaugeValue, last, s.Namespace, s.Name)
+	if status.DueAt != nil {
+		ch <- sample(backupDue, prometheus.GaugeValue, float64(status.DueAt.Unix()), s.Namespace, s.Name)
+	}
+	c := cmp.Or(meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp), &metav1.Condition{Reason: "NotStarted"})
+	if c.Status == metav1.ConditionTrue {
+		healthy = 1
+	}
+	ch <- sample(backupHealthy, prometheus.GaugeValue, healthy, s.Namespace, s.Name, c.Reason)
 }

@@ -13,6 +13,7 @@ var GroupVersion = schema.GroupVersion{Group: "services.zaentrum.io", Version: "
 func AddToScheme(s *runtime.Scheme) error {
 	s.AddKnownTypes(GroupVersion,
 		&PostgresCluster{}, &PostgresClusterList{},
+		&PostgresArchive{}, &PostgresArchiveList{},
 		&ClickHouseInstance{}, &ClickHouseInstanceList{},
 		&RedisInstance{}, &RedisInstanceList{},
 		&MeilisearchInstance{}, &MeilisearchInstanceList{},

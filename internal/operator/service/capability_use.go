@@ -22,37 +22,83 @@ func (p *pass) desiredCapability() string {
 	return serviceplan.Capability(p.svc.Kind)
 }
 
-// ensureCapability installs or adopts the service's operator and waits until it is ready.
+// ensureCapability installs or adopts the service's operator, and its backup plugin if needed, and waits until they are
+// ready.
 func (p *pass) ensureCapability(ctx context.Context) (err error) {
 	defer func() { p.setResult(services.ConditionCapabilitiesReady, err) }()
 	id := p.desiredCapability()
 	if id == "" {
 		return nil
 	}
+	var states []services.CapabilityState
+	defer func() {
+		if len(states) > 0 {
+			p.svc.Status.Capabilities = states
+		}
+	}()
+	operator, err := p.awaitCapability(ctx, id, &states)
+	if err != nil || !serviceplan.WantsBackupPlugin(p.svc) {
+		return err
+	}
+	if err := p.requestBackupPlugin(ctx, operator); err != nil {
+		return err
+	}
+	_, err = p.awaitCapability(ctx, serviceplan.BackupPlugin, &states)
+	return err
+}
+
+// awaitCapability returns an error until a capability is ready. It adds the capability and its prerequisites to states.
+func (p *pass) awaitCapability(ctx context.Context, id string, states *[]services.CapabilityState) (capability.Status, error) {
 	p.tracker.track(p.key, capabilityKey(id))
 	status, err := p.installer.Ensure(ctx, id)
 	if err != nil {
-		return failed(reasonDetectionFailed, err)
+		return status, failed(reasonDetectionFailed, err)
 	}
-	var states []services.CapabilityState
+	all := slices.Clone(*states)
 	for _, prerequisite := range p.prerequisites(status) {
+		if slices.ContainsFunc(all, func(s services.CapabilityState) bool { return s.Name == prerequisite }) {
+			continue
+		}
 		p.tracker.track(p.key, capabilityKey(prerequisite))
 		s, err := p.installer.Status(ctx, prerequisite)
 		if err != nil {
-			return failed(reasonDetectionFailed, err)
+			return status, failed(reasonDetectionFailed, err)
 		}
-		states = append(states, p.observeCapability(s))
+		all = append(all, p.observeCapability(s))
 	}
 	status = status.For(p.svc.Namespace)
-	states = append(states, p.observeCapability(status))
-	p.svc.Status.Capabilities = states
-	for _, s := range states {
+	*states = append(all, p.observeCapability(status))
+	for _, s := range *states {
 		if !status.Ready && needsUser(s.Reason) {
-			return blocked(s.Reason, "%s: %s", s.Name, s.Message)
+			return status, blocked(s.Reason, "%s: %s", s.Name, s.Message)
 		}
 	}
 	if !status.Ready {
-		return waiting("WaitingForCapability", "%s: %s", id, status.Message)
+		return status, waiting("WaitingForCapability", "%s: %s", id, status.Message)
+	}
+	return status, nil
+}
+
+// requestBackupPlugin records the service as a consumer of the plugin. CloudNativePG only finds plugins in its own
+// namespace, and stops reconciling a Cluster whose plugin it cannot find.
+func (p *pass) requestBackupPlugin(ctx context.Context, operator capability.Status) error {
+	const id = serviceplan.BackupPlugin
+	p.tracker.track(p.key, capabilityKey(id))
+	plugin, err := p.installer.Status(ctx, id)
+	if err != nil {
+		return failed(reasonDetectionFailed, err)
+	}
+	descriptor, _ := p.catalog.Get(id) // Status has found it
+	namespace := descriptor.Release.Namespace
+	if plugin.Controller != nil {
+		namespace = plugin.Controller.Namespace
+	}
+	if c := operator.Controller; c != nil && c.Namespace != namespace {
+		return blocked(capability.ReasonAdoptedScopeMismatch,
+			"%s must run in namespace %s, like %s; install it there, or set its release.namespace in the capability catalog", id, c.Namespace, operator.Name)
+	}
+	if !serviceplan.HoldsBackupPlugin(p.svc) {
+		p.svc.Status.Applied.Capabilities = append(p.svc.Status.Applied.Capabilities, id)
 	}
 	return nil
 }

@@ -3,36 +3,121 @@ package service
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/values"
 )
+
+const labelCluster = "cnpg.io/cluster"
 
 var postgresDriver = driver{
 	bindingType:  "postgresql",
 	protocol:     connection.Postgres,
 	referencedBy: services.KindGateway,
+	prepare:      (*pass).preparePostgres,
 	spec:         postgresSpec,
 	connect:      connectPostgres,
+	pods:         func(name string) labels.Set { return labels.Set{labelCluster: name} },
+	volumes:      func(name string) labels.Set { return labels.Set{labelCluster: name, "cnpg.io/pvcRole": "PG_DATA"} },
+	storage:      postgresStorage,
 }
 
-// postgresSpec sets no image. CloudNativePG writes its default to the Cluster on creation, so a new operator version does
-// not change it.
+// postgresSpec sets no image unless the service has, or had, a version. CloudNativePG writes its default to the Cluster
+// on creation, so a new operator version does not change it.
 func postgresSpec(in input, _ string) tree {
-	return in.merge(tree{"instances": in.replicas(1), "storage": in.withStorageClass("storageClass", tree{"size": in.Storage})}, nil)
+	spec := in.merge(tree{"instances": in.replicas(1), "storage": in.withStorageClass("storageClass", tree{"size": in.Storage})}, nil)
+	if in.postgres.image != "" {
+		spec["imageName"] = in.postgres.image
+	}
+	if size := in.postgres.unreachableSize; size != "" {
+		spec = values.Overlay(spec, tree{"storage": tree{"size": size, "resizeInUseVolumes": false}})
+	}
+	if in.postgres.archive != "" {
+		addArchive(spec, in.postgres.archive)
+	}
+	if in.postgres.restore != nil {
+		addRestore(spec, in.Name, in.postgres.restore)
+	}
+	return spec
+}
+
+func postgresStorage(spec tree) (size, class string) {
+	if valueAt(spec, "storage.resizeInUseVolumes") == false {
+		return "", ""
+	}
+	return stringAt(spec, "storage.size"), stringAt(spec, "storage.storageClass")
+}
+
+// postgresApp returns the Secret with the credentials of a Cluster's application user, and that user's database.
+func postgresApp(d *datastore) (secret, database string) {
+	secret, database = d.Name+"-app", "app"
+	for _, method := range []string{"initdb", "recovery", "pg_basebackup"} {
+		secret = cmp.Or(d.stringField("spec.bootstrap."+method+".secret.name"), secret)
+		database = cmp.Or(d.stringField("spec.bootstrap."+method+".database"), database)
+	}
+	return secret, database
 }
 
 // connectPostgres ignores the uri key of CloudNativePG's Secret: a user-supplied Secret lacks it, and it is outdated
 // after the user changes the password key.
 func connectPostgres(ctx context.Context, r reader, d *datastore) (connection.Connection, error) {
-	secret, database := d.Name+"-app", "app"
-	for _, method := range []string{"initdb", "recovery", "pg_basebackup"} {
-		secret = cmp.Or(d.stringField("spec.bootstrap."+method+".secret.name"), secret)
-		database = cmp.Or(d.stringField("spec.bootstrap."+method+".database"), database)
-	}
 	d.waitFor(d.checkReady())
+	d.version = imageVersion(cmp.Or(d.stringField("status.image"), d.stringField("spec.imageName")))
+	var listErr error
+	if d.notReady == nil && !d.adopted && d.field("status.instanceNames") != nil {
+		var pods []corev1.Pod
+		pods, listErr = r.listPods(ctx, labels.Set{labelCluster: d.Name, "cnpg.io/podRole": "instance"})
+		d.waitFor(checkInstances(d, pods))
+	}
+	secret, database := postgresApp(d)
 	data, err := r.requireSecret(ctx, secret, "username", "password")
 	return connection.Connection{
 		Host: d.Name + "-rw", Username: string(data["username"]), Password: string(data["password"]), Database: database,
-	}, err
+	}, cmp.Or(err, listErr)
+}
+
+// checkInstances compares a Cluster's pods with its spec. Its Ready condition has no generation, so it stays true
+// until CloudNativePG has acted on a change, and for good if that fails.
+func checkInstances(d *datastore, pods []corev1.Pod) error {
+	desired, _ := d.field("spec.instances").(int64)
+	reported, _ := d.field("status.readyInstances").(int64)
+	var current int64
+	for _, pod := range pods {
+		if instanceCurrent(d, &pod) {
+			current++
+		}
+	}
+	switch ready := min(current, reported); {
+	case ready < desired:
+		return notReady(d.ObjectReference, fmt.Sprintf("%d of %d instances are ready and up to date", ready, desired))
+	case int64(len(pods)) > desired:
+		return notReady(d.ObjectReference, fmt.Sprintf("scaling down from %d to %d instances", len(pods), desired))
+	}
+	return nil
+}
+
+func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
+	ready := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+	// Only versions are compared, because admission webhooks may rewrite the registry or replace the tag by a digest.
+	version := imageVersion(d.stringField("spec.imageName"))
+	outdated := slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
+		running := imageVersion(c.Image)
+		return c.Name == "postgres" && running != "" && version != "" && running != version
+	})
+	plugins, _ := d.field("spec.plugins").([]any)
+	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == barmanSidecar })
+	if hasSidecar {
+		outdated = outdated || (len(plugins) == 0 && d.field("spec.replica") == nil)
+	} else {
+		outdated = outdated || archiveOf(d.object) != ""
+	}
+	return ready && !outdated && pod.DeletionTimestamp == nil
 }

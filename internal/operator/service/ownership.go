@@ -18,7 +18,7 @@ import (
 
 // Annotations on the objects that the controller creates, in addition to the provenance marks.
 const (
-	annotationOwner    = "zaentrum.io/owner"
+	annotationOwner    = serviceplan.AnnotationOwner
 	annotationOwnerUID = "zaentrum.io/owner-uid"
 )
 
@@ -85,6 +85,7 @@ func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 	if live == nil || !p.owns(live) {
 		return err
 	}
+	clearStop(live)
 	annotations := live.GetAnnotations()
 	maps.DeleteFunc(annotations, func(name, _ string) bool { return slices.Contains(p.bookkeeping(), name) })
 	live.SetAnnotations(annotations)
@@ -109,6 +110,9 @@ func (p *pass) remove(ctx context.Context, o services.ObjectReference) error {
 		return err
 	}
 	if live.GetDeletionTimestamp() == nil {
+		if err := p.finishBackups(ctx, live); err != nil {
+			return err
+		}
 		unchanged := &metav1.Preconditions{UID: new(live.GetUID()), ResourceVersion: new(live.GetResourceVersion())}
 		if err := p.resource(o.Kind).Delete(ctx, o.Name, metav1.DeleteOptions{Preconditions: unchanged}); err != nil {
 			return client.IgnoreNotFound(err)

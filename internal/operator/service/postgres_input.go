@@ -1,4 +1,117 @@
 package service
 
-// postgresInput is what the PostgreSQL driver reads from the cluster.
-type postgresInput struct{}
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+// fallbackPostgresImage supplies the repository and flavor if CloudNativePG's webhook does not.
+const fallbackPostgresImage = "ghcr.io/cloudnative-pg/postgresql:0-system-trixie"
+
+// postgresInput holds the parts of a Cluster's spec that depend on the state of the cluster.
+type postgresInput struct {
+	image string
+	// unreachableSize is the Cluster's size if its volumes failed to grow to it and the user has reverted the change.
+	unreachableSize string
+	archive         string
+	restore         *services.RestoreStatus
+}
+
+func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
+	live := in.live
+	if live != nil && !p.owns(live) {
+		return nameConflict(serviceplan.Primary(p.svc))
+	}
+	out := &in.postgres
+	image := stringAt(in.overrides, "imageName")
+	switch {
+	case in.overrides["imageCatalogRef"] != nil:
+		if in.Version != "" {
+			return blocked("Rejected", "managed.version cannot be combined with imageCatalogRef in managed.overrides")
+		}
+	case image != "":
+	case live != nil:
+		image = stringAt(live.Object, "spec.imageName")
+		if appliedImage(live) { // leaving the field out would reset it to the operator's current default
+			out.image = image
+		}
+	case in.Version != "" || p.svc.Spec.Backup != nil:
+		if image, err = p.defaultPostgresImage(ctx, in.Name); err != nil {
+			return err
+		}
+	}
+	if in.Version != "" {
+		if image, err = postgresImage(cmp.Or(image, fallbackPostgresImage), in.Version); err != nil {
+			return err
+		}
+		out.image = image
+	}
+	if out.unreachableSize, err = p.unreachableSize(ctx, *in); err != nil {
+		return err
+	}
+	if p.svc.Spec.Backup != nil {
+		if out.archive, err = p.chooseArchive(ctx, in.Name, live, image); err != nil {
+			return err
+		}
+	}
+	out.restore, err = p.chooseRestore(ctx, live)
+	return err
+}
+
+// appliedImage reports whether zae has set the Cluster's image.
+func appliedImage(cluster *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(cluster.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool {
+		return f.Manager == LeaderElectionID && f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.Raw, []byte(`"f:imageName"`))
+	})
+}
+
+// defaultPostgresImage asks CloudNativePG for its default image, which an admin may have pointed to a mirror.
+func (p *pass) defaultPostgresImage(ctx context.Context, name string) (string, error) {
+	u := &unstructured.Unstructured{Object: tree{"spec": tree{"instances": int64(1), "storage": tree{"size": serviceplan.DefaultStorage}}}}
+	u.SetGroupVersionKind(serviceplan.UpstreamResources[serviceplan.KindCluster].GroupVersion().WithKind(serviceplan.KindCluster))
+	u.SetName(name)
+	u, err := p.resource(serviceplan.KindCluster).Create(ctx, u, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+	if err != nil {
+		return "", fmt.Errorf("dry-run Cluster/%s: %w", name, err)
+	}
+	return stringAt(u.Object, "spec.imageName"), nil
+}
+
+// postgresImage returns the image of a version, with the repository and flavor of base. The flavor includes the
+// operating system, whose collations must not change under existing indexes.
+func postgresImage(base, version string) (string, error) {
+	if strings.HasPrefix(imageVersion(base)+".", version+".") {
+		return base, nil
+	}
+	if !strings.Contains(version, ".") {
+		return "", blocked("Rejected", "managed.version must include the minor version, such as %s.1, so that the image is pinned", version)
+	}
+	_, tag := splitImage(base)
+	isBuildNumber := func(part string) bool { return strings.Trim(part, "0123456789") == "" }
+	flavor := slices.DeleteFunc(strings.Split(tag, "-")[1:], isBuildNumber)
+	return withTag(base, strings.Join(append([]string{version}, flavor...), "-")), nil
+}
+
+// unreachableSize detects a Cluster that asks for larger volumes than it has, after the service went back to their size.
+// CloudNativePG rejects the smaller size, and stops reconciling for as long as the resize fails.
+func (p *pass) unreachableSize(ctx context.Context, in input) (string, error) {
+	applied, desired := stringAt(in.deployed, "storage.size"), cmp.Or(stringAt(in.overrides, "storage.size"), in.Storage)
+	if applied == "" || !serviceplan.Smaller(desired, applied) {
+		return "", nil
+	}
+	volumes, err := p.describeVolumes(ctx, in.Name, "")
+	if volumes == nil || serviceplan.Smaller(desired, volumes.Size) || serviceplan.Smaller(volumes.Size, desired) {
+		return "", err
+	}
+	return applied, err
+}

@@ -18,7 +18,8 @@ import (
 func (r *reconciler) capabilityInUse(ctx context.Context, id string) (bool, error) {
 	for _, kind := range kindsUsing(id) {
 		all, err := listServices(ctx, r.live, kind)
-		if err != nil || slices.ContainsFunc(all, serviceplan.NeedsCapability) {
+		needs := func(s *services.Service) bool { return slices.Contains(serviceplan.UsedCapabilities(s), id) }
+		if err != nil || slices.ContainsFunc(all, needs) {
 			return true, err
 		}
 	}
@@ -27,6 +28,9 @@ func (r *reconciler) capabilityInUse(ctx context.Context, id string) (bool, erro
 }
 
 func kindsUsing(id string) []services.Kind {
+	if id == serviceplan.BackupPlugin {
+		return []services.Kind{services.KindPostgres}
+	}
 	return slices.DeleteFunc(services.Kinds(), func(kind services.Kind) bool { return serviceplan.Capability(kind) != id })
 }
 
@@ -66,7 +70,7 @@ func (r *reconciler) allConsumers(ctx context.Context, id string) (names []strin
 		names = append(names, direct...)
 	}
 	slices.Sort(names)
-	return names, nil
+	return slices.Compact(names), nil
 }
 
 // settleTime is how long a count must be stable before it is copied to the services.

@@ -1,0 +1,153 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+const (
+	maxListedBackups = 100
+	// keptFailures is the number of failed Backups that are kept. The plugin only deletes completed ones.
+	keptFailures = 5
+)
+
+var backupPhases = map[string]services.BackupPhase{
+	"started": services.BackupRunning, "running": services.BackupRunning, "finalizing": services.BackupRunning,
+	"completed": services.BackupCompleted,
+	"failed":    services.BackupFailed, "walArchivingFailing": services.BackupFailed, "invalid backup definition": services.BackupFailed,
+}
+
+// getArchive returns an archive without a resourceVersion if it does not exist.
+func (p *pass) getArchive(ctx context.Context, name string) (*services.PostgresArchive, error) {
+	archive := &services.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: p.svc.Namespace, Name: name}}
+	return archive, client.IgnoreNotFound(p.live.Get(ctx, client.ObjectKeyFromObject(archive), archive))
+}
+
+// recordArchive updates the PostgresArchive from the Cluster and its Backups.
+func (p *pass) recordArchive(ctx context.Context, cluster *unstructured.Unstructured, name string) (*services.PostgresArchive, error) {
+	archive, err := p.getArchive(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	before := archive.DeepCopy()
+	if p.archiveMatchesSpec(cluster) {
+		archive.Spec = services.ArchiveSpec{
+			ObjectStorage: p.svc.Spec.Backup.ObjectStorage, Service: p.svc.Name, Cluster: cluster.GetName(),
+			Version: imageVersion(stringAt(cluster.Object, "spec.imageName")), Storage: stringAt(cluster.Object, "spec.storage.size"),
+		}
+	}
+	archive.Status.ClosedAt = nil
+	if err := p.observeBackups(ctx, archive); err != nil {
+		return nil, err
+	}
+	if archive.ResourceVersion == "" {
+		err = p.live.Create(ctx, archive)
+	} else if !equality.Semantic.DeepEqual(before, archive) {
+		err = p.live.Update(ctx, archive)
+	}
+	return archive, err
+}
+
+// closeArchive records that nothing writes to an archive any more, if it exists.
+func (p *pass) closeArchive(ctx context.Context, name string) error {
+	archive, err := p.getArchive(ctx, name)
+	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
+		return err
+	}
+	archive.Status.ClosedAt = &metav1.Time{Time: p.Now()}
+	for i, run := range archive.Status.Backups {
+		if !finished(run) {
+			archive.Status.Backups[i].Phase, archive.Status.Backups[i].Message = services.BackupFailed, "the archive was closed"
+		}
+	}
+	return p.live.Update(ctx, archive)
+}
+
+// closeReplacedArchive closes a service's previous archive, unless it belongs to another Cluster, which keeps writing to
+// it until its migration has finished.
+func (p *pass) closeReplacedArchive(ctx context.Context, name, cluster string) error {
+	if name == "" {
+		return nil
+	}
+	archive, err := p.getArchive(ctx, name)
+	if err != nil || archive.Spec.Cluster != cluster {
+		return err
+	}
+	return p.closeArchive(ctx, name)
+}
+
+// observeBackups lists an archive's Backups in its status, and deletes the older failed ones. The plugin deletes a
+// Backup when its files are no longer in the object store.
+func (p *pass) observeBackups(ctx context.Context, archive *services.PostgresArchive) error {
+	list, err := p.resource(serviceplan.KindBackup).List(ctx, metav1.ListOptions{LabelSelector: labelCluster + "=" + archive.Spec.Cluster})
+	if err != nil {
+		return err
+	}
+	backups := slices.DeleteFunc(list.Items, func(b unstructured.Unstructured) bool { return !strings.HasPrefix(b.GetName(), archive.Name+"-") })
+	slices.SortFunc(backups, func(a, b unstructured.Unstructured) int {
+		return cmp.Or(b.GetCreationTimestamp().Compare(a.GetCreationTimestamp().Time), cmp.Compare(b.GetName(), a.GetName()))
+	})
+	var runs []services.BackupRun
+	failures := 0
+	for _, backup := range backups {
+		// A new Backup needs no tracking, because it changes the Cluster's conditions when it starts.
+		p.track(serviceplan.KindBackup, backup.GetName())
+		run := services.BackupRun{
+			Name: backup.GetName(), Phase: cmp.Or(backupPhases[stringAt(backup.Object, "status.phase")], services.BackupPending),
+			StartedAt: backup.GetCreationTimestamp(),
+		}
+		if stopped, err := time.Parse(time.RFC3339, stringAt(backup.Object, "status.stoppedAt")); err == nil {
+			run.CompletedAt = &metav1.Time{Time: stopped}
+		}
+		if run.Phase == services.BackupFailed {
+			if failures++; failures > keptFailures {
+				if err := p.resource(serviceplan.KindBackup).Delete(ctx, run.Name, metav1.DeleteOptions{}); client.IgnoreNotFound(err) != nil {
+					return err
+				}
+				continue
+			}
+			run.Message = p.backupFailure(ctx, &backup, archive.Status.Backups)
+		}
+		runs = append(runs, run)
+	}
+	window := recoveryWindow(runs)
+	if last := window.LastSuccessfulAt; last != nil && archive.Status.LastSuccessfulAt == nil {
+		p.event(corev1.EventTypeNormal, services.ReasonBackupSucceeded, "backup", "Completed the first backup in archive "+archive.Name)
+	}
+	archive.Status.RecoveryWindow, archive.Status.Backups = window, runs[:min(len(runs), maxListedBackups)]
+	return nil
+}
+
+// backupFailure returns the cause of a failed backup. It is determined only once, because logs do not last.
+func (p *pass) backupFailure(ctx context.Context, backup *unstructured.Unstructured, known []services.BackupRun) string {
+	for _, run := range known {
+		if run.Name == backup.GetName() && run.Message != "" {
+			return run.Message
+		}
+	}
+	pod := stringAt(backup.Object, "status.instanceID.podName")
+	return p.diagnoseBackup(ctx, stringAt(backup.Object, "status.error"), pod, backup.GetCreationTimestamp().Time, barmanSidecar)
+}
+
+// recoveryWindow summarizes runs, which are newest first.
+func recoveryWindow(runs []services.BackupRun) (w services.RecoveryWindow) {
+	for _, run := range runs {
+		if run.Phase == services.BackupCompleted && run.CompletedAt != nil {
+			w.LastSuccessfulAt = cmp.Or(w.LastSuccessfulAt, run.CompletedAt)
+			w.FirstRecoverableAt = &metav1.Time{Time: run.CompletedAt.Add(time.Second)} // CompletedAt is rounded down
+		}
+	}
+	return w
+}

@@ -1,0 +1,88 @@
+package service
+
+import (
+	"context"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+const (
+	// hibernation is both the annotation that shuts a Cluster down and the condition that reports it.
+	hibernation = "cnpg.io/hibernation"
+	// annotationStoppedAt records when zae set that annotation.
+	annotationStoppedAt = "zaentrum.io/stopped-at"
+	// shutdownTimeout exceeds the three minutes for which CloudNativePG waits for clients to disconnect.
+	shutdownTimeout = 5 * time.Minute
+)
+
+// finishBackups returns an error until an object that is about to be deleted has completed its archive, if it has one.
+func (p *pass) finishBackups(ctx context.Context, live *unstructured.Unstructured) error {
+	if live.GetKind() != serviceplan.KindCluster || !serviceplan.HoldsBackupPlugin(p.svc) {
+		return nil
+	}
+	if name := archiveOf(live); name != "" {
+		if err := p.archiveLastWAL(ctx, live, name); err != nil {
+			return err
+		}
+	}
+	// The garbage collector would do this too, but too late for the plugin to be uninstalled.
+	return p.pruneBackupObjects(ctx, live.GetName())
+}
+
+// archiveLastWAL shuts a Cluster down, which makes PostgreSQL archive the WAL file that it is writing. Deleting the
+// Cluster would revoke its access to the credentials first, and lose the last few minutes of writes.
+func (p *pass) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstructured, name string) error {
+	archive, err := p.getArchive(ctx, name)
+	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
+		return err
+	}
+	// Record a backup that has just completed. Keep the record if the Backups are gone, as in a terminating namespace.
+	current := archive.DeepCopy()
+	if err := p.observeBackups(ctx, current); err != nil {
+		return err
+	}
+	if archive.Status.LastSuccessfulAt == nil && current.Status.LastSuccessfulAt == nil {
+		return nil
+	}
+	if current.Status.LastSuccessfulAt != nil && !current.Status.LastSuccessfulAt.Equal(archive.Status.LastSuccessfulAt) {
+		if err := p.live.Update(ctx, current); err != nil {
+			return err
+		}
+	}
+	stoppedAt, notStopped := time.Parse(time.RFC3339, cluster.GetAnnotations()[annotationStoppedAt])
+	switch {
+	case archivingFails(cluster):
+	case upstreamCondition(cluster, hibernation)["status"] == "True":
+		return nil
+	case notStopped != nil:
+		stoppedAt = p.Now()
+		annotate(cluster, hibernation, "on")
+		annotate(cluster, annotationStoppedAt, stoppedAt.UTC().Format(time.RFC3339))
+		if _, err := p.resource(serviceplan.KindCluster).Update(ctx, cluster, metav1.UpdateOptions{FieldManager: LeaderElectionID}); err != nil {
+			return err
+		}
+		fallthrough
+	case p.Now().Sub(stoppedAt) < shutdownTimeout:
+		p.requeueWithin(shutdownTimeout - p.Now().Sub(stoppedAt))
+		return waiting(reasonWaitingForDeletion, "waiting for Cluster/%s to shut down and archive its last writes", cluster.GetName())
+	}
+	p.event(corev1.EventTypeWarning, "ArchiveIncomplete", "backup", "Archive "+name+" may lack the last writes, because Cluster/"+cluster.GetName()+" could not archive them")
+	return nil
+}
+
+// clearStop removes the annotations of archiveLastWAL from an object, and reports whether it had them.
+func clearStop(u *unstructured.Unstructured) bool {
+	annotations := u.GetAnnotations()
+	if annotations[annotationStoppedAt] == "" {
+		return false
+	}
+	delete(annotations, annotationStoppedAt)
+	delete(annotations, hibernation)
+	u.SetAnnotations(annotations)
+	return true
+}

@@ -1,0 +1,212 @@
+package serviceplan
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+)
+
+const listBackupsHint = "run zae service backups to see the archives"
+
+// ResolveRestore completes the unvalidated spec of a new service from the archive that restore.archive names. The form
+// postgres/NAME selects that service's newest archive that covers restore.time. archives are newest first.
+func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (map[string]any, error) {
+	restore, _ := spec["restore"].(map[string]any)
+	name, _ := restore["archive"].(string)
+	if name == "" { // the CRD reports what is missing
+		return spec, nil
+	}
+	service, byService := strings.CutPrefix(name, services.KindPostgres.Alias()+"/")
+	candidates := slices.DeleteFunc(slices.Clone(archives), func(a services.PostgresArchive) bool {
+		if byService {
+			return a.Spec.Service != service || a.Status.FirstRecoverableAt == nil
+		}
+		return a.Name != name
+	})
+	switch {
+	case len(candidates) > 0:
+	case byService:
+		return nil, fault.New(fault.NotFound, "the service to restore has no completed backup").WithHint(listBackupsHint)
+	case restore["destination"] == nil:
+		return nil, fault.New(fault.NotFound, "the archive to restore is unknown").
+			WithHint(listBackupsHint + "; for an archive from another cluster, also set its destination and Secret")
+	default:
+		return spec, nil
+	}
+	archive := candidates[0]
+	text, _ := restore["time"].(string)
+	if at, err := time.Parse(time.RFC3339, text); err == nil && byService {
+		i := slices.IndexFunc(candidates, func(a services.PostgresArchive) bool { return !at.Before(a.Status.FirstRecoverableAt.Time) })
+		if i < 0 {
+			i = len(candidates) - 1 // the plan names its first recoverable time
+		}
+		archive = candidates[i]
+	}
+	spec = maps.Clone(spec)
+	restore = withDefaults(restore, map[string]string{"secretName": archive.Spec.SecretName})
+	if restore["destination"] == nil {
+		restore = withDefaults(restore, map[string]string{"destination": archive.Spec.Destination, "endpoint": archive.Spec.Endpoint})
+	}
+	restore["archive"], spec["restore"] = archive.Name, restore
+	if managed, ok := spec["managed"].(map[string]any); ok || spec["managed"] == nil {
+		spec["managed"] = withDefaults(managed, map[string]string{"version": archive.Spec.Version, "storage": archive.Spec.Storage})
+	}
+	return spec, nil
+}
+
+func withDefaults(fields map[string]any, defaults map[string]string) map[string]any {
+	out := map[string]any{}
+	for name, value := range defaults {
+		if value != "" {
+			out[name] = value
+		}
+	}
+	maps.Copy(out, fields)
+	return out
+}
+
+// AddBackups adds the effects of a change to a PostgreSQL service on its backups. It returns an error if the change
+// cannot work. archives are newest first.
+func (p *Plan) AddBackups(current, desired *services.Service, archives []services.PostgresArchive, now time.Time) error {
+	for _, data := range p.Data {
+		p.addLastBackup(current, strings.TrimPrefix(data, KindCluster+"/"), archives, now)
+	}
+	if desired == nil {
+		return nil
+	}
+	if current == nil && desired.Spec.Restore != nil {
+		if err := p.addRestore(desired, archives, now); err != nil {
+			return err
+		}
+	}
+	return p.addBackupSettings(current, desired, now)
+}
+
+func (p *Plan) warnBackups(format string, args ...any) {
+	p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...))
+}
+
+// addLastBackup states what can be restored after a Cluster is deleted.
+func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []services.PostgresArchive, now time.Time) {
+	i := slices.IndexFunc(archives, func(a services.PostgresArchive) bool {
+		// An older archive belongs to an earlier service of the same name.
+		current := !a.CreationTimestamp.Before(&s.CreationTimestamp)
+		return a.Spec.Service == s.Name && a.Spec.Cluster == cluster && a.Status.LastSuccessfulAt != nil && current
+	})
+	if i < 0 {
+		p.warnBackups("zae has no backup of %s/%s", KindCluster, cluster)
+		return
+	}
+	archive := archives[i]
+	last := archive.Status.LastSuccessfulAt.Time
+	p.Steps = append(p.Steps, Step{Action: Keep, Kind: KindArchive, Name: archive.Name, Detail: fmt.Sprintf(
+		"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(last), archive.Spec.Destination)})
+	if c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp); archive.Status.ClosedAt != nil {
+		p.warnBackups("writes since %s are not backed up", formatTime(archive.Status.ClosedAt.Time))
+	} else if c != nil && c.Status != metav1.ConditionTrue && c.Reason != services.ReasonNoBackupYet {
+		p.warnBackups("recent writes may not be backed up: %s", c.Message)
+	}
+}
+
+func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchive, now time.Time) error {
+	restore := s.Spec.Restore
+	if s.Mode() != services.ModeManaged {
+		return fault.New(fault.Refused, "a restore needs mode managed")
+	}
+	at, err := time.Parse(time.RFC3339, restore.Time)
+	if err != nil && restore.Time != "" {
+		return fault.New(fault.Refused, "restore.time must be in RFC 3339 format, such as %s", formatTime(now))
+	}
+	if at.After(now) {
+		return fault.New(fault.Refused, "restore.time is in the future").WithHint("omit it to restore the latest state")
+	}
+	created := slices.IndexFunc(p.Steps, func(s Step) bool { return s.Action == Create && s.Kind == KindCluster })
+	if created >= 0 {
+		p.Steps[created].Detail = fmt.Sprintf("restored from archive %s to %s", restore.Archive, cmp.Or(restore.Time, "its latest state"))
+	}
+	if s.Spec.Backup == nil {
+		p.warnBackups("the new service has no backups; set a backup destination to enable them")
+	}
+	i := slices.IndexFunc(archives, func(a services.PostgresArchive) bool {
+		return a.Name == restore.Archive && a.Spec.Destination == restore.Destination
+	})
+	if i < 0 {
+		p.warnBackups("the archive is not checked in advance; managed.version must have its major version, and its data must fit in managed.storage")
+		return nil
+	}
+	return p.checkArchive(s, archives[i], at, archives)
+}
+
+// checkArchive checks a restore from a known archive. at is zero for the latest state.
+func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchive, at time.Time, all []services.PostgresArchive) error {
+	first, closed := archive.Status.FirstRecoverableAt, archive.Status.ClosedAt
+	want, _, _ := strings.Cut(archive.Spec.Version, ".")
+	got, _, _ := strings.Cut(cmp.Or(s.Spec.Managed, &services.Managed{}).Version, ".")
+	switch {
+	case first == nil:
+		return fault.New(fault.Refused, "archive %s has no completed backup", archive.Name).WithHint(listBackupsHint)
+	case want != "" && got != want:
+		return fault.New(fault.Refused, "archive %s needs PostgreSQL %s", archive.Name, want).WithHint("omit the version, and change it after the restore")
+	case !at.IsZero() && at.Before(first.Time):
+		return fault.New(fault.Refused, "archive %s starts at %s", archive.Name, formatTime(first.Time)).WithHint("choose a later time")
+	case closed != nil && at.After(closed.Time):
+		return fault.New(fault.Refused, "archive %s ends at %s", archive.Name, formatTime(closed.Time)).WithHint("omit the time to restore its latest state")
+	case closed == nil:
+		p.warnBackups("writes of the last five minutes may not be archived yet; to include them, first run zae service backup postgres/%s --wait", archive.Spec.Service)
+	}
+	if slices.ContainsFunc(all, func(a services.PostgresArchive) bool {
+		return a.Spec.Service == archive.Spec.Service && a.Name != archive.Name && a.Status.LastSuccessfulAt != nil
+	}) {
+		p.warnBackups("postgres/%s has several archives, and this one was last backed up at %s; %s",
+			archive.Spec.Service, formatTime(archive.Status.LastSuccessfulAt.Time), listBackupsHint)
+	}
+	return nil
+}
+
+func (p *Plan) addBackupSettings(current, desired *services.Service, now time.Time) error {
+	from, to := cmp.Or(current, &services.Service{}).Spec.Backup, desired.Spec.Backup
+	if equality.Semantic.DeepEqual(from, to) {
+		return nil
+	}
+	if to != nil {
+		if _, err := NextBackup(to, now); err != nil {
+			return fault.New(fault.Refused, "%v", err)
+		}
+	}
+	switch {
+	case desired.Mode() != services.ModeManaged:
+		if to != nil {
+			p.warnBackups("backup settings have no effect in mode %s", desired.Mode())
+		}
+	case current == nil || Primary(current) != Primary(desired):
+	case from == nil:
+		p.warnBackups("enabling backups restarts PostgreSQL")
+	case to == nil:
+		p.warnBackups("disabling backups restarts PostgreSQL; existing backups are kept, and no longer expire")
+	case strings.TrimSuffix(from.Destination, "/") != strings.TrimSuffix(to.Destination, "/") || from.Endpoint != to.Endpoint:
+		p.warnBackups("a new archive starts with a full backup, and PostgreSQL may restart; existing backups are kept, and no longer expire")
+	case retentionDays(to) < retentionDays(from):
+		p.warnBackups("backups that are only needed to restore a time more than %s ago are permanently deleted", to.Retention)
+	}
+	return nil
+}
+
+func retentionDays(b *services.Backup) int {
+	var n int
+	var unit rune
+	_, _ = fmt.Sscanf(b.Retention, "%d%c", &n, &unit) // validated by the CRD
+	return n * map[rune]int{'d': 1, 'w': 7, 'm': 31}[unit]
+}
+
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }

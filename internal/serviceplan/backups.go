@@ -1,0 +1,104 @@
+package serviceplan
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/robfig/cron"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+// The kinds of object that back up a Cluster. All but the archive are deleted with it.
+const (
+	KindObjectStore     = "ObjectStore"
+	KindScheduledBackup = "ScheduledBackup"
+	KindBackup          = "Backup"
+	KindArchive         = "PostgresArchive"
+)
+
+// BackupPlugin is the capability through which CloudNativePG backs up and restores.
+const BackupPlugin = "plugin-barman-cloud"
+
+// BacksUp reports whether the spec selects a datastore with backups.
+func BacksUp(s *services.Service) bool { return s.Spec.Backup != nil && len(Desired(s)) > 0 }
+
+// Restoring reports whether the service's datastore has yet to be restored from an archive.
+func Restoring(s *services.Service) bool {
+	pending := s.Spec.Restore != nil
+	if s.Status.Restore != nil {
+		pending = s.Status.Restore.CompletedAt == nil
+	}
+	return pending && len(Desired(s)) > 0
+}
+
+// WantsBackupPlugin reports whether the spec needs the backup plugin.
+func WantsBackupPlugin(s *services.Service) bool { return BacksUp(s) || Restoring(s) }
+
+// HoldsBackupPlugin reports whether s has requested the backup plugin and not yet released it.
+func HoldsBackupPlugin(s *services.Service) bool {
+	return s.Status.Applied != nil && slices.Contains(s.Status.Applied.Capabilities, BackupPlugin)
+}
+
+// UsedCapabilities returns the capabilities of which s is a direct consumer.
+func UsedCapabilities(s *services.Service) []string {
+	switch {
+	case !NeedsCapability(s):
+		return nil
+	case WantsBackupPlugin(s), HoldsBackupPlugin(s):
+		return []string{Capability(s.Kind), BackupPlugin}
+	}
+	return []string{Capability(s.Kind)}
+}
+
+// OperatorSchedule converts a schedule to CloudNativePG's format, which starts with seconds.
+func OperatorSchedule(b *services.Backup) string { return "0 " + b.Schedule }
+
+// NextBackup returns the first scheduled time after a given one. It uses the same parser as CloudNativePG.
+func NextBackup(b *services.Backup, after time.Time) (time.Time, error) {
+	schedule, err := cron.Parse(OperatorSchedule(b))
+	if err != nil {
+		return time.Time{}, fmt.Errorf("invalid backup schedule: %w", err)
+	}
+	next := schedule.Next(after.UTC())
+	if next.IsZero() {
+		return next, errors.New("invalid backup schedule: it matches no date")
+	}
+	return next, nil
+}
+
+// RequestedBackup returns the name of the backup for a value of services.AnnotationBackupRequest.
+func RequestedBackup(archive, request string) string {
+	return fmt.Sprintf("%s-%.4x", archive, sha256.Sum256([]byte(request)))
+}
+
+var backupPlugin = services.ObjectReference{Kind: KindCapability, Name: BackupPlugin}
+
+func (p *planner) ensureBackupPlugin(s *services.Service) {
+	if WantsBackupPlugin(s) {
+		p.ensure(backupPlugin)
+	}
+}
+
+// releaseBackupPlugin plans whether the plugin is kept or uninstalled if the change stops using it. retained is true if
+// a datastore is handed over, which keeps backing up.
+func (p *planner) releaseBackupPlugin(current, next *services.Service, retained bool) {
+	if !WantsBackupPlugin(current) || WantsBackupPlugin(next) {
+		return
+	}
+	switch c := p.capabilities[BackupPlugin]; {
+	case c.Provenance == services.ProvenanceAbsent:
+	case c.Provenance != services.ProvenanceOwned:
+		p.add(Keep, backupPlugin, "not owned by zae")
+	case c.Consumers > 1:
+		p.add(Keep, backupPlugin, "other services need it")
+	case retained:
+		p.add(Keep, backupPlugin, "the remaining datastore needs it")
+	default:
+		p.add(Uninstall, backupPlugin, "unless other resources use it; CRDs are kept")
+		delete(p.capabilities, BackupPlugin)
+	}
+}
