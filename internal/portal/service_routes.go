@@ -10,7 +10,7 @@ import (
 
 func (s *Server) serviceRoutes() []route {
 	const service, capability = apitype.PathServices + "/{kind}/{name}", apitype.PathCapabilities + "/{name}"
-	h := &services.Handlers{Cluster: s.cluster, Random: s.o.Random}
+	h := &services.Handlers{Cluster: s.cluster, Random: s.o.Random, Now: s.o.Now}
 	dryRun := parameter{"dryRun", "Set to true to return the plan and change nothing."}
 	write := []parameter{dryRun, {"confirm", "The confirm value returned by a dry run. Required if the plan deletes data."}}
 	planned := map[int]string{http.StatusOK: "Dry run: shows the plan."}
@@ -22,7 +22,7 @@ func (s *Server) serviceRoutes() []route {
 		}, h.List),
 		endpoint(s, route{
 			method: "POST", path: apitype.PathServices, id: "createService", access: inClusterAdmin, status: http.StatusAccepted,
-			summary: "Create a service.", query: write, otherStatuses: planned, codes: append(refused, fault.NameTaken),
+			summary: "Create a service.", query: write, otherStatuses: planned, codes: append(refused, fault.NameTaken, fault.NotFound),
 		}, h.Create),
 		endpoint(s, route{
 			method: "GET", path: service, id: "getService", access: inClusterAdmin, status: http.StatusOK,
@@ -36,6 +36,16 @@ func (s *Server) serviceRoutes() []route {
 			method: "DELETE", path: service, id: "deleteService", access: inClusterAdmin, status: http.StatusOK,
 			summary: "Delete a service that is not in use.", query: write, codes: refused,
 		}, h.Delete),
+		endpoint(s, route{
+			method: "POST", path: service + "/backups", id: "requestBackup", access: inClusterAdmin, status: http.StatusAccepted,
+			summary: "Start a backup of a PostgreSQL service.",
+			codes:   []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid, fault.NotJSON, fault.TooLarge},
+		}, h.RequestBackup),
+		endpoint(s, route{
+			method: "GET", path: apitype.PathBackups, id: "listBackups", access: inClusterAdmin, status: http.StatusOK,
+			summary: "List the backups of PostgreSQL services, including deleted ones.",
+			query:   []parameter{{"service", "List only the archives of the service with this name."}},
+		}, h.Backups),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathCapabilities, id: "listCapabilities", access: inClusterAdmin, status: http.StatusOK,
 			summary: "List the operators that services can depend on.",

@@ -21,12 +21,16 @@ func newCreate(a *cmdutil.App) *cobra.Command {
 		Long: `Create a service. KIND is postgres, clickhouse, redis, meilisearch, gateway or chatui.
 
 By default, zae creates the datastore and installs its operator, unless the cluster already has one.
-With --adopt or --external, it only connects to an existing datastore. zae shows the plan first.`,
+With --adopt or --external, it only connects to an existing datastore. With --restore, a postgres
+service starts from the backups of another one, which may have been deleted. zae shows the plan first.`,
 		Example: `  zae service create postgres/main --storage 10Gi --wait
   zae service create postgres/legacy --external legacy-db --yes
+  zae service create postgres/copy --restore postgres/main --restore-time 2026-01-31T14:05:00Z
   zae service create gateway/llm --postgres main --dry-run`,
 	}
 	registerSpecFlags(cmd.Flags())
+	registerCreateOnlyFlags(cmd.Flags())
+	_ = cmd.Flags().MarkHidden("no-backup") // it is the default
 	ch.register(cmd.Flags(), "the service is Ready")
 	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
 		spec, err := specFromFlags(cmd.Flags())

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -44,7 +45,8 @@ func runList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
 		var t ui.Table
 		t.Header("SERVICE", "MODE", "PHASE", "USED BY", "MESSAGE")
 		for _, s := range got.Doc.Services {
-			t.Row(s.ID(), modeText(s), phaseText(s.Status.Phase), listText(s.Status.UsedBy), ui.OrDash(s.Status.Message))
+			message := strings.Join(ui.NonEmpty(s.Status.Message, backupProblem(s)), "; ")
+			t.Row(s.ID(), modeText(s), phaseText(s.Status.Phase), listText(s.Status.UsedBy), ui.OrDash(message))
 		}
 		t.Print(a.Out)
 	})

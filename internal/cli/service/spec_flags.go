@@ -3,6 +3,7 @@ package service
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -16,10 +17,13 @@ import (
 var specFlags = []struct {
 	name, path, usage string
 	mode              servicesv1.Mode // the mode that the flag implies
+	createOnly        bool
 }{
 	{name: "mode", path: "mode", usage: "datastore `MODE`: managed, adopt or external"},
 	{name: "adopt", path: "adopt.name", mode: servicesv1.ModeAdopt, usage: "use the existing datastore `NAME` without modifying it"},
 	{name: "external", path: "external.secretName", mode: servicesv1.ModeExternal, usage: "connect using the uri key of this existing `SECRET`"},
+	{name: "datastore-name", path: "managed.name", usage: "`NAME` of the managed datastore; changing it migrates to a new one"},
+	{name: "version", path: "managed.version", usage: "`VERSION` of the datastore, such as 17.5"},
 	{name: "instances", path: "managed.instances", usage: "`NUMBER` of replicas"},
 	{name: "storage", path: "managed.storage", usage: "volume `SIZE` per replica, such as 10Gi"},
 	{name: "storage-class", path: "managed.storageClass", usage: "storage `CLASS` of the volumes"},
@@ -28,16 +32,37 @@ var specFlags = []struct {
 	{name: "postgres", path: "postgresRef.name", usage: "`NAME` of the postgres service that a gateway uses"},
 	{name: "gateway", path: "gatewayRef.name", usage: "`NAME` of the gateway service that a chatui uses"},
 	{name: "meilisearch", path: "meilisearchRef.name", usage: "`NAME` of the meilisearch service that a chatui uses"},
+	{name: "backup-destination", path: "backup.destination", usage: "back up a postgres service to this `URL`, such as s3://bucket/path"},
+	{name: "backup-endpoint", path: "backup.endpoint", usage: "`URL` of the S3 server for backups (default Amazon S3)"},
+	{name: "backup-secret", path: "backup.secretName", usage: "existing `SECRET` with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"},
+	{name: "backup-schedule", path: "backup.schedule", usage: "`CRON` schedule for backups, in UTC (initially \"0 3 * * *\")"},
+	{name: "backup-retention", path: "backup.retention", usage: "`PERIOD` that stays restorable, such as 7d, 4w or 6m (initially 30d)"},
+	{name: "restore", path: "restore.archive", createOnly: true, usage: "restore the backups of `SOURCE`: postgres/NAME, or an archive"},
+	{name: "restore-time", path: "restore.time", createOnly: true, usage: "point in `TIME` to restore, in RFC 3339 format (default the latest)"},
+	{name: "restore-destination", path: "restore.destination", createOnly: true, usage: "`URL` that holds the archive, if it is from another cluster"},
+	{name: "restore-endpoint", path: "restore.endpoint", createOnly: true, usage: "`URL` of the S3 server that holds the archive"},
+	{name: "restore-secret", path: "restore.secretName", createOnly: true, usage: "existing `SECRET` with the credentials for the archive"},
 }
 
 // boolFlags maps the boolean flags to fields of the spec.
-var boolFlags = map[string]string{"deletion-protection": "deletionProtection", "skip-verify": "skipVerify"}
+var boolFlags = map[string]string{"deletion-protection": "deletionProtection", "skip-verify": "skipVerify", "copy-data": "copyData"}
 
 func registerSpecFlags(flags *pflag.FlagSet) {
 	for _, f := range specFlags {
-		flags.String(f.name, "", f.usage)
+		if !f.createOnly {
+			flags.String(f.name, "", f.usage)
+		}
 	}
+	flags.Bool("no-backup", false, "turn off backups, and keep the existing ones")
 	flags.Bool("deletion-protection", false, "refuse any deletion or migration that deletes data; turn it off with =false")
+}
+
+func registerCreateOnlyFlags(flags *pflag.FlagSet) {
+	for _, f := range specFlags {
+		if f.createOnly {
+			flags.String(f.name, "", f.usage)
+		}
+	}
 }
 
 // specFromFlags returns a merge patch built from the flags that were passed.
@@ -57,6 +82,8 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 		switch {
 		case f.name == "meilisearch" && text == "":
 			path, value = "meilisearchRef", nil
+		case f.name == "backup-endpoint" && text == "":
+			value = nil
 		case text == "": // probably an unset shell variable, which must not reset a policy to Delete
 			return nil, fault.New(fault.Usage, "--%s must not be empty", f.name)
 		case f.name == "instances":
@@ -68,6 +95,14 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 		case f.name == "external" && len(validation.IsDNS1123Subdomain(text)) > 0:
 			return nil, fault.New(fault.Usage, "--external takes the name of a Secret; nothing was sent").
 				WithHint("to create one: kubectl create secret generic NAME --from-file=uri=FILE")
+		case strings.HasSuffix(f.name, "-secret") && len(validation.IsDNS1123Subdomain(text)) > 0:
+			return nil, fault.New(fault.Usage, "--%s takes the name of a Secret; nothing was sent", f.name)
+		case isURLFlag(f.name) && strings.ContainsAny(text, "@?"):
+			return nil, fault.New(fault.Usage, "--%s must not contain credentials or a query; nothing was sent", f.name)
+		case f.name == "restore-time":
+			if _, err := time.Parse(time.RFC3339, text); err != nil {
+				return nil, fault.New(fault.Usage, "--restore-time must be in RFC 3339 format, such as 2026-01-31T14:05:00Z")
+			}
 		case strings.HasSuffix(f.path, "Ref.name"): // also accept KIND/NAME, as zae service list prints it
 			value = strings.TrimPrefix(text, f.name+"/")
 		case f.mode != "":
@@ -78,5 +113,15 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 		}
 		values.Set(spec, strings.Split(path, "."), value)
 	}
+	if off, _ := flags.GetBool("no-backup"); off {
+		if spec["backup"] != nil {
+			return nil, fault.New(fault.Usage, "--no-backup cannot be combined with other backup flags")
+		}
+		spec["backup"] = nil
+	}
 	return spec, nil
+}
+
+func isURLFlag(name string) bool {
+	return strings.HasSuffix(name, "-destination") || strings.HasSuffix(name, "-endpoint")
 }

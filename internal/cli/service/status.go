@@ -44,14 +44,15 @@ func runStatus(ctx context.Context, a *cmdutil.App, ref servicesv1.Ref, o *waitF
 			return err
 		}
 	}
-	return a.Print(o.output, doc, []string{doc.ID()}, func() { printStatus(a.Out, doc) })
+	return a.Print(o.output, doc, []string{doc.ID()}, func() { printStatus(a, doc) })
 }
 
 var connectedText = map[metav1.ConditionStatus]string{
 	metav1.ConditionTrue: "yes", metav1.ConditionFalse: "no", metav1.ConditionUnknown: "not checked",
 }
 
-func printStatus(p *ui.Printer, s apitype.Service) {
+func printStatus(a *cmdutil.App, s apitype.Service) {
+	p := a.Out
 	var t ui.Table
 	t.Row("service", s.ID())
 	t.Row("phase", phaseText(s.Status.Phase))
@@ -59,6 +60,10 @@ func printStatus(p *ui.Printer, s apitype.Service) {
 	t.Row("mode", modeText(s))
 	if d := s.Status.Datastore; d != nil {
 		addRows(&t, "datastore", strings.Join(ui.NonEmpty(d.Ref, d.Provenance, d.ChartVersion), ", "))
+		addRows(&t, "version", d.Version)
+		if v := d.Storage; v != nil {
+			t.Row("storage", strings.Join(ui.NonEmpty(v.Size, v.Class), ", class "))
+		}
 	}
 	if modeText(s) == string(servicesv1.ModeManaged) {
 		addRows(&t, "deletion policy", string(s.Spec.DeletionPolicy))
@@ -66,12 +71,13 @@ func printStatus(p *ui.Printer, s apitype.Service) {
 	if s.Spec.DeletionProtection {
 		t.Row("deletion protection", "on")
 	}
+	addBackupRows(a, &t, s)
 	addRows(&t, "to be deleted", pendingDeletions(s)...)
 	if s.Status.Binding != nil {
 		t.Row("connection", "Secret/"+s.Status.Binding.Name)
 	}
-	if a, d := s.Status.Applied, s.Status.Datastore; a != nil && d != nil && a.Target != d.Target {
-		addRows(&t, "still points to", a.Ref)
+	if applied, d := s.Status.Applied, s.Status.Datastore; applied != nil && d != nil && applied.Target != d.Target {
+		addRows(&t, "still points to", applied.Ref)
 	}
 	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); c != nil {
 		t.Row("connected", strings.Join(ui.NonEmpty(connectedText[c.Status], c.Message), ": "))

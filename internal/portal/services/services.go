@@ -5,6 +5,7 @@ package services
 import (
 	"context"
 	"io"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +21,7 @@ import (
 type Handlers struct {
 	Cluster *cluster.Client
 	Random  io.Reader
+	Now     func() time.Time
 }
 
 // List serves GET /api/portal/services.

@@ -1,0 +1,124 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+)
+
+func newBackups(a *cmdutil.App) *cobra.Command {
+	var output cmdutil.Format
+	cmd := &cobra.Command{
+		Use:   "backups [KIND/NAME]",
+		Short: "list backups",
+		Long: `List the archives of all postgres services, including deleted ones. An archive holds the backups and
+the WAL of one database. With a service's name, also list the backups in its archives.
+
+To restore, pass a service or an archive to zae service create --restore.`,
+		Example: `  zae service backups
+  zae service backups postgres/main -o json`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return nil
+			}
+			return cmdutil.ExactArgs("KIND/NAME")(cmd, args)
+		},
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runBackups(ctx, a, args, output) }),
+	}
+	output.Register(cmd.Flags())
+	return cmd
+}
+
+func runBackups(ctx context.Context, a *cmdutil.App, args []string, output cmdutil.Format) (err error) {
+	var ref servicesv1.Ref
+	if len(args) > 0 {
+		if ref, err = servicesv1.ParseRef(args[0]); err != nil {
+			return cmdutil.UsageError(err)
+		}
+		if ref.Kind != servicesv1.KindPostgres {
+			return fault.New(fault.Usage, "zae only backs up postgres services")
+		}
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	got, err := c.Backups(ctx, ref.Name)
+	if err != nil {
+		return err
+	}
+	archives := got.Doc.Archives
+	return a.Print(output, got.Raw, cmdutil.Names(archives, func(a apitype.BackupArchive) string { return a.Name }), func() {
+		if len(archives) == 0 {
+			a.Err.Printf("no backups found; to enable them: zae service update postgres/%s --backup-destination s3://BUCKET --backup-secret SECRET\n", cmp.Or(ref.Name, "NAME"))
+			return
+		}
+		printArchives(a, archives)
+		if ref.Name != "" {
+			a.Out.Printf("\n")
+			printBackups(a.Out, archives)
+		}
+	})
+}
+
+func printArchives(a *cmdutil.App, archives []apitype.BackupArchive) {
+	var t ui.Table
+	t.Header("ARCHIVE", "SERVICE", "LAST BACKUP", "FROM", "UNTIL", "DESTINATION")
+	for _, archive := range archives {
+		s := archive.Status
+		t.Row(archive.Name, "postgres/"+archive.Spec.Service, ui.OrDash(a.Since(s.LastSuccessfulAt)),
+			timeText(s.FirstRecoverableAt), timeText(s.ClosedAt), archive.Spec.Destination)
+	}
+	t.Print(a.Out)
+}
+
+var backupRoles = map[servicesv1.BackupPhase]ui.Role{
+	servicesv1.BackupPending: ui.Changed, servicesv1.BackupRunning: ui.Changed, servicesv1.BackupCompleted: ui.Good, servicesv1.BackupFailed: ui.Bad,
+}
+
+func printBackups(p *ui.Printer, archives []apitype.BackupArchive) {
+	var t ui.Table
+	t.Header("BACKUP", "PHASE", "STARTED", "COMPLETED", "MESSAGE")
+	for _, archive := range archives {
+		for _, run := range archive.Status.Backups {
+			t.Row(run.Name, ui.Style(backupRoles[run.Phase], string(run.Phase)), timeText(&run.StartedAt), timeText(run.CompletedAt), ui.OrDash(run.Message))
+		}
+	}
+	t.Print(p)
+}
+
+// timeText formats a time as --restore-time accepts it.
+func timeText(t *metav1.Time) string {
+	if t.IsZero() {
+		return ui.OrDash("")
+	}
+	return t.UTC().Format(time.RFC3339)
+}
+
+// addBackupRows adds the state of a service's backups and restore to its status.
+func addBackupRows(a *cmdutil.App, t *ui.Table, s apitype.Service) {
+	if r := s.Status.Restore; r != nil && r.CompletedAt != nil {
+		t.Row("restored from", strings.Join(ui.NonEmpty(r.Archive, r.Time), " at "))
+	}
+	b := s.Spec.Backup
+	if b == nil || modeText(s) != string(servicesv1.ModeManaged) {
+		return
+	}
+	t.Row("backups", b.Destination+", schedule "+b.Schedule+", retention "+b.Retention)
+	status := cmp.Or(s.Status.Backup, &servicesv1.BackupStatus{})
+	addRows(t, "archive", status.Archive)
+	t.Row("last backup", cmp.Or(a.Since(status.LastSuccessfulAt), "none yet"))
+	if problem := backupProblem(s); problem != "" {
+		t.Row("backup problem", ui.Style(ui.Bad, problem))
+	}
+}

@@ -1,0 +1,24 @@
+package client
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+)
+
+// Backups lists the archives of the PostgreSQL service with a name, or of all services if it is empty.
+func (c *Client) Backups(ctx context.Context, service string) (*Response[apitype.BackupList], error) {
+	query := url.Values{}
+	if service != "" {
+		query.Set("service", service)
+	}
+	return call[apitype.BackupList](ctx, c, request{method: http.MethodGet, path: apitype.PathBackups, query: query})
+}
+
+// RequestBackup asks the controller to back up a service now.
+func (c *Client) RequestBackup(ctx context.Context, ref servicesv1.Ref) (*Response[apitype.BackupRequest], error) {
+	return call[apitype.BackupRequest](ctx, c, request{method: http.MethodPost, path: servicePath(ref) + "/backups"})
+}
