@@ -1,0 +1,123 @@
+package nodetest
+
+import (
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/pem"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/testbed/images"
+)
+
+// The credentials of the test's S3 server.
+const (
+	s3AccessKey = "c4n4ry-access-key"
+	s3SecretKey = "c4n4ry-secret-key"
+)
+
+// needBarmanCloud returns the directory with the plugin's static binary, manager, and its Helm chart, chart.
+func needBarmanCloud(t *testing.T) string {
+	needNode(t)
+	dir := filepath.Join(os.Getenv("ZAE_TEST_PROGRAMS"), "plugin-barman-cloud")
+	if _, err := os.Stat(filepath.Join(dir, "manager")); err != nil || os.Getenv("ZAE_TEST_ALL") == "" {
+		t.Skip("needs ZAE_TEST_ALL=1, and the Barman Cloud plugin's manager and chart in $ZAE_TEST_PROGRAMS/plugin-barman-cloud")
+	}
+	return dir
+}
+
+// pushBarmanCloud replaces the stand-in for the plugin with the real one. cert-manager remains a stand-in, so the test
+// issues the plugin's certificates.
+func (h *harness) pushBarmanCloud(dir string) {
+	metadata, err := os.ReadFile(filepath.Join(dir, "chart", "Chart.yaml"))
+	h.must(err)
+	image, err := images.BarmanCloud(h.ctx, filepath.Join(dir, "manager"), os.Stderr)
+	h.must(err)
+	tag := regexp.MustCompile(`(?m)^appVersion: "(.*)"`).FindSubmatch(metadata)[1]
+	for _, name := range []string{"plugin-barman-cloud", "plugin-barman-cloud-sidecar"} {
+		_, err = h.PushImage(h.ctx, fmt.Sprintf("cloudnative-pg/%s:%s", name, tag), image)
+		h.must(err)
+	}
+	version := regexp.MustCompile(`(?m)^version: .*`).Find(metadata)
+	_, err = h.PushFS(h.ctx, "plugin-barman-cloud", os.DirFS(filepath.Join(dir, "chart")), string(version), "version: 0.1.0")
+	h.must(err)
+	h.apply("{apiVersion: v1, kind: Namespace, metadata: {name: cnpg-system}}")
+	certificate, key := h.selfSigned("barman-cloud")
+	for _, name := range []string{"barman-cloud-client-tls", "barman-cloud-server-tls"} {
+		manifest := fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {tls.crt: %q, tls.key: %q}}", name, certificate, key)
+		_, err := h.Kubectl(h.ctx, manifest, "apply", "-n", "cnpg-system", "-f", "-")
+		h.must(err)
+	}
+}
+
+// startS3 runs SeaweedFS at https://s3:8333, and creates the Secret s3 with its credentials.
+func (h *harness) startS3() {
+	image, err := images.SeaweedFS(h.ctx, os.Stderr)
+	h.must(err)
+	_, err = h.PushImage(h.ctx, "seaweedfs:1", image)
+	h.must(err)
+	certificate, key := h.selfSigned("s3")
+	identities := fmt.Sprintf(`{"identities": [{"name": "test", "credentials": [{"accessKey": %q, "secretKey": %q}], "actions": ["Admin", "Read", "List", "Write"]}]}`, s3AccessKey, s3SecretKey)
+	h.apply(fmt.Sprintf(`
+{apiVersion: v1, kind: Secret, metadata: {name: s3}, stringData: {AWS_ACCESS_KEY_ID: %s, AWS_SECRET_ACCESS_KEY: %s, AWS_REGION: us-east-1, ca.crt: %[3]q}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: s3-server}, stringData: {tls.crt: %[3]q, tls.key: %q, s3.json: %q}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: s3}, spec: {selector: {app: s3}, ports: [{port: 8333}]}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: s3, labels: {app: s3}}
+spec:
+  terminationGracePeriodSeconds: 1
+  containers:
+    - name: s3
+      image: REGISTRY/seaweedfs:1
+      command: [weed, server, -dir=/tmp, -ip=127.0.0.1, -master.telemetry=false, -master.volumeSizeLimitMB=64, -volume.max=50,
+        -s3, -s3.ip.bind=0.0.0.0, -s3.port.iceberg=0, -s3.config=/config/s3.json, -s3.cert.file=/config/tls.crt, -s3.key.file=/config/tls.key]
+      readinessProbe: {tcpSocket: {port: 8333}, periodSeconds: 2}
+      volumeMounts: [{name: config, mountPath: /config}, {name: data, mountPath: /tmp}]
+  volumes: [{name: config, secret: {secretName: s3-server}}, {name: data, emptyDir: {}}]
+`, s3AccessKey, s3SecretKey, certificate, key, identities))
+}
+
+// selfSigned returns a certificate for a server or client, and its key.
+func (h *harness) selfSigned(host string) (certificate, key []byte) {
+	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	h.must(err)
+	template := &x509.Certificate{
+		Subject: pkix.Name{CommonName: host}, DNSNames: []string{host}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(24 * time.Hour),
+		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign,
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
+	}
+	certificate, err = x509.CreateCertificate(rand.Reader, template, template, private.Public(), private)
+	h.must(err)
+	key, err = x509.MarshalPKCS8PrivateKey(private)
+	h.must(err)
+	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})
+}
+
+// dumpDatabases logs the state of PostgreSQL services if the test has failed.
+func (h *harness) dumpDatabases() {
+	if !h.Failed() {
+		return
+	}
+	for _, args := range [][]string{
+		{"get", "postgresclusters,clusters.postgresql.cnpg.io,postgresarchives,backups.postgresql.cnpg.io", "-o", `jsonpath={range .items[*]}{.kind}/{.metadata.name} {.status.phase} {.status.phaseReason}{.status.error} {.status.conditions[*].message} {.status.backups}{"\n"}{end}`},
+		{"logs", "-n", "zae-services", "deploy/zae-services", "--tail", "30"},
+		{"logs", "-n", "cnpg-system", "deploy/cnpg-controller-manager", "--tail", "10"},
+		{"logs", "-n", "cnpg-system", "deploy/plugin-barman-cloud", "--tail", "5"},
+		{"logs", "s3", "--tail", "10"},
+		{"logs", "-l", "cnpg.io/cluster", "--all-containers", "--prefix", "--ignore-errors", "--max-log-requests", "30", "--tail", "12"},
+	} {
+		out, err := h.Kubectl(h.ctx, "", args...)
+		h.Logf("kubectl %s: %v\n%s", args[:3], err, out[max(0, len(out)-30000):])
+	}
+}

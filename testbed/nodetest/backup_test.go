@@ -1,0 +1,160 @@
+package nodetest
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed/images"
+)
+
+const (
+	backupFlags = " --backup-destination s3://backups/zae --backup-endpoint https://s3:8333 --backup-secret "
+	// summarizeRows changes if any row is missing or differs.
+	summarizeRows = "SELECT count(*), md5(string_agg(n || payload, '' ORDER BY n)) FROM entries"
+)
+
+// TestBackup runs the real CloudNativePG, Barman Cloud plugin, PostgreSQL and S3 server.
+func TestBackup(t *testing.T) {
+	plugin := needBarmanCloud(t)
+	h := newHarness(t)
+	h.own("postgresclusters/books", "postgresclusters/earlier", "postgresclusters/late", "pod/s3", "svc/s3", "secret/s3", "secret/s3-server")
+	defer h.dumpDatabases()
+	h.pushBarmanCloud(plugin)
+	h.startS3()
+	var output strings.Builder
+	run := func(exit int, args string, want ...string) string {
+		h.Helper()
+		r := h.run(exit, args, want...)
+		h.Log(r)
+		output.WriteString(r.Stdout + r.Stderr)
+		return r.Stdout
+	}
+	insert := func(service string, from, to int) string {
+		h.queryService(service, service, fmt.Sprintf("INSERT INTO entries SELECT n, md5(random()::text) FROM generate_series(%d, %d) n", from, to))
+		return h.queryService(service, service, summarizeRows)
+	}
+	now := func(service string) string {
+		return h.psql(service, `SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`)
+	}
+	setSecretKey := func(key string) {
+		h.kubectl("patch", "secret/s3", "-p", fmt.Sprintf(`{"stringData": {"AWS_SECRET_ACCESS_KEY": %q}}`, key))
+	}
+	waitBackedUp := func(service, reason string) {
+		h.Helper()
+		h.eventually(service+" reports "+reason, func() bool {
+			return h.get("postgresclusters/"+service, `.status.conditions[?(@.type=="BackedUp")].reason`) == reason
+		})
+	}
+
+	// Enable backups on a running database, at first with a wrong key.
+	run(0, "service create postgres/books --yes --wait --timeout 5m")
+	h.queryService("books", "books", "CREATE TABLE entries (n int PRIMARY KEY, payload text)")
+	insert("books", 1, 1000)
+	setSecretKey("c4n4ry-wrong")
+	run(0, "service update postgres/books --yes --wait --timeout 4m"+backupFlags+"s3", "install Capability/plugin-barman-cloud", "restarts PostgreSQL")
+	h.eventually("the status has the cause", func() bool {
+		return strings.Contains(h.get("postgresclusters/books", `.status.conditions[?(@.type=="BackedUp")].message`), "rejected the credentials")
+	})
+	run(1, "service backup postgres/books --wait --timeout 2m", "rejected the credentials")
+	run(0, "service delete postgres/books --dry-run", "no backup of Cluster/books")
+	setSecretKey(s3SecretKey)
+	waitBackedUp("books", "BackupSucceeded")
+
+	insert("books", 1001, 2000)
+	run(0, "service backup postgres/books --wait --timeout 2m", "has completed")
+	atPoint := insert("books", 2001, 3000)
+	point := now("books")
+	atEnd := insert("books", 3001, 4000) // only in the current WAL file
+	afterLastWrite := now("books")
+	oldArchive := h.get("postgresclusters/books", ".status.backup.archive")
+	run(0, "service status postgres/books", "last backup 20")
+	run(0, "service delete postgres/books --yes --wait --timeout 4m", "keep PostgresArchive/"+oldArchive+" last backup")
+	run(0, "service backups postgres/books", oldArchive, "Completed")
+
+	// One restore reuses the name and the destination.
+	run(0, "service create postgres/books --restore postgres/books --yes"+backupFlags+"s3", "to its latest state")
+	run(0, "service create postgres/earlier --restore "+oldArchive+" --restore-time "+point+" --yes")
+	run(0, "service status postgres/books --wait --timeout 5m", "restored from "+oldArchive)
+	run(0, "service status postgres/earlier --wait --timeout 3m")
+	for service, want := range map[string]string{"books": atEnd, "earlier": atPoint} {
+		h.eventually(service+" no longer depends on the archive", func() bool {
+			return h.get("clusters.postgresql.cnpg.io/"+service, ".spec.externalClusters}{.spec.bootstrap.recovery") == ""
+		})
+		got := h.queryService(service, service, summarizeRows)
+		h.Logf("%s has %s", service, got)
+		if got != want {
+			h.Errorf("%s has %s, want %s", service, got, want)
+		}
+	}
+	waitBackedUp("books", "BackupSucceeded")
+	if archive := h.get("postgresclusters/books", ".status.backup.archive"); archive == oldArchive {
+		h.Errorf("the new service writes to the old archive %s", archive)
+	}
+
+	// PostgreSQL cannot restore to a time that no transaction follows.
+	run(1, "service create postgres/late --restore "+oldArchive+" --restore-time "+afterLastWrite+" --yes --wait --timeout 3m", "no transaction after the requested time")
+	run(0, "service delete postgres/late --yes --wait")
+
+	output.WriteString(h.kubectl("logs", "-n", "zae-services", "deploy/zae-services"))
+	output.WriteString(h.kubectl("get", "events,postgresclusters,postgresarchives,objectstores", "-o", "yaml"))
+	if strings.Contains(output.String(), "c4n4ry") || strings.Contains(output.String(), h.connectionKey("books", "password")) {
+		h.Error("the CLI, the log, an event or a resource contains a credential")
+	}
+}
+
+// TestPostgresChanges checks that --wait reports the truth. The node's volumes cannot be expanded.
+func TestPostgresChanges(t *testing.T) {
+	needNode(t)
+	if os.Getenv("ZAE_TEST_ALL") == "" {
+		t.Skip("needs ZAE_TEST_ALL=1")
+	}
+	h := newHarness(t)
+	const cluster = "clusters.postgresql.cnpg.io/sized"
+	h.own("postgresclusters/sized")
+	defer h.dumpDatabases()
+	h.run(0, "service create postgres/sized --yes --wait --timeout 5m")
+	h.queryService("sized", "sized", "CREATE TABLE entries AS SELECT 7 AS n")
+	pod := h.get("pod/sized-1", ".metadata.uid")
+
+	h.Log(h.run(1, "service update postgres/sized --storage 2Gi --yes --wait", "expan"))
+	h.kubectl("patch", "postgresclusters/sized", "--type=merge", "-p", `{"spec": {"managed": {"storage": "2Gi"}}}`)
+	h.Log(h.run(1, "service status postgres/sized --wait", "Blocked", "expan"))
+	if size := h.get(cluster, ".spec.storage.size"); size != "1Gi" {
+		h.Fatalf("the Cluster's size is %s, which stops CloudNativePG from reconciling it", size)
+	}
+
+	// An earlier version of zae applied the size anyway. Reverting must recover that Cluster too.
+	h.kubectl("patch", cluster, "--type=merge", "-p", `{"spec": {"storage": {"size": "2Gi"}}}`)
+	version := h.get("postgresclusters/sized", ".status.datastore.version")
+	h.Log(h.run(0, "service update postgres/sized --storage 1Gi --instances 2 --version "+version+" --yes --wait --timeout 4m"))
+	if ready := h.get(cluster, ".status.readyInstances"); ready != "2" {
+		h.Errorf("--wait returned with %s ready instances", ready)
+	}
+	if got := h.psql("sized", "SELECT count(*) FROM pg_stat_replication"); got != "1" {
+		h.Errorf("the primary has %s replicas", got)
+	}
+	if h.get("pod/sized-1", ".metadata.uid") != pod {
+		h.Error("setting the running version restarted the primary")
+	}
+
+	// The image of this version is the same PostgreSQL under another tag.
+	next := strings.Split(version, ".")[0] + ".99"
+	image, _, err := images.Postgres(h.ctx, os.Stderr)
+	h.must(err)
+	ref, err := h.PushImage(h.ctx, "cloudnative-pg/postgresql:"+next, image)
+	h.must(err)
+	h.Log(h.run(0, "service update postgres/sized --instances 1 --version "+next+" --yes --wait --timeout 4m"))
+	if got := h.kubectl("get", "pods", "-l", "cnpg.io/cluster=sized,cnpg.io/podRole=instance", "-o", "jsonpath={.items[*].spec.containers[0].image}"); got != ref {
+		h.Errorf("--wait returned with the images %s, want %s", got, ref)
+	}
+	h.kubectl("patch", "postgresclusters/sized", "--type=merge", "-p", `{"spec": {"managed": {"version": null}}}`)
+	h.run(0, "service status postgres/sized --wait", "version "+next)
+	if got := h.get(cluster, ".spec.imageName"); got != ref {
+		h.Errorf("removing the version changed the image to %s", got)
+	}
+	if got := h.psql("sized", "SELECT n FROM entries"); got != "7" {
+		h.Errorf("the table has %q", got)
+	}
+}
