@@ -39,6 +39,12 @@ const (
 	// AnnotationOwner on an addon's PVC replaces the owner reference, so that garbage collection never deletes data. The
 	// value is <addon UID>/<PVC name>, or OwnerKept.
 	AnnotationOwner = "zaentrum.io/owner"
+	// AnnotationKept with the value "true" marks a PVC that a removed addon kept, until a healthy revision uses it. A
+	// revision that drops such a PVC keeps it again instead of deleting it.
+	AnnotationKept = "zaentrum.io/kept"
+	// AnnotationKeptInputs on a kept values Secret is a JSON list of the secret inputs that the deployed revision read
+	// from it.
+	AnnotationKeptInputs = "zaentrum.io/kept-inputs"
 	// AnnotationReplan on a ZaentrumAddon requests a new plan for an unchanged spec. The plan repeats its value.
 	AnnotationReplan = "zaentrum.io/replan"
 	// AnnotationValuesChecksum on pod templates is the SHA-256 of the merged values.

@@ -128,6 +128,11 @@ type KeptObject struct {
 	// +optional
 	Size string `json:"size,omitempty"`
 
+	// Inputs lists the secret inputs that the last deployed revision read from a values Secret. It is empty for a Secret
+	// that only an earlier revision used.
+	// +optional
+	Inputs []string `json:"inputs,omitempty"`
+
 	// NeedsAdoption is true for a PVC that was orphaned or restored instead of kept. A new addon takes it back only when
 	// asked to adopt it.
 	// +optional

@@ -9,7 +9,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/object"
 )
 
@@ -27,7 +26,7 @@ func (c *Cluster) dryRunFromHelm(ctx context.Context, o Owner, s *step) (*unstru
 	want := s.want.Unstructured()
 	migrated.SetOwnerReferences(want.GetOwnerReferences())
 	if s.id.IsDataKind() {
-		object.Child(migrated.Object, "metadata", "annotations")[v1alpha1.AnnotationOwner] = want.GetAnnotations()[v1alpha1.AnnotationOwner]
+		object.MarkData(migrated, o.Mark(s.id.Name))
 	}
 	if _, err := c.dryRunPatch(ctx, s, s.live, migrated.Object); err != nil {
 		return nil, err

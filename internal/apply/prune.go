@@ -6,8 +6,11 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
@@ -76,26 +79,55 @@ func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u clien
 }
 
 func (c *Cluster) removeOrRelease(ctx context.Context, o Owner, id manifest.ID, u client.Object) error {
-	if c.Ownership == nil {
-		return c.remove(ctx, o, id, u, true)
-	}
 	released := u.DeepCopyObject().(client.Object)
-	orphan, err := c.Ownership.Release(released)
+	orphan, err := c.release(id, released)
 	if err != nil {
 		return fault.New(fault.Invalid, "%s: %s", id, err)
 	}
 	if !orphan {
 		return c.remove(ctx, o, id, u, true)
 	}
-	err = c.Client.Patch(ctx, released, client.MergeFromWithOptions(u, client.MergeFromWithOptimisticLock{}), client.FieldOwner(c.FieldManager))
+	return c.patchMetadata(ctx, o, id, u, released)
+}
+
+// release reports whether an obsolete object is left in place instead of deleted, and if so marks m accordingly.
+func (c *Cluster) release(id manifest.ID, m metav1.Object) (bool, error) {
+	if c.Ownership != nil {
+		return c.Ownership.Release(m)
+	}
+	if !id.IsDataKind() || !object.WasKept(m) {
+		return false, nil
+	}
+	object.MarkData(m, v1alpha1.OwnerKept)
+	return true, nil
+}
+
+// ConfirmKept turns the kept data that a healthy revision uses into ordinary data, which Prune deletes.
+func (c *Cluster) ConfirmKept(ctx context.Context, o Owner, desired []manifest.ID, live manifest.Set) error {
+	for _, obj := range live {
+		id, u := c.id(obj), obj.Unstructured()
+		if !id.IsDataKind() || !object.WasKept(u) || !c.controls(o, id, u) || !slices.Contains(desired, id) {
+			continue
+		}
+		confirmed := u.DeepCopy()
+		unstructured.RemoveNestedField(confirmed.Object, "metadata", "annotations", v1alpha1.AnnotationKept)
+		if err := c.patchMetadata(ctx, o, id, u, confirmed); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *Cluster) patchMetadata(ctx context.Context, o Owner, id manifest.ID, before, after client.Object) error {
+	err := c.Client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}), client.FieldOwner(c.FieldManager))
 	switch {
 	case err == nil, apierrors.IsNotFound(err):
-		c.state(o.UID).writes.Record(id, write{Write: lastwrite.Of(released)})
+		c.state(o.UID).writes.Record(id, write{Write: lastwrite.Of(after)})
 		return nil
 	case apierrors.IsConflict(err):
 		return conflictError(id)
 	default:
-		return RequestError(err, "release %s", id)
+		return RequestError(err, "update the metadata of %s", id)
 	}
 }
 

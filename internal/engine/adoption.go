@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // parseAdopt parses the adoption annotation. An invalid value adopts nothing.
@@ -79,6 +80,20 @@ func unusedKeptWarnings(obs *apply.Observation) (warnings []string) {
 			"to use its data, pass the chart and values of the removed addon")
 	}
 	return warnings
+}
+
+func wasKept(o manifest.Object) bool { return o.ID().IsDataKind() && object.WasKept(o.Unstructured()) }
+
+// keepAgain corrects a plan for the kept data that it drops before a healthy revision has used it.
+func keepAgain(p *v1alpha1.Plan, owned manifest.Set) {
+	for _, o := range owned {
+		ref := v1alpha1.ObjectRef{Kind: o.ID().Kind, Name: o.ID().Name}
+		if wasKept(o) && slices.Contains(p.Changes.Removed, ref) {
+			p.Changes.Removed = slices.DeleteFunc(p.Changes.Removed, func(r v1alpha1.ObjectRef) bool { return r == ref })
+			p.Effects = append(p.Effects, ref.String()+" is kept again, because no healthy revision has used it since it was taken back")
+		}
+	}
+	p.DeletesData = plan.Data(p.Changes.Removed)
 }
 
 // addAdoptionEffects reports the kept data that is taken back, and adopted Secrets whose data changes, since stored

@@ -77,16 +77,22 @@ func (e *Engine) apply(ctx context.Context, r Request, owner apply.Owner, out *C
 // them intact.
 func (e *Engine) prune(ctx context.Context, r Request, owner apply.Owner, out *Converged) (err error) {
 	desired := out.Desired.IDs()
-	healthy := out.Health.State == health.Ready && v1alpha1.JobsFinished(out.Health.Jobs)
-	if !healthy || r.MayRollBack {
-		for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
-			if !object.IsDeployment(o) && !object.IsJob(o) && !object.Is(o, "", "Service") {
-				out.PendingPrune = append(out.PendingPrune, o.ID())
-			}
+	accepted := out.Health.State == health.Ready && v1alpha1.JobsFinished(out.Health.Jobs) && !r.MayRollBack
+	var released []manifest.ID
+	for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
+		switch {
+		case wasKept(o):
+			released = append(released, o.ID())
+		case !accepted && !object.IsDeployment(o) && !object.IsJob(o) && !object.Is(o, "", "Service"):
+			out.PendingPrune = append(out.PendingPrune, o.ID())
 		}
 	}
 	end := e.step(ctx, StepPrune)
+	defer func() { end(err) }()
 	out.Pruned, err = e.Cluster.Prune(ctx, owner, slices.Concat(desired, out.PendingPrune), out.Observed)
-	end(err)
-	return err
+	out.Pruned = slices.DeleteFunc(out.Pruned, func(id manifest.ID) bool { return slices.Contains(released, id) })
+	if err != nil || !accepted {
+		return err
+	}
+	return e.Cluster.ConfirmKept(ctx, owner, desired, out.Live)
 }

@@ -48,7 +48,7 @@ func Normalize(o manifest.Object) {
 	}
 }
 
-// Prepare normalizes o and sets its namespace and sole owner. Data gets an annotation instead of an owner reference, so
+// Prepare normalizes o and sets its namespace and sole owner. Data gets annotations instead of an owner reference, so
 // that garbage collection never deletes it.
 func Prepare(o manifest.Object, owner Owner) {
 	Normalize(o)
@@ -56,7 +56,15 @@ func Prepare(o manifest.Object, owner Owner) {
 	metadata["namespace"] = owner.Namespace
 	if id := o.ID(); id.IsDataKind() {
 		delete(metadata, "ownerReferences")
-		Child(metadata, "annotations")[v1alpha1.AnnotationOwner] = owner.Mark(id.Name)
+		annotations := Child(metadata, "annotations")
+		delete(annotations, v1alpha1.AnnotationKept)
+		rendered := func(key string) string {
+			value, _ := annotations[key].(string)
+			return value
+		}
+		for key, value := range DataMarks(owner.Mark(id.Name), rendered) {
+			annotations[key] = value
+		}
 		return
 	}
 	metadata["ownerReferences"] = []any{map[string]any{

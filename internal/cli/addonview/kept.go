@@ -2,6 +2,7 @@ package addonview
 
 import (
 	"context"
+	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -39,12 +40,26 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 		switch {
 		case k.NeedsAdoption:
 			reuse = "zae addon adopt " + k.Addon + " --chart REF"
+		case len(k.Inputs) > 0:
+			args := []string{"REF", "--name", k.Addon}
+			for _, path := range k.Inputs {
+				args = append(args, "--secret-ref", path+"="+k.Name)
+			}
+			reuse = ui.CommandLine("zae addon add", args...)
 		case !plan.IsData(ref) && k.Name != v1alpha1.GeneratedSecretName(k.Addon):
-			reuse += " --secret-ref PATH=" + k.Name
+			reuse += " --secret-ref PATH=" + k.Name + superseded(k, objects)
 		}
 		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse)
 	}
 	t.Print(a.Out)
 	a.Err.Printf("also pass the removed addon's chart version and plain values, which can determine the names of its PVCs\n")
 	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
+}
+
+// superseded returns a note for a values Secret that the deployed revision did not use, if another one was used.
+func superseded(k v1alpha1.KeptObject, all []v1alpha1.KeptObject) string {
+	if slices.ContainsFunc(all, func(o v1alpha1.KeptObject) bool { return o.Addon == k.Addon && len(o.Inputs) > 0 }) {
+		return " (not the deployed values)"
+	}
+	return ""
 }

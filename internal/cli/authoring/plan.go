@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -151,7 +152,7 @@ func stripClusterFields(tree map[string]any) {
 	annotations, _ := meta["annotations"].(map[string]any)
 	delete(annotations, v1alpha1.AnnotationApplied)
 	delete(annotations, v1alpha1.AnnotationRun)
-	delete(annotations, v1alpha1.AnnotationOwner)
+	maps.DeleteFunc(annotations, object.IsDataMark)
 	if len(annotations) == 0 {
 		delete(meta, "annotations")
 	}

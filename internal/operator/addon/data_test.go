@@ -78,10 +78,16 @@ func (h *fixture) claim(name string) *corev1.PersistentVolumeClaim {
 	return claim
 }
 
+const argoSyncOptions = "argocd.argoproj.io/sync-options"
+
 func (h *fixture) wantIntact(before *corev1.PersistentVolumeClaim) {
 	h.Helper()
-	if now := h.claim(before.Name); now.UID != before.UID || len(now.OwnerReferences) > 0 {
+	now := h.claim(before.Name)
+	if now.UID != before.UID || len(now.OwnerReferences) > 0 {
 		h.Fatalf("%s has UID %s and owners %v, want UID %s and none", now.Name, now.UID, now.OwnerReferences, before.UID)
+	}
+	if got := now.Annotations[argoSyncOptions]; got != "Prune=false,Delete=false" {
+		h.Fatalf("Argo CD could delete %s: its sync options are %q", now.Name, got)
 	}
 }
 
@@ -253,7 +259,7 @@ func (h *fixture) listKept() (names []string) {
 	h.must(h.Create(h.Context(), request))
 	p := &v1alpha1.ZaentrumAddonPreview{ObjectMeta: metav1.ObjectMeta{Name: request.GetName()}}
 	for _, k := range h.waitPreview(p, v1alpha1.PhasePlanned).Kept {
-		names = append(names, strings.TrimSpace(k.Addon+" "+k.Name+" "+k.Size))
+		names = append(names, strings.TrimSpace(k.Addon+" "+k.Name+" "+k.Size+strings.Join(k.Inputs, ",")))
 	}
 	return names
 }
@@ -302,10 +308,56 @@ func TestKeepData_NewAddonTakesItBack(t *testing.T) {
 	if got := h.listKept(); len(got) > 0 {
 		t.Errorf("still listed as kept: %q", got)
 	}
+
+	// A revision that never became healthy must not lead to the deletion of the data.
+	h.change("db", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values, a.Spec.Suspend = rawValues(`{"claim":"new"}`), true })
+	if plan := h.waitPhase("db", v1alpha1.PhasePlanned).Status.Plan; len(plan.DeletesData) > 0 || !strings.Contains(fmt.Sprint(plan.Effects), "db-old is kept again") {
+		t.Errorf("the plan deletes %v with the effects %q", plan.DeletesData, plan.Effects)
+	}
+	h.change("db", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })
+	h.waitPendingPrune("[ConfigMap/db-old]")
+	h.rollout("db", 1, 1)
+	h.waitPendingPrune("[]")
+	h.wantIntact(claim)
+	if got, want := h.listKept(), []string{"db db-old 1Gi"}; !slices.Equal(got, want) {
+		t.Errorf("kept after the upgrade: got %q, want %q", got, want)
+	}
+
+	h.setDBValues(`{}`)
+	h.waitPendingPrune(newObjects)
+	h.rollout("db", 1, 1)
+	h.waitPendingPrune("[]")
+	h.waitFor("a healthy revision to confirm the PVC", func() bool { return h.claim("db-old").Annotations[v1alpha1.AnnotationKept] == "" })
 	h.must(h.Delete(t.Context(), again))
 	h.waitDeleted("db")
 	if h.exists(&corev1.PersistentVolumeClaim{}, "db-old") {
 		t.Error("a removal without keep-data left the PVC that was taken back")
+	}
+}
+
+func TestKeepData_NamesTheDeployedSecret(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.installStateful()
+	prefix := v1alpha1.ReservedPrefix + "db-values-"
+	for _, name := range []string{prefix + "b", prefix + "a"} {
+		h.must(h.Create(t.Context(), &corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name, Labels: map[string]string{v1alpha1.LabelAddon: "db"}},
+			StringData: map[string]string{"token": "secret-of-" + name},
+		}))
+		h.change("db", func(a *v1alpha1.ZaentrumAddon) {
+			metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationKeepData, "true")
+			a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: name, ValuesKey: "token", TargetPath: "token"}}
+		})
+		h.waitPhase("db", v1alpha1.PhaseInstalling)
+		h.rollout("db", 1, 1)
+		h.waitPhase("db", v1alpha1.PhaseReady)
+	}
+	h.must(h.Delete(t.Context(), h.getAddon("db")))
+	h.waitDeleted("db")
+	want := []string{"db db-old 1Gi", "db " + generatedOfDB, "db " + prefix + "a token", "db " + prefix + "b"}
+	if got := h.listKept(); !slices.Equal(got, want) {
+		t.Errorf("kept: got %q, want %q", got, want)
 	}
 }
 
@@ -318,6 +370,7 @@ func TestClaimOwnerReference_IsMigratedWhileSuspended(t *testing.T) {
 	h.change("db", func(a *v1alpha1.ZaentrumAddon) { a.Finalizers, a.Spec.Suspend = nil, true })
 	claim.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(h.getAddon("db"), v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))}
 	delete(claim.Annotations, v1alpha1.AnnotationOwner)
+	delete(claim.Annotations, argoSyncOptions)
 	h.must(h.Update(t.Context(), claim))
 	h.start()
 	a := h.waitPhase("db", v1alpha1.PhasePlanned)

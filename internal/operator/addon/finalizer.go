@@ -140,7 +140,8 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 		return err
 	}
 	for _, s := range secrets {
-		done := !ownedBy(s, a) && (isKept(s) || !keep)
+		inputs := deployedInputs(a, s.Name)
+		done := !ownedBy(s, a) && (!keep || (isKept(s) && s.Annotations[v1alpha1.AnnotationKeptInputs] == inputs))
 		if done || !isValuesSecret(s, a.Name) || !references(a, s.Name) {
 			continue
 		}
@@ -149,6 +150,10 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 		if keep {
 			metav1.SetMetaDataLabel(&s.ObjectMeta, v1alpha1.LabelKeep, "true")
 			delete(s.Annotations, v1alpha1.AnnotationUnreferencedSince)
+			delete(s.Annotations, v1alpha1.AnnotationKeptInputs)
+			if inputs != "" {
+				metav1.SetMetaDataAnnotation(&s.ObjectMeta, v1alpha1.AnnotationKeptInputs, inputs)
+			}
 		}
 		if err := r.client.Patch(ctx, s, before); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("keep Secret %s: %w", s.Name, err)

@@ -3,6 +3,7 @@ package addon
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -65,8 +66,30 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 		return nil, err
 	}
 	size, _, _ := unstructured.NestedString(u.Object, "spec", "resources", "requests", "storage")
+	var inputs []string
+	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
 	return &v1alpha1.KeptObject{
-		Addon: a.Name, Kind: id.Kind, Name: known.redactor().Redact(id.Name), Size: size,
+		Addon: a.Name, Kind: id.Kind, Name: known.redactor().Redact(id.Name), Size: size, Inputs: inputs,
 		NeedsAdoption: leftData && origin.Restored, CreatedAt: u.GetCreationTimestamp(),
 	}, nil
+}
+
+// deployedInputs returns the value of AnnotationKeptInputs for a values Secret, or "" if the deployed revision reads
+// no input from it.
+func deployedInputs(a *v1alpha1.ZaentrumAddon, secret string) string {
+	sources := a.Spec.ValuesFrom
+	if len(a.Status.History) > 0 {
+		sources = a.Status.History[0].ValuesFrom
+	}
+	var paths []string
+	for _, src := range sources {
+		if src.Kind == v1alpha1.ValuesFromSecret && src.Name == secret && src.TargetPath != "" && src.ValuesKey == src.TargetPath {
+			paths = append(paths, src.TargetPath)
+		}
+	}
+	if len(paths) == 0 {
+		return ""
+	}
+	encoded, _ := json.Marshal(paths) // cannot fail
+	return string(encoded)
 }

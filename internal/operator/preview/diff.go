@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -51,7 +52,7 @@ func (d *differ) object(ref v1alpha1.ObjectRef, action v1alpha1.DiffAction, chan
 	m := newMasker(ref, d.public[ref], d.isSecret)
 	before, after := leaves(d.live[ref]), leaves(d.desired[ref])
 	if action == v1alpha1.DiffCreate {
-		changed = slices.DeleteFunc(slices.Sorted(maps.Keys(after)), isOwnerMark)
+		changed = slices.DeleteFunc(slices.Sorted(maps.Keys(after)), func(path string) bool { return isOwnerMark(path, after[path]) })
 	} else {
 		changed = expand(changed, before, after, m)
 	}
@@ -96,8 +97,11 @@ func expand(changed []string, before, after map[string]any, m *masker) []string 
 	return out
 }
 
-func isOwnerMark(path string) bool {
-	return isBelow(path, "metadata.ownerReferences") || path == "metadata.annotations["+v1alpha1.AnnotationOwner+"]"
+func isOwnerMark(path string, value any) bool {
+	if key, ok := strings.CutPrefix(path, "metadata.annotations["); ok {
+		return object.IsDataMark(strings.TrimSuffix(key, "]"), value)
+	}
+	return isBelow(path, "metadata.ownerReferences")
 }
 
 func isBelow(path, parent string) bool {
