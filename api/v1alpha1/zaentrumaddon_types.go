@@ -331,6 +331,11 @@ type Installation struct {
 	// +listType=atomic
 	Sources []RevisionSource `json:"sources,omitempty"`
 
+	// RenderVersion identifies the rules by which the chart's schema and values are read. A revision keeps its rules
+	// across upgrades of zae.
+	// +optional
+	RenderVersion int32 `json:"renderVersion,omitempty"`
+
 	// KeptClaims lists the PVCs that stayed larger than the revision renders them, as NAME=SIZE with the rendered size.
 	// +optional
 	// +listType=atomic

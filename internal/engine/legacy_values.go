@@ -20,6 +20,7 @@ import (
 // different values checksum. An addon that is deployed with that checksum keeps it until its values change or those
 // fields affect its objects; otherwise upgrading zae would roll every pod and rerun every Job.
 func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, job worker.Job) (_ *worker.Result, err error) {
+	job.Legacy = r.isLegacy(archive)
 	if len(r.Workloads)+len(r.Jobs) > 0 {
 		if job.LegacyPlatform, err = values.LegacyPlatform(r.Platform); err != nil {
 			return nil, err

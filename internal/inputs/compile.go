@@ -8,7 +8,7 @@ import (
 	"math/big"
 	"slices"
 	"strconv"
-	"sync"
+	"strings"
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
@@ -24,24 +24,30 @@ type compiled struct {
 	index  index
 }
 
-// compile builds the validator from a rewritten schema, with references resolved and without $id, $schema or keywords
-// of other drafts. That way a chart can neither switch the dialect nor make the compiler load a URL.
+// compile builds the validator from a rewritten schema without $schema, so that a chart can neither switch the dialect
+// nor make the compiler load a URL. A draft-07 schema also loses $id and the keywords of other drafts.
 func compile(g *graph, m *meter) (*compiled, error) {
 	e := newEmitter(g, m)
-	definitions := make(map[string]any, len(e.tops))
-	for i, s := range e.tops {
-		definitions[topName(i)] = e.emit(s)
+	var doc any
+	root := document
+	if g.dialect == draft07 {
+		definitions := make(map[string]any, len(e.tops))
+		for i, s := range e.tops {
+			definitions[topName(i)] = e.emit(s)
+		}
+		doc, root = map[string]any{"definitions": definitions}, e.ref(g.root.target)
+	} else {
+		doc = e.emitInPlace(g.root.doc)
 	}
 	if len(e.refused) > 0 {
-		return nil, invalid(slices.Min(e.refused), "not a draft-07 schema")
+		return nil, e.notInDialect(slices.Min(e.refused))
 	}
-	doc := map[string]any{"definitions": definitions}
 	text, err := json.Marshal(doc)
 	if err != nil {
 		return nil, invalid("", "cannot be compiled").WithCause(err)
 	}
 	c := jsonschema.NewCompiler()
-	c.Draft = jsonschema.Draft7
+	c.Draft = g.dialect.draft
 	c.LoadURL = func(string) (io.ReadCloser, error) { return nil, errors.New("external references are not supported") }
 	c.AssertFormat = true
 	c.Formats = make(map[string]func(any) bool, len(e.visits))
@@ -52,18 +58,26 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	if err := c.AddResource(document, bytes.NewReader(text)); err != nil {
 		return nil, invalid("", "cannot be compiled").WithCause(err)
 	}
-	schema, err := c.Compile(e.ref(g.root.target))
+	schema, err := c.Compile(root)
 	if err != nil {
 		return nil, e.explain(doc, err)
 	}
 	out := &compiled{schema, index{}}
 	out.index.add(schema, false)
+	for _, s := range g.all { // these can be reachable only through a dynamic reference
+		if _, dynamic := s.src.str("$dynamicAnchor"); dynamic && g.dialect.modern {
+			if anchored, err := c.Compile(document + s.pointer()); err == nil {
+				out.index.add(anchored, false)
+			}
+		}
+	}
 	return out, nil
 }
 
 // emitter rewrites a schema as a flat list of definitions, inlining only unreferenced leaves. This keeps locations
 // short, which matters because the validator builds one for every error.
 type emitter struct {
+	graph   *graph
 	meter   *meter
 	tops    []*subschema
 	number  map[*subschema]int // position in tops
@@ -72,7 +86,7 @@ type emitter struct {
 }
 
 func newEmitter(g *graph, m *meter) *emitter {
-	e := &emitter{meter: m, number: map[*subschema]int{}, visits: map[string]*visit{}}
+	e := &emitter{graph: g, meter: m, number: map[*subschema]int{}, visits: map[string]*visit{}}
 	top := map[*subschema]bool{g.root.target: true}
 	for _, s := range g.all {
 		if s.target != s {
@@ -111,23 +125,12 @@ func (e *emitter) emit(s *subschema) any {
 		if !draft07Keywords[key] {
 			continue
 		}
-		field := s.src.fields[key]
-		switch key {
-		case "contentEncoding", "contentMediaType":
-			if field.kind == kindString {
-				continue // this validator enforces them, but Helm's does not
-			}
-		case "pattern":
-			if field.kind == kindString {
-				e.checkPattern(s, "/pattern", field.text)
-			}
-		case "patternProperties":
-			for _, k := range s.children[key] {
-				e.checkPattern(s, "/patternProperties/"+escape(k.key), k.key)
-			}
+		// This validator enforces the content keywords, but Helm's does not.
+		if isContent := key == "contentEncoding" || key == "contentMediaType"; !isContent || s.src.fields[key].kind != kindString {
+			out[key] = e.emitField(s, key)
 		}
-		out[key] = e.emitField(s, key)
 	}
+	e.checkPatterns(s)
 	e.emitVisit(s, out)
 	return out
 }
@@ -147,10 +150,18 @@ var draft07Keywords = func() map[string]bool {
 	return known
 }()
 
-// checkPattern rejects patterns that would make the compiler panic or hang.
-func (e *emitter) checkPattern(s *subschema, tail, pattern string) {
-	if err := e.meter.accept(pattern); err != nil {
-		e.refused = append(e.refused, displayPath(s.pointer()+tail)+": does not match the required format (format)")
+// checkPatterns rejects patterns that would make the compiler panic or hang.
+func (e *emitter) checkPatterns(s *subschema) {
+	check := func(tail, pattern string) {
+		if err := e.meter.accept(pattern); err != nil {
+			e.refused = append(e.refused, displayPath(s.pointer()+tail)+": does not match the required format (format)")
+		}
+	}
+	if pattern, ok := s.src.str("pattern"); ok {
+		check("/pattern", pattern)
+	}
+	for _, k := range s.children["patternProperties"] {
+		check("/patternProperties/"+escape(k.key), k.key)
 	}
 }
 
@@ -198,7 +209,10 @@ func (e *emitter) emitField(s *subschema, key string) any {
 }
 
 // counts are the keywords whose value the validator keeps as an int.
-var counts = map[string]bool{"minItems": true, "maxItems": true, "minLength": true, "maxLength": true, "minProperties": true, "maxProperties": true}
+var counts = map[string]bool{
+"minItems": true, "maxItems": true, "minLength": true, "maxLength": true, "minProperties": true, "maxProperties": true,
+"minContains": true, "maxContains": true,
+}
 
 // clamp prevents a count from overflowing an int.
 func clamp(n *node) any {
@@ -219,6 +233,9 @@ func (e *emitter) emitVisit(s *subschema, out map[string]any) {
 	if exists && !isString {
 		return // the meta-schema rejects it
 	}
+	if e.graph.dialect.modern {
+		text = ""
+	}
 	name := "zae-" + strconv.Itoa(len(e.visits))
 	e.visits[name] = e.meter.visit(s, text)
 	out["format"] = name
@@ -237,50 +254,46 @@ func (l exitHook) Compile(_ jsonschema.CompilerContext, schema map[string]any) (
 }
 
 // explain converts a compiler error to one with a location in the original file.
-func (e *emitter) explain(doc map[string]any, err error) *fault.Fault {
+func (e *emitter) explain(doc any, err error) *fault.Fault {
 	var verr *jsonschema.ValidationError
 	if !errors.As(err, &verr) {
 		return invalid("", "cannot be compiled").WithCause(err)
 	}
-	return notDraft07(doc, verr, e.placeOf)
-}
-
-// metaSchema is the draft-07 meta-schema, which is built into the validator.
-var metaSchema = sync.OnceValues(func() (*jsonschema.Schema, error) {
-	return jsonschema.NewCompiler().Compile(jsonschema.Draft7.URL())
-})
-
-// notDraft07 reports the first violation of the meta-schema. placeOf formats its location.
-func notDraft07(doc any, verr *jsonschema.ValidationError, placeOf func([]string) string) *fault.Fault {
-	meta, err := metaSchema()
+	meta, err := e.graph.dialect.meta()
 	if err != nil {
-		return invalid("", "not a draft-07 schema").WithCause(err)
+		return e.notInDialect("").WithCause(err)
 	}
 	_, empty := longest(doc)
 	r := reader{index{}, doc, empty}
 	r.index.add(meta, false)
-	m := &messages{pathOf: placeOf}
+	m := &messages{pathOf: e.placeOf}
 	m.collect(r.read(verr))
 	list := m.sorted()
 	if len(list) == 0 {
-		return invalid("", "not a draft-07 schema").WithCause(verr)
+		return e.notInDialect("").WithCause(verr)
 	}
-	return invalid(list[0], "not a draft-07 schema")
+	return e.notInDialect(list[0])
+}
+
+func (e *emitter) notInDialect(place string) *fault.Fault {
+	return invalid(place, "not a %s schema", e.graph.dialect.name)
 }
 
 // placeOf maps a location in the rewritten schema to a JSON pointer into the original.
 func (e *emitter) placeOf(location []string) string {
-	if len(location) < 2 {
-		return "#"
-	}
-	for i, s := range e.tops {
-		if topName(i) == location[1] {
-			place := s.pointer()
-			for _, token := range location[2:] {
-				place += "/" + escape(token)
-			}
-			return displayPath(place)
+	place := "#"
+	if e.graph.dialect == draft07 {
+		if len(location) < 2 {
+			return place
 		}
+		i, err := strconv.Atoi(strings.TrimPrefix(location[1], "s"))
+		if err != nil || i < 0 || i >= len(e.tops) {
+			return place
+		}
+		place, location = e.tops[i].pointer(), location[2:]
 	}
-	return "#"
+	for _, token := range location {
+		place += "/" + escape(token)
+	}
+	return displayPath(place)
 }

@@ -97,24 +97,31 @@ func (d *describer) conditions(v view, at []string) {
 				}
 			}
 		}
-		list := s.src.field("dependencies")
-		if list == nil {
-			continue
+		for _, keyword := range []string{"dependencies", "dependentRequired", "dependentSchemas"} {
+			d.dependencies(s, keyword, at)
 		}
-		for _, name := range list.keys {
-			if !d.spendOnConditions(0) {
-				return
+	}
+}
+
+// dependencies records the properties that the presence of another one makes required.
+func (d *describer) dependencies(s *subschema, keyword string, at []string) {
+	list := s.src.field(keyword)
+	if list == nil || (keyword != "dependencies" && !s.modern) {
+		return
+	}
+	for _, name := range list.keys {
+		if !d.spendOnConditions(0) {
+			return
+		}
+		given := condition{path: append(slices.Clone(at), name)}
+		for _, item := range list.fields[name].items {
+			if item.kind == kindString {
+				d.rule(append(slices.Clone(at), item.text), given)
 			}
-			given := condition{path: append(slices.Clone(at), name)}
-			for _, item := range list.fields[name].items {
-				if item.kind == kindString {
-					d.rule(append(slices.Clone(at), item.text), given)
-				}
-			}
 		}
-		for _, k := range s.children["dependencies"] {
-			d.require(d.view(k.sub), at, condition{path: append(slices.Clone(at), k.key)})
-		}
+	}
+	for _, k := range s.children[keyword] {
+		d.require(d.view(k.sub), at, condition{path: append(slices.Clone(at), k.key)})
 	}
 }
 

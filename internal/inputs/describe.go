@@ -97,7 +97,7 @@ func (d *describer) alternatives(v view) view {
 	visit = func(v view) {
 		for _, s := range v {
 			d.spend(0)
-			for _, keyword := range []string{"anyOf", "oneOf", "then", "else", "dependencies", "if"} {
+			for _, keyword := range []string{"anyOf", "oneOf", "then", "else", "dependencies", "dependentSchemas", "if"} {
 				for _, k := range s.children[keyword] {
 					if sub := k.sub.target; !seen[sub] {
 						seen[sub] = true

@@ -30,7 +30,7 @@ func (d *describer) listOf(v view, kind string) string {
 	var items []*subschema
 	for _, s := range v {
 		for _, k := range s.children["items"] {
-			if s.src.field("items").kind == kindArray {
+			if s.src.field("items").kind == kindArray || len(s.children["prefixItems"]) > 0 {
 				return "" // a tuple
 			}
 			items = append(items, k.sub)

@@ -41,6 +41,36 @@ type node struct {
 	fields map[string]*node // of an object
 }
 
+// object returns an object with one field, or none if value is nil.
+func object(key string, value *node) *node {
+	n := &node{kind: kindObject, fields: map[string]*node{}}
+	if value != nil {
+		n.set(key, value)
+	}
+	return n
+}
+
+func (n *node) set(key string, value *node) {
+	if n.fields[key] == nil {
+		n.keys = append(n.keys, key)
+	}
+	n.fields[key] = value
+}
+
+// without returns n, or a shallow copy that lacks the key.
+func (n *node) without(key string) *node {
+	if n.field(key) == nil {
+		return n
+	}
+	out := object("", nil)
+	for _, k := range n.keys {
+		if k != key {
+			out.set(k, n.fields[k])
+		}
+	}
+	return out
+}
+
 func (n *node) field(key string) *node {
 	if n == nil || n.kind != kindObject {
 		return nil

@@ -110,7 +110,7 @@ func (m *messages) collect(p *problem) {
 
 // wraps reports whether the problem only groups its causes.
 func (p *problem) wraps() bool {
-	return slices.Contains([]string{several, "$ref", "allOf", "then", "else"}, p.keyword)
+	return slices.Contains([]string{several, "$ref", "$recursiveRef", "$dynamicRef", "allOf", "then", "else"}, p.keyword)
 }
 
 // alternatives explains a failed anyOf or oneOf. If a type or discriminator rules out all branches but one, the user
@@ -219,6 +219,8 @@ func (p *problem) message() string {
 		return "must not contain duplicates (uniqueItems)"
 	case "minContains":
 		return "is missing a required item (contains)"
+	case "maxContains":
+		return "has too many matching items (maxContains)"
 	case "not":
 		return "matches a forbidden schema (not)"
 	case forbidden:

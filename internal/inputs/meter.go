@@ -88,7 +88,8 @@ func (m *meter) visit(s *subschema, format string) *visit {
 	if len(s.children["properties"])+len(s.children["additionalProperties"])+len(s.children["items"])+len(s.children["additionalItems"]) > 0 {
 		v.each++
 	}
-	for _, keyword := range []string{"const", "enum", "required", "dependencies", "pattern"} {
+	v.each += len(s.children["unevaluatedProperties"]) + len(s.children["unevaluatedItems"]) + min(len(s.children["prefixItems"]), 1)
+	for _, keyword := range []string{"const", "enum", "required", "dependencies", "dependentRequired", "pattern"} {
 		nodes, bytes := s.src.field(keyword).bulk()
 		v.fixed += nodes + bytes/perByte
 	}

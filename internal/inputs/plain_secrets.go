@@ -174,7 +174,7 @@ func (w *secretFinder) apply(v any, schemas []*subschema) view {
 			}
 		}
 		object, _ := v.(map[string]any)
-		for _, k := range s.children["dependencies"] {
+		for _, k := range slices.Concat(s.children["dependencies"], s.children["dependentSchemas"]) {
 			if _, exists := object[k.key]; exists {
 				visit(k.sub)
 			}
@@ -207,7 +207,20 @@ func (w *secretFinder) property(all view, key string) []*subschema {
 			}
 		}
 	}
-	return out
+	return orUnevaluated(out, all, "unevaluatedProperties")
+}
+
+// orUnevaluated returns found or, if it is empty, the schemas for a key or item that no other keyword covers.
+func orUnevaluated(found []*subschema, all view, keyword string) []*subschema {
+	if len(found) > 0 {
+		return found
+	}
+	for _, s := range all {
+		for _, k := range s.children[keyword] {
+			found = append(found, k.sub)
+		}
+	}
+	return found
 }
 
 // item returns the schemas for a list's item.
@@ -216,6 +229,8 @@ func (w *secretFinder) item(all view, i int) []*subschema {
 	for _, s := range all {
 		items := s.children["items"]
 		switch list := s.src.field("items"); {
+		case i < len(s.children["prefixItems"]):
+			out = append(out, s.children["prefixItems"][i].sub)
 		case list == nil:
 		case list.kind != kindArray:
 			for _, k := range items {
@@ -229,7 +244,7 @@ func (w *secretFinder) item(all view, i int) []*subschema {
 			}
 		}
 	}
-	return out
+	return orUnevaluated(out, all, "unevaluatedItems")
 }
 
 func (w *secretFinder) named(s *subschema) map[string]*subschema {

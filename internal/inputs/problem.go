@@ -14,7 +14,7 @@ import (
 // problem is a validation failure. The validator's messages quote values, so they are ignored, and the details are
 // recomputed from the schema and the values.
 type problem struct {
-	keyword string             // a draft-07 keyword, or one of the constants below
+	keyword string             // a keyword, or one of the constants below
 	schema  *jsonschema.Schema // the schema that contains the keyword
 	at      []string           // location in the values
 	names   []string           // missing or unexpected properties
@@ -64,7 +64,13 @@ func (x index) add(s *jsonschema.Schema, names bool) {
 	for _, sub := range s.Dependencies {
 		addAny(sub)
 	}
-	for _, v := range []any{s.Ref, s.AllOf, s.AnyOf, s.OneOf, s.If, s.Then, s.Else, s.Contains, s.AdditionalProperties, s.Items, s.AdditionalItems} {
+	for _, sub := range s.DependentSchemas {
+		addAny(sub)
+	}
+	for _, v := range []any{
+		s.Ref, s.RecursiveRef, s.DynamicRef, s.AllOf, s.AnyOf, s.OneOf, s.If, s.Then, s.Else, s.Contains,
+		s.AdditionalProperties, s.UnevaluatedProperties, s.Items, s.Items2020, s.PrefixItems, s.AdditionalItems, s.UnevaluatedItems,
+	} {
 		addAny(v)
 	}
 	x.add(s.PropertyNames, true)
@@ -140,7 +146,7 @@ func (r *reader) read(e *jsonschema.ValidationError) *problem {
 	case "additionalProperties":
 		object, _ := r.value(p.at).(map[string]any)
 		p.names = unknown(object, found.schema)
-	case "dependencies":
+	case "dependencies", "dependentRequired":
 		p.dependency(keyword)
 	case "minContains":
 		return p
@@ -157,6 +163,9 @@ func (p *problem) dependency(keyword []string) {
 		return
 	}
 	names, _ := p.schema.Dependencies[keyword[1]].([]string)
+	if p.keyword == "dependentRequired" {
+		p.keyword, names = "dependencies", p.schema.DependentRequired[keyword[1]]
+	}
 	if i, err := strconv.Atoi(keyword[2]); err == nil && i >= 0 && i < len(names) {
 		p.because, p.names = keyword[1], names[i:i+1]
 	}
@@ -253,16 +262,16 @@ func stepsOf(keywords []string) []step {
 		case "patternProperties":
 			i++
 			out = append(out, step{})
-		case "items":
+		case "items", "prefixItems":
 			if i+1 < len(keywords) {
 				if _, err := strconv.Atoi(keywords[i+1]); err == nil {
 					i++
 				}
 			}
 			out = append(out, step{})
-		case "additionalProperties", "additionalItems", "contains", "propertyNames":
+		case "additionalProperties", "additionalItems", "unevaluatedProperties", "unevaluatedItems", "contains", "propertyNames":
 			out = append(out, step{})
-		case "dependencies", "allOf", "anyOf", "oneOf":
+		case "dependencies", "dependentSchemas", "allOf", "anyOf", "oneOf":
 			i++
 		}
 	}

@@ -28,18 +28,34 @@ type Schema struct {
 	meter *meter
 }
 
-// Parse reads a schema as draft-07, regardless of $schema. Empty input is a schema without inputs.
+// Parse reads a schema in the dialect that it declares, and as draft-07 by default. Empty input is a schema without
+// inputs.
 func Parse(schema []byte) (*Schema, error) {
-	return load(schema, true)
+	return load(schema, nil, true)
+}
+
+// ParseDraft07 is Parse, but ignores $schema.
+func ParseDraft07(schema []byte) (*Schema, error) {
+	return load(schema, draft07, true)
+}
+
+// IsDraft07 reports whether Parse and ParseDraft07 read a schema alike.
+func IsDraft07(schema []byte) bool {
+	var declared struct {
+		URI string `json:"$schema"`
+	}
+	_ = json.Unmarshal(schema, &declared) // both report an invalid schema
+	d, _ := dialectOf(object("$schema", &node{kind: kindString, text: declared.URI}))
+	return d == draft07
 }
 
 // Describe is a cheaper Parse for listing inputs, groups and warnings. It skips compilation, so it may miss errors in
 // the schema, and Validate on the result allows everything.
 func Describe(schema []byte) (*Schema, error) {
-	return load(schema, false)
+	return load(schema, nil, false)
 }
 
-func load(schema []byte, validate bool) (s *Schema, err error) {
+func load(schema []byte, as *dialect, validate bool) (s *Schema, err error) {
 	if len(schema) > MaxSchemaBytes {
 		return nil, invalid("", "%d bytes is over the limit of %d KiB", len(schema), MaxSchemaBytes>>10)
 	}
@@ -55,7 +71,7 @@ func load(schema []byte, validate bool) (s *Schema, err error) {
 	if err != nil {
 		return nil, err
 	}
-	g, err := resolve(doc)
+	g, err := resolve(doc, as)
 	if err != nil {
 		return nil, err
 	}
@@ -65,6 +81,9 @@ func load(schema []byte, validate bool) (s *Schema, err error) {
 		if compiled, err = compile(g, m); err != nil {
 			return nil, err
 		}
+	}
+	if g, err = g.includeSubcharts(); err != nil {
+		return nil, err
 	}
 	d := newDescriber()
 	root := d.view(g.root)
@@ -80,7 +99,7 @@ func load(schema []byte, validate bool) (s *Schema, err error) {
 		groups:           d.groups,
 		allowsExtra:      d.allowsExtra,
 		requiredGroups:   d.requiredGroups,
-		warnings:         warn(g, root, d.inputs),
+		warnings:         warn(doc, g, root, d.inputs),
 		declaresPlatform: root.declares(v1alpha1.PlatformKey),
 		meter:            m,
 	}, nil

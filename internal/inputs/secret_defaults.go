@@ -15,7 +15,10 @@ func WithoutSecretDefaults(schema []byte) []byte {
 	if err != nil {
 		return schema
 	}
-	g, err := resolve(doc)
+	g, err := resolve(doc, nil)
+	if err == nil {
+		g, err = g.includeSubcharts()
+	}
 	if err != nil {
 		return schema
 	}

@@ -1,7 +1,6 @@
 package inputs
 
 import (
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,14 +16,16 @@ const maxInPlace = 100
 // subschema is one schema inside the document: an object or a boolean.
 type subschema struct {
 	doc      *node      // as written
-	src      *node      // the effective schema; differs from doc only as described in besideRef
+	src      *node      // the effective schema; differs from doc only if it has a $ref
 	parent   *subschema // the enclosing schema, or the base of the $ref that found it
 	tail     string     // JSON pointer relative to parent
 	base     *subschema // the nearest schema with an $id, which # refers to
 	target   *subschema // the end of its $ref chain, or itself
 	children map[string][]child
-	named    map[string]*subschema // anchors ("$id": "#name"); set only on a schema that # refers to
+	named    map[string]*subschema // anchors; set only on a schema that # refers to
+	uri      string                // set only on a schema that # refers to
 
+	modern bool // see dialect
 	ignored bool // a sibling of $ref: has no effect, but must be valid
 	secrets bool // contains writeOnly at any depth
 }
@@ -77,18 +78,24 @@ var keywords = map[string]shape{
 }
 
 // inPlace are the keywords whose schemas apply to the same value as the schema they are in.
-var inPlace = []string{"allOf", "anyOf", "oneOf", "not", "if", "then", "else", "dependencies"}
+var inPlace = []string{"allOf", "anyOf", "oneOf", "not", "if", "then", "else", "dependencies", "dependentSchemas"}
 
 // graph holds a document's schemas with their references resolved.
 type graph struct {
-	root  *subschema
-	all   []*subschema
-	bySrc map[*node]*subschema
+	dialect   *dialect
+	root      *subschema
+	all       []*subschema
+	bySrc     map[*node]*subschema
+	resources map[string]*subschema // by URI
 }
 
-// resolve builds the graph for a document. External references are an error.
-func resolve(doc *node) (*graph, error) {
-	g := &graph{bySrc: map[*node]*subschema{}}
+// resolve builds the graph for a document, in the dialect that it declares if d is nil. External references are an
+// error.
+func resolve(doc *node, d *dialect) (*graph, error) {
+	if d == nil {
+		d, _ = dialectOf(doc)
+	}
+	g := &graph{dialect: d, bySrc: map[*node]*subschema{}, resources: map[string]*subschema{}}
 	root, err := g.add(doc, nil, nil, "#")
 	if err != nil {
 		return nil, err
@@ -122,9 +129,17 @@ func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, 
 	s := &subschema{doc: n, src: n, parent: parent, tail: tail, base: base, children: map[string][]child{}}
 	g.all = append(g.all, s)
 	g.bySrc[n] = s
+	if g.dialect.modern {
+		s.modern, s.src = true, n.without("$ref")
+		g.identify(s)
+		if err := g.addAllChildren(s); err != nil {
+			return nil, err
+		}
+		return s, g.addModernRefs(s)
+	}
 	if n.field("$ref") != nil {
 		if base == nil {
-			s.base = s
+			g.addResource(s, "")
 		}
 		if err := g.addRefSiblings(s); err != nil {
 			return nil, err
@@ -134,27 +149,14 @@ func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, 
 		}
 		return s, g.addAllChildren(s)
 	}
-	id, _ := n.str("$id")
-	name, isName := strings.CutPrefix(id, "#")
-	if base == nil || (id != "" && !isName) {
-		s.base, s.named = s, map[string]*subschema{}
-	}
-	if isName {
-		s.base.named[name] = s
-	}
+	g.identify(s)
 	return s, g.addAllChildren(s)
 }
 
 // addRefSiblings adds the keywords next to a $ref, so that they are checked against the meta-schema as in Helm.
 // References inside them are not followed.
 func (g *graph) addRefSiblings(s *subschema) error {
-	rest := &node{kind: kindObject, fields: map[string]*node{}}
-	for _, key := range s.doc.keys {
-		if key != "$ref" {
-			rest.keys = append(rest.keys, key)
-			rest.fields[key] = s.doc.fields[key]
-		}
-	}
+	rest := s.doc.without("$ref")
 	if len(rest.keys) == 0 {
 		return nil
 	}
@@ -178,7 +180,7 @@ func tooMany() error { return invalid("", "more than %d subschemas", maxSubschem
 
 func (g *graph) addAllChildren(s *subschema) error {
 	for _, key := range s.src.keys {
-		shape, ok := keywords[key]
+		shape, ok := g.dialect.keywords[key]
 		if !ok {
 			continue
 		}
@@ -196,9 +198,9 @@ func besideRef(n *node) *node {
 	if fixed == nil {
 		return n
 	}
-	ref := &node{kind: kindObject, keys: []string{"$ref"}, fields: map[string]*node{"$ref": n.fields["$ref"]}}
-	all := &node{kind: kindArray, items: []*node{ref}}
-	return &node{kind: kindObject, keys: []string{"const", "allOf"}, fields: map[string]*node{"const": fixed, "allOf": all}}
+	out := object("const", fixed)
+	out.set("allOf", &node{kind: kindArray, items: []*node{object("$ref", n.fields["$ref"])}})
+	return out
 }
 
 func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) error {
@@ -232,99 +234,6 @@ func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) 
 		}
 	case shape == one || shape == oneOrList:
 		return put("", n, "")
-	}
-	return nil
-}
-
-// follow resolves one step of a $ref.
-func (g *graph) follow(s *subschema) error {
-	s.target = s
-	field := s.src.field("$ref")
-	if field == nil {
-		return nil
-	}
-	if field.kind != kindString {
-		return invalid(displayPath(s.pointer()), "$ref is not a string")
-	}
-	fragment, local := strings.CutPrefix(field.text, "#")
-	if !local {
-		return invalid(displayPath(s.pointer()), "$ref to an external document is not supported").
-			WithHint("move the schema into this file and refer to it as #/definitions/NAME")
-	}
-	fragment, err := url.PathUnescape(fragment)
-	if err != nil {
-		return invalid(displayPath(s.pointer()), "$ref is not a valid reference")
-	}
-	to, ok := s.base.doc, true
-	switch {
-	case fragment == "":
-	case strings.HasPrefix(fragment, "/"):
-		to, ok = walk(to, fragment)
-	default:
-		named, found := s.base.named[fragment]
-		if found {
-			to = named.doc
-		}
-		ok = found
-	}
-	if !ok {
-		return invalid(displayPath(s.pointer()), "$ref target not found")
-	}
-	if to.kind != kindObject && to.kind != kindBool {
-		return invalid(displayPath(s.pointer()), "$ref target is not a schema")
-	}
-	target, known := g.bySrc[to]
-	if !known {
-		if target, err = g.add(to, s.base, s.base, fragment); err != nil {
-			return err
-		}
-	}
-	if target == s {
-		return invalid(displayPath(s.pointer()), "circular $ref")
-	}
-	s.target = target
-	return nil
-}
-
-// walk follows a JSON pointer.
-func walk(n *node, pointer string) (*node, bool) {
-	for _, token := range strings.Split(pointer, "/")[1:] {
-		token = strings.ReplaceAll(strings.ReplaceAll(token, "~1", "/"), "~0", "~")
-		switch n.kind {
-		case kindObject:
-			next, ok := n.fields[token]
-			if !ok {
-				return nil, false
-			}
-			n = next
-		case kindArray:
-			i, err := strconv.Atoi(token)
-			if err != nil || i < 0 || i >= len(n.items) {
-				return nil, false
-			}
-			n = n.items[i]
-		default:
-			return nil, false
-		}
-	}
-	return n, true
-}
-
-// collapseRefs points every schema in a $ref chain at its final target.
-func (s *subschema) collapseRefs() error {
-	var chain []*subschema
-	seen := map[*subschema]bool{}
-	at := s
-	for at.target != at {
-		if seen[at] {
-			return invalid(displayPath(s.pointer()), "circular $ref")
-		}
-		seen[at] = true
-		chain = append(chain, at)
-		at = at.target
-	}
-	for _, link := range chain {
-		link.target = at
 	}
 	return nil
 }
@@ -377,7 +286,7 @@ func (g *graph) markSecrets() {
 			queue = append(queue, s)
 		}
 		for keyword, children := range s.children {
-			if keyword == "definitions" {
+			if keyword == "definitions" || keyword == "$defs" {
 				continue
 			}
 			for _, k := range children {
@@ -385,11 +294,12 @@ func (g *graph) markSecrets() {
 			}
 		}
 	}
+	done := map[*subschema]bool{}
 	for len(queue) > 0 {
 		s := queue[0]
 		queue = queue[1:]
-		if !s.secrets {
-			s.secrets = true
+		if !done[s] {
+			done[s], s.secrets = true, true
 			queue = append(queue, parents[s]...)
 		}
 	}

@@ -1,8 +1,6 @@
 package inputs
 
 import (
-	"strings"
-
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -19,8 +17,6 @@ func (w Warning) String() string { return w.Place + ": " + w.What }
 // maxSecretPath is the maximum length of a secret input's path.
 const maxSecretPath = 250
 
-const draft07 = "json-schema.org/draft-07/schema"
-
 // Warnings returns a copy of the warnings for the chart's author.
 func (s *Schema) Warnings() []Warning {
 	if s == nil {
@@ -29,14 +25,11 @@ func (s *Schema) Warnings() []Warning {
 	return append([]Warning(nil), s.warnings...)
 }
 
-func warn(g *graph, root view, inputs []Input) []Warning {
+func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 	var out []Warning
 	add := func(place, what, fix string) { out = append(out, Warning{displayPath(place), what, fix}) }
-	if dialect, ok := g.root.src.str("$schema"); ok {
-		name := strings.TrimSuffix(strings.TrimPrefix(strings.TrimPrefix(dialect, "https://"), "http://"), "#")
-		if name != draft07 {
-			add("#/$schema", "is ignored: the schema is always read as draft-07", `write "http://json-schema.org/draft-07/schema#"`)
-		}
+	if _, known := dialectOf(doc); !known {
+		add("#/$schema", "names no known dialect, so the schema is read as draft-07", `write "http://json-schema.org/draft-07/schema#"`)
 	}
 	if root.closed() && !root.declares(v1alpha1.PlatformKey) {
 		add("#/additionalProperties", "Helm will reject the zaentrum values, although the operator exempts them from validation",
@@ -45,7 +38,7 @@ func warn(g *graph, root view, inputs []Input) []Warning {
 	for _, s := range g.all {
 		if s.doc.field("$ref") != nil {
 			for _, keyword := range []string{"writeOnly", GenerateKeyword} {
-				if s.doc.field(keyword) != nil {
+				if s.doc.field(keyword) != nil && (s.target != s || s.src.field(keyword) == nil) {
 					add(s.pointer()+"/"+keyword, "is ignored next to $ref in draft-07", `move it to the referenced schema, or wrap the $ref: "allOf": [{"$ref": …}]`)
 				}
 			}

@@ -159,7 +159,7 @@ func fixes() map[string][]step {
 			one("templates/worker.yaml", "  name: shared-pvc-index\nspec:\n", "  name: shared-pvc-index\nspec:\n  strategy: {type: Recreate}\n"),
 		},
 		"schema-dialect": {
-			one(schema, "https://json-schema.org/draft/2020-12/schema", "http://json-schema.org/draft-07/schema#"),
+			one(schema, "http://json-schema.org/schema#", "http://json-schema.org/draft-07/schema#"),
 			one(schema, `"properties": {`, `"properties": { "zaentrum": { "type": "object" },`),
 		},
 		"port-mismatch": {

@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,8 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"sync"
+	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -30,16 +33,18 @@ func (e *DecodeError) Error() string {
 
 const (
 	maxDepth   = 100       // the Kubernetes API server also rejects deeper nesting
+	maxTagColumn = 1000 // finding a column is linear, and a JSON document can be one long line
 	maxAliases = 1_000_000 // nodes after alias expansion, per document
 )
 
 // Decode parses the non-empty documents of a YAML stream, in order.
 //
 // Conflicting duplicate keys, non-scalar keys, excessive aliasing and values that JSON cannot represent are errors. As
-// in Kubernetes, unquoted on, off, yes, no, y and n are booleans, but keys stay strings as written. Integers that fit
+// in Kubernetes, untagged and unquoted on, off, yes, no, y and n are booleans, but keys stay strings as written. Integers that fit
 // are int64; other numbers are float64.
 func Decode(text []byte) ([]any, error) {
 	dec := yaml.NewDecoder(strings.NewReader(string(text)))
+	lines := sync.OnceValue(func() []string { return strings.Split(string(text), "\n") })
 	var docs []any
 	for {
 		var node yaml.Node
@@ -50,6 +55,9 @@ func Decode(text []byte) ([]any, error) {
 		if err != nil {
 			return nil, syntaxError(err)
 		}
+		if bytes.Contains(text, []byte("! ")) {
+			restoreStringTags(&node, lines())
+		}
 		budget := maxAliases
 		v, err := convert(&node, 0, &budget)
 		if err != nil {
@@ -58,6 +66,24 @@ func Decode(text []byte) ([]any, error) {
 		if v != nil {
 			docs = append(docs, v)
 		}
+	}
+}
+
+// restoreStringTags tags the scalars that are written with the non-specific tag !, which the parser drops, as strings.
+func restoreStringTags(n *yaml.Node, lines []string) {
+	for _, child := range n.Content {
+		restoreStringTags(child, lines)
+	}
+	if n.Kind != yaml.ScalarNode || n.Style != 0 || n.Line > len(lines) || n.Column > maxTagColumn {
+		return
+	}
+	rest := lines[n.Line-1]
+	for range n.Column - 1 {
+		_, size := utf8.DecodeRuneInString(rest)
+		rest = rest[size:]
+	}
+	if strings.HasPrefix(strings.TrimPrefix(rest, "&"+n.Anchor+" "), "! ") {
+		n.Tag, n.Style = "!!str", yaml.TaggedStyle
 	}
 }
 
@@ -169,7 +195,7 @@ func merge(out map[string]any, n *yaml.Node, depth int, budget *int) error {
 }
 
 func convertScalar(n *yaml.Node) (any, error) {
-	plain := n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle) == 0
+	plain := n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle|yaml.TaggedStyle) == 0
 	if plain && n.Tag == "!!str" {
 		switch n.Value {
 		case "y", "Y", "yes", "Yes", "YES", "on", "On", "ON":

@@ -3,6 +3,7 @@ package render
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"helm.sh/helm/v3/pkg/chartutil"
@@ -35,8 +36,13 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 	if root, err = filepath.Abs(filepath.Join(dir, filepath.Base(filepath.FromSlash(name)))); err != nil {
 		return fail(err)
 	}
+	// Helm 3 cannot lint templates that call Helm 4's functions.
+	needsHelm4 := slices.ContainsFunc(files, func(f chart.File) bool {
+		_, calls := rewriteCalls(f.Data)
+		return calls
+	})
 	for _, f := range files {
-		if filepath.Base(f.Name) == "values.schema.json" {
+		if filepath.Base(f.Name) == "values.schema.json" || (needsHelm4 && strings.Contains("/"+f.Name, "/templates/")) {
 			continue
 		}
 		to := filepath.Join(root, filepath.FromSlash(f.Name))

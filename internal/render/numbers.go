@@ -16,7 +16,7 @@ const (
 	smallAsFloat = 1e6
 	// noneAsFloat is for charts that were written for earlier zae versions and use gt .n 1 or printf "%d".
 	noneAsFloat = 0
-	// allAsFloat is for charts that work around Helm's exponents with printf "%.0f".
+	// allAsFloat is Helm's behavior, for charts that compare a large number with a small one or use printf "%.0f".
 	allAsFloat = math.MaxFloat64
 )
 
@@ -38,7 +38,11 @@ func executeWithNumbers(in Input) output {
 	var best output
 	var tried []int
 	fewest := math.MaxInt
-	for _, limit := range []float64{smallAsFloat, noneAsFloat, allAsFloat} {
+	limits := []float64{smallAsFloat, allAsFloat, noneAsFloat}
+	if in.Legacy {
+		limits = []float64{smallAsFloat, noneAsFloat, allAsFloat}
+	}
+	for _, limit := range limits {
 		out := output{chart: cloneChart(in.Chart.Helm()), values: layers.CloneTree(in.Values)}
 		if out.err = prepareValues(out.chart, out.values); out.err != nil {
 			return out

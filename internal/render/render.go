@@ -44,6 +44,8 @@ type Input struct {
 	// Verbatim appends the original message to template errors. It can quote any value, so set it only when the values
 	// hold no secrets.
 	Verbatim bool
+	// Legacy reads subchart schemas as draft-07, and tries integers before floats, as earlier releases did.
+	Legacy bool
 	// MaxOutput overrides the default limit on the total output, in bytes.
 	MaxOutput int
 	// Warn, if set, receives the warnings of a successful Render before it returns.
@@ -149,9 +151,9 @@ func renderFiles(in Input) (output, []string) {
 	return out, nil
 }
 
-// execute runs Helm's engine. Templates can modify values.
+// execute runs Helm's engine. It modifies h, and templates can modify values.
 func execute(h *helmchart.Chart, name, namespace string, values map[string]any) (map[string]string, error) {
-	return engine.Engine{}.Render(h, chartutil.Values{
+	top := chartutil.Values{
 		"Chart":        h.Metadata,
 		"Capabilities": capabilities(),
 		"Release": map[string]any{
@@ -163,7 +165,11 @@ func execute(h *helmchart.Chart, name, namespace string, values map[string]any) 
 			"Service":   "Helm",
 		},
 		"Values": chartutil.Values(values),
-	})
+	}
+	if rewriteHelm4Calls(h) {
+		return engine.RenderWithClientProvider(h, top, functionsClient{})
+	}
+	return engine.Engine{}.Render(h, top)
 }
 
 // prepareValues resolves dependencies and adds the enabled subcharts' defaults to values. It modifies h and values.

@@ -18,25 +18,29 @@ func Validate(in Input, schema *inputs.Schema) []string {
 	if err := prepareValues(h, values); err != nil {
 		return []string{errorLocation(err, h)}
 	}
-	found := append(schema.Validate(values), validateSubcharts(h, values, h.Name()+"/", "")...)
+	parse := inputs.Parse
+	if in.Legacy {
+		parse = inputs.ParseDraft07
+	}
+	found := append(schema.Validate(values), validateSubcharts(parse, h, values, h.Name()+"/", "")...)
 	slices.Sort(found)
 	return slices.Compact(found)
 }
 
 // validateSubcharts validates the subcharts of h. at is the path of h's values, ending in a dot.
-func validateSubcharts(h *helmchart.Chart, values map[string]any, prefix, at string) []string {
+func validateSubcharts(parse func([]byte) (*inputs.Schema, error), h *helmchart.Chart, values map[string]any, prefix, at string) []string {
 	var found []string
 	for _, sub := range h.Dependencies() {
 		tree, ok := values[sub.Name()].(map[string]any)
 		if !ok {
 			continue // coalesce has already rejected other types
 		}
-		schema, err := inputs.Parse(sub.Schema)
+		schema, err := parse(sub.Schema)
 		if err != nil {
 			found = append(found, printable(strings.TrimPrefix(sub.ChartFullPath(), prefix))+"/"+err.Error())
 		}
 		found = append(found, schema.ValidateAt(at+sub.Name(), tree)...)
-		found = append(found, validateSubcharts(sub, tree, prefix, at+sub.Name()+".")...)
+		found = append(found, validateSubcharts(parse, sub, tree, prefix, at+sub.Name()+".")...)
 	}
 	return found
 }

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -26,7 +25,8 @@ type Chart struct {
 	Type       string
 	// CRDs are the sorted paths under crds/ in the chart and its subcharts.
 	CRDs []string
-	// Schema is values.schema.json, or nil if it is missing or too large.
+	// Schema is values.schema.json with the subchart schemas that have secret or generated inputs, or nil if it is
+	// missing or too large.
 	Schema []byte
 	// SchemaError explains why the schema is unusable.
 	SchemaError string
@@ -38,6 +38,8 @@ type Chart struct {
 	SchemaWarnings []inputs.Warning
 	// KubeVersion is the constraint in Chart.yaml.
 	KubeVersion string
+	// Legacy is the chart as Job.Legacy reads it, if that differs.
+	Legacy *Chart
 }
 
 // Job holds the values and options of one render.
@@ -58,6 +60,9 @@ type Job struct {
 	Texts bool
 	// SkipSchema renders without validating the values against the schema.
 	SkipSchema bool
+	// Legacy applies the rules of earlier releases, and notes where the current ones differ: every schema is draft-07,
+	// subcharts have no inputs, and integers are tried before floats.
+	Legacy bool
 	// LegacyPlatform, if set, is .Values.zaentrum as earlier zae versions computed it. It is used for
 	// Result.LegacyChecksum.
 	LegacyPlatform map[string]any
@@ -120,32 +125,17 @@ const (
 	MaxNodes   = 100_000
 )
 
-// loaded is a chart with its compiled schema.
-type loaded struct {
-	chart     *chart.Chart
-	schema    *inputs.Schema // nil when it cannot be used
-	schemaErr error
-	defaults  func() map[string]any // includes subchart defaults
-}
-
-func load(a *chart.Archive) (*loaded, error) {
-	c, err := chart.Load(a)
-	if err != nil {
-		return nil, err
-	}
-	l := &loaded{chart: c, defaults: sync.OnceValue(func() map[string]any { return render.Defaults(c) })}
-	l.schema, l.schemaErr = inputs.Parse(c.Schema)
-	return l, nil
-}
-
 func (l *loaded) describe() *Chart {
 	c := l.chart
 	out := &Chart{Facts: truncateMetadata(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
 	out.KubeVersion = truncate(c.Helm().Metadata.KubeVersion)
 	out.ValuesOutline = values.Outline(l.defaults())
 	out.CRDs = out.CRDs[:min(len(out.CRDs), maxListed)]
-	if len(c.Schema) <= inputs.MaxSchemaBytes {
-		out.Schema = c.Schema
+	if len(l.schemaText) <= inputs.MaxSchemaBytes {
+		out.Schema = l.schemaText
+	}
+	if l.legacy != nil {
+		out.Legacy = l.legacy.describe()
 	}
 	if l.schemaErr != nil {
 		out.SchemaError = l.schemaErr.Error()
@@ -189,6 +179,9 @@ func (c *Chart) weight() int {
 	for k, v := range c.Facts.Annotations {
 		n += len(k) + len(v)
 	}
+	if c.Legacy != nil {
+		n += c.Legacy.weight()
+	}
 	return n + 512*len(c.Inputs) + 128*len(c.SchemaWarnings)
 }
 
@@ -207,6 +200,9 @@ func (l *loaded) helmLint(root string, j Job) []render.HelmFinding {
 // render merges, validates and renders. If twice is set, it also checks for nondeterminism and secret-derived data. It
 // stops trying decoys (see Taint) once the job has used the CPU time given by spend.
 func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Duration) *Result {
+	if j.Legacy && l.legacy != nil {
+		l = l.legacy
+	}
 	until := cpuTime() + spend
 	layers := l.layers(j)
 	merged := layers.Merged()
@@ -216,22 +212,18 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 		legacy[v1alpha1.PlatformKey] = j.LegacyPlatform
 		out.LegacyChecksum = values.Checksum(legacy)
 	}
-	in := render.Input{Chart: l.chart, Name: j.Name, Namespace: j.Namespace, Values: merged, PlainValues: j.Spec, Verbatim: j.Verbatim}
-	if l.schemaErr != nil {
-		out.ValuesErrors = append(out.ValuesErrors, l.schemaErr.Error())
-	} else {
+	in := render.Input{Chart: l.chart, Name: j.Name, Namespace: j.Namespace, Values: merged, PlainValues: j.Spec, Verbatim: j.Verbatim, Legacy: j.Legacy}
+	if l.schemaErr == nil {
 		out.Inputs = l.schema.States(l.defaults(), layers.Lookup())
-		out.ValuesErrors = l.plainSecretErrors(j.Spec)
-		if !j.SkipSchema {
-			out.ValuesErrors = append(out.ValuesErrors, render.Validate(in, l.schema)...)
-		}
 	}
+	out.ValuesErrors = l.validate(j, in)
 	switch {
 	case len(out.ValuesErrors) > 0 || j.ValidateOnly:
 	case j.Texts:
 		out.Texts, out.ValuesErrors = render.Texts(ctx, in)
 	default:
 		l.objects(ctx, in, out, twice)
+		out.Notes = append(out.Notes, l.nextChangeNotes(j, in)...)
 		if twice && j.Taint && len(out.ValuesErrors) == 0 {
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), until)
 		}
@@ -290,15 +282,6 @@ func nodes(v any) int {
 		}
 	}
 	return n
-}
-
-// plainSecretErrors reports secret inputs that are set in spec.values.
-func (l *loaded) plainSecretErrors(spec map[string]any) []string {
-	var out []string
-	for _, path := range l.schema.PlainSecrets(spec) {
-		out = append(out, path+": is a secret; remove it from values and pass it with --set-secret or valuesFrom")
-	}
-	return out
 }
 
 // Direct renders in the current process, without isolation. Tests and benchmarks compare it with Pool.

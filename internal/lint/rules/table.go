@@ -22,13 +22,13 @@ func Rules() []Rule {
 
 		// The schema.
 		{
-			ID: "schema-invalid", Title: "the schema is valid draft-07 with local references", Severity: Error, Fixed: true,
+			ID: "schema-invalid", Title: "the schema is valid and has only local references", Severity: Error, Fixed: true,
 			Why: "A chart with an invalid schema cannot be installed. References to files and URLs are never fetched.",
 			Fix: "Correct values.schema.json at the reported location.",
 		},
 		{
-			ID: "schema-dialect", Title: "the schema declares draft-07", Severity: Warning,
-			Why: "zae always reads the schema as draft-07, while Helm uses the declared dialect.",
+			ID: "schema-dialect", Title: "the schema declares a known dialect", Severity: Warning,
+			Why: "zae reads a schema with an unknown $schema as draft-07, while Helm may use another dialect or refuse it.",
 			Fix: `Set "$schema": "http://json-schema.org/draft-07/schema#".`,
 		},
 		{

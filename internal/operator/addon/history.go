@@ -34,6 +34,9 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation,
 			ChangedBy: truncate(redact.Printable(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
 		}
+		if !isLegacy(a, o.applied.Digest) {
+			revision.RenderVersion = renderVersion
+		}
 		if o.plan != nil {
 			revision.ChartVersion = truncate(redact.Printable(o.plan.Chart.Version), maxChartText)
 		}

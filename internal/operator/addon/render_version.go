@@ -1,0 +1,25 @@
+package addon
+
+import (
+	"slices"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// renderVersion is recorded in each new revision. Those of earlier releases have none.
+const renderVersion = 1
+
+// isLegacy reports whether an earlier release deployed the addon's spec with this chart archive. Such a revision is
+// still rendered by that release's rules, also after a rollback, so that upgrading zae neither blocks it nor rolls its
+// pods.
+func isLegacy(a *v1alpha1.ZaentrumAddon, digest string) bool {
+	history := a.Status.History
+	if len(history) == 0 {
+		return a.Status.LastAppliedChart != nil && a.Status.LastAppliedChart.Digest == digest
+	}
+	i := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool {
+		sameValues := revision.HasValues(a.Spec.Values) || (!revision.ValuesKnown() && revision.Generation == a.Generation)
+		return revision.Chart.Digest == digest && slices.Equal(revision.ValuesFrom, a.Spec.ValuesFrom) && sameValues
+	})
+	return i >= 0 && history[i].RenderVersion == 0
+}
