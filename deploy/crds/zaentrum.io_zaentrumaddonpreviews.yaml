@@ -239,6 +239,13 @@ spec:
                     createdAt:
                       format: date-time
                       type: string
+                    inputs:
+                      description: |-
+                        Inputs lists the secret inputs that the last deployed revision read from a values Secret. It is empty for a Secret
+                        that only an earlier revision used.
+                      items:
+                        type: string
+                      type: array
                     kind:
                       type: string
                     name:

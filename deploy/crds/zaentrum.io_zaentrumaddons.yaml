@@ -307,6 +307,12 @@ spec:
                       description: 'Ready is true if the revision was healthy: its
                         rollout finished and its Jobs completed.'
                       type: boolean
+                    renderVersion:
+                      description: |-
+                        RenderVersion identifies the rules by which the chart's schema and values are read. A revision keeps its rules
+                        across upgrades of zae.
+                      format: int32
+                      type: integer
                     revision:
                       description: Revision numbers the revisions from 1. It never
                         changes and is not reused.

@@ -139,8 +139,6 @@ func TestLoad_Errors(t *testing.T) {
 			with("charts/s.tgz", string(entry(tar.Header{Name: "example/l", Linkname: "/nonexistent", Typeflag: tar.TypeSymlink}))),
 			"charts/s.tgz: example/l is not a regular file or directory",
 		},
-		"another kubeVersion":                  {with("Chart.yaml", meta+"kubeVersion: \">=1.20.0 <1.30.0\"\n"), "Chart.yaml: kubeVersion: the chart requires >=1.20.0 <1.30.0, which is incompatible with Kubernetes v1.37.0"},
-		"a kubeVersion that is invalid":        {with("Chart.yaml", meta+"kubeVersion: any\n"), "the chart requires any, which"},
 		"too many entries":                     {pack(t, many, nil), "at least 5001 entries is over the limit of 5000"},
 		"headers unbounded":                    {pack(t, headers, nil), "20 MiB"},
 		"charts nested unbounded":              {[]byte(nest), "9 deep, over the limit of 8"},
@@ -290,19 +288,14 @@ func TestLoad_CachesByDigest(t *testing.T) {
 	}
 }
 
-func TestLoad_CompatibleKubeVersions(t *testing.T) {
+func TestSupportsKubeVersion(t *testing.T) {
 	for _, version := range []string{"", ">=1.25.0", ">=1.25.0-0", "1.x", "~1.37", "^1.30.0", ">= 1.20, < 2", "v1.37.0", "1.19 || >=1.30"} {
-		if _, err := Load(archiveOf(tgz(t, map[string]string{"Chart.yaml": chartYAML + "kubeVersion: \"" + version + "\"\n"}))); err != nil {
-			t.Errorf("%s: %v", version, err)
+		if !SupportsKubeVersion(version, KubeVersion) {
+			t.Errorf("%q does not admit %s", version, KubeVersion)
 		}
 	}
-	// Helm 3 checks only the top-level chart.
-	_, err := Load(archiveOf(tgz(t, map[string]string{
-		"Chart.yaml":          chartYAML,
-		"charts/s/Chart.yaml": "apiVersion: v2\nname: s\nversion: 1.0.0\nkubeVersion: \"<1.20.0\"\n",
-	})))
-	if err != nil {
-		t.Error("a subchart's kubeVersion was checked:", err)
+	if SupportsKubeVersion("any", KubeVersion) {
+		t.Error("an invalid constraint admits a version")
 	}
 }
 

@@ -32,10 +32,10 @@ func writeFiles(t *testing.T, files map[string]string) string {
 
 func TestCheck_CurrentAndLegacyRules(t *testing.T) {
 	src, fetcher := push(t, writeFiles(t, map[string]string{
-		"Chart.yaml":  demoChart + "dependencies: [{name: sql, version: 1.0.0, alias: db}]",
-		"values.yaml": "limit: 2000000\nrequest: 500000",
-		"values.schema.json": `{"$schema":"https://json-schema.org/draft/2020-12/schema","dependentRequired":{"user":["group"]}}`,
-		"templates/a.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {kind: {{ if lt .Values.request .Values.limit }}{{ kindOf .Values.request }}{{ end }} }}`,
+		"Chart.yaml":            demoChart + "dependencies: [{name: sql, version: 1.0.0, alias: db}]",
+		"values.yaml":           "limit: 2000000\nrequest: 500000",
+		"values.schema.json":    `{"$schema":"https://json-schema.org/draft/2020-12/schema","dependentRequired":{"user":["group"]}}`,
+		"templates/a.yaml":      `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {kind: {{ if lt .Values.request .Values.limit }}{{ kindOf .Values.request }}{{ end }} }}`,
 		"charts/sql/Chart.yaml": "apiVersion: v2\nname: sql\nversion: 1.0.0",
 		"charts/sql/values.schema.json": `{"definitions":{"key":{"type":"string","writeOnly":true,"x-zaentrum-generate":"random-hex-32"}},
 			"properties":{"password":{"$ref":"#/definitions/key"},"global":{"properties":{"token":{"type":"string","writeOnly":true}}}}}`,

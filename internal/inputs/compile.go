@@ -42,10 +42,10 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	if len(e.refused) > 0 {
 		return nil, e.notInDialect(slices.Min(e.refused))
 	}
-	text, err := json.Marshal(doc)
-	if err != nil {
-		return nil, invalid("", "cannot be compiled").WithCause(err)
+	if own, separate := e.resources[document]; separate {
+		doc = own
 	}
+	e.resources[document] = doc
 	c := jsonschema.NewCompiler()
 	c.Draft = g.dialect.draft
 	c.LoadURL = func(string) (io.ReadCloser, error) { return nil, errors.New("external references are not supported") }
@@ -55,8 +55,14 @@ func compile(g *graph, m *meter) (*compiled, error) {
 		c.Formats[name] = v.enter
 	}
 	c.RegisterExtension("zae", nil, exitHook(e.visits))
-	if err := c.AddResource(document, bytes.NewReader(text)); err != nil {
-		return nil, invalid("", "cannot be compiled").WithCause(err)
+	for uri, resource := range e.resources {
+		text, err := json.Marshal(resource)
+		if err == nil {
+			err = c.AddResource(uri, bytes.NewReader(text))
+		}
+		if err != nil {
+			return nil, invalid("", "cannot be compiled").WithCause(err)
+		}
 	}
 	schema, err := c.Compile(root)
 	if err != nil {
@@ -64,11 +70,10 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	}
 	out := &compiled{schema, index{}}
 	out.index.add(schema, false)
-	for _, s := range g.all { // these can be reachable only through a dynamic reference
-		if _, dynamic := s.src.str("$dynamicAnchor"); dynamic && g.dialect.modern {
-			if anchored, err := c.Compile(document + s.pointer()); err == nil {
-				out.index.add(anchored, false)
-			}
+	for _, s := range g.dynamic { // they may be reachable only through a dynamic reference
+		name, _ := s.src.str("$dynamicAnchor")
+		if anchored, err := c.Compile(s.base.uri + "#" + name); err == nil {
+			out.index.add(anchored, false)
 		}
 	}
 	return out, nil
@@ -77,16 +82,17 @@ func compile(g *graph, m *meter) (*compiled, error) {
 // emitter rewrites a schema as a flat list of definitions, inlining only unreferenced leaves. This keeps locations
 // short, which matters because the validator builds one for every error.
 type emitter struct {
-	graph   *graph
-	meter   *meter
-	tops    []*subschema
-	number  map[*subschema]int // position in tops
-	visits  map[string]*visit  // by synthetic format name
-	refused []string           // errors for patterns that are unsafe to compile
+	graph     *graph
+	meter     *meter
+	tops      []*subschema
+	number    map[*subschema]int // position in tops
+	visits    map[string]*visit  // by synthetic format name
+	resources map[string]any     // the documents for the compiler, by URI
+	refused   []string           // errors for patterns that are unsafe to compile
 }
 
 func newEmitter(g *graph, m *meter) *emitter {
-	e := &emitter{graph: g, meter: m, number: map[*subschema]int{}, visits: map[string]*visit{}}
+	e := &emitter{graph: g, meter: m, number: map[*subschema]int{}, visits: map[string]*visit{}, resources: map[string]any{}}
 	top := map[*subschema]bool{g.root.target: true}
 	for _, s := range g.all {
 		if s.target != s {
@@ -210,8 +216,8 @@ func (e *emitter) emitField(s *subschema, key string) any {
 
 // counts are the keywords whose value the validator keeps as an int.
 var counts = map[string]bool{
-"minItems": true, "maxItems": true, "minLength": true, "maxLength": true, "minProperties": true, "maxProperties": true,
-"minContains": true, "maxContains": true,
+	"minItems": true, "maxItems": true, "minLength": true, "maxLength": true, "minProperties": true, "maxProperties": true,
+	"minContains": true, "maxContains": true,
 }
 
 // clamp prevents a count from overflowing an int.

@@ -21,6 +21,8 @@ func (e *emitter) emitInPlace(n *node) any {
 		case s == nil:
 			out[key] = e.emitInPlace(n.fields[key])
 		case key == "$schema" || key == "$vocabulary" || key == "regexProperties" || key == subchartsKeyword:
+		case key == "enum" && n.fields[key].kind == kindArray && len(n.fields[key].items) == 0 && s.modern:
+			return false // this validator would allow every value
 		case key == "const" || key == "enum" || key == "default":
 			out[key] = n.fields[key].raw()
 		case counts[key]:
@@ -32,6 +34,12 @@ func (e *emitter) emitInPlace(n *node) any {
 	if s != nil && s.target == s {
 		e.checkPatterns(s)
 		e.emitVisit(s, out)
+	}
+	// The validator would count the dynamic anchors of an embedded resource as those of the enclosing one, so the
+	// resource becomes a document of its own, unless a JSON pointer depends on the nesting.
+	if s != nil && s.base == s && len(e.graph.dynamic) > 0 && !e.graph.crossed {
+		out["$id"], e.resources[s.uri] = s.uri, out
+		return map[string]any{"$ref": s.uri}
 	}
 	return out
 }

@@ -55,10 +55,10 @@ func TestValidate_Dialects(t *testing.T) {
 
 func TestParse_ModernSchemaErrors(t *testing.T) {
 	for schema, want := range map[string]string{
-		as2020 + `"properties":{"a":{"items":[true]}}}`:                     "#/properties/a/items: must be a boolean or an object, not an array: not a 2020-12 schema",
-		as2020 + `"$ref":"file:///etc/hostname"}`:                           "external document",
-		as2020 + `"$dynamicRef":"https://example.test/other#a"}`:            "external document",
-		as2020 + `"$defs":{"a":{"$ref":"#"}},"$ref":"#/$defs/a"}`:           "circular",
+		as2020 + `"properties":{"a":{"items":[true]}}}`:                      "#/properties/a/items: must be a boolean or an object, not an array: not a 2020-12 schema",
+		as2020 + `"$ref":"file:///etc/hostname"}`:                            "external document",
+		as2020 + `"$dynamicRef":"https://example.test/other#a"}`:             "external document",
+		as2020 + `"$defs":{"a":{"$ref":"#"}},"$ref":"#/$defs/a"}`:            "circular",
 		as2020 + `"unevaluatedProperties":{"pattern":"((a{999}){999}){9}"}}`: "not a 2020-12 schema",
 	} {
 		if _, err := Parse([]byte(schema)); err == nil || !strings.Contains(err.Error(), want) {

@@ -121,7 +121,7 @@ func TestInputs(t *testing.T) {
 		"odd names are reported":               {`{"properties":{"a.b":{"type":"string"},"":{"type":"string"},"g":{"properties":{"x.y":{"type":"string"}}}}}`, "a.b:string# :string# g.x.y:string#"},
 		"the platform's block is not an input": {`{"properties":{"zaentrum":{"type":"object","properties":{"hostname":{"type":"string"}}},"a":{"type":"string"}}}`, "a:string"},
 		"nested $id moves the base":            {`{"properties":{"a":{"$id":"http://other/","properties":{"b":{"$ref":"#/definitions/x"}},"definitions":{"x":{"type":"integer"}}}},"definitions":{"x":{"type":"string"}}}`, "a.b:integer"},
-		"an unknown dialect is draft-07":  {`{"$schema":"http://json-schema.org/schema#","properties":{"a":{"$ref":"#/definitions/s","writeOnly":true}},"definitions":{"s":{"type":"string"}}}`, "a:string"},
+		"an unknown dialect is draft-07":       {`{"$schema":"http://json-schema.org/schema#","properties":{"a":{"$ref":"#/definitions/s","writeOnly":true}},"definitions":{"s":{"type":"string"}}}`, "a:string"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got []string

@@ -21,6 +21,9 @@ func (g *graph) identify(s *subschema) {
 			s.base.named[name] = s
 		}
 	}
+	if _, ok := s.src.str("$dynamicAnchor"); ok && g.dialect.modern {
+		g.dynamic = append(g.dynamic, s)
+	}
 }
 
 // addResource makes s the base of the references inside it.
@@ -90,6 +93,7 @@ func (g *graph) follow(s *subschema) error {
 		return invalid(displayPath(s.pointer()), "circular $ref")
 	}
 	s.target = target
+	g.crossed = g.crossed || (strings.HasPrefix(fragment, "/") && target.base != s.base)
 	return nil
 }
 

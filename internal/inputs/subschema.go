@@ -25,7 +25,7 @@ type subschema struct {
 	named    map[string]*subschema // anchors; set only on a schema that # refers to
 	uri      string                // set only on a schema that # refers to
 
-	modern bool // see dialect
+	modern  bool // see dialect
 	ignored bool // a sibling of $ref: has no effect, but must be valid
 	secrets bool // contains writeOnly at any depth
 }
@@ -87,6 +87,8 @@ type graph struct {
 	all       []*subschema
 	bySrc     map[*node]*subschema
 	resources map[string]*subschema // by URI
+	dynamic   []*subschema          // those with a $dynamicAnchor
+	crossed   bool                  // a JSON pointer leads into another resource
 }
 
 // resolve builds the graph for a document, in the dialect that it declares if d is nil. External references are an

@@ -14,8 +14,8 @@ func TestWarnings(t *testing.T) {
 	}{
 		"the contract's schema":        {contractSchema, nil},
 		"draft-07 in another notation": {`{"$schema":"https://json-schema.org/draft-07/schema"}`, nil},
-		"another dialect": {`{"$schema":"https://json-schema.org/draft/2020-12/schema"}`, nil},
-"an unknown dialect": {`{"$schema":"http://json-schema.org/schema#"}`, []string{"#/$schema"}},
+		"another dialect":              {`{"$schema":"https://json-schema.org/draft/2020-12/schema"}`, nil},
+		"an unknown dialect":           {`{"$schema":"http://json-schema.org/schema#"}`, []string{"#/$schema"}},
 		"a closed root":                {`{"additionalProperties":false,"properties":{"a":true}}`, []string{"#/additionalProperties"}},
 		"a closed root that knows":     {`{"additionalProperties":false,"properties":{"zaentrum":true}}`, nil},
 		"marks beside $ref": {`{"properties":{"a":{"$ref":"#/definitions/s","writeOnly":true},"b":{"$ref":"#/definitions/s","x-zaentrum-generate":"random-hex-32"}},"definitions":{"s":{"type":"string"}}}`,

@@ -32,9 +32,9 @@ func (e *DecodeError) Error() string {
 }
 
 const (
-	maxDepth   = 100       // the Kubernetes API server also rejects deeper nesting
-	maxTagColumn = 1000 // finding a column is linear, and a JSON document can be one long line
-	maxAliases = 1_000_000 // nodes after alias expansion, per document
+	maxDepth     = 100       // the Kubernetes API server also rejects deeper nesting
+	maxTagColumn = 1000      // finding a column is linear, and a JSON document can be one long line
+	maxAliases   = 1_000_000 // nodes after alias expansion, per document
 )
 
 // Decode parses the non-empty documents of a YAML stream, in order.

@@ -16,13 +16,13 @@ func Schema(c *chart.Chart) []byte {
 	}
 	h := cloneChart(c.Helm())
 	instantiateAll(h)
-	return withSubcharts(h)
+	return embedSubcharts(h)
 }
 
-func withSubcharts(h *helmchart.Chart) []byte {
+func embedSubcharts(h *helmchart.Chart) []byte {
 	var subcharts []inputs.Subchart
 	for _, sub := range h.Dependencies() {
-		subcharts = append(subcharts, inputs.Subchart{Key: sub.Name(), Schema: withSubcharts(sub)})
+		subcharts = append(subcharts, inputs.Subchart{Key: sub.Name(), Schema: embedSubcharts(sub)})
 	}
 	return inputs.WithSubcharts(h.Schema, subcharts)
 }

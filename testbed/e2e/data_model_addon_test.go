@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -117,7 +118,8 @@ func (a *actor) awaitRollout(name string, v addonValues) {
 // addonSubject models these rules:
 //   - A PVC that the chart no longer renders may be deleted once the new revision is healthy.
 //   - A removal deletes the addon's PVCs, unless it keeps the data or orphans the objects.
-//   - A new addon of the same name takes back the kept PVCs that it renders, and leaves the others alone.
+//   - A new addon of the same name takes back the kept PVCs that it renders, and leaves the others alone. Such a PVC
+//     is kept again if it is dropped before a healthy revision has used it.
 type addonSubject struct {
 	*actor
 	addon             string
@@ -125,6 +127,8 @@ type addonSubject struct {
 	values, lastReady addonValues
 	// The names of the PVCs that the addon has, that an earlier addon left, and that the user asked to delete.
 	owned, kept, deleted []string
+	// takenBack is the kept PVC that the current, failing revision renders.
+	takenBack string
 	// orphaned is the name of the addon that was just deleted without its objects.
 	orphaned string
 }
@@ -162,7 +166,7 @@ func (s *addonSubject) operations(stopped bool) []operation {
 			operation{"remove", 1, func() { s.removed(s.keepData); s.zae("addon remove %s --yes", s.addon) }},
 			operation{"remove --keep-data", 2, func() { s.removed(true); s.zae("addon remove %s --keep-data --yes", s.addon) }},
 		),
-		when(!stopped && s.values.healthy(), operation{"failing upgrade --atomic", 3, s.upgradeAtomic}),
+		when(!stopped && s.values.healthy(), operation{"failing upgrade --atomic", 2, s.failAtomic}, operation{"upgrade --atomic", 1, s.upgradeAtomic}),
 		when(!stopped && canRollBack, operation{"rollback", 6, func() { s.change(s.lastReady); s.zae("addon rollback %s --yes", s.addon) }}),
 	)
 }
@@ -194,6 +198,12 @@ func (s *addonSubject) addCommand() string {
 
 func (s *addonSubject) change(v addonValues) {
 	isClaim := func(name string) bool { return name == v.claim }
+	if previous := s.takenBack; previous != "" {
+		s.kept, s.owned = append(s.kept, previous), slices.DeleteFunc(s.owned, func(name string) bool { return name == previous })
+	}
+	if s.takenBack = ""; !v.healthy() && slices.Contains(s.kept, v.claim) {
+		s.takenBack = v.claim
+	}
 	s.values, s.kept, s.owned = v, slices.DeleteFunc(s.kept, isClaim), slices.DeleteFunc(s.owned, isClaim)
 	if v.healthy() {
 		s.allow(claims(s.owned...)...)
@@ -215,10 +225,33 @@ func (s *addonSubject) upgrade(healthy bool) {
 	s.zae("addon upgrade %s %s", s.addon, s.values.flags())
 }
 
-// upgradeAtomic asks for no deletion: the PVC of the failed revision never held data, and all others stay. Even a
-// healthy revision is rolled back, because a simulated pod serves no manifest to register.
+// upgradeAtomic may delete the previous PVC only after the upgrade was accepted, some seconds after it became healthy.
 func (s *addonSubject) upgradeAtomic() {
-	failing := addonValues{claim: s.newName(), fault: s.newValues(s.chance(40)).fault}
+	previous := claims(s.values.claim)[0]
+	s.change(addonValues{claim: s.newName(), fault: "none"})
+	done := make(chan struct{})
+	defer close(done)
+	go func(addon string) {
+		for {
+			select {
+			case <-done:
+				return
+			case <-time.After(500 * time.Millisecond):
+			}
+			// In this order, a request that is still pending was pending when the PVC was read.
+			claim, claimErr := s.read(previous)
+			o, err := s.read(addon)
+			if claimErr == nil && err == nil && !intact(claim) && strings.Contains(fieldOf(o, "metadata.annotations"), `"state":"Pending"`) {
+				s.report("%s was deleted while the upgrade could still be rolled back", previous)
+			}
+		}
+	}(addonObject(s.addon))
+	s.zae("addon upgrade %s %s --atomic", s.addon, s.values.flags())
+}
+
+// failAtomic asks for no deletion: the PVC of the failed revision never held data, and all others stay.
+func (s *addonSubject) failAtomic() {
+	failing := addonValues{claim: s.newName(), fault: s.newValues(false).fault}
 	s.zaeFails("addon upgrade %s %s --atomic --timeout 4s", s.addon, failing.flags())
 	// On a busy machine, the rollback can time out too.
 	if o := s.get(addonObject(s.addon)); fieldOf(o, "spec.values.claim") != s.values.claim || fieldOf(o, "spec.suspend") == "true" {
@@ -258,7 +291,7 @@ func (s *addonSubject) removed(keep bool) {
 		s.allow(claims(s.owned...)...)
 		s.deleted = s.owned
 	}
-	s.exists, s.keepData, s.owned, s.lastReady = false, false, nil, addonValues{}
+	s.exists, s.keepData, s.owned, s.takenBack, s.lastReady = false, false, nil, "", addonValues{}
 }
 
 func (s *addonSubject) settle() {

@@ -132,7 +132,14 @@ func (s *databaseSubject) operations(bool) []operation {
 		when(stable && s.consumer == "", operation{"bind", 4, s.bind}),
 		when(stable && s.consumer != "" && s.consumerValues.healthy(), operation{"break the consumer", 3, func() { s.deployConsumer("crash-loop") }}),
 		when(s.consumer != "" && !s.consumerValues.healthy(), operation{"repair the consumer", 2, func() { s.deployConsumer("none") }}),
-		when(stable && s.consumer != "" && s.consumerValues.healthy() && len(s.stuckPods) == 0, operation{"block pod termination", 5, s.blockPods}),
+		when(stable && s.consumer != "" && s.consumerValues.healthy() && len(s.stuckPods) == 0,
+			operation{"block pod termination", 2, s.blockPods},
+			s.edit("migrate while pods cannot terminate", 6, func() {
+				s.blockPods()
+				s.useExternal(false)
+				s.spec.skipVerify, s.spec.retain, s.spec.protected = true, false, false
+			}),
+		),
 		when(len(s.stuckPods) > 0, operation{"unblock pod termination", 2, s.unblockPods}),
 		when(s.consumer != "", operation{"unbind", 2, s.unbind}),
 		when(!s.deleting, operation{"kubectl delete", 4, s.kubectlDelete}),

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply/object"
+	marks "zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -54,7 +54,7 @@ func (r *reconciler) removeDataOwnerReferences(ctx context.Context, a *v1alpha1.
 func (r *reconciler) markData(ctx context.Context, a *v1alpha1.ZaentrumAddon, m *metav1.PartialObjectMetadata, mark string) error {
 	id, before := idOf(m), optimisticPatch(m)
 	m.OwnerReferences = withoutOwner(m.OwnerReferences, a)
-	object.MarkData(m, mark)
+	marks.MarkData(m, mark)
 	if err := r.client.Patch(ctx, m, before); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("update the owner of a %s: %w", id.Kind, err)
 	}
