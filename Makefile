@@ -210,8 +210,8 @@ $(CACHE)/zae-%/bin/zae:
 
 # The real servers for the extensions' slow tests.
 $(SERVERS)/bin/vault:
-	@$(if $(CONDA),$(CONDA_CREATE) $(SERVERS) argocd-cli=3.4.3 redis-server vault=2.0.1,\
-		echo "no conda: tests that need argocd or vault are skipped unless these and redis-server are in PATH")
+	@$(if $(CONDA),$(CONDA_CREATE) $(SERVERS) argocd-cli=3.4.3 cosign=3.0.4 redis-server vault=2.0.1,\
+		echo "no conda: tests that need argocd, cosign or vault are skipped unless these and redis-server are in PATH")
 
 .PHONY: crosscheck
 crosscheck: ## type-check the source for every released platform

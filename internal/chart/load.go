@@ -51,9 +51,6 @@ func load(files []File, b *budget) (*Chart, error) {
 		return nil, err
 	}
 	m := h.Metadata
-	if err := checkKubeVersion(m.KubeVersion); err != nil {
-		return nil, err
-	}
 	slices.Sort(l.crds)
 	return &Chart{
 		Name:        m.Name,
@@ -74,16 +71,6 @@ func load(files []File, b *budget) (*Chart, error) {
 
 // KubeVersion is the Kubernetes version that charts see. It is fixed so that a chart renders the same everywhere.
 const KubeVersion = "v1.37.0"
-
-// checkKubeVersion checks the top-level chart's constraint. Like Helm, it ignores subcharts, which may be disabled or
-// have an outdated range.
-func checkKubeVersion(constraint string) error {
-	if SupportsKubeVersion(constraint, KubeVersion) {
-		return nil
-	}
-	return invalidChart("", "Chart.yaml: kubeVersion: the chart requires %s, which is incompatible with Kubernetes %s", printable(constraint), KubeVersion).
-		WithHint("use a chart version that supports Kubernetes %s", KubeVersion)
-}
 
 // SupportsKubeVersion reports whether version satisfies a chart's kubeVersion constraint, which may be empty.
 func SupportsKubeVersion(constraint, version string) bool {

@@ -70,6 +70,8 @@ type Request struct {
 	MayRollBack bool
 	// KeepsClaimSize, if set, reports whether a PVC that is larger than the rendered size stays as it is.
 	KeepsClaimSize func(name, rendered string) bool
+	// Legacy, if set, reports whether an earlier release deployed the request with this chart archive.
+	Legacy func(digest string) bool
 	// Stabilize, if set, replaces the rendered objects, to keep the output of a nondeterministic chart stable.
 	Stabilize func(*Checked) manifest.Set
 	// OnTaint, if set, receives Checked.Taint right after rendering, so that all later output can be redacted.
@@ -183,11 +185,9 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if err != nil {
 		return nil, err
 	}
-	end := e.step(ctx, StepInspect)
-	c, err := e.Worker.Inspect(ctx, archive)
-	end(err)
+	c, versionWarnings, err := e.inspect(ctx, r, archive)
 	if err != nil {
-		return nil, inspectError(r.Chart, err)
+		return nil, err
 	}
 	c = withSignature(c, archive.Signature)
 	out := &Checked{
@@ -197,7 +197,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if err != nil {
 		return nil, err
 	}
-	end = e.step(ctx, StepRender)
+	end := e.step(ctx, StepRender)
 	result, err := e.render(ctx, r, archive, worker.Job{
 		Name: r.Name, Namespace: r.Namespace, Spec: r.Spec, From: r.From, Generated: generated, Platform: platform,
 		ValidateOnly: len(r.FromErrors) > 0, // rendering would report the missing values again
@@ -218,7 +218,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		r.OnTaint(out.Taint)
 	}
 	out.Nondeterministic = len(result.Warnings) > 0
-	out.Warnings = slices.Concat(signatureWarnings(r.Chart, c.Facts), result.Warnings, result.Leaks, result.Notes, e.checkKubeVersion(ctx, c.KubeVersion))
+	out.Warnings = slices.Concat(signatureWarnings(r.Chart, c.Facts), result.Warnings, result.Leaks, result.Notes, versionWarnings)
 	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
 	if len(out.ValuesErrors) == 0 {
 		out.Objects = result.Objects
@@ -228,18 +228,6 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
 	return out, nil
-}
-
-// checkKubeVersion checks the chart's kubeVersion constraint. A mismatch is only a warning, so that a deployed addon is
-// still reconciled after a cluster upgrade.
-func (e *Engine) checkKubeVersion(ctx context.Context, constraint string) []string {
-	if constraint == "" || e.ServerVersion == nil {
-		return nil
-	}
-	if version := e.ServerVersion(ctx); version != "" && !chart.SupportsKubeVersion(constraint, version) {
-		return []string{fmt.Sprintf("the chart requires Kubernetes %s, but the cluster runs %s", constraint, version)}
-	}
-	return nil
 }
 
 // inspectError converts a worker.Overrun into a fault and returns other errors unchanged.

@@ -24,6 +24,9 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 		ui.Count(len(p.Violations), "violation"), ui.Count(len(p.ValuesErrors), "values error"), ui.Count(len(p.Warnings), "warning")))
 	m.line("")
 	m.line("Chart " + m.code(p.Chart.Name) + ", archive " + m.code(p.Chart.Digest))
+	if signature := p.Chart.Signature; signature != nil && signature.Verified {
+		m.line(m.code(signature.String()))
+	}
 
 	m.table("Violations", []string{"problem", "rule", "template", "fix"}, violationRows(m, findings))
 	m.table("Values errors", []string{"problem", "fix"}, valuesRows(m, v))

@@ -175,6 +175,9 @@ func (v *View) printHead(p *ui.Printer) {
 	if v.Doc.Plan != nil && v.Doc.Plan.Chart.Description != "" {
 		p.Wrapped("  ", v.Doc.Plan.Chart.Description)
 	}
+	if plan := v.Doc.Plan; plan != nil && plan.Chart.Signature != nil && plan.Chart.Signature.Verified {
+		p.Wrapped("  ", plan.Chart.Signature.String())
+	}
 }
 
 // planEvent summarizes a plan.

@@ -226,6 +226,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
 		Deployed:       deployedDigests(a),
 		KeepsClaimSize: keepsClaimSize(a),
+		Legacy:         func(digest string) bool { return isLegacy(a, digest) },
 		OnApplied:      func(report apply.Report) { r.recordApply(ctx, a, known, report) },
 		OnTaint: func(found *worker.Taint) {
 			derived := &r.state(a).derived

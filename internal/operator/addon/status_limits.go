@@ -22,17 +22,36 @@ const (
 	minEntriesWithSchema = 64
 )
 
-// limitStatus shrinks a status to maxStatusBytes. It drops optional detail first, then list entries, then the schema.
-// It reports whether entries or the schema were dropped, which the status also mentions.
-func limitStatus(s *v1alpha1.ZaentrumAddonStatus) bool {
-	if p := s.Plan; p != nil && len(p.Chart.Annotations) > maxAnnotations {
-		p.Chart.Annotations = contractAnnotations(p.Chart.Annotations)
+// limitStatus shrinks a status to maxStatusBytes.
+func limitStatus(s *v1alpha1.ZaentrumAddonStatus) bool { return shrinkStatus(s, maxStatusBytes) }
+
+// statusRoom returns how large the addon's status may be, which is less than maxStatusBytes beside a large spec.
+func statusRoom(a *v1alpha1.ZaentrumAddon) int {
+	const (
+		etcdLimit = 1536 << 10
+		reserve   = 32 << 10 // for the other metadata and the API server's overhead
+	)
+	room := etcdLimit - reserve
+	if a.Spec.Values != nil {
+		room -= len(a.Spec.Values.Raw)
 	}
-	if size(s) <= maxStatusBytes {
+	for key, value := range a.Annotations {
+		room -= len(key) + len(value)
+	}
+	return min(room, maxStatusBytes)
+}
+
+// shrinkStatus shrinks a status to room bytes. It drops optional detail first, then list entries, then the schema. It
+// reports whether entries or the schema were dropped, which the status also mentions.
+func shrinkStatus(s *v1alpha1.ZaentrumAddonStatus, room int) bool {
+	if p := s.Plan; p != nil && len(p.Chart.Annotations) > maxAnnotations {
+		p.Chart.Annotations = ownAnnotations(p.Chart.Annotations)
+	}
+	if size(s) <= room {
 		return false
 	}
 	if p := s.Plan; p != nil {
-		p.Chart.Annotations = contractAnnotations(p.Chart.Annotations)
+		p.Chart.Annotations = ownAnnotations(p.Chart.Annotations)
 		p.ValuesOutline = ""
 		for i := range p.Inputs {
 			p.Inputs[i].ChartValue = ""
@@ -41,20 +60,20 @@ func limitStatus(s *v1alpha1.ZaentrumAddonStatus) bool {
 	for i := range s.History {
 		omitValues(&s.History[i])
 	}
-	if size(s) <= maxStatusBytes {
+	if size(s) <= room {
 		return false
 	}
 	full := *s // each attempt starts from the full status, to keep the counts correct
 	for limit := maxListEntries; limit > 0; limit /= 2 {
-		if truncateStatus(s, full, limit, limit < minEntriesWithSchema); size(s) <= maxStatusBytes {
+		if truncateStatus(s, full, limit, limit < minEntriesWithSchema); size(s) <= room {
 			return true
 		}
 	}
 	return true
 }
 
-// contractAnnotations returns the annotations that zae interprets (contract §1).
-func contractAnnotations(all map[string]string) map[string]string {
+// ownAnnotations returns the annotations that zae interprets.
+func ownAnnotations(all map[string]string) map[string]string {
 	kept := map[string]string{}
 	for _, name := range []string{
 		v1alpha1.ChartAnnotationAddon, v1alpha1.ChartAnnotationPrimary, v1alpha1.ChartAnnotationTitle,
