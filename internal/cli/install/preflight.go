@@ -48,7 +48,6 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	p.checkKeptValues()
 	p.checkURLChange()
 	p.checkDatabaseChange()
-	p.checkTrustPolicy()
 	if p.failures == 0 {
 		return nil
 	}

@@ -2,14 +2,12 @@ package install
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/trust"
 )
 
 // checkTakeOver fails if the values disable an object in --take-over, which would then be left unchanged.
@@ -49,19 +47,6 @@ func (p *preflight) checkDatabaseChange() {
 	if hadAPI && deploys(p.desired, apiName) && database(p.Stored.Values) != database(p.spec.Values) {
 		p.warn("the API server's database changes, and its data is not copied", "to keep the audit log and manual registrations, run zae registry copy first")
 	}
-}
-
-// checkTrustPolicy rejects a policy that would keep every new pod from starting.
-func (p *preflight) checkTrustPolicy() {
-	if rules, _ := field(p.spec.Values, "trust.rules").([]any); len(rules) == 0 {
-		return
-	}
-	policy, _ := json.Marshal(p.spec.Values["trust"]) // decoded from YAML, so it cannot fail
-	if _, err := trust.Parse(policy); err != nil {
-		p.fail("trust: "+err.Error(), "correct the trust values")
-		return
-	}
-	p.pass("the trust policy is valid")
 }
 
 // checkReferences reports missing Secrets and PVCs that the pods use. It only warns, because the user cannot create

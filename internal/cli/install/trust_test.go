@@ -1,0 +1,53 @@
+package install
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/internal/testutil/signtest"
+	"zaentrum.io/zae/internal/trust"
+)
+
+func TestExport_TrustPolicy(t *testing.T) {
+	signer, file := signtest.New(t, "release"), filepath.Join(t.TempDir(), "values.yaml")
+	exportWith := func(publicKey string) (string, error) {
+		values := fmt.Sprintf(`trust: {rules: [{match: "*", keys: [{name: release, publicKey: %q}]}]}`, publicKey)
+		if err := os.WriteFile(file, []byte(values), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		return export(t, required+"--set services.enabled=true,templates.enabled=true -f "+file)
+	}
+	if _, err := exportWith("cosign.pub"); err == nil || !strings.Contains(err.Error(), "trust: rules[0]: keys[0]") {
+		t.Errorf("an invalid key: got %v", err)
+	}
+	out, err := exportWith(signer.PublicKey)
+	if err != nil {
+		t.Fatal(err)
+	}
+	policies := 0
+	for document := range strings.SplitSeq(out, "\n---\n") {
+		var object struct{ Data map[string]string }
+		if yaml.Unmarshal([]byte(document), &object) != nil || object.Data["policy.yaml"] == "" {
+			continue
+		}
+		policies++
+		policy, err := trust.Parse([]byte(object.Data["policy.yaml"]))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := policy.Match("oci://example.org/a").Verify(signer.Sign(trust.Bundle, "sha256:"+strings.Repeat("a", 64))); err != nil {
+			t.Error(err)
+		}
+	}
+	const components = 4
+	for _, text := range []string{"--trust-policy=/etc/zae/trust/policy.yaml", "mountPath: /etc/zae/trust", "checksum/trust:"} {
+		if n := strings.Count(out, text); n != components || policies != components {
+			t.Errorf("got %d policies and %q %d times, want %d", policies, text, n, components)
+		}
+	}
+}
