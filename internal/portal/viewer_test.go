@@ -120,6 +120,11 @@ func TestViewer_ReadsNoValues(t *testing.T) {
 	}}
 	service.SetGroupVersionKind(servicesv1.KindPostgres.GVK())
 	b.must(b.cluster.Create(t.Context(), service))
+	archive := &servicesv1.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "example"}}
+	archive.Spec = servicesv1.ArchiveSpec{
+		Service: "example", Cluster: "example", ObjectStorage: servicesv1.ObjectStorage{Destination: "s3://" + private + "/a", SecretName: "s3"},
+	}
+	b.must(b.cluster.Create(t.Context(), archive))
 	instance := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "example"}}
 	instance.Spec.TemplateRef.Name = "quota"
 	instance.Spec.Parameters = []templatesv1.Parameter{{Name: "motto", Value: &runtime.RawExtension{Raw: []byte(`"` + private + `"`)}}}
@@ -162,7 +167,7 @@ func TestViewer_ReadsNoValues(t *testing.T) {
 		}
 	}
 	slices.Sort(redacted)
-	want := "getAddonChart getAddonHistory getChartVersions getService getTemplateInstance listAddons listServices watchAddonChart watchAddons"
+	want := "getAddonChart getAddonHistory getChartVersions getService getTemplateInstance listAddons listBackups listServices watchAddonChart watchAddons"
 	if got := strings.Join(redacted, " "); got != want {
 		t.Errorf("an admin sees values in\n%s, want\n%s", got, want)
 	}

@@ -68,6 +68,7 @@ type identity struct {
 	Roles   []string `json:"roles,omitempty"`
 	// Admin is set only if the server accepted the token.
 	Admin   *bool      `json:"admin,omitempty"`
+	Viewer  bool       `json:"viewer,omitempty"`
 	Expires *time.Time `json:"expires,omitempty"`
 	// Renewed is true if the token is renewed automatically.
 	Renewed bool `json:"renewed,omitempty"`
@@ -92,7 +93,8 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 		who.setClaims(token)
 		var admin bool
 		if admin, err = verifyToken(ctx, a, i, token); err == nil {
-			who.Admin = &admin
+			who.Viewer = admin && isViewer(ctx, a.TokenClient(i, token))
+			who.Admin = new(admin && !who.Viewer)
 			if o.platformJSON || o.role != "" {
 				who.addServerRoles(ctx, a.TokenClient(i, token))
 			}
@@ -109,6 +111,12 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 		return err
 	}
 	return verdict
+}
+
+// isViewer distinguishes a viewer from an admin, since both can list addons. Not every server has the endpoint.
+func isViewer(ctx context.Context, c *client.Client) bool {
+	me, err := c.Me(ctx)
+	return err == nil && me.Doc.IsViewer
 }
 
 // findToken returns the token and records its source in who.
@@ -208,7 +216,9 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	line("issuer", w.Issuer)
 	line("client", w.Client)
 	line("roles", strings.Join(w.Roles, ", "))
-	if w.Admin != nil {
+	if w.Viewer {
+		line("admin", "no (a viewer: cannot make changes or read values)")
+	} else if w.Admin != nil {
 		line("admin", map[bool]string{true: "yes", false: "no (cannot manage addons)"}[*w.Admin])
 	}
 	if w.HasRole != nil {

@@ -13,9 +13,10 @@ import (
 // operations lists the operations that a viewer may call, so a new one is for admins until it is added here. If its
 // response can contain a value or a URL with a query, add it to Redact too.
 var operations = []string{
-	"getAvailability", "getCheck", "listAudit",
+	"getAvailability", "listAudit",
+	"searchCatalog", "getCatalogChart", "listUpdates",
 	"listAddons", "watchAddons", "getAddonChart", "watchAddonChart", "getAddonHistory", "getChartVersions", "getAddonEventLog",
-	"listServices", "getService", "listCapabilities", "getCapability",
+	"listServices", "getService", "listBackups", "listCapabilities", "getCapability",
 	"listTemplateInstances", "getTemplateInstance",
 }
 
@@ -41,6 +42,12 @@ func Redact(doc any) any {
 		return service(doc)
 	case apitype.ServiceList:
 		doc.Services = each(doc.Services, service)
+		return doc
+	case apitype.BackupList:
+		doc.Archives = each(doc.Archives, func(archive apitype.BackupArchive) apitype.BackupArchive {
+			archive.Spec.ObjectStorage = servicesv1.ObjectStorage{}
+			return archive
+		})
 		return doc
 	case apitype.TemplateInstance:
 		doc.Outputs, doc.OutputsOmitted = []apitype.TemplateOutput{}, doc.OutputsOmitted+len(doc.Outputs)
