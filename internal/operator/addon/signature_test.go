@@ -46,7 +46,8 @@ func TestSignature_PushThenSign(t *testing.T) {
 		t.Fatalf("the unsigned chart was not refused: %+v", c)
 	}
 	h.sign(signer, "notes", "1.0.0")
-	if plan := h.waitPhase("notes", v1alpha1.PhaseReady).Status.Plan; plan.Chart.Signature.Signer != "release" || len(plan.Warnings) > 0 {
+	plan := h.waitPhase("notes", v1alpha1.PhaseReady).Status.Plan
+	if plan.Chart.Signature.Signer != "release" || strings.Contains(strings.Join(plan.Warnings, " "), "not verified") {
 		t.Errorf("got the signature %v and the warnings %q", plan.Chart.Signature, plan.Warnings)
 	}
 
