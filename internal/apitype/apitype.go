@@ -144,6 +144,8 @@ type AddonChart struct {
 	Jobs             []v1alpha1.JobRun      `json:"jobs"`
 	LastAppliedChart *v1alpha1.AppliedChart `json:"lastAppliedChart,omitempty"`
 	Values           map[string]any         `json:"values"`
+	// Whether values is empty because the caller is a viewer.
+	ValuesHidden bool `json:"valuesHidden,omitempty"`
 	// The planned chart's inputs, in schema order. Omitted if the chart has no usable schema.
 	Inputs []Input `json:"inputs,omitzero"`
 	// The schema objects that group the inputs, in schema order, parents first.
@@ -184,6 +186,10 @@ type AddonChart struct {
 	Atomic *AtomicStatus `json:"atomic,omitempty"`
 	// The optional request fields that this server accepts: atomic and restore.
 	Features []string `json:"features,omitempty"`
+	// Omitted unless automatic updates are on.
+	AutoUpdate *AutoUpdate `json:"autoUpdate,omitempty"`
+	// What changed in the planned version. Set only if an older version is deployed.
+	ReleaseNotes []ReleaseNote `json:"releaseNotes,omitempty"`
 }
 
 // EventStreamType is the media type of event streams.
@@ -308,6 +314,10 @@ type Addon struct {
 	// The tool that applies the resource and will revert changes made elsewhere: Flux, Argo CD, Helm, kubectl or the
 	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
+	// A newer version, as of the server's last check.
+	Update *Update `json:"update,omitempty"`
+	// Omitted unless automatic updates are on.
+	AutoUpdate *AutoUpdate `json:"autoUpdate,omitempty"`
 }
 
 // AddonListChart is the chart of an entry in the addon list.

@@ -104,6 +104,36 @@ func (c *Catalog) Select(version string) (v1alpha1.ChartSource, error) {
 	return c.index[exact], nil
 }
 
+// Newest returns the newest version in a range that is newer than the version than, or "". Without a range, it selects a
+// prerelease only if than is one.
+func (c *Catalog) Newest(versionRange, than string) string {
+	current, err := semver.NewVersion(than)
+	if err != nil {
+		return ""
+	}
+	accepts := func(v *semver.Version) bool { return v.Prerelease() == "" || current.Prerelease() != "" }
+	if versionRange != "" {
+		constraint, err := semver.NewConstraint(versionRange)
+		if err != nil {
+			return ""
+		}
+		accepts = constraint.Check
+	}
+	for _, text := range c.Versions {
+		v, err := semver.NewVersion(text)
+		if err != nil || !v.GreaterThan(current) {
+			break
+		}
+		if accepts(v) {
+			return text
+		}
+	}
+	return ""
+}
+
+// Latest returns the latest stable version or, if there is none, the latest prerelease.
+func (c *Catalog) Latest() string { return latestOf(c.Versions) }
+
 func (c *Catalog) match(version string) (string, error) {
 	if !IsRange(version) {
 		if err := checkVersion(version); err != nil {

@@ -49,12 +49,12 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		return networkFault(req, err, f.timeout), true
 	case status == http.StatusNotFound || status == http.StatusGone:
 		flt, hint = fault.New(fault.ChartMissing, "chart %s not found", req), "check the chart reference and version"
-	case isDenied(status) && f.keychain != "" && req.ref.Scheme == SchemeOCI:
+	case isDenied(status) && f.keychain != "":
 		flt = fault.New(fault.ChartMissing, "chart %s not found, or access denied", req)
 		hint = "check the credentials for " + req.ref.Host + " in the --registry-config file"
 	case isDenied(status):
 		flt = fault.New(fault.ChartMissing, "chart %s not found, or not public", req)
-		hint = "charts are pulled anonymously; for a private OCI registry, an admin can set --registry-config"
+		hint = "charts are pulled anonymously; for a private registry, an admin can set --registry-config"
 	case status == http.StatusTooManyRequests:
 		hint = "the registry is rate limiting; retry later, pin the digest or use a mirror"
 	case isTransient(status):

@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"path"
 
 	"zaentrum.io/zae/internal/fault"
 )
@@ -31,7 +32,7 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 			req.Header.Set("If-Modified-Since", last.LastModified)
 		}
 	}
-	resp, err := f.transport.client.Do(req)
+	resp, err := f.get(req)
 	if err != nil {
 		return result{}, err
 	}
@@ -59,6 +60,37 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 	}
 	return result{body, rec, downloaded}, nil
 }
+
+// get sends a request to an HTTPS repository. If anonymous access fails, it retries with the credentials for that URL.
+// Sending them at once would break presigned URLs. Some servers answer 404 for a private file.
+func (f *Fetcher) get(req *http.Request) (*http.Response, error) {
+	resp, err := f.transport.client.Do(req)
+	if err != nil || (!isDenied(resp.StatusCode) && resp.StatusCode != http.StatusNotFound) {
+		return resp, err
+	}
+	auths, err := f.keychain.load()
+	if err != nil {
+		_ = resp.Body.Close()
+		return nil, err
+	}
+	req = req.Clone(req.Context())
+	switch auth := findAuth(auths, urlResource{req.URL}); {
+	case auth.RegistryToken != "":
+		req.Header.Set("Authorization", "Bearer "+auth.RegistryToken)
+	case auth.Username != "" || auth.Password != "":
+		req.SetBasicAuth(auth.Username, auth.Password)
+	default:
+		return resp, nil
+	}
+	_ = resp.Body.Close()
+	return f.transport.client.Do(req)
+}
+
+// urlResource is a URL as an authn.Resource. Its path is cleaned, so that ".." cannot leave the path of a config key.
+type urlResource struct{ *url.URL }
+
+func (u urlResource) String() string      { return u.Host + path.Clean(u.Path) }
+func (u urlResource) RegistryStr() string { return u.Host }
 
 // isNetwork distinguishes a connection failure from a malformed response.
 func isNetwork(err error) bool {

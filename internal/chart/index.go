@@ -44,40 +44,53 @@ func parseIndex(r io.Reader, name string) ([]indexEntry, error) {
 		APIVersion string                  `json:"apiVersion" yaml:"apiVersion"`
 		Entries    map[string][]indexEntry `json:"entries"    yaml:"entries"`
 	}
-	unmarshal := yaml.Unmarshal
-	if json.Valid(data) {
-		unmarshal = json.Unmarshal
-	}
-	if unmarshal(data, &index) != nil || index.APIVersion == "" {
+	if unmarshalIndex(data, &index) != nil || index.APIVersion == "" {
 		return nil, errInvalidIndex
 	}
 	return index.Entries[name], nil
 }
 
-// dropOtherCharts removes the other charts from a block-style index by their indentation, and leaves other styles
-// unchanged. Public indexes reach tens of megabytes, and decoding YAML takes many times that in memory.
+func unmarshalIndex(data []byte, into any) error {
+	if json.Valid(data) {
+		return json.Unmarshal(data, into)
+	}
+	return yaml.Unmarshal(data, into)
+}
+
+// dropOtherCharts removes the other charts from a block-style index, and leaves other styles unchanged.
 func dropOtherCharts(r io.Reader, name string) ([]byte, error) {
+	var kept []byte
+	err := scanIndex(r, func(chart string, line []byte) bool {
+		if chart == "" || chart == name {
+			kept = append(append(kept, line...), '\n')
+		}
+		return len(kept) <= maxIndexDecoded
+	})
+	return kept, err
+}
+
+// scanIndex passes each line of an index to visit, with the chart that it belongs to by its indentation. The chart is
+// empty for other lines, and for all lines unless the index is in block style. visit returns false if it holds more than
+// maxIndexDecoded. Public indexes reach tens of megabytes, and decoding YAML takes many times that in memory.
+func scanIndex(r io.Reader, visit func(chart string, line []byte) bool) error {
 	lines := bufio.NewScanner(r)
 	lines.Buffer(nil, maxIndexDecoded)
-	var kept []byte
-	inEntries, keep, chartIndent := false, true, 0
-	for lines.Scan() && len(kept) <= maxIndexDecoded {
+	inEntries, fits, chart, chartIndent := false, true, "", 0
+	for fits && lines.Scan() {
 		line := lines.Bytes()
 		content := bytes.TrimLeft(line, " ")
 		switch indent := len(line) - len(content); {
 		case len(content) == 0 || content[0] == '#' || content[0] == '-':
 		case indent == 0:
-			inEntries, keep = string(bytes.TrimSpace(content)) == "entries:", true
+			inEntries, chart = string(bytes.TrimSpace(content)) == "entries:", ""
 		case inEntries && (chartIndent == 0 || indent == chartIndent):
 			key, _, _ := bytes.Cut(content, []byte(":"))
-			chartIndent, keep = indent, string(bytes.Trim(key, `"' `)) == name
+			chartIndent, chart = indent, string(bytes.Trim(key, `"' `))
 		}
-		if keep {
-			kept = append(append(kept, line...), '\n')
-		}
+		fits = visit(chart, line)
 	}
-	if len(kept) > maxIndexDecoded || errors.Is(lines.Err(), bufio.ErrTooLong) {
-		return nil, refuse("use the chart's OCI reference or archive URL", "the chart's part of the index is over the limit of %s", formatSize(maxIndexDecoded))
+	if !fits || errors.Is(lines.Err(), bufio.ErrTooLong) {
+		return refuse("use the chart's OCI reference or archive URL", "the chart's part of the index is over the limit of %s", formatSize(maxIndexDecoded))
 	}
-	return kept, lines.Err()
+	return lines.Err()
 }

@@ -44,12 +44,16 @@ func locate(repository, name string) (Reference, error) {
 	if !chartNamePattern().MatchString(name) {
 		return Reference{}, fault.New(fault.Invalid, "invalid chart name: use letters, digits, '_', '.' and '-'")
 	}
-	base, query, _ := strings.Cut(repository, "?")
-	base = strings.TrimSuffix(base, "/")
-	if strings.HasPrefix(base, SchemeOCI+"://") {
-		return ParseReference(base + "/" + name)
+	if base, _, _ := strings.Cut(repository, "?"); strings.HasPrefix(base, SchemeOCI+"://") {
+		return ParseReference(strings.TrimSuffix(base, "/") + "/" + name)
 	}
-	return ParseReference(strings.TrimSuffix(base, "/index.yaml") + "/index.yaml?" + query)
+	return IndexReference(repository)
+}
+
+// IndexReference returns the reference of an HTTPS repository's index.
+func IndexReference(repository string) (Reference, error) {
+	base, query, _ := strings.Cut(repository, "?")
+	return ParseReference(strings.TrimSuffix(strings.TrimSuffix(base, "/"), "/index.yaml") + "/index.yaml?" + query)
 }
 
 // fetchIndexed finds a chart in a repository index and downloads it, unless the cached archive has the digest that the
@@ -83,34 +87,42 @@ func (f *Fetcher) fetchIndexed(ctx context.Context, req request, known []record)
 }
 
 // readIndex downloads an index and returns the versions of the requested chart.
-func (f *Fetcher) readIndex(ctx context.Context, req request) ([]indexEntry, error) {
+func (f *Fetcher) readIndex(ctx context.Context, req request) (entries []indexEntry, _ error) {
+	err := f.streamIndex(ctx, req, func(body io.Reader) (err error) {
+		entries, err = parseIndex(body, req.name)
+		return err
+	})
+	return entries, err
+}
+
+// streamIndex downloads an index and passes it to parse.
+func (f *Fetcher) streamIndex(ctx context.Context, req request, parse func(io.Reader) error) error {
 	get, err := http.NewRequestWithContext(withResponseLimit(ctx, maxIndex), http.MethodGet, req.ref.url(), nil)
 	if err != nil {
-		return nil, badReference("is not a valid URL")
+		return badReference("is not a valid URL")
 	}
 	get.Header.Set("User-Agent", userAgent)
 	get.Header.Set("Accept-Encoding", "gzip")
-	resp, err := f.transport.client.Do(get)
+	resp, err := f.get(get)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer func() { _ = resp.Body.Close() }()
 	if resp.StatusCode != http.StatusOK {
-		return nil, &statusError{resp.StatusCode}
+		return &statusError{resp.StatusCode}
 	}
 	var body io.Reader = resp.Body
 	if resp.Header.Get("Content-Encoding") == "gzip" {
 		unzipped, err := gzip.NewReader(body)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		body = limitBody(unzipped, maxIndex)
 	}
-	entries, err := parseIndex(body, req.name)
-	if errors.Is(err, errInvalidIndex) {
-		return nil, registryFault(req, "returned an invalid index.yaml").WithHint("check that the URL is a Helm repository")
+	if err = parse(body); errors.Is(err, errInvalidIndex) {
+		return registryFault(req, "returned an invalid index.yaml").WithHint("check that the URL is a Helm repository")
 	}
-	return entries, err
+	return err
 }
 
 // selectVersion returns the index entry for the requested version. It ignores a leading v, as Helm does.

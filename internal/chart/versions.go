@@ -9,6 +9,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 )
 
@@ -25,6 +26,22 @@ func (f *Fetcher) ListVersions(ctx context.Context, ref string) (versions []stri
 		return nil, false, err
 	}
 	return c.Versions, c.Truncated, nil
+}
+
+// withAvailableVersions adds the published versions to the error for a tag that does not exist. known is the tag's cache
+// records: a tag that was pulled before belongs to a deployed addon, whose status must not change with every release.
+func (f *Fetcher) withAvailableVersions(ctx context.Context, req request, known []record, flt *fault.Fault) *fault.Fault {
+	if req.ref.Scheme != SchemeOCI || len(known) > 0 || statusOf(flt) != http.StatusNotFound {
+		return flt
+	}
+	tags, _, _ := f.listTags(ctx, req.ref) // without a list, the error stands as it is
+	available := sortVersions(tags)
+	if len(available) == 0 || slices.Contains(tags, tagOf(req.version)) {
+		return flt
+	}
+	listed := *flt
+	listed.Message += "; available: " + fault.JoinFirst(available)
+	return &listed
 }
 
 var linkTarget = lazy.Regexp(`^<[^?>]*\?`)
@@ -98,4 +115,35 @@ func Newer(versions []string, than string) []string {
 		out = append(out, text)
 	}
 	return out
+}
+
+// latestOf returns the first stable version of a sorted list, or else its first version, or "".
+func latestOf(sorted []string) string {
+	for _, text := range sorted {
+		if v, err := semver.NewVersion(text); err == nil && v.Prerelease() == "" {
+			return text
+		}
+	}
+	if len(sorted) == 0 {
+		return ""
+	}
+	return sorted[0]
+}
+
+// IsNewer reports whether both arguments are semantic versions, and the first is the newer one.
+func IsNewer(version, than string) bool {
+	v, err := semver.NewVersion(version)
+	other, otherErr := semver.NewVersion(than)
+	return err == nil && otherErr == nil && v.GreaterThan(other)
+}
+
+// IsFullVersion reports whether a tag is a complete semantic version, unlike 1.2 or latest.
+func IsFullVersion(tag string) bool { return len(sortVersions([]string{tag})) == 1 }
+
+// CheckRange validates a semver range. Unlike in IsRange, 1.2 means 1.2.x.
+func CheckRange(versionRange string) error {
+	if _, err := semver.NewConstraint(versionRange); err != nil || len(versionRange) > maxVersion {
+		return fault.New(fault.Invalid, "invalid version range").WithHint("use a range such as ^1.2, ~1.2.3 or *")
+	}
+	return nil
 }

@@ -1,0 +1,134 @@
+package chart
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/values"
+)
+
+// annotationChanges lists what changed in a version, in Artifact Hub's format.
+const annotationChanges = "artifacthub.io/changes"
+
+// Limits for what a publisher can make the API server decode, hold and return.
+const (
+	maxSummaryFile  = 256 << 10
+	maxTitle        = 100
+	maxDescription  = 500
+	maxKeywords     = 16
+	maxReleaseNotes = 100
+)
+
+// Metadata is the part of Chart.yaml, or of an index entry, that the addon catalog shows.
+type Metadata struct {
+	Name        string            `json:"name"        yaml:"name"`
+	Version     string            `json:"version"     yaml:"version"`
+	AppVersion  string            `json:"appVersion"  yaml:"appVersion"`
+	Description string            `json:"description" yaml:"description"`
+	Keywords    []string          `json:"keywords"    yaml:"keywords"`
+	Deprecated  bool              `json:"deprecated"  yaml:"deprecated"`
+	Annotations map[string]string `json:"annotations" yaml:"annotations"`
+}
+
+// IsAddon reports whether the chart declares that it is an addon.
+func (m Metadata) IsAddon() bool { return m.Annotations[v1alpha1.ChartAnnotationAddon] == "true" }
+
+// shortened limits each text, prefers the addon's description to the chart's, and drops the annotations that the catalog
+// does not use.
+func (m Metadata) shortened() Metadata {
+	m.AppVersion = shorten(m.AppVersion, maxTitle)
+	m.Description = shorten(cmp.Or(m.Annotations[v1alpha1.ChartAnnotationDescription], m.Description), maxDescription)
+	m.Keywords = slices.Clone(m.Keywords[:min(len(m.Keywords), maxKeywords)])
+	for i, keyword := range m.Keywords {
+		m.Keywords[i] = shorten(keyword, maxTitle)
+	}
+	m.Annotations = map[string]string{
+		v1alpha1.ChartAnnotationAddon: shorten(m.Annotations[v1alpha1.ChartAnnotationAddon], maxTitle),
+		v1alpha1.ChartAnnotationTitle: shorten(m.Annotations[v1alpha1.ChartAnnotationTitle], maxTitle),
+	}
+	return m
+}
+
+// shorten returns text on one line, cut to about limit bytes.
+func shorten(text string, limit int) string {
+	if text = strings.Join(strings.Fields(text), " "); len(text) <= limit {
+		return text
+	}
+	return strings.ToValidUTF8(text[:limit], "") + "…"
+}
+
+// Summary describes a chart to a user who considers installing it.
+type Summary struct {
+	Metadata
+	Readme       string
+	ReleaseNotes []apitype.ReleaseNote
+	Schema       []byte
+	// Defaults is nil if values.yaml is large or invalid.
+	Defaults map[string]any
+}
+
+// Summarize reads an archive's top-level files. Unlike Load, it decodes only small files and no subcharts, so it needs no
+// render worker.
+func Summarize(a *Archive) (*Summary, error) {
+	files, err := Files(a)
+	if err != nil {
+		return nil, err
+	}
+	s := &Summary{}
+	for _, f := range files {
+		small := len(f.Data) <= maxSummaryFile
+		switch {
+		case f.Name == "Chart.yaml":
+			if !small || yaml.Unmarshal(f.Data, &s.Metadata) != nil {
+				return nil, invalidChart("", "Chart.yaml: invalid chart metadata")
+			}
+		case f.Name == "values.yaml" && small:
+			s.Defaults, _ = values.DecodeFile(f.Data) // the plan reports invalid values
+		case f.Name == "values.schema.json":
+			s.Schema = f.Data
+		case slices.Contains([]string{"readme.md", "readme.txt", "readme"}, strings.ToLower(f.Name)) && s.Readme == "":
+			s.Readme = strings.ToValidUTF8(string(f.Data[:min(len(f.Data), maxSummaryFile)]), "")
+		}
+	}
+	if s.Name == "" {
+		return nil, invalidChart("", "Chart.yaml is missing or has no name")
+	}
+	s.ReleaseNotes, s.Metadata = ReleaseNotes(s.Annotations), s.shortened()
+	return s, nil
+}
+
+var releaseNoteKinds = []string{"added", "changed", "deprecated", "removed", "fixed", "security"}
+
+// ReleaseNotes parses the artifacthub.io/changes annotation, a YAML list of strings or of objects with a kind and a
+// description. Any other text becomes a single note.
+func ReleaseNotes(annotations map[string]string) []apitype.ReleaseNote {
+	text := strings.TrimSpace(annotations[annotationChanges])
+	var items []yaml.Node
+	if len(text) > maxSummaryFile || yaml.Unmarshal([]byte(text), &items) != nil {
+		return []apitype.ReleaseNote{{Description: shorten(text, maxDescription)}}
+	}
+	var notes []apitype.ReleaseNote
+	for _, item := range items[:min(len(items), maxReleaseNotes)] {
+		var change struct{ Kind, Description string }
+		if item.Decode(&change) != nil {
+			change.Description = item.Value
+		}
+		// An unquoted "Fix: a crash" is a mapping.
+		if change.Description == "" && change.Kind == "" && len(item.Content) == 2 {
+			change.Description = item.Content[0].Value + ": " + item.Content[1].Value
+		}
+		note := apitype.ReleaseNote{Description: shorten(change.Description, maxDescription)}
+		if kind := strings.ToLower(change.Kind); slices.Contains(releaseNoteKinds, kind) {
+			note.Kind = kind
+		}
+		if note.Description != "" {
+			notes = append(notes, note)
+		}
+	}
+	return notes
+}
