@@ -43,8 +43,8 @@ rules:
     resourceNames: [zae-operator] # to check that the operator is running
     verbs: [get]
   - apiGroups: [events.k8s.io]
-    resources: [events] # to show an addon's events
-    verbs: [list]
+    resources: [events] # to show an addon's events and record automatic updates
+    verbs: [list, create]
   - apiGroups: [""]
     resources: [configmaps] # to read large values of earlier revisions
     verbs: [get]

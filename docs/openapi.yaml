@@ -6,6 +6,9 @@ components:
         address:
           description: Set for addons registered by address.
           type: string
+        autoUpdate:
+          $ref: '#/components/schemas/AutoUpdate'
+          description: Omitted unless automatic updates are on.
         changedAt:
           description: When the addon was last installed, or when it was created if
             it was never installed. For an addon registered by address, when it was
@@ -59,6 +62,9 @@ components:
           type: boolean
         title:
           type: string
+        update:
+          $ref: '#/components/schemas/Update'
+          description: A newer version, as of the server's last check.
       required:
       - name
       - suspended
@@ -74,6 +80,9 @@ components:
         atomic:
           $ref: '#/components/schemas/AtomicStatus'
           description: The atomic install that wrote the current generation, if any.
+        autoUpdate:
+          $ref: '#/components/schemas/AutoUpdate'
+          description: Omitted unless automatic updates are on.
         chart:
           $ref: '#/components/schemas/Chart'
         components:
@@ -168,6 +177,12 @@ components:
             Pending, Succeeded or Failed. Registered is also true while the manifest
             of an earlier revision is in use.'
           type: string
+        releaseNotes:
+          description: What changed in the planned version. Set only if an older version
+            is deployed.
+          items:
+            $ref: '#/components/schemas/ReleaseNote'
+          type: array
         replanning:
           description: Whether a refused plan is being computed again, because its
             change was submitted again.
@@ -195,6 +210,9 @@ components:
           items:
             $ref: '#/components/schemas/ValuesSource'
           type: array
+        valuesHidden:
+          description: Whether values is empty because the caller is a viewer.
+          type: boolean
       required:
       - name
       - chart
@@ -506,6 +524,73 @@ components:
         suspended:
           type: boolean
       type: object
+    AutoUpdate:
+      description: AutoUpdate is the policy and the status of an addon's automatic
+        updates.
+      properties:
+        last:
+          $ref: '#/components/schemas/AutoUpdateResult'
+          description: The most recent outcome.
+        range:
+          description: The semver range of the versions to install, such as ^1.2,
+            ~1.2.3 or *.
+          type: string
+        skipped:
+          description: Why the addon is currently skipped.
+          type: string
+        timeoutSeconds:
+          description: How long the addon may take to become healthy before it is
+            rolled back, at most one day. Defaults to 300.
+          type: integer
+        window:
+          description: When an update may start, as "[DAYS] HH:MM-HH:MM [ZONE]", such
+            as "Sat,Sun 02:00-05:00 Europe/Zurich". The defaults are every day and
+            UTC. Without a window, an update may start at any time.
+          type: string
+      required:
+      - range
+      type: object
+    AutoUpdatePolicy:
+      additionalProperties: false
+      description: AutoUpdatePolicy is the body of PUT /api/portal/addon-charts/{name}/auto-update.
+      properties:
+        range:
+          description: The semver range of the versions to install, such as ^1.2,
+            ~1.2.3 or *.
+          type: string
+        timeoutSeconds:
+          description: How long the addon may take to become healthy before it is
+            rolled back, at most one day. Defaults to 300.
+          type: integer
+        window:
+          description: When an update may start, as "[DAYS] HH:MM-HH:MM [ZONE]", such
+            as "Sat,Sun 02:00-05:00 Europe/Zurich". The defaults are every day and
+            UTC. Without a window, an update may start at any time.
+          type: string
+      required:
+      - range
+      type: object
+    AutoUpdateResult:
+      description: AutoUpdateResult is the outcome of an automatic update to one version.
+      properties:
+        message:
+          type: string
+        outcome:
+          type: string
+        reason:
+          description: 'Why the version was held: DeletesData, NeedsInput, NewWarning,
+            Untrusted, Refused, Irreversible or Reverted.'
+          type: string
+        time:
+          format: date-time
+          type: string
+        version:
+          type: string
+      required:
+      - version
+      - outcome
+      - time
+      type: object
     Availability:
       description: Availability is the response to GET /api/portal/addon-charts.
       properties:
@@ -516,6 +601,46 @@ components:
           type: string
       required:
       - available
+      type: object
+    BackupArchive:
+      description: BackupArchive is a directory of backups and WAL files in an object
+        store. It outlives its service.
+      properties:
+        name:
+          description: Pass this as restore.archive to create a service from the archive.
+          type: string
+        spec:
+          $ref: '#/components/schemas/ServiceArchiveSpec'
+        status:
+          $ref: '#/components/schemas/ServiceArchiveStatus'
+      required:
+      - name
+      - spec
+      - status
+      type: object
+    BackupList:
+      description: BackupList is the response to GET /api/portal/backups.
+      properties:
+        archives:
+          description: Newest first.
+          items:
+            $ref: '#/components/schemas/BackupArchive'
+          type: array
+      required:
+      - archives
+      type: object
+    BackupRequest:
+      description: BackupRequest is the response to POST /api/portal/services/{kind}/{name}/backups.
+      properties:
+        archive:
+          type: string
+        name:
+          description: The backup appears under this name in the archive once the
+            controller has started it.
+          type: string
+      required:
+      - archive
+      - name
       type: object
     CapabilityClaim:
       description: CapabilityClaim is the response to POST /api/portal/capabilities/{name}/claim.
@@ -644,6 +769,161 @@ components:
       - provenance
       - ready
       - consumers
+      type: object
+    Catalog:
+      description: Catalog is the response to GET /api/portal/addon-catalog.
+      properties:
+        charts:
+          description: The matching charts, best match first.
+          items:
+            $ref: '#/components/schemas/CatalogEntry'
+          type: array
+        matched:
+          description: The number of matching charts, including those over the limit.
+          type: integer
+        sources:
+          description: All configured sources. Empty if the installation has no catalog.
+          items:
+            $ref: '#/components/schemas/CatalogSource'
+          type: array
+      required:
+      - charts
+      - matched
+      - sources
+      type: object
+    CatalogChart:
+      description: CatalogChart is the response to GET /api/portal/addon-catalog/chart.
+        It describes the requested version.
+      properties:
+        appVersion:
+          type: string
+        chart:
+          description: An oci:// reference or, with repo, the chart's name.
+          type: string
+        deprecated:
+          type: boolean
+        description:
+          type: string
+        digest:
+          description: The archive's digest.
+          type: string
+        id:
+          description: SOURCE/NAME, which is unique in the catalog.
+          type: string
+        inputs:
+          description: The inputs, in schema order.
+          items:
+            $ref: '#/components/schemas/Input'
+          type: array
+        keywords:
+          items:
+            type: string
+          type: array
+        name:
+          description: The chart's name, which is also the default name of the addon.
+          type: string
+        readme:
+          description: 'The first 256 KiB of the chart''s README, as Markdown. It
+            is untrusted: render no HTML and load no images.'
+          type: string
+        releaseNotes:
+          description: What changed in this version.
+          items:
+            $ref: '#/components/schemas/ReleaseNote'
+          type: array
+        repo:
+          type: string
+        signature:
+          $ref: '#/components/schemas/ChartSignature'
+          description: Who signed the archive. Omitted if no trust rule covers the
+            chart.
+        source:
+          type: string
+        title:
+          type: string
+        version:
+          description: The latest stable version or, if there is none, the latest
+            prerelease.
+          type: string
+        versions:
+          description: The published versions, newest first, at most 500.
+          items:
+            type: string
+          type: array
+      required:
+      - id
+      - name
+      - source
+      - chart
+      - version
+      - versions
+      - digest
+      - inputs
+      type: object
+    CatalogEntry:
+      description: CatalogEntry is an addon chart in the catalog. To install it, pass
+        its chart, repo and version in a CreateRequest. Its texts are written by the
+        chart's publisher.
+      properties:
+        appVersion:
+          type: string
+        chart:
+          description: An oci:// reference or, with repo, the chart's name.
+          type: string
+        deprecated:
+          type: boolean
+        description:
+          type: string
+        id:
+          description: SOURCE/NAME, which is unique in the catalog.
+          type: string
+        keywords:
+          items:
+            type: string
+          type: array
+        name:
+          description: The chart's name, which is also the default name of the addon.
+          type: string
+        repo:
+          type: string
+        source:
+          type: string
+        title:
+          type: string
+        version:
+          description: The latest stable version or, if there is none, the latest
+            prerelease.
+          type: string
+      required:
+      - id
+      - name
+      - source
+      - chart
+      - version
+      type: object
+    CatalogSource:
+      description: CatalogSource is a Helm repository or an OCI chart that the catalog
+        lists.
+      properties:
+        charts:
+          description: The number of addon charts.
+          type: integer
+        error:
+          description: Why the source, or a part of it, cannot be read. The charts
+            of the last successful read are still listed.
+          type: string
+        name:
+          type: string
+        refreshedAt:
+          description: When the source was last read successfully.
+          format: date-time
+          type: string
+        url:
+          type: string
+      required:
+      - name
+      - url
+      - charts
       type: object
     Changes:
       description: Changes are the differences between the plan and the deployed objects.
@@ -1302,6 +1582,13 @@ components:
         createdAt:
           format: date-time
           type: string
+        inputs:
+          description: Inputs lists the secret inputs that the last deployed revision
+            read from a values Secret. It is empty for a Secret that only an earlier
+            revision used.
+          items:
+            type: string
+          type: array
         kind:
           type: string
         name:
@@ -1497,6 +1784,32 @@ components:
       required:
       - kind
       - name
+      type: object
+    OutdatedAddon:
+      description: OutdatedAddon is an installed addon with either an update or an
+        error.
+      properties:
+        deployedVersion:
+          type: string
+        error:
+          description: Why the chart's versions cannot be listed.
+          type: string
+        name:
+          type: string
+        releaseNotes:
+          description: What changed in the update's version.
+          items:
+            $ref: '#/components/schemas/ReleaseNote'
+          type: array
+        skip:
+          description: 'Why a bulk upgrade must skip the addon: it is suspended, has
+            a pending change or is managed by another tool.'
+          type: string
+        update:
+          $ref: '#/components/schemas/Update'
+      required:
+      - name
+      - deployedVersion
       type: object
     PartCheck:
       description: PartCheck is the result of checking one component.
@@ -1887,6 +2200,18 @@ components:
       - ready
       - checks
       type: object
+    ReleaseNote:
+      description: ReleaseNote is an entry of a chart's artifacthub.io/changes annotation.
+      properties:
+        description:
+          type: string
+        kind:
+          description: One of added, changed, deprecated, removed, fixed and security.
+            Omitted if the chart specifies none of them.
+          type: string
+      required:
+      - description
+      type: object
     Removal:
       description: 'Removal is the response to GET /api/portal/addon-charts/{name}/removal:
         what deleting the addon would delete.'
@@ -2173,6 +2498,139 @@ components:
         type:
           type: string
       type: object
+    ServiceArchiveSpec:
+      description: ArchiveSpec holds what is needed to restore from an archive.
+      properties:
+        cluster:
+          description: Cluster is the name of its CloudNativePG Cluster.
+          type: string
+        destination:
+          description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each archive
+            is a directory in it, so services can share it.
+          type: string
+        endpoint:
+          description: Endpoint is the URL of the S3 server. The default is Amazon
+            S3.
+          type: string
+        secretName:
+          description: SecretName names a Secret in the same namespace with the keys
+            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION
+            and ca.crt. zae never modifies the Secret.
+          type: string
+        service:
+          description: Service is the name of the PostgresCluster that was backed
+            up.
+          type: string
+        storage:
+          description: Storage is the size of the database's volume.
+          type: string
+        version:
+          description: Version is the PostgreSQL version. A restore needs the same
+            major version.
+          type: string
+      required:
+      - destination
+      - secretName
+      - service
+      - cluster
+      type: object
+    ServiceArchiveStatus:
+      description: ArchiveStatus describes the content of an archive, as last observed.
+      properties:
+        backups:
+          description: Backups are the latest 100 backups, newest first.
+          items:
+            $ref: '#/components/schemas/ServiceBackupRun'
+          type: array
+        closedAt:
+          description: ClosedAt is when the database stopped writing to the archive.
+          format: date-time
+          type: string
+        firstRecoverableAt:
+          description: FirstRecoverableAt is the earliest point in time that can be
+            restored.
+          format: date-time
+          type: string
+        lastSuccessfulAt:
+          description: LastSuccessfulAt is when the latest successful backup finished.
+          format: date-time
+          type: string
+      type: object
+    ServiceBackup:
+      description: Backup configures the backups of a managed PostgreSQL database.
+      properties:
+        destination:
+          description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each archive
+            is a directory in it, so services can share it.
+          type: string
+        endpoint:
+          description: Endpoint is the URL of the S3 server. The default is Amazon
+            S3.
+          type: string
+        retention:
+          description: Retention is how far back the database can be restored, in
+            days (d), weeks (w) or months (m).
+          type: string
+        schedule:
+          description: Schedule is a cron expression with five fields, in UTC.
+          type: string
+        secretName:
+          description: SecretName names a Secret in the same namespace with the keys
+            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION
+            and ca.crt. zae never modifies the Secret.
+          type: string
+      required:
+      - destination
+      - secretName
+      type: object
+    ServiceBackupRun:
+      description: BackupRun is one attempt to take a base backup.
+      properties:
+        completedAt:
+          format: date-time
+          type: string
+        message:
+          description: Message is the cause of a failure.
+          type: string
+        name:
+          type: string
+        phase:
+          type: string
+        startedAt:
+          format: date-time
+          type: string
+      required:
+      - name
+      - phase
+      - startedAt
+      type: object
+    ServiceBackupStatus:
+      description: BackupStatus describes the archive that a service writes to.
+      properties:
+        archive:
+          description: Archive names the PostgresArchive.
+          type: string
+        dueAt:
+          description: DueAt is the first scheduled time that no successful backup
+            has followed.
+          format: date-time
+          type: string
+        firstRecoverableAt:
+          description: FirstRecoverableAt is the earliest point in time that can be
+            restored.
+          format: date-time
+          type: string
+        lastSuccessfulAt:
+          description: LastSuccessfulAt is when the latest successful backup finished.
+          format: date-time
+          type: string
+        request:
+          description: Request is the last value of the annotation zaentrum.io/backup-request
+            for which a backup was started.
+          type: string
+      required:
+      - archive
+      type: object
     ServiceChange:
       description: ServiceChange is the response to creating, updating or deleting
         a service, and to a dry run of these.
@@ -2225,6 +2683,45 @@ components:
       - kind
       - name
       type: object
+    ServiceCopyStatus:
+      description: CopyStatus is the state of a data copy. Each phase is recorded
+        before it has any effect.
+      properties:
+        attempt:
+          description: Attempt is the value of spec.copyAttempt that started the copy.
+          type: integer
+        cluster:
+          description: Cluster names the CloudNativePG Cluster whose image provides
+            pg_dump.
+          type: string
+        id:
+          description: ID identifies this attempt in the names of its Jobs.
+          type: string
+        message:
+          description: Message is the cause of a failure.
+          type: string
+        phase:
+          description: Phase is Checking, Stopping, Copying, Switching or Failed.
+          type: string
+        since:
+          description: Since is when the phase began.
+          format: date-time
+          type: string
+        sourceRevision:
+          description: SourceRevision is the revision of the connection Secret that
+            leads to the old datastore.
+          type: string
+        target:
+          $ref: '#/components/schemas/ServiceTarget'
+          description: Target is the datastore that receives the data.
+      required:
+      - id
+      - phase
+      - since
+      - target
+      - sourceRevision
+      - cluster
+      type: object
     ServiceDatastore:
       description: Datastore describes a datastore and who owns it.
       properties:
@@ -2242,7 +2739,14 @@ components:
           description: Ref is the third-party operator's custom resource, the Helm
             release or the external Secret, as KIND/NAME.
           type: string
+        storage:
+          $ref: '#/components/schemas/ServiceVolumes'
+          description: Storage describes the existing volumes of a managed datastore.
         type:
+          type: string
+        version:
+          description: Version is the version that the datastore ran when it was last
+            ready.
           type: string
       type: object
     ServiceExternal:
@@ -2295,6 +2799,10 @@ components:
         storageClass:
           description: StorageClass defaults to the cluster's default class.
           type: string
+        version:
+          description: Version is the version of the datastore, such as 7.2.11. If
+            it is not set, a running datastore keeps its version.
+          type: string
       type: object
     ServiceObjectReference:
       description: ObjectReference identifies an object in the service's namespace.
@@ -2343,11 +2851,59 @@ components:
       - steps
       - deletesData
       type: object
+    ServiceRestore:
+      description: Restore selects the archive and the point in time that a new database
+        starts from.
+      properties:
+        archive:
+          description: Archive is the name of the archive's directory in the destination.
+          type: string
+        destination:
+          description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each archive
+            is a directory in it, so services can share it.
+          type: string
+        endpoint:
+          description: Endpoint is the URL of the S3 server. The default is Amazon
+            S3.
+          type: string
+        secretName:
+          description: SecretName names a Secret in the same namespace with the keys
+            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION
+            and ca.crt. zae never modifies the Secret.
+          type: string
+        time:
+          description: Time is the point in time to restore, in RFC 3339 format. The
+            default is the end of the archive.
+          type: string
+      required:
+      - destination
+      - secretName
+      - archive
+      type: object
+    ServiceRestoreStatus:
+      description: RestoreStatus records the restore that a service was created with.
+      properties:
+        archive:
+          type: string
+        completedAt:
+          format: date-time
+          type: string
+        time:
+          type: string
+      required:
+      - archive
+      type: object
     ServiceSpec:
       description: ServiceSpec is the union of the specs of all kinds.
       properties:
         adopt:
           $ref: '#/components/schemas/ServiceLocalReference'
+        backup:
+          $ref: '#/components/schemas/ServiceBackup'
+        copyAttempt:
+          type: integer
+        copyData:
+          type: boolean
         deletionPolicy:
           type: string
         deletionProtection:
@@ -2362,8 +2918,12 @@ components:
           $ref: '#/components/schemas/ServiceLocalReference'
         mode:
           type: string
+        passwordRevision:
+          type: integer
         postgresRef:
           $ref: '#/components/schemas/ServiceLocalReference'
+        restore:
+          $ref: '#/components/schemas/ServiceRestore'
         skipVerify:
           type: boolean
         type:
@@ -2374,6 +2934,10 @@ components:
       properties:
         applied:
           $ref: '#/components/schemas/ServiceApplied'
+        backup:
+          $ref: '#/components/schemas/ServiceBackupStatus'
+          description: Backup is set while backups are enabled. The condition BackedUp
+            reports any failure.
         binding:
           $ref: '#/components/schemas/ServiceLocalReference'
           description: Binding names the connection Secret. The name is the same in
@@ -2388,6 +2952,10 @@ components:
           items:
             $ref: '#/components/schemas/Condition'
           type: array
+        copy:
+          $ref: '#/components/schemas/ServiceCopyStatus'
+          description: Copy is set while a migration copies data, and after the copy
+            has failed.
         datastore:
           $ref: '#/components/schemas/ServiceDatastore'
           description: Datastore is the datastore that the spec selects.
@@ -2396,8 +2964,14 @@ components:
           type: string
         observedGeneration:
           type: integer
+        passwordRevision:
+          description: PasswordRevision is the last spec.passwordRevision whose password
+            was published.
+          type: integer
         phase:
           type: string
+        restore:
+          $ref: '#/components/schemas/ServiceRestoreStatus'
         usedBy:
           description: UsedBy lists the addons and services that block deletion, such
             as addon/notes or gateway/llm.
@@ -2422,6 +2996,33 @@ components:
       - action
       - kind
       - name
+      type: object
+    ServiceTarget:
+      description: Target identifies a datastore. A change of target is a migration.
+      properties:
+        mode:
+          type: string
+        ref:
+          description: Ref is the third-party operator's custom resource, the Helm
+            release or the external Secret, as KIND/NAME.
+          type: string
+        type:
+          type: string
+      type: object
+    ServiceVolumes:
+      description: Volumes describes the data volumes of a datastore.
+      properties:
+        class:
+          type: string
+        expandable:
+          description: Expandable reports whether the storage class allows volumes
+            to grow.
+          type: boolean
+        size:
+          description: Size is the size that the smallest volume requests.
+          type: string
+      required:
+      - size
       type: object
     Setup:
       description: 'Setup is the response to GET /api/portal/addons/{name}/setup:
@@ -2702,6 +3303,40 @@ components:
       required:
       - tiles
       type: object
+    Update:
+      description: Update is a chart version that is newer than the deployed one.
+      properties:
+        latest:
+          description: The latest version. Prereleases count only if a prerelease
+            is deployed or the automatic range includes them.
+          type: string
+        message:
+          description: Why the version is not installed automatically, or not yet.
+            Omitted if automatic updates are off.
+          type: string
+        state:
+          type: string
+        version:
+          description: The version that state and message describe. It is the latest
+            one, unless an automatic update selects another.
+          type: string
+      required:
+      - version
+      - latest
+      - state
+      type: object
+    Updates:
+      description: Updates is the response to GET /api/portal/addon-updates.
+      properties:
+        addons:
+          description: The addons that have an update or could not be checked, sorted
+            by name.
+          items:
+            $ref: '#/components/schemas/OutdatedAddon'
+          type: array
+      required:
+      - addons
+      type: object
     ValuesSecret:
       description: ValuesSecret describes one of an addon's values Secrets, without
         its data.
@@ -2841,6 +3476,280 @@ info:
   version: "1"
 openapi: 3.1.0
 paths:
+  /api/portal/addon-catalog:
+    get:
+      description: Each source is cached for a minute. A source that cannot be read
+        has an error, and does not affect the others.
+      operationId: searchCatalog
+      parameters:
+      - description: Words that must all occur in the id, title, description or keywords.
+          Case is ignored.
+        in: query
+        name: q
+        schema:
+          type: string
+      - description: Maximum number of charts, from 1 to 10000. Defaults to 100.
+        in: query
+        name: limit
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Catalog'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Search the addon charts of the catalog's sources.
+      x-access: an admin's token
+  /api/portal/addon-catalog/chart:
+    get:
+      operationId: getCatalogChart
+      parameters:
+      - description: The chart's id, or its name if only one source lists it. Required.
+        in: query
+        name: name
+        schema:
+          type: string
+      - description: An exact version or a semver range. Defaults to the latest version.
+        in: query
+        name: version
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CatalogChart'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - chart
+                    - chart-not-found
+                    - digest-mismatch
+                  status:
+                    const: 422
+          description: 'chart: chart unusable; chart-not-found: chart not found; digest-mismatch:
+            digest mismatch'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                    - registry
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed; registry: chart registry failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get the versions, README, inputs and signer of a chart in the catalog.
+      x-access: an admin's token
   /api/portal/addon-charts:
     get:
       operationId: getAvailability
@@ -3721,6 +4630,418 @@ paths:
       - bearer: []
       summary: Update selected fields of a chart addon.
       x-access: an admin's token
+  /api/portal/addon-charts/{name}/auto-update:
+    delete:
+      operationId: disableAutoUpdate
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/WriteAnswer'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'refused-by-cluster: refused by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Turn off automatic updates. An update that has started continues.
+      x-access: an admin's token
+    put:
+      description: The server installs the newest version in the range if its plan
+        deletes no data, needs no input, adds no warning and satisfies the trust policy,
+        and rolls back if it fails. This request also has a held version planned again.
+      operationId: setAutoUpdate
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AutoUpdatePolicy'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/WriteAnswer'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Turn on automatic updates, or replace their policy.
+      x-access: an admin's token
   /api/portal/addon-charts/{name}/discard:
     post:
       description: The addon is resumed, unless it was suspended with suspendAddon.
@@ -4068,8 +5389,7 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: List the Kubernetes events the operator recorded for an addon, oldest
-        first.
+      summary: List the Kubernetes events that zae recorded for an addon, oldest first.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/events:
     get:
@@ -6974,6 +8294,105 @@ paths:
       - bearer: []
       summary: Plan a change to a chart addon without storing it.
       x-access: an admin's token
+  /api/portal/addon-updates:
+    get:
+      description: listAddons reports the result of the last check without contacting
+        a registry.
+      operationId: listUpdates
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Updates'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Check the registries for newer versions of the installed addons.
+      x-access: an admin's token
   /api/portal/addons:
     get:
       operationId: listAddons
@@ -7924,6 +9343,109 @@ paths:
       - bearer: []
       summary: List audited writes and reads of logs, newest first.
       x-access: an admin's token
+  /api/portal/backups:
+    get:
+      operationId: listBackups
+      parameters:
+      - description: List only the archives of the service with this name.
+        in: query
+        name: service
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupList'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the backups of PostgreSQL services, including deleted ones.
+      x-access: an admin's token
   /api/portal/capabilities:
     get:
       operationId: listCapabilities
@@ -8843,6 +10365,19 @@ paths:
               description: The authentication challenge (RFC 6750).
               schema:
                 type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
         "409":
           content:
             application/problem+json:
@@ -9569,6 +11104,235 @@ paths:
       security:
       - bearer: []
       summary: Update a service, or switch it to another datastore.
+      x-access: an admin's token
+  /api/portal/services/{kind}/{name}/backups:
+    post:
+      operationId: requestBackup
+      parameters:
+      - description: The resource's kind.
+        in: path
+        name: kind
+        required: true
+        schema:
+          type: string
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      responses:
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BackupRequest'
+          description: Accepted.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Start a backup of a PostgreSQL service.
       x-access: an admin's token
   /api/portal/slots:
     get:

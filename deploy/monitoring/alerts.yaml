@@ -107,3 +107,16 @@ groups:
         annotations:
           summary: the backup of postgres/{{ $labels.name }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }} late
           description: The last successful backup is older than the schedule allows. Run zae service backups postgres/{{ $labels.name }}.
+      - alert: ZaeAutoUpdateFailed
+        expr: sum by (namespace, outcome) (increase(zae_portal_auto_updates_total{outcome=~"RolledBack|Failed|Interrupted"}[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "an automatic addon update did not succeed: {{ $labels.outcome }}"
+          description: zae addon outdated and zae audit show the addon, the version and the reason.
+      - alert: ZaeUpdateNeedsReview
+        expr: max by (namespace, name, reason) (zae_portal_update_needs_review) == 1
+        for: 1h
+        labels: {severity: info}
+        annotations:
+          summary: "an update of addon {{ $labels.name }} is waiting for review: {{ $labels.reason }}"
+          description: Run zae addon outdated for details, and zae addon upgrade {{ $labels.name }} to review the plan.

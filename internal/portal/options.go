@@ -29,7 +29,10 @@ import (
 	"zaentrum.io/zae/internal/portal/registration"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/trust"
 )
+
+const minUpdateInterval = 100 * time.Millisecond
 
 // Election configures leader election.
 type Election = registration.Election
@@ -65,6 +68,13 @@ type Options struct {
 	FetchProxy         string
 	RegistryConfig     string
 	LoopbackRegistries []string
+	// Trust is the trust policy, or nil. The API server only reports signers; the operator enforces the policy.
+	Trust *trust.Policy
+	// CatalogSources are the sources of the addon catalog, each as NAME=URL.
+	CatalogSources []string
+	// UpdateInterval is how often registries are checked for newer chart versions. Zero turns off the check and automatic
+	// updates.
+	UpdateInterval time.Duration
 	// SeparateMetrics removes /metrics from Handler, for use with MetricsServer.
 	SeparateMetrics bool
 	Proxy           proxy.Limits
@@ -122,6 +132,9 @@ func (o *Options) validate() error {
 		if _, _, err := net.SplitHostPort(to); err != nil {
 			return fmt.Errorf("portal: the address for %s must be host:port", name)
 		}
+	}
+	if o.UpdateInterval != 0 && o.UpdateInterval < minUpdateInterval {
+		return fmt.Errorf("portal: the update interval must be 0 or at least %s", minUpdateInterval)
 	}
 	if o.Election != nil && o.Election.Identity == "" {
 		return errors.New("portal: leader election requires an identity")

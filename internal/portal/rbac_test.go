@@ -19,6 +19,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -212,6 +213,14 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	b.createPod("example-1", b.createReplicaSet(b.addon("example"), "example"), runningContainer("app"))
 	b.do("GET", chartPath("example")+"/logs", nil)
 	b.readStoredValues("example")
+	interrupted := `{"metadata":{"annotations":{"` + v1alpha1.AnnotationAutoUpdateStatus + `":"{\"last\":{\"outcome\":\"Started\"}}"}}}`
+	b.must(b.cluster.Patch(t.Context(), b.addon("example"), client.RawPatch(types.MergePatchType, []byte(interrupted))))
+	b.eventually("the interrupted update is an event", func() error {
+		if r := b.do("GET", chartPath("example")+"/event-log", nil); !bytes.Contains(r.body, []byte("AutoUpdateInterrupted")) {
+			return fmt.Errorf("%s", r)
+		}
+		return nil
+	})
 	b.expect("PATCH", chartPath("example"), `{"suspend":true}`, 202, &out)
 	b.do("POST", apitype.PathPreviews, `{"name":"example","patch":{}}`)
 	var deleted apitype.DeleteAnswer

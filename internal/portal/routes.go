@@ -11,7 +11,7 @@ import (
 
 // routes returns all endpoints of the API.
 func (s *Server) routes() []route {
-	return slices.Concat(s.coreRoutes(), s.revisionRoutes(), s.removalRoutes(), s.debugRoutes(), s.previewRoutes(), s.serviceRoutes(), s.templateRoutes())
+	return slices.Concat(s.coreRoutes(), s.revisionRoutes(), s.removalRoutes(), s.debugRoutes(), s.previewRoutes(), s.catalogRoutes(), s.serviceRoutes(), s.templateRoutes())
 }
 
 func (s *Server) coreRoutes() []route {
@@ -79,7 +79,7 @@ func (s *Server) coreRoutes() []route {
 		}, s.addons.Versions),
 		endpoint(s, route{
 			method: "GET", path: chart + "/event-log", id: "getAddonEventLog", access: chartAdmin, status: http.StatusOK,
-			summary: "List the Kubernetes events the operator recorded for an addon, oldest first.",
+			summary: "List the Kubernetes events that zae recorded for an addon, oldest first.",
 			detail:  "By default, a cluster keeps events for one hour.",
 		}, s.addons.EventLog),
 		endpoint(s, route{

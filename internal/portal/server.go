@@ -18,8 +18,10 @@ import (
 	"zaentrum.io/zae/internal/portal/addons"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/catalog"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/idempotency"
+	"zaentrum.io/zae/internal/portal/previews"
 	"zaentrum.io/zae/internal/portal/proxy"
 	"zaentrum.io/zae/internal/portal/registration"
 	"zaentrum.io/zae/internal/portal/sse"
@@ -38,6 +40,7 @@ type Server struct {
 	keys         *idempotency.Keys
 	cluster      *cluster.Client
 	addons       *addons.Service
+	catalog      *catalog.Service
 	registration *registration.Service
 	events       *sse.Hub
 	proxy        *proxy.Proxy
@@ -68,13 +71,17 @@ func New(o Options) (*Server, error) {
 	if s.page, err = newPage(s, o.Page); err != nil {
 		return nil, err
 	}
-	versions, err := addons.NewVersionCache(chart.FetcherOptions{
-		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig, Deny: o.Deny,
-	}, o.Now)
+	fetch := chart.FetcherOptions{
+		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig, Deny: o.Deny, Trust: o.Trust.ReportOnly(),
+	}
+	versions, err := addons.NewVersionCache(fetch, o.Now)
 	if err != nil {
 		return nil, err
 	}
-	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, Now: o.Now, Random: o.Random}
+	if s.catalog, err = catalog.New(o.CatalogSources, fetch, o.Now); err != nil {
+		return nil, err
+	}
+	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Now: o.Now, Random: o.Random}
 	s.events = sse.NewHub(sse.Options{
 		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
 		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,
@@ -115,8 +122,8 @@ func (s *Server) trustPublicOrigin() (*url.URL, error) {
 	return u, nil
 }
 
-// Run registers addons, carries out atomic changes and feeds the event streams until ctx is done, and waits for its
-// goroutines to exit. Without a cluster it only feeds the addon list stream.
+// Run registers addons, carries out atomic changes and automatic updates, and feeds the event streams until ctx is done. It
+// waits for its goroutines to exit. Without a cluster it only feeds the addon list stream.
 func (s *Server) Run(ctx context.Context) error {
 	defer s.Close()
 	if s.o.Client == nil {
@@ -134,6 +141,8 @@ func (s *Server) Run(ctx context.Context) error {
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Start(ctx) })
 	group.Go(func() { s.addons.RunAtomic(ctx, watch, s.audit) })
+	preview := &previews.Handlers{Cluster: s.cluster, Addons: s.addons}
+	group.Go(func() { s.addons.RunUpdates(ctx, watch, preview.Create, s.audit, s.metrics) })
 	return s.registration.Run(ctx, watch)
 }
 
@@ -145,6 +154,7 @@ func (s *Server) Close() {
 	s.auth.Close()
 	s.proxy.Close()
 	s.addons.VersionCache.Close()
+	s.catalog.Close()
 }
 
 // HTTPServer returns an http.Server for Handler, with timeouts and a header size limit.

@@ -21,6 +21,7 @@ type Portal struct {
 	proxied       *prometheus.CounterVec
 	proxying      *prometheus.GaugeVec
 	registering   prometheus.Gauge
+	updates       *updateMetrics
 }
 
 // Results of a proxied request.
@@ -71,6 +72,7 @@ func NewPortal() *Portal {
 		Name: "zae_portal_registering", Help: "1 if this replica is the leader for addon registration, otherwise 0.",
 	})
 	registry.MustRegister(p.registering, p.requests, p.seconds, p.registrations, p.streams, p.streamEnds, p.proxied, p.proxying)
+	p.updates = newUpdateMetrics(registry)
 	registry.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	for _, result := range []string{RegistrationNew, RegistrationUnchanged, RegistrationFailed} {
 		p.registrations.WithLabelValues(result)

@@ -108,6 +108,12 @@ func TestMonitoring_MatchesMetrics(t *testing.T) {
 	h.eventually("zae_plan_violations is exported", func() bool {
 		return strings.Contains(string(httpGet(h, h.MetricsURL, "")), "\nzae_plan_violations{")
 	})
+	h.zae(0, "addon", "suspend", "example") // otherwise the server would drop the review of a version that does not exist
+	h.kubectl("annotate", "zaddon/example", `zaentrum.io/auto-update={"range":"99.x"}`,
+		`zaentrum.io/auto-update-status={"last":{"version":"99.0.0","outcome":"Held","reason":"DeletesData"}}`)
+	h.eventually("zae_portal_update_needs_review is exported", func() bool {
+		return strings.Contains(string(httpGet(h, h.URL+"/metrics", "")), "\nzae_portal_update_needs_review{")
+	})
 	measured := map[string]bool{}
 	for _, text := range [][]byte{httpGet(h, h.MetricsURL, ""), httpGet(h, h.URL+"/metrics", "")} {
 		for line := range strings.Lines(string(text)) {

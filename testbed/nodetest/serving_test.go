@@ -1,7 +1,6 @@
 package nodetest
 
 import (
-	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -65,20 +64,7 @@ func TestRollingUpgrade_RegistersNewManifestAndDropsNoRequest(t *testing.T) {
 
 func TestAPIRollout_DropsNoRequest(t *testing.T) {
 	h := newNamespace(t, "api-rollout")
-	installation, err := shared()
-	database := wrap(t, installation, err)
-	database.own("postgresclusters.services.zaentrum.io/api-rollout")
-	database.run(0, "service create postgres/api-rollout --yes --wait")
-	password, err := base64.StdEncoding.DecodeString(database.get("secret/api-rollout-app", ".data.password"))
-	h.must(err)
-	h.kubectl("create", "namespace", h.Namespace)
-	h.Cleanup(func() {
-		h.dumpIfFailed()
-		h.kubectl("delete", "deploy", "--all", "--wait=false") // frees the node for the other tests
-	})
-	h.kubectl("create", "secret", "generic", "database", "--from-literal=password="+string(password))
-	h.install("--set", "api.replicas=2,postgresql.passwordSecret.name=database",
-		"--set", "postgresql.url=postgres://app@api-rollout-rw."+database.Namespace+".svc:5432/app")
+	h.installReplicatedAPI()
 	h.addServingAddon("steady", "release: 0")
 
 	stop := h.sendTraffic("steady")

@@ -27,8 +27,8 @@ rules:
     resourceNames: [zae-operator] # to check that the operator is running
     verbs: [get]
   - apiGroups: [events.k8s.io]
-    resources: [events] # to show an addon's events
-    verbs: [list]
+    resources: [events] # to show an addon's events and record automatic updates
+    verbs: [list, create]
   - apiGroups: [""]
     resources: [configmaps] # to read large values of earlier revisions
     verbs: [get]
@@ -82,6 +82,12 @@ subjects:
 {{- if $value }}
 {{- $args = append $args (printf "--%s=%s" (kebabcase $key) (join "," $value)) }}
 {{- end }}
+{{- end }}
+{{- range .Values.catalog.sources }}
+{{- $args = append $args (printf "--catalog-source=%s=%s" .name .url) }}
+{{- end }}
+{{- with toString .Values.catalog.updateInterval }}
+{{- $args = append $args (print "--update-interval=" .) }}
 {{- end }}
 {{- $ports := dict "http" 8080 "metrics" 9090 }}
 {{ include "zae.component" (dict "root" . "component" "api" "namespace" $ns "container" "api" "args" $args "ports" $ports) }}

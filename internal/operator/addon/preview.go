@@ -118,12 +118,12 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	changes := o.plan.Changes
 	if previewed.Changeset != nil && len(changes.Added)+len(changes.Modified) > 0 {
 		if proposed = r.recorder.PublicRender(ctx, previewed.Checked, owner(a)); proposed == nil {
-			o.addWarning("the diff masks all new values, because the chart does not render with placeholder secrets")
+			o.addWarning(v1alpha1.DiffWarningPrefix + "all new values, because the chart does not render with placeholder secrets")
 		}
 	}
 	if a.Status.LastAppliedChart != nil && len(changes.Removed)+len(changes.Modified)+len(changes.Images) > 0 {
 		if deployed = r.renderDeployed(ctx, platform, known); deployed == nil {
-			o.addWarning("the diff masks old values, because the deployed revision cannot be rendered with placeholder secrets")
+			o.addWarning(v1alpha1.DiffWarningPrefix + "old values, because the deployed revision cannot be rendered with placeholder secrets")
 		}
 	}
 	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), func(text string) bool { return known.foundIn(text) }), nil

@@ -2,9 +2,11 @@ package addons
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,11 +17,13 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/telemetry"
 )
 
 const (
-	// operatorName is the only reporting controller whose events are returned.
+	// Only the events of these reporting controllers are returned.
 	operatorName = "zae-operator"
+	apiName      = "zae-api"
 	maxEvents    = 500
 )
 
@@ -42,7 +46,8 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 	}
 	for i := range list.Items {
 		e := &list.Items[i]
-		if e.ReportingController != operatorName || e.Regarding.UID != r.Addon.UID || !strings.HasPrefix(e.Regarding.APIVersion, v1alpha1.GroupVersion.Group+"/") {
+		ours := e.ReportingController == operatorName || e.ReportingController == apiName
+		if !ours || e.Regarding.UID != r.Addon.UID || !strings.HasPrefix(e.Regarding.APIVersion, v1alpha1.GroupVersion.Group+"/") {
 			continue
 		}
 		out.Events = append(out.Events, loggedEvent(e))
@@ -51,6 +56,21 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 		return cmp.Or(a.At.Compare(b.At.Time), cmp.Compare(a.Reason, b.Reason), cmp.Compare(a.Note, b.Note))
 	})
 	return out, nil
+}
+
+// recordEvent records a Kubernetes event for an addon. A failure is only logged.
+func (s *Service) recordEvent(ctx context.Context, a *v1alpha1.ZaentrumAddon, eventType, action, reason, note string) {
+	event := &eventsv1.Event{
+		ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, GenerateName: a.Name + "-"},
+		EventTime:  metav1.NewMicroTime(s.Now()), ReportingController: apiName, ReportingInstance: apiName,
+		Type: eventType, Action: action, Reason: reason, Note: note,
+		Regarding: corev1.ObjectReference{
+			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon, Namespace: a.Namespace, Name: a.Name, UID: a.UID,
+		},
+	}
+	if err := s.Cluster.API.Create(ctx, event, cluster.FieldManager); err != nil {
+		s.Cluster.Log.WarnContext(ctx, "cannot record an event", telemetry.KeyAddon, a.Name, "reason", cluster.Fault(err, "create events").Error())
+	}
 }
 
 func loggedEvent(e *eventsv1.Event) apitype.LoggedEvent {

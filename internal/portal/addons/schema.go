@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	schema "zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -26,6 +27,14 @@ func chartInputs(plan *v1alpha1.Plan) ([]apitype.Input, []schema.Group) {
 		out[i] = apitype.Input{Input: in, Order: i, State: planned[i].State, ChartValue: chartValue(planned[i])}
 	}
 	return out, described.Groups()
+}
+
+// DefaultInputs returns the inputs of a chart that is not installed, with the states that they have without any values.
+func DefaultInputs(summary *chart.Summary) []apitype.Input {
+	plan := &v1alpha1.Plan{ValuesSchema: string(summary.Schema)}
+	plan.Inputs = planSchema(plan).States(summary.Defaults, func([]string) (any, bool) { return nil, false })
+	list, _ := chartInputs(plan)
+	return nonNil(list)
 }
 
 func chartValue(planned v1alpha1.PlanInput) any {

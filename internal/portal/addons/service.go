@@ -16,8 +16,12 @@ type Service struct {
 	Cluster      *cluster.Client
 	Store        store.Store
 	VersionCache *VersionCache
-	Now          func() time.Time
-	Random       io.Reader
+	// UpdateInterval is how often RunUpdates checks for newer versions. Zero turns off automatic updates.
+	UpdateInterval time.Duration
+	Now            func() time.Time
+	Random         io.Reader
+
+	published publishedVersions
 }
 
 // Availability serves GET /api/portal/addon-charts.

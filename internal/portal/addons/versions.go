@@ -22,6 +22,8 @@ const (
 	versionsTTL      = time.Minute
 	versionsErrorTTL = 10 * time.Second
 	maxCachedCharts  = 32
+	// archiveCacheBytes limits the archives that are cached for their release notes.
+	archiveCacheBytes = 16 << 20
 	// maxVersions limits each list in the response.
 	maxVersions = 500
 )
@@ -75,9 +77,9 @@ type VersionCache struct {
 	entries *lru.Cache // origin → *versionEntry
 }
 
-// NewVersionCache returns a cache that applies the same network restrictions as the operator. It downloads no charts.
+// NewVersionCache returns a cache that applies the same network restrictions as the operator.
 func NewVersionCache(o chart.FetcherOptions, now func() time.Time) (*VersionCache, error) {
-	o.Timeout = versionsTimeout
+	o.Timeout, o.CacheBytes = versionsTimeout, archiveCacheBytes
 	f, err := chart.NewFetcher(o)
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --fetch-proxy, --registry-config and --allow-loopback-registry")

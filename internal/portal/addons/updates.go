@@ -1,0 +1,216 @@
+package addons
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+const (
+	concurrentChecks = 8
+	// releaseNotesTimeout keeps slow downloads from failing a request whose versions are already known.
+	releaseNotesTimeout = 5 * time.Second
+)
+
+// publishedVersions holds the result of the last check of each deployed chart. The zero value is empty.
+type publishedVersions struct {
+	mu       sync.Mutex
+	byOrigin map[origin]versionCheck
+}
+
+type versionCheck struct {
+	catalog *chart.Catalog // of the last check that succeeded; may be nil
+	err     error
+	at      time.Time
+}
+
+func (p *publishedVersions) get(from origin) versionCheck {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.byOrigin[from]
+}
+
+func (p *publishedVersions) record(from origin, check versionCheck) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.byOrigin == nil {
+		p.byOrigin = map[origin]versionCheck{}
+	}
+	check.catalog = cmp.Or(check.catalog, p.byOrigin[from].catalog)
+	p.byOrigin[from] = check
+}
+
+func (p *publishedVersions) retain(origins map[origin]bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	maps.DeleteFunc(p.byOrigin, func(from origin, _ versionCheck) bool { return !origins[from] })
+}
+
+// deployedOrigin returns where the versions of the deployed chart are listed, and the version to compare them with. It
+// returns false if the addon is not installed, or was installed from an archive URL.
+func deployedOrigin(a *v1alpha1.ZaentrumAddon) (from origin, version string, ok bool) {
+	deployed := a.Status.LastAppliedChart
+	switch {
+	case deployed == nil || a.DeletionTimestamp != nil:
+		return origin{}, "", false
+	case !isOCI(deployed.Ref):
+		from, ok = recordedOrigins(a)[deployed.Ref]
+		return from, a.DeployedVersion(), ok
+	case chart.IsFullVersion(deployed.Version): // a tag need not match the version in Chart.yaml
+		return origin{Chart: deployed.Ref}, deployed.Version, true
+	}
+	return origin{Chart: deployed.Ref}, a.DeployedVersion(), true
+}
+
+// checkVersions lists the versions of each deployed chart whose last check is at least maxAge old.
+func (s *Service) checkVersions(ctx context.Context, all []*v1alpha1.ZaentrumAddon, maxAge time.Duration) {
+	origins := map[origin]bool{}
+	for _, a := range all {
+		if from, _, ok := deployedOrigin(a); ok {
+			origins[from] = true
+		}
+	}
+	s.published.retain(origins)
+	var checks errgroup.Group
+	checks.SetLimit(concurrentChecks)
+	for from := range origins {
+		if last := s.published.get(from).at; last.IsZero() || s.Now().Sub(last).Abs() >= maxAge {
+			checks.Go(func() error { return s.checkOrigin(ctx, from).err })
+		}
+	}
+	_ = checks.Wait() // each error is recorded with its chart
+}
+
+func (s *Service) checkOrigin(ctx context.Context, from origin) versionCheck {
+	check := versionCheck{at: s.Now()}
+	check.catalog, check.err = s.VersionCache.get(ctx, from, func(*chart.Catalog) bool { return false })
+	s.published.record(from, check)
+	return check
+}
+
+// updateOf returns the addon's update as of the last check, or nil. It sends no requests.
+func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) *apitype.Update {
+	from, deployed, ok := deployedOrigin(a)
+	if !ok {
+		return nil
+	}
+	published := cmp.Or(s.published.get(from).catalog, &chart.Catalog{})
+	update := apitype.Update{Version: published.Newest("", deployed), State: apitype.UpdateAvailable}
+	update.Latest = update.Version
+	if auto := autoUpdateOf(a); auto != nil {
+		update.Version, update.State, update.Message = s.describeAutoUpdate(auto, published.Newest(auto.Range, deployed), update.Latest)
+	}
+	if update.Version == "" {
+		return nil
+	}
+	if update.Latest == "" || chart.IsNewer(update.Version, update.Latest) {
+		update.Latest = update.Version
+	}
+	return &update
+}
+
+// describeAutoUpdate returns what automatic updates do next. candidate is the newest version in their range.
+func (s *Service) describeAutoUpdate(auto *apitype.AutoUpdate, candidate, latest string) (version string, _ apitype.UpdateState, message string) {
+	switch last := auto.Last; {
+	case last != nil && last.Outcome == apitype.AutoUpdateStarted:
+		return last.Version, apitype.UpdateInstalling, ""
+	case needsReview(last) && !chart.IsNewer(candidate, last.Version):
+		return last.Version, apitype.UpdateNeedsReview, last.Message
+	case auto.Skipped != "":
+		return cmp.Or(candidate, latest), apitype.UpdateAvailable, auto.Skipped
+	case candidate == "":
+		return latest, apitype.UpdateAvailable, "outside the automatic range " + auto.Range
+	case s.UpdateInterval == 0:
+		return candidate, apitype.UpdateAvailable, noteUpdatesOff
+	case auto.Window != "":
+		return candidate, apitype.UpdateScheduled, "in the window " + auto.Window
+	}
+	return candidate, apitype.UpdateScheduled, ""
+}
+
+// Updates serves GET /api/portal/addon-updates.
+func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error) {
+	out := apitype.Updates{Addons: []apitype.OutdatedAddon{}}
+	all, err := s.Cluster.List(c.Ctx)
+	if err != nil {
+		return out, err
+	}
+	s.checkVersions(c.WriteCtx, all, 0) // finish even if the client disconnects, since the results are kept
+	ctx, cancel := context.WithTimeout(c.Ctx, releaseNotesTimeout)
+	defer cancel()
+	items := make([]apitype.OutdatedAddon, len(all))
+	var downloads errgroup.Group
+	downloads.SetLimit(2) // each unpacks an archive in memory
+	for i, a := range all {
+		from, deployed, ok := deployedOrigin(a)
+		if !ok {
+			continue
+		}
+		item, check := &items[i], s.published.get(from)
+		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: deployed, Update: s.updateOf(a), Skip: upgradeObstacle(a)}
+		if check.err != nil {
+			item.Error = check.err.Error()
+		} else if item.Update != nil && check.catalog != nil {
+			downloads.Go(func() (err error) {
+				item.ReleaseNotes, err = s.VersionCache.releaseNotes(ctx, check.catalog, item.Update.Version)
+				return err
+			})
+		}
+	}
+	_ = downloads.Wait() // release notes are optional
+	out.Addons = slices.DeleteFunc(items, func(item apitype.OutdatedAddon) bool { return item.Update == nil && item.Error == "" })
+	slices.SortFunc(out.Addons, func(a, b apitype.OutdatedAddon) int { return cmp.Compare(a.Name, b.Name) })
+	return out, nil
+}
+
+// upgradeObstacle explains why only a command that names the addon may upgrade it, or returns "".
+func upgradeObstacle(a *v1alpha1.ZaentrumAddon) string {
+	switch manager := cluster.ManagedBy(a); {
+	case manager != "":
+		return "the addon is managed by " + manager
+	case pendingChange(a) != nil:
+		return "the addon has a pending change"
+	case a.Spec.Suspend:
+		return "the addon is suspended"
+	case a.Stopped():
+		return "a service has stopped the addon"
+	case hasOpenRequest(a):
+		return "an atomic install is in progress"
+	}
+	return ""
+}
+
+func (l *VersionCache) releaseNotes(ctx context.Context, published *chart.Catalog, version string) ([]apitype.ReleaseNote, error) {
+	source, err := published.Select(version)
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	archive, err := l.fetcher.Fetch(ctx, source)
+	if err != nil {
+		return nil, err
+	}
+	summary, err := chart.Summarize(archive)
+	if err != nil {
+		return nil, err
+	}
+	return summary.ReleaseNotes, nil
+}
+
+// plannedReleaseNotes returns the release notes of the planned chart, unless the plan is a downgrade or keeps the version.
+func plannedReleaseNotes(a *v1alpha1.ZaentrumAddon) []apitype.ReleaseNote {
+	if plan := currentPlan(a); plan != nil && chart.IsNewer(plan.Chart.Version, a.DeployedVersion()) {
+		return chart.ReleaseNotes(plan.Chart.Annotations)
+	}
+	return nil
+}
