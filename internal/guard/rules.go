@@ -38,7 +38,7 @@ func Rules() []Rule {
 		{
 			ID: "primary-service", Title: "chart renders its primary Service", Level: Refuse, Kinds: chart, chart: primaryService,
 			Why: "The addon cannot be registered without the Service named by zaentrum.io/primary.",
-			Fix: "Always render a Service with exactly that name.",
+			Fix: "Always render a Service with exactly that name. If the chart names it after the release, install the addon under that name.",
 		},
 
 		// Objects of every kind.
@@ -475,7 +475,7 @@ func Rules() []Rule {
 		{
 			ID: "ownership", Title: "no takeover of existing objects", Level: Refuse, observed: true,
 			Why: "An object with this kind and name already exists. It belongs to the platform or another addon, or was created manually.",
-			Fix: "If the object was restored from a backup or belongs to a Helm release, run zae addon adopt. Otherwise, rename it in the chart.",
+			Fix: "Follow the advice in the message, or rename the object in the chart. A second instance of an addon needs its own namespace.",
 		},
 	}
 }
