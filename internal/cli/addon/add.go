@@ -30,9 +30,10 @@ func newAdd(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "add REF",
 		Short: "install an addon from a chart, or register a running one",
-		Long: `Install an addon from a chart. REF is oci://registry/path/chart or the https:// URL of a chart
-archive or, with --repo, a chart name. The version defaults to the latest stable one. zae prompts for
-missing inputs, shows the plan and installs it when you confirm. A refused plan is never installed.
+		Long: `Install an addon from a chart. REF is a name from zae addon search, oci://registry/path/chart, the
+https:// URL of a chart archive or, with --repo, a chart name. The version defaults to the latest
+stable one. zae prompts for missing inputs, shows the plan and installs it when you confirm. A refused
+plan is never installed.
 
 With --plan-only, or if you decline, the addon is created but not installed. Any admin can apply it
 later with zae addon install, or discard it with zae addon remove.
@@ -42,13 +43,15 @@ plan is installed.
 
 If REF is the http:// address of a Service in the cluster, zae registers the addon that is already
 running there. To reload its manifest, run zae addon refresh.`,
-		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 \
+		Example: `  zae addon add example
+  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 \
     --set worker.replicas=2 --set-secret database.url
   zae addon add oci://ghcr.io/example/charts/example:1.2.0 --plan-only --yes
   zae addon add oci://ghcr.io/example/charts/example:1.2.0 --bind database.url=postgres/main
   zae addon add https://example.org/charts/example-1.2.0.tgz --values values.yaml --yes --wait
   zae addon add example --repo https://charts.example.org --version ^1.2 --dry-run
   zae addon add http://my-addon`,
+		Annotations: map[string]string{cmdutil.AnnotationCatalogArg: "true"},
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 2 && !strings.Contains(args[0], "/") { // NAME REF, as in helm install
 				return fault.New(fault.Usage, "too many arguments; set the name with --name")
@@ -81,13 +84,18 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if flag := o.address.FirstSet(); flag != "" {
 		return fault.New(fault.Usage, "--%s applies only to an address such as http://my-addon, not to a chart", flag)
 	}
+	if o.chart.repo == "" && cmdutil.IsCatalogName(o.chart.ref) {
+		if err := o.findInCatalog(ctx, a); err != nil {
+			return err
+		}
+	}
 	src, err := o.chart.source()
 	if err != nil {
 		return err
 	}
 	name := o.name
 	if o.chart.repo != "" {
-		name = cmp.Or(name, src.Ref)
+		name = cmp.Or(name, strings.ToLower(src.Ref))
 		o.name = name // otherwise the server could derive a different name from the archive's URL
 	} else if name == "" {
 		if name, err = chart.DefaultName(o.chart.ref); err != nil {
@@ -141,6 +149,35 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	return ch.run(ctx, ch.create(ctx, body))
 }
 
+// findInCatalog replaces a name from the catalog with the chart's location and exact version.
+func (o *addOptions) findInCatalog(ctx context.Context, a *cmdutil.App) error {
+	if err := o.check(); err != nil {
+		return err
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	got, err := c.CatalogChart(ctx, o.chart.ref, o.chart.version)
+	if code := fault.CodeOf(err); code == fault.NotFound || code == fault.Unavailable || code == fault.Invalid {
+		f := fault.From(cmdutil.UsageError(err))
+		if code == fault.Invalid {
+			return f
+		}
+		return f.WithHint("%s; for any other chart, pass oci://registry/path/chart or the https:// URL of its archive", f.Hint)
+	}
+	if err != nil {
+		return err
+	}
+	found := &got.Doc
+	o.chart.ref, o.chart.repo, o.chart.version = found.Chart, found.Repo, found.Version
+	a.Err.Printf("using %s %s from %s\n", found.ID, found.Version, cmp.Or(found.Repo, found.Chart))
+	if found.Deprecated {
+		a.Err.Printf("%s this chart is deprecated\n", ui.Style(ui.Changed, "warning:"))
+	}
+	return nil
+}
+
 func warnExisting(a *cmdutil.App, doc *apitype.AddonChart) {
 	if doc == nil {
 		return
@@ -151,5 +188,5 @@ func warnExisting(a *cmdutil.App, doc *apitype.AddonChart) {
 	}
 	state := strings.Join(ui.NonEmpty(cmp.Or(doc.DeployedVersion, doc.LastAppliedChart.Version), string(doc.Phase)), ", ")
 	a.Err.Printf("%s %s (%s); add replaces its chart and all its plain values\n", ui.Style(ui.Changed, "warning:"), ui.Style(ui.Strong, doc.Name+" is already installed"), state)
-	a.Err.Printf("to install a second copy, pass --name; to keep the current values: zae addon upgrade %s\n", doc.Name)
+	a.Err.Printf("to keep the current values: zae addon upgrade %s\n", doc.Name)
 }

@@ -21,8 +21,9 @@ const defaultTimeout = 10 * time.Minute
 func Commands(a *cmdutil.App) []*cobra.Command {
 	return []*cobra.Command{
 		newAdd(a), newAdopt(a), newInstall(a), newUpgrade(a), newValues(a), newRollback(a), newRemove(a),
-		newDiscard(a), newSuspend(a), newResume(a), address.NewRefresh(a), diff.New(a, &proposal{}),
+		newDiscard(a), newSuspend(a), newResume(a), newAutoUpdate(a), address.NewRefresh(a), diff.New(a, &proposal{}),
 		addonview.NewEvents(a), addonview.NewExport(a), addonview.NewHistory(a), addonview.NewList(a), addonview.NewOpen(a), addonview.NewStatus(a),
+		addonview.NewOutdated(a), addonview.NewSearch(a), addonview.NewShow(a),
 	}
 }
 
@@ -37,6 +38,8 @@ type changeFlags struct {
 	timeoutFlag    *pflag.Flag
 	timeout        time.Duration
 	output         cmdutil.Format
+	// bulk is set by zae addon upgrade --all, which prints one document for all addons.
+	bulk bool
 }
 
 func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {

@@ -66,10 +66,7 @@ func (ch *change) warnNotAtomic(doc *apitype.AddonChart) {
 
 // followAtomic reports the progress of an install that the server decides. Interrupting it changes nothing.
 func (ch *change) followAtomic(ctx context.Context, installed int64) error {
-	f := &atomicFollower{
-		ch: ch, installed: installed, start: ch.a.Process.Now(),
-		view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name},
-	}
+	f := &atomicFollower{ch: ch, installed: installed, start: ch.a.Process.Now(), view: ch.newProgress()}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		return f.observe(ctx, &got.Doc)
 	})
@@ -174,7 +171,6 @@ func (f *atomicFollower) printReady() {
 	if doc.RegistrationState != apitype.RegistrationSucceeded {
 		registered = ""
 	}
-	f.view.Line("result", "Ready"+registered+" after "+ch.a.Process.Now().Sub(f.start).Round(time.Second).String())
 	if registered == "" {
 		ch.a.Err.Printf("note: %s is not registered, so it has no route: %s\n", ch.name, cmp.Or(doc.RegistrationError, "its manifest was not fetched yet"))
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/prompt"
@@ -267,6 +268,7 @@ func (ch *change) printPlan(v *planview.View) {
 		}
 		to = ch.a.Err
 	}
+	addonview.PrintReleaseNotes(to, v.Doc.Name+" "+v.Doc.Plan.Chart.Version, v.Doc.ReleaseNotes)
 	v.Print(to)
 	if planview.ChangesNothing(v.Doc.Plan) && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) &&
 		!slices.Contains(v.Doc.Plan.Warnings, client.WarningNoFieldChanges) {
@@ -318,8 +320,14 @@ func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
 // installs nothing and returns true.
 func (ch *change) install(ctx context.Context, tag string, confirmed bool) (replanned bool, _ error) {
+	if err := ch.checkBulkPlan(ch.planned); err != nil {
+		return false, err
+	}
 	if !confirmed {
 		ch.warnNotAtomic(ch.planned)
+	}
+	if ch.before != nil && ch.before.LastAppliedChart != nil && ch.before.Supports(apitype.FeatureRestore) {
+		ch.deployedRevision(ctx) // for the undo command
 	}
 	if !ch.flags.yes && !confirmed {
 		if ch.replaces { // the first warning may have scrolled out of view

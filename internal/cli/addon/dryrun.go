@@ -24,7 +24,9 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 	v := planview.New(&doc, ch.before, ch.values)
 	v.LoadDeployed(ctx, ch.c)
 	v.LoadKeptSecrets(ctx, ch.c)
-	ch.printPlan(v)
+	if ch.printPlan(v); ch.flags.bulk {
+		return v.Refusal()
+	}
 	if err := ch.a.Print(ch.flags.output, got.Raw, []string{ch.name}, func() {}); err != nil {
 		return err
 	}

@@ -251,6 +251,9 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 	if err != nil {
 		return err
 	}
+	if ch.before.ValuesHidden {
+		return errValuesHidden
+	}
 	if err := ch.checkPending(ctx); err != nil {
 		return err
 	}

@@ -104,6 +104,9 @@ func (ch *change) leavePlanned(ctx context.Context) error {
 
 // printAddon prints the addon's current state in the -o format.
 func (ch *change) printAddon(ctx context.Context) error {
+	if ch.flags.bulk {
+		return nil
+	}
 	got, err := ch.c.Get(ctx, ch.name)
 	if err != nil {
 		return err

@@ -27,11 +27,12 @@ func (ch *change) undo() string {
 		return ""
 	case ch.before == nil || ch.before.LastAppliedChart == nil:
 		return "zae addon remove " + ch.name
-	case ch.before.Suspended: // the previous spec was never deployed
-		return ch.rollbackCommand(ch.planned)
-	default:
-		return ch.reverseUpgradeCommand(ch.planned)
 	}
+	rollback := ch.rollbackCommand(ch.planned)
+	if ch.before.Suspended || (ch.installed && rollback != "") { // a suspended spec was never deployed
+		return rollback
+	}
+	return ch.reverseUpgradeCommand(ch.planned)
 }
 
 // rollbackCommand returns the command that rolls back to the revision that was deployed at planning time, or "".

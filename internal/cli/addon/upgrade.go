@@ -25,6 +25,7 @@ type upgradeOptions struct {
 
 func newUpgrade(a *cmdutil.App) *cobra.Command {
 	var o upgradeOptions
+	var all bool
 	cmd := &cobra.Command{
 		Use:        "upgrade NAME",
 		SuggestFor: []string{"update"},
@@ -37,16 +38,34 @@ If you specify no change, zae offers the newer versions in the chart's registry.
 it lists them and exits with status 2. If the server cannot list versions, zae queries the registry
 anonymously.
 
-Pass the current --version to pull it again. If nothing changed, no update is sent.`,
+Pass the current --version to pull it again. If nothing changed, no update is sent.
+
+With --all instead of NAME, zae upgrades each addon in zae addon outdated to its latest version, one
+plan at a time, and continues after a failure. It skips addons that are suspended or managed by
+another tool. With --yes, it installs no plan that deletes data or is waiting for review.`,
 		Example: `  zae addon upgrade example --version 1.3.0 --wait
   zae addon upgrade example --version ^1.2 --reset-values --values values.yaml --dry-run
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
-  zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runUpgrade(ctx, a, args[0], &o) }),
+  zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes
+  zae addon upgrade --all --atomic`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if all {
+				return checkAllArgs(cmd, args)
+			}
+			return cmdutil.ExactArgs("NAME")(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if all {
+				return runUpgradeAll(cmd.Context(), cmd, a, o.changeFlags)
+			}
+			if err := checkNameArg(cmd, args); err != nil {
+				return err
+			}
+			return runUpgrade(cmd.Context(), a, args[0], &o)
+		},
 	}
 	flags := cmd.Flags()
+	flags.BoolVar(&all, "all", false, "upgrade every outdated addon to its latest version")
 	cmdutil.RegisterLoopback(flags, &o.loopback)
 	o.registerSpec(flags)
 	o.register(flags, true)
@@ -86,6 +105,9 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &o.values)
 	if err != nil {
 		return err
+	}
+	if o.bulk && ch.before.Suspended {
+		return fault.New(fault.Conflict, "%s was suspended after the check for updates; %s", name, valueflags.NothingSent)
 	}
 	patch, err := o.prepare(ctx, ch)
 	switch {

@@ -82,6 +82,9 @@ func printValues(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 	if err != nil {
 		return err
 	}
+	if got.Doc.ValuesHidden {
+		return errValuesHidden
+	}
 	if err := valuesfile.CheckNoSecrets(&got.Doc); err != nil {
 		return err
 	}
@@ -92,6 +95,8 @@ func printValues(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 	paths := cmdutil.Names(valueflags.LeafPaths(tree, nil), values.JoinPath)
 	return a.Print(f, tree, paths, func() {})
 }
+
+var errValuesHidden = fault.New(fault.Forbidden, "the viewer role cannot read values")
 
 // listSecrets lists the Secrets available to --secret-ref.
 func listSecrets(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {

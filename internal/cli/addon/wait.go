@@ -21,7 +21,7 @@ import (
 // only on Failed, or if Degraded or a registration error persists. The operator reports problems that may resolve on
 // their own as Installing.
 func (ch *change) waitReady(ctx context.Context) error {
-	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name}}
+	f := &readyWaiter{ch: ch, start: ch.a.Process.Now(), view: ch.newProgress()}
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)
 	f.view.End()
 	if errors.Is(err, watch.ErrTimeout) || fault.CodeOf(err) == fault.NotReady {
@@ -29,7 +29,6 @@ func (ch *change) waitReady(ctx context.Context) error {
 	}
 	switch {
 	case err == nil:
-		f.view.Line("result", fmt.Sprintf("Ready and registered after %s", f.elapsed()))
 		if ch.flags.output == cmdutil.FormatTable {
 			ch.a.Out.Printf("%s%s is %s and registered\n", ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, f.version), " "), ui.Style(ui.Good, "Ready"))
 		}
@@ -39,6 +38,11 @@ func (ch *change) waitReady(ctx context.Context) error {
 	default:
 		return ch.withContinueHint(ctx, err)
 	}
+}
+
+// newProgress returns the view of a wait. Success is reported once: on stdout or, with -o, by the view.
+func (ch *change) newProgress() *watch.Progress {
+	return &watch.Progress{Printer: ch.a.Err, Now: ch.a.Process.Now, Name: ch.name, OmitReady: ch.flags.output == cmdutil.FormatTable}
 }
 
 func (ch *change) notReady(format string, args ...any) error {

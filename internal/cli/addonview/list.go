@@ -6,8 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -16,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 )
 
@@ -27,7 +26,8 @@ func NewList(a *cmdutil.App) *cobra.Command {
 		Use:     "list",
 		Aliases: []string{"ls"},
 		Short:   "list addons",
-		Long: `List all addons, whether installed from a chart or registered by address.
+		Long: `List all addons, whether installed from a chart or registered by address. UPDATE is a newer version
+as of the server's last check; zae addon outdated checks now.
 
 With --watch, print changes until you press Ctrl-C. With -o json, each change prints the whole list
 on one line.
@@ -82,7 +82,7 @@ func (o *viewOptions) listDocument(got *client.Response[apitype.Addons]) json.Ra
 
 func printList(a *cmdutil.App, doc *apitype.Addons) {
 	if len(doc.Addons) == 0 {
-		a.Err.Printf("no addons found; to add one: zae addon add oci://registry/path/chart --version X.Y.Z\n")
+		a.Err.Printf("no addons found; to find one: zae addon search; to add one: zae addon add NAME or oci://registry/path/chart\n")
 		return
 	}
 	t := listTable(doc)
@@ -91,7 +91,7 @@ func printList(a *cmdutil.App, doc *apitype.Addons) {
 
 func listTable(doc *apitype.Addons) ui.Table {
 	var t ui.Table
-	t.Header("NAME", "PHASE", "VERSION", "DEPLOYED", "READY", "REGISTERED", "FROM")
+	t.Header("NAME", "PHASE", "VERSION", "DEPLOYED", "READY", "REGISTERED", "FROM", "UPDATE")
 	for _, addon := range doc.Addons {
 		desired, deployed, from := addon.DesiredVersion, addon.DeployedVersion, addon.Address
 		if c := addon.Chart; c != nil {
@@ -100,7 +100,7 @@ func listTable(doc *apitype.Addons) ui.Table {
 				deployed = cmp.Or(deployed, c.LastApplied.Version)
 			}
 		}
-		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components), registeredText(addon.Registered, addon.RegistrationError), from)
+		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components), registeredText(addon.Registered, addon.RegistrationError), from, updateText(addon.Update))
 	}
 	return t
 }
@@ -148,7 +148,7 @@ func registeredText(registered bool, why string) string {
 }
 
 func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, o *viewOptions) error {
-	view := &listView{p: a.Out}
+	view := &watch.Table{Printer: a.Out}
 	var last json.RawMessage
 	return c.WatchList(ctx, func(got *client.Response[apitype.Addons]) (bool, error) {
 		switch {
@@ -159,51 +159,7 @@ func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, o *viewOpt
 			return false, a.StreamRaw(o.output, o.listDocument(got))
 		}
 		last = got.Raw
-		view.update(&got.Doc)
+		view.Update(listTable(&got.Doc))
 		return false, a.Out.Err()
 	})
-}
-
-// listView redraws the table on a terminal, and otherwise prints only changed rows.
-type listView struct {
-	p     *ui.Printer
-	shown map[string]string // rows by addon name; nil before the first update
-	block int               // number of lines to erase before redrawing
-	wide  []int             // column widths so far
-}
-
-func (l *listView) update(doc *apitype.Addons) {
-	all := listTable(doc)
-	if lines := all.Lines(l.p); l.p.Live && len(lines) < max(l.p.Height, 2) {
-		l.p.Redraw(l.block, lines)
-		l.block = len(lines)
-		return
-	}
-	var changed ui.Table
-	now := map[string]string{}
-	for i, r := range all.Rows {
-		if i == 0 {
-			if l.shown == nil {
-				changed.Row(r...)
-			}
-			continue
-		}
-		var cells []string
-		for _, c := range r {
-			cells = append(cells, l.p.Plain(c))
-		}
-		name := cells[0]
-		if now[name] = strings.Join(cells, "\x00"); now[name] != l.shown[name] {
-			changed.Row(r...)
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(l.shown)) {
-		if _, found := now[name]; !found {
-			changed.Row(name, "removed")
-		}
-	}
-	l.shown = now
-	changed.MinWidths = l.wide
-	l.wide = changed.Widths(l.p)
-	changed.Print(l.p)
 }

@@ -24,7 +24,7 @@ func NewStatus(a *cmdutil.App) *cobra.Command {
 	var o viewOptions
 	cmd := &cobra.Command{
 		Use:        "status NAME",
-		SuggestFor: []string{"get", "show", "describe"},
+		SuggestFor: []string{"get", "describe"},
 		Short:      "show an addon's status",
 		Long: `Show an addon's desired and deployed chart, plan, components, Jobs and registration.
 
@@ -80,6 +80,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 		t.Row("message", doc.Message)
 	}
 	t.Row("chart", chartText(doc.Chart))
+	if doc.Plan != nil && doc.Plan.Chart.Signature != nil {
+		t.Row("signature", doc.Plan.Chart.Signature.String())
+	}
 	if r := doc.LastAppliedChart; r != nil {
 		t.Row("deployed", strings.TrimSpace(cmp.Or(doc.DeployedVersion, r.Version)+" "+ui.ShortDigest(r.Digest)))
 	} else {
@@ -96,6 +99,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	}
 	if doc.ManagedBy != "" {
 		t.Row("managed by", doc.ManagedBy)
+	}
+	if doc.AutoUpdate != nil {
+		AddAutoUpdateRows(&t, doc.AutoUpdate)
 	}
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))

@@ -1,0 +1,121 @@
+package addonview
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// NewOutdated returns the zae addon outdated command.
+func NewOutdated(a *cmdutil.App) *cobra.Command {
+	var output cmdutil.Format
+	cmd := &cobra.Command{
+		Use:        "outdated",
+		SuggestFor: []string{"updates"},
+		Short:      "list the addons that have a newer version",
+		Long: `Have the server check each addon's registry, and list the newer versions with their changes. If an
+addon cannot be checked, zae lists the others and exits with status 1.`,
+		Example: `  zae addon outdated
+  zae addon outdated -o name`,
+		Args: cmdutil.ExactArgs(),
+		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runOutdated(ctx, a, output) }),
+	}
+	output.Register(cmd.Flags())
+	return cmd
+}
+
+func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	got, err := c.Updates(ctx)
+	if err != nil {
+		return err
+	}
+	var failures []ui.Detail
+	for _, addon := range got.Doc.Addons {
+		if addon.Error != "" {
+			failures = append(failures, ui.Detail{Message: addon.Name + ": " + addon.Error})
+		}
+	}
+	outdated := slices.DeleteFunc(got.Doc.Addons, func(addon apitype.OutdatedAddon) bool { return addon.Update == nil })
+	names := cmdutil.Names(outdated, func(addon apitype.OutdatedAddon) string { return addon.Name })
+	err = a.Print(output, got.Raw, names, func() {
+		if len(outdated) > 0 {
+			printOutdated(a, outdated)
+		} else if len(failures) == 0 {
+			a.Err.Printf("no updates found\n")
+		}
+	})
+	if err != nil || len(failures) == 0 {
+		return err
+	}
+	return &ui.DetailedError{Fault: fault.New(fault.Registry, "cannot check %s", ui.Count(len(failures), "addon")), Details: failures}
+}
+
+func printOutdated(a *cmdutil.App, addons []apitype.OutdatedAddon) {
+	var t ui.Table
+	t.Header("NAME", "DEPLOYED", "LATEST", "NOTE")
+	for _, addon := range addons {
+		u := addon.Update
+		note := strings.Join(ui.NonEmpty(updateStates[u.State], u.Message), ": ")
+		switch {
+		case note == "":
+			note = addon.Skip
+		case u.Version != u.Latest:
+			note = u.Version + " " + note
+		}
+		t.Row(addon.Name, addon.DeployedVersion, u.Latest, ui.OrDash(note))
+	}
+	t.Print(a.Out)
+	for _, addon := range addons {
+		if len(addon.ReleaseNotes) > 0 {
+			a.Out.Printf("\n")
+			PrintReleaseNotes(a.Out, addon.Name+" "+addon.Update.Version, addon.ReleaseNotes)
+		}
+	}
+	a.Err.Printf("to review each plan: zae addon upgrade --all\n")
+}
+
+var updateStates = map[apitype.UpdateState]string{
+	apitype.UpdateScheduled: "scheduled", apitype.UpdateInstalling: "installing", apitype.UpdateNeedsReview: "waiting for review",
+}
+
+// updateText is the cell of the UPDATE column.
+func updateText(u *apitype.Update) ui.Styled {
+	switch {
+	case u == nil:
+		return ui.Style(ui.Normal, "-")
+	case u.State == apitype.UpdateNeedsReview:
+		return ui.Style(ui.Changed, u.Version+" ("+updateStates[u.State]+")")
+	case updateStates[u.State] != "":
+		return ui.Style(ui.Normal, u.Version+" ("+updateStates[u.State]+")")
+	}
+	return ui.Style(ui.Normal, u.Version)
+}
+
+var outcomes = map[apitype.AutoUpdateOutcome]string{
+	apitype.AutoUpdateStarted: "is being installed", apitype.AutoUpdateInstalled: "was installed",
+	apitype.AutoUpdateHeld: "is waiting for review", apitype.AutoUpdateRolledBack: "is waiting for review",
+	apitype.AutoUpdateFailed: "failed", apitype.AutoUpdateInterrupted: "was interrupted",
+}
+
+// AddAutoUpdateRows adds an addon's policy for automatic updates, and their last outcome, to a table of details.
+func AddAutoUpdateRows(t *ui.Table, auto *apitype.AutoUpdate) {
+	policy := strings.Join(ui.NonEmpty(auto.Range, auto.Window), ", in the window ")
+	if auto.Skipped != "" {
+		policy = strings.Join(ui.NonEmpty(policy, "skipped: "+auto.Skipped), "; ")
+	}
+	t.Row("auto-update", policy)
+	if last := auto.Last; last != nil {
+		t.Row("last update", strings.Join(ui.NonEmpty(last.Version+" "+outcomes[last.Outcome], last.Message), ": "))
+	}
+}
