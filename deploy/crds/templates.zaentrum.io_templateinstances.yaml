@@ -58,6 +58,10 @@ spec:
           spec:
             description: TemplateInstanceSpec selects a Template and sets its parameters.
             properties:
+              isolateFailures:
+                description: IsolateFailures applies the other objects if some conflict
+                  or are refused. By default, nothing is applied then.
+                type: boolean
               parameters:
                 description: Parameters set parameters that the Template declares.
                 items:
@@ -104,6 +108,11 @@ spec:
                           properties:
                             apiVersion:
                               type: string
+                            fieldSelector:
+                              description: FieldSelector limits a list to the objects
+                                with matching fields, in kubectl's syntax, such as
+                                status.phase=Active.
+                              type: string
                             jsonPath:
                               description: JSONPath selects the field, in kubectl's
                                 syntax. A path with a wildcard, slice or filter yields
@@ -112,6 +121,53 @@ spec:
                               type: string
                             kind:
                               type: string
+                            labelSelector:
+                              description: LabelSelector limits a list to the objects
+                                with matching labels.
+                              properties:
+                                matchExpressions:
+                                  description: matchExpressions is a list of label
+                                    selector requirements. The requirements are ANDed.
+                                  items:
+                                    description: |-
+                                      A label selector requirement is a selector that contains values, a key, and an operator that
+                                      relates the key and values.
+                                    properties:
+                                      key:
+                                        description: key is the label key that the
+                                          selector applies to.
+                                        type: string
+                                      operator:
+                                        description: |-
+                                          operator represents a key's relationship to a set of values.
+                                          Valid operators are In, NotIn, Exists and DoesNotExist.
+                                        type: string
+                                      values:
+                                        description: |-
+                                          values is an array of string values. If the operator is In or NotIn,
+                                          the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                          the values array must be empty. This array is replaced during a strategic
+                                          merge patch.
+                                        items:
+                                          type: string
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                    map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                    operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
                             name:
                               description: Name selects one object. Without it, the
                                 objects are listed under .items, sorted by namespace
@@ -320,6 +376,33 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              failedObjects:
+                description: FailedObjects is the number of objects that conflict
+                  or are refused.
+                type: integer
+              failures:
+                description: Failures describes the first of those objects.
+                items:
+                  description: ObjectFailure describes an object that could not be
+                    applied.
+                  properties:
+                    message:
+                      type: string
+                    object:
+                      description: Object is Kind/namespace/name, or Kind/name for
+                        a cluster-scoped object.
+                      type: string
+                    reason:
+                      description: Reason is OwnershipConflict, MissingPermission
+                        or ApplyFailed.
+                      type: string
+                  required:
+                  - message
+                  - object
+                  - reason
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               heldPrune:
                 description: HeldPrune describes a mass deletion that needs approval.
                 properties:
@@ -378,6 +461,10 @@ spec:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
+                    partial:
+                      description: Partial is true if the instance owns only fields
+                        of these objects.
+                      type: boolean
                   required:
                   - apiVersion
                   - kind
@@ -389,8 +476,8 @@ spec:
                 type: string
               needsDeletion:
                 description: |-
-                  NeedsDeletion names objects whose immutable fields would have to change. They are recreated if they are deleted,
-                  which strict sync allows for them.
+                  NeedsDeletion names objects whose immutable fields would have to change, and which may hold data. They are
+                  recreated if they are deleted, which strict sync allows for them.
                 items:
                   type: string
                 type: array

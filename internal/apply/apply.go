@@ -1,8 +1,8 @@
 // Package apply reconciles a set of objects with the cluster: Observe, DryRun, Apply (server-side) and Prune.
 //
 // It never overwrites an object that the owner does not control, never waits (watch events trigger the caller's next
-// reconcile), and never repeats API server messages, which can quote values. Labels, kinds, owner and field manager are
-// parameters.
+// reconcile), and by default never repeats API server messages, which can quote values. Labels, kinds, owner and field
+// manager are parameters.
 package apply
 
 import (
@@ -68,6 +68,13 @@ type Cluster struct {
 	// SkipSingleCreateDryRun omits the dry run if the only write is a create, because a failed create leaves nothing
 	// partly applied. Apply then reports the refusal or conflict. Do not set it when only planning.
 	SkipSingleCreateDryRun bool
+	// Replaceable, if set, reports whether an object may be deleted and recreated to change an immutable field.
+	Replaceable func(want, live manifest.Object) bool
+	// Isolate applies the other objects if some are foreign or refused, or if the API server fails a request for them.
+	Isolate bool
+	// ShowMessages adds the API server's message to the refusal of any object but a Secret. Set it only if no object
+	// holds a secret value.
+	ShowMessages bool
 
 	owners sync.Map // types.UID to *ownerState
 	queued sync.Map // types.UID to time.Time; see MarkQueued

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apply/object"
@@ -29,7 +30,8 @@ type Changeset struct {
 	Changes []Change
 	// Refused are the objects that the cluster rejects.
 	Refused []Refusal
-	// Foreign are objects that exist but are not controlled by the owner. If there are any, no dry run was sent.
+	// Foreign are objects that exist but are not controlled by the owner. If there are any, no dry run was sent, unless
+	// failures are isolated.
 	Foreign []manifest.ID
 
 	desired   manifest.Set
@@ -37,6 +39,7 @@ type Changeset struct {
 	steps     []step
 	unchanged []manifest.ID
 	waiting   []manifest.ID
+	notOwned  sets.Set[manifest.ID] // see Blocked
 }
 
 // Accepted reports whether the whole set can be applied.
@@ -51,7 +54,7 @@ func (r *Changeset) Conclusive() bool {
 type Change struct {
 	ID          manifest.ID
 	Fields      []string // sorted paths, without values
-	Rerun       bool     // a Job that is deleted and recreated
+	Rerun       bool     // the object is deleted and recreated
 	Terminating bool     // already being deleted, and recreated afterwards
 	Unknown     bool     // the cluster does not support a dry run
 	Refused     bool     // the cluster rejects the change, so Fields is unknown
@@ -64,6 +67,7 @@ type step struct {
 	live *unstructured.Unstructured // nil: to be created
 	dryRunResult
 	refusal *Refusal
+	foreign bool // found only if failures are isolated
 	missing prerequisite
 	version string // resourceVersion precondition, if any
 	patch   []byte // sent before the apply; see resolveConflicts
@@ -92,9 +96,10 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 			r.Foreign = append(r.Foreign, c.id(want))
 		}
 	}
-	if !r.Accepted() {
+	if !r.Accepted() && !c.Isolate {
 		return r, nil
 	}
+	failed := r.failed()
 	owned := make(map[manifest.ID]*unstructured.Unstructured, len(obs.Owned))
 	for _, obj := range obs.Owned {
 		owned[c.id(obj)] = obj.Unstructured()
@@ -104,6 +109,9 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 	for _, want := range desired {
 		want = withoutEmptyPullSecrets(want)
 		id := c.id(want)
+		if failed.Has(id) {
+			continue
+		}
 		u, exists := owned[id]
 		s, upToDate, err := c.newStep(ctx, o, want, u)
 		switch {
@@ -131,6 +139,9 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 		r.steps = slices.DeleteFunc(r.steps, func(s step) bool {
 			return s.refusal != nil && s.refusal.Reason == string(corev1.NamespaceTerminatingCause)
 		})
+	}
+	if c.Isolate {
+		r.setFailuresAside()
 	}
 	for _, s := range r.steps {
 		if s.live == nil {
@@ -177,8 +188,8 @@ func (c *Cluster) newStep(ctx context.Context, o Owner, want manifest.Object, li
 	return s, c.upToDate(s.want, live), nil
 }
 
-// dryRunConcurrency speeds up large sets; API Priority and Fairness still applies.
-const dryRunConcurrency = 4
+// DryRunConcurrency speeds up large sets; API Priority and Fairness still applies.
+const DryRunConcurrency = 4
 
 // dryRunSteps starts no new request after an error, and returns the first error in step order.
 func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCache bool) error {
@@ -188,7 +199,7 @@ func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCac
 	var failed atomic.Bool
 	errs := make([]error, len(steps))
 	group := new(errgroup.Group)
-	group.SetLimit(dryRunConcurrency)
+	group.SetLimit(DryRunConcurrency)
 	for i := range steps {
 		if failed.Load() {
 			break
@@ -246,6 +257,10 @@ func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache boo
 			s.rerun = true
 			return nil
 		}
+	case c.replaces(ctx, o, s, err):
+		return nil
+	case c.Isolate && s.live == nil && classify(err) == conflict:
+		return c.checkForeign(ctx, o, s)
 	}
 	s.missing = s.missingPrerequisite(err)
 	s.refusal, err = c.interpret(err, *s, "dry-run")

@@ -19,7 +19,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// Refusal describes an object that the cluster rejects. It omits the API server's message, which can quote values.
+// Refusal describes an object that the cluster rejects.
 type Refusal struct {
 	ID manifest.ID
 	// Reason is one CamelCase word, such as Invalid or Forbidden; it may be empty.
@@ -30,12 +30,25 @@ type Refusal struct {
 	Immutable bool
 	// Hint suggests a fix, if one is known.
 	Hint string
+	// Message is the API server's message, which can quote values. It is empty unless Cluster.ShowMessages is set.
+	Message string
+	// Needs is set instead of the fields above if the object was skipped because that other object failed.
+	Needs manifest.ID
 }
+
+// ReasonMissingPermission is the reason of a refusal if a request was not authorized and failures are isolated.
+const ReasonMissingPermission = "MissingPermission"
 
 const maxPaths = 5
 
 // String returns, for example, "Deployment/worker: spec.selector cannot be changed on the existing object".
 func (r Refusal) String() string {
+	switch {
+	case r.Needs != manifest.ID{}:
+		return fmt.Sprintf("%s: skipped because %s failed", r.ID, r.Needs)
+	case r.Reason == ReasonMissingPermission:
+		return r.ID.String() + ": " + r.Hint
+	}
 	paths := strings.Join(r.Paths[:min(len(r.Paths), maxPaths)], ", ")
 	if more := len(r.Paths) - maxPaths; more > 0 {
 		paths += fmt.Sprintf(" and %d more", more)
@@ -45,6 +58,9 @@ func (r Refusal) String() string {
 		text = "cannot be changed on the existing object"
 	} else if r.Reason != "" {
 		text += " (" + r.Reason + ")"
+	}
+	if r.Message != "" {
+		text += ": " + r.Message
 	}
 	if r.Hint != "" {
 		text += "; " + r.Hint
@@ -84,7 +100,7 @@ func classify(err error) outcome {
 
 // isSchemaError detects an object that does not match its schema, which the API server reports as an internal error.
 func isSchemaError(err error) bool {
-	return apierrors.IsInternalError(err) && strings.Contains(err.Error(), "failed to create typed patch object")
+	return apierrors.IsInternalError(err) && schemaError().MatchString(err.Error())
 }
 
 func isDryRunUnsupported(err error) bool {
@@ -102,13 +118,22 @@ func hasCause(s metav1.Status, field string) bool {
 // refusal extracts the parts of err that are safe to show. live is nil for a create.
 func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured, err error) Refusal {
 	r := Refusal{ID: c.id(want)}
+	if permission, missing := MissingPermission(err); missing {
+		r.Reason, r.Hint = ReasonMissingPermission, "missing permission to "+permission.String()
+		return r
+	}
+	if c.ShowMessages && !object.IsSecret(want.Tree) {
+		r.Message = ServerMessage(err)
+	}
 	var status apierrors.APIStatus
 	switch {
 	case meta.IsNoMatchError(err):
 		r.Reason = "NotServed"
 	case isSchemaError(err):
 		r.Reason = "Malformed"
-		r.Paths = c.schemaErrors(want)
+		if r.Paths = c.schemaErrors(want); len(r.Paths) == 0 {
+			r.addMalformed(want, err)
+		}
 	case errors.As(err, &status):
 		s := status.Status()
 		if strings.Contains(s.Message, "is attempting to grant RBAC permissions not currently held") {
@@ -129,7 +154,7 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 			if p := fieldPath(cause.Field); p != "" && !slices.Contains(r.Paths, p) {
 				r.Paths = append(r.Paths, p)
 			}
-			// A value quoted in the message could cause a false match, but the object is refused either way.
+			// A value quoted in the message could cause a false match, but then it cannot be created either.
 			if immutableCause().MatchString(cause.Message) {
 				immutable++
 			}
@@ -144,7 +169,7 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 // explainImmutable marks r as immutable and adds a hint. If the API server reported a different field than the one that
 // want sets, it corrects the path.
 func (r *Refusal) explainImmutable(want manifest.Object, live *unstructured.Unstructured) {
-	r.Immutable, r.Hint = true, "keep the current value, or delete the object so that it is recreated"
+	r.Immutable, r.Message, r.Hint = true, "", "keep the current value, or delete the object so that it is recreated"
 	spec := object.Map(want.Tree["spec"])
 	if i := slices.Index(r.Paths, "spec.clusterIPs[0]"); i >= 0 && spec["clusterIPs"] == nil {
 		r.Paths[i] = "spec.clusterIP"
@@ -191,7 +216,8 @@ func (c *Cluster) schemaErrors(want manifest.Object) []string {
 }
 
 var (
-	immutableCause = lazy.Regexp(`immutable|may not change once set|can not be less than`)
+	schemaError    = lazy.Regexp(`failed to create typed patch object|unable to convert unstructured object`)
+	immutableCause = lazy.Regexp(`immutable|may not (be )?change|cannot change|updates to .* are forbidden|can not be less than`)
 	index          = lazy.Regexp(`\[[^\[\]]*\]`)
 	number         = lazy.Regexp(`^\[\d+\]$`)
 	plainPath      = lazy.Regexp(`^[A-Za-z0-9_.\-/\[\]*]{1,256}$`)

@@ -23,9 +23,9 @@ type Report struct {
 	Created   []manifest.ID // subset of Applied
 	Drifted   []Drift       // subset of Applied
 	Unchanged []manifest.ID // up to date; no request was sent
-	Rerun     []manifest.ID // Jobs deleted because they changed
+	Rerun     []manifest.ID // deleted in order to be recreated
 	Waiting   []manifest.ID // to be created once the previous object is deleted; includes Rerun
-	Foreign   []manifest.ID // not controlled by the owner; if any, nothing was written
+	Foreign   []manifest.ID // not controlled by the owner; if any, nothing was written, unless failures are isolated
 	Refused   []Refusal     // rejected in the dry run or in the write
 	Live      manifest.Set  // current state of the desired objects, except Waiting
 }
@@ -35,7 +35,8 @@ func (r Report) Complete() bool {
 	return len(r.Waiting) == 0 && len(r.Foreign) == 0 && len(r.Refused) == 0
 }
 
-// Apply writes a changeset in order. If the changeset is not Accepted, it only corrects drift.
+// Apply writes a changeset in order. If the changeset is not Accepted, it only corrects drift, unless failures are
+// isolated.
 //
 // An error means that a request failed or that an object changed concurrently (fault.Conflict); the report then covers
 // the writes so far. Foreign and refused objects are not errors.
@@ -46,7 +47,7 @@ func (c *Cluster) Apply(ctx context.Context, o Owner, changes *Changeset) (Repor
 	}
 	live := maps.Clone(changes.live)
 	steps := changes.steps
-	if !changes.Accepted() {
+	if !changes.Accepted() && !c.Isolate {
 		steps = c.driftRepairs(steps)
 	}
 	c.state(o.UID).dryRuns = nil // the writes invalidate them
@@ -74,7 +75,7 @@ func (c *Cluster) validate(o Owner, want manifest.Object) string {
 	return ""
 }
 
-// applySteps stops at the first failure, unless that is a refused drift repair.
+// applySteps stops at the first failure, unless that is a refused drift repair or failures are isolated.
 func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Report, live map[manifest.ID]*unstructured.Unstructured) error {
 	for _, s := range steps {
 		id := s.id
@@ -100,13 +101,16 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 			s.rerun = s.changesJob() && classify(err) == refused && c.refusal(s.want, s.live, err).Immutable
 		}
 		if s.rerun {
-			if err := c.remove(ctx, o, id, s.live, s.adopts); err != nil {
+			// Whether an object is replaceable depends on its content, so that must not have changed.
+			if err = c.remove(ctx, o, id, s.live, s.adopts || !s.changesJob()); err == nil {
+				delete(live, id)
+				r.Rerun = append(r.Rerun, id)
+				r.Waiting = append(r.Waiting, id)
+				continue
+			}
+			if !c.isolates(err) {
 				return err
 			}
-			delete(live, id)
-			r.Rerun = append(r.Rerun, id)
-			r.Waiting = append(r.Waiting, id)
-			continue
 		}
 		refusal, err := c.interpret(err, s, "apply")
 		if err != nil {
@@ -114,7 +118,7 @@ func (c *Cluster) applySteps(ctx context.Context, o Owner, steps []step, r *Repo
 		}
 		if refusal != nil {
 			r.Refused = append(r.Refused, *refusal)
-			if c.isDrift(s) {
+			if c.Isolate || c.isDrift(s) {
 				continue
 			}
 			return nil
@@ -212,6 +216,9 @@ func (c *Cluster) interpret(err error, s step, verb string) (*Refusal, error) {
 	case conflict:
 		return nil, conflictError(s.id)
 	default:
+		if c.isolates(err) {
+			return new(c.refusal(s.want, s.live, err)), nil
+		}
 		return nil, RequestError(err, "%s %s", verb, s.id)
 	}
 }

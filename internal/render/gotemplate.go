@@ -10,19 +10,77 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// GoTemplate is a parsed standalone Go template, in which reading a missing key or printing nil is an error.
-type GoTemplate struct{ t *template.Template }
+// GoTemplate is a parsed standalone Go template, in which reading a missing key or printing nil is an error. It is not
+// safe for concurrent use.
+type GoTemplate struct {
+	t     *template.Template
+	limit int // of the output of the running Execute, and of each include or tpl in it
+	depth int // of nested calls to include and tpl
+}
 
 // ParseGoTemplate parses text. The name appears in errors.
 func ParseGoTemplate(name, text string) (*GoTemplate, error) {
-	t, err := template.New(name).Option("missingkey=error").Funcs(goTemplateFuncs()).Parse(text)
-	if err != nil {
+	g := &GoTemplate{t: template.New(name).Funcs(goTemplateFuncs())}
+	if err := g.parse(g.t, text); err != nil {
 		return nil, goTemplateError(name, err, true) // no value has been read yet
 	}
+	return g, nil
+}
+
+// parse parses text into t, and binds include and tpl to the templates that t can see.
+func (g *GoTemplate) parse(t *template.Template, text string) error {
+	inherited := map[*parse.Tree]bool{}
 	for _, defined := range t.Templates() {
-		addNilChecks(defined.Root)
+		inherited[defined.Tree] = true
 	}
-	return &GoTemplate{t}, nil
+	t.Option("missingkey=error").Funcs(template.FuncMap{
+		"include": func(name string, data any) (string, error) {
+			defined := t.Lookup(name)
+			if defined == nil {
+				return "", fmt.Errorf("template %q is not defined", name)
+			}
+			return g.executeNested(defined, data)
+		},
+		"tpl": func(text string, data any) (string, error) {
+			clone, err := t.Clone() // the text's definitions must not outlive the call
+			if err != nil {
+				return "", err
+			}
+			nested := clone.New(fmt.Sprintf("tpl#%d", g.depth+1))
+			if err := g.parse(nested, text); err != nil {
+				return "", err
+			}
+			return g.executeNested(nested, data)
+		},
+	})
+	if _, err := t.Parse(text); err != nil {
+		return err
+	}
+	for _, defined := range t.Templates() {
+		if !inherited[defined.Tree] {
+			addNilChecks(defined.Root)
+		}
+	}
+	return nil
+}
+
+// maxNesting is Helm's limit for nested calls to include.
+const maxNesting = 1000
+
+var errNesting = fmt.Errorf("include and tpl are nested deeper than %d levels", maxNesting)
+
+func (g *GoTemplate) executeNested(t *template.Template, data any) (string, error) {
+	if g.depth == maxNesting {
+		return "", errNesting
+	}
+	g.depth++
+	defer func() { g.depth-- }()
+	out := limitedBuffer{limit: g.limit}
+	err := t.Execute(&out, data)
+	if errors.Is(err, errNesting) { // otherwise every level would add its location
+		return "", errNesting
+	}
+	return out.text.String(), err
 }
 
 // addNilChecks appends nilCheck to the pipeline of every action that prints a value.
@@ -52,6 +110,7 @@ func addNilChecks(lists ...*parse.ListNode) {
 // Execute renders at most limit bytes and returns the YAML documents. The template can modify data. Unless verbatim is
 // set, errors hold only a location.
 func (g *GoTemplate) Execute(data any, limit int, verbatim bool) ([]any, error) {
+	g.limit = limit
 	out := limitedBuffer{limit: limit}
 	if err := g.t.Execute(&out, data); errors.Is(err, errOutputLimit) {
 		return nil, fmt.Errorf("%s: the output exceeds the limit of %d bytes", g.t.Name(), limit)
@@ -93,6 +152,8 @@ func goTemplateError(name string, err error, verbatim bool) error {
 	switch {
 	case errors.Is(err, errNilPrinted):
 		message = errNilPrinted.Error()
+	case errors.Is(err, errNesting):
+		message = errNesting.Error()
 	case !verbatim:
 		message = ""
 	case errors.As(err, &failed):

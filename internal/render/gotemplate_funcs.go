@@ -12,6 +12,8 @@ import (
 	"github.com/Masterminds/sprig/v3"
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/internal/manifest"
 )
 
 // nilCheck is the name under which checkNotNil is registered.
@@ -24,7 +26,8 @@ type failError string
 
 func (e failError) Error() string { return string(e) }
 
-// goTemplateFuncs returns toYaml and the Sprig functions that use neither the environment nor the network.
+// goTemplateFuncs returns Helm's functions for data, and the Sprig functions that use neither the environment nor the
+// network. fromJson remains Sprig's, which also accepts lists.
 func goTemplateFuncs() template.FuncMap {
 	funcs := sprig.TxtFuncMap()
 	for _, name := range []string{"env", "expandenv", "getHostByName"} {
@@ -33,6 +36,8 @@ func goTemplateFuncs() template.FuncMap {
 	maps.Copy(funcs, template.FuncMap{
 		nilCheck:         checkNotNil,
 		"toYaml":         toYAML,
+		"fromYaml":       fromYAML,
+		"required":       required,
 		"fail":           func(message string) (string, error) { return "", failError(message) },
 		"keys":           sortedKeys,
 		"values":         valuesByKey,
@@ -56,6 +61,29 @@ func checkNotNil(v any) (any, error) {
 func toYAML(v any) (string, error) {
 	text, err := yaml.Marshal(v)
 	return strings.TrimSuffix(string(text), "\n"), err
+}
+
+// fromYAML parses the first document of text. As in Helm, a failure is returned under the key Error, so that a template
+// can skip a tenant's invalid text. Unlike in Helm, integers do not become floats.
+func fromYAML(text string) map[string]any {
+	docs, err := manifest.Decode([]byte(text))
+	if err != nil {
+		return map[string]any{"Error": err.Error()}
+	}
+	if len(docs) == 0 || docs[0] == nil {
+		return map[string]any{}
+	}
+	if fields, ok := docs[0].(map[string]any); ok {
+		return fields
+	}
+	return map[string]any{"Error": "the document is not a mapping"}
+}
+
+func required(message string, v any) (any, error) {
+	if v == nil || v == "" {
+		return nil, failError(message)
+	}
+	return v, nil
 }
 
 // sortedKeys replaces Sprig's keys, whose random order would update objects on every render.

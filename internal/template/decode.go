@@ -1,6 +1,7 @@
 package template
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,22 +17,15 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// DecodeFile parses the objects in a YAML or JSON file and expands lists, such as the output of kubectl get.
+// DecodeFile parses the objects in a YAML, JSON or JSON Lines file and expands lists, as kubectl does.
 func DecodeFile(name string, data []byte) (manifest.Set, error) {
-	docs, err := values.Documents(data)
+	docs, err := documents(data)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	var set manifest.Set
 	for i, doc := range docs {
-		items := []any{doc}
-		if list, ok := doc.(map[string]any); ok && strings.HasSuffix(toText(list["kind"]), "List") {
-			if listed, ok := list["items"].([]any); ok {
-				items = listed
-			}
-		}
-		for _, item := range items {
-			tree, _ := item.(map[string]any)
+		for _, tree := range expandList(doc) {
 			o := manifest.Object{Source: name, Tree: tree}
 			if err := checkMetadata(o); err != nil {
 				return nil, fmt.Errorf("%s: document %d: %w", name, i+1, err)
@@ -40,6 +34,56 @@ func DecodeFile(name string, data []byte) (manifest.Set, error) {
 		}
 	}
 	return set, nil
+}
+
+// documents parses YAML documents or a stream of JSON objects.
+func documents(data []byte) ([]any, error) {
+	docs, yamlErr := values.Documents(data)
+	if yamlErr == nil {
+		return docs, nil
+	}
+	data, err := values.ToUTF8(data)
+	if err != nil {
+		return nil, err
+	}
+	for stream := json.NewDecoder(bytes.NewReader(data)); ; {
+		next := bytes.TrimSpace(data[stream.InputOffset():])
+		var raw json.RawMessage
+		switch {
+		case len(next) == 0 && len(docs) > 0:
+			return docs, nil
+		case !bytes.HasPrefix(next, []byte("{")):
+			return nil, yamlErr
+		case stream.Decode(&raw) != nil && len(docs) == 0:
+			return nil, yamlErr
+		case raw == nil: // the decoder's error can quote a Secret
+			return nil, fmt.Errorf("document %d is not valid JSON", len(docs)+1)
+		}
+		parsed, err := values.Documents(raw)
+		if err != nil {
+			return nil, fmt.Errorf("document %d: %w", len(docs)+1, err)
+		}
+		docs = append(docs, parsed...)
+	}
+}
+
+// expandList returns the items of a list, or else the document itself. The items of a typed list, such as a
+// NamespaceList, may omit their apiVersion and kind.
+func expandList(doc any) (objects []map[string]any) {
+	tree, _ := doc.(map[string]any)
+	itemKind, namedList := strings.CutSuffix(toText(tree["kind"]), "List")
+	field, hasItems := tree["items"]
+	items, isSlice := field.([]any)
+	if !namedList || !hasItems || (field != nil && !isSlice) {
+		return []map[string]any{tree}
+	}
+	for _, item := range items {
+		if o, ok := item.(map[string]any); ok && o["kind"] == nil && o["apiVersion"] == nil {
+			o["apiVersion"], o["kind"] = tree["apiVersion"], itemKind
+		}
+		objects = append(objects, expandList(item)...)
+	}
+	return objects
 }
 
 // Resources are the Templates and TemplateInstances among a set of objects.

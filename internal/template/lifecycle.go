@@ -5,11 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // Orphaned reports whether the annotations set the deletion policy Orphan. If the two deletion policy annotations
@@ -33,13 +31,6 @@ func HasDeletionPolicy(o metav1.Object) bool {
 	_, native := annotations[templates.AnnotationDeletionPolicy]
 	_, compat := annotations[templates.AnnotationDeletionPolicyCompat]
 	return native || compat
-}
-
-// Replaces reports whether changing these fields deletes and recreates an object. That is limited to the role of a
-// binding: it has no state to lose, and failing instead would leave the previous access in place.
-func Replaces(id manifest.ID, fields []string) bool {
-	isBinding := id.GVK().Group == rbacv1.GroupName && strings.HasSuffix(id.Kind, "RoleBinding")
-	return isBinding && slices.ContainsFunc(fields, func(f string) bool { return f == "roleRef" || strings.HasPrefix(f, "roleRef.") })
 }
 
 // CheckNesting refuses an instance that is its own ancestor or is nested too deeply. Ancestors start with the root.

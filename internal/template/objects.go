@@ -39,6 +39,9 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 		if _, err := Orphaned(o.Unstructured().GetAnnotations()); err != nil {
 			return fmt.Errorf("%s: %w", id, err)
 		}
+		if err := checkOwnership(o); err != nil {
+			return fmt.Errorf("%s: %w", id, err)
+		}
 		if gvk == instanceKind && params.Sensitive() {
 			params.markSensitive(o)
 		}

@@ -49,6 +49,14 @@ func TestResolve(t *testing.T) {
 		{accounts("namespaceSelector: {matchLabels: {stakater.com/tenant: acme}}, " + names), `["web","api"]`},
 		{accounts("namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: a}}, " + names), `["web"]`},
 		{accounts("namespaceSelector: {matchLabels: {a: b}}, "+names) + fallback, "matches no namespace"},
+		{accounts("labelSelector: {matchLabels: {a: b}}, "+names) + fallback, `{"p":[]}`},
+		{accounts("labelSelector: {matchExpressions: [{key: a, operator: Typo}]}, " + names), "invalid labelSelector"},
+		{accounts("name: web, labelSelector: {}, " + names), "cannot be combined with name"},
+		{accounts(`fieldSelector: "metadata.name!=web,metadata.namespace!=home", ` + names), `["api"]`},
+		{accounts("fieldSelector: automountServiceAccountToken=false, " + names), `["web","api","other"]`},
+		{accounts("fieldSelector: metadata.labels.a=b, "+names) + fallback, `{"p":[]}`},
+		{accounts("fieldSelector: metadata.Name!=web, "+names) + fallback, `ServiceAccount has no field "metadata.Name"`},
+		{accounts("fieldSelector: web, " + names), "invalid fieldSelector"},
 		{accounts(`jsonPath: ".items[*].typo"`), "does not exist"},
 		{accounts(`jsonPath: "{.items[0].metadata}"`), `{"p":{"name":"web","namespace":"a"}}`},
 		{accounts(`jsonPath: ".items[9]"`) + fallback, `{"p":7}`},
@@ -60,6 +68,23 @@ func TestResolve(t *testing.T) {
 	} {
 		s, r := load(t, goTemplate("t", "x")+instanceOf("t", "i", c.parameter))
 		expect(t, resolve(t, s, r), c.want)
+	}
+}
+
+func TestResolve_SelectsCustomObjects(t *testing.T) {
+	t.Parallel()
+	const gadgets = `{apiVersion: example.org/v1, kind: Gadget, metadata: {name: one, labels: {tier: a}}, spec: {size: 1}}
+---
+{apiVersion: example.org/v1, kind: Gadget, metadata: {name: two, labels: {tier: b}}, spec: {size: 2}}`
+	for selectors, want := range map[string]string{
+		"labelSelector: {matchLabels: {tier: b}}":                             `["two"]`,
+		"fieldSelector: spec.size=1":                                          `["one"]`,
+		"labelSelector: {matchLabels: {tier: b}}, fieldSelector: spec.size=1": `{"p":[]}`,
+		"fieldSelector: spec.typo=1":                                          "field spec.typo does not exist in any object",
+	} {
+		from := `valueFrom: {objectFieldRef: {apiVersion: example.org/v1, kind: Gadget, jsonPath: ".items[*].metadata.name", ` + selectors + "}}"
+		s, r := load(t, goTemplate("t", "x")+instanceOf("t", "i", from)+gadgets)
+		expect(t, resolve(t, s, r), want)
 	}
 }
 

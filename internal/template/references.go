@@ -12,7 +12,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
@@ -132,17 +131,28 @@ func (r resolver) get(ctx context.Context, id manifest.ID) (map[string]any, erro
 }
 
 func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *templates.ObjectFieldRef) (map[string]any, error) {
+	selector, err := labelSelector(ref)
+	if err != nil {
+		return nil, err
+	}
+	byField, err := parseFieldSelector(gvk, ref.FieldSelector)
+	if err != nil {
+		return nil, err
+	}
 	namespaces, err := r.namespaces(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
 	var all []*unstructured.Unstructured
 	for _, namespace := range namespaces {
-		found, err := r.src.List(ctx, gvk, namespace, labels.Everything())
+		found, err := r.src.List(ctx, gvk, namespace, selector)
 		if err != nil {
 			return nil, fmt.Errorf("list %s: %w", gvk.Kind, err)
 		}
 		all = append(all, found...)
+	}
+	if all, err = byField.filter(all); err != nil {
+		return nil, err
 	}
 	byKey := make(map[string]any, len(all))
 	for _, u := range all {

@@ -45,6 +45,23 @@ func NewFamily(all []*templates.TemplateInstance, listData func(*templates.Templ
 // Removal holds obsolete objects, grouped by what happens to them.
 type Removal struct{ Deletes, Orphans manifest.Set }
 
+// OrphaningPartial orphans instead of deletes the objects that are still rendered as partial objects.
+func (r Removal) OrphaningPartial(partial manifest.Set) Removal {
+	rendered := map[manifest.ID]bool{}
+	for _, o := range partial {
+		rendered[o.QualifiedID().Unversioned()] = true
+	}
+	out := Removal{Orphans: r.Orphans}
+	for _, o := range r.Deletes {
+		if rendered[o.QualifiedID().Unversioned()] {
+			out.Orphans = append(out.Orphans, o)
+		} else {
+			out.Deletes = append(out.Deletes, o)
+		}
+	}
+	return out
+}
+
 // Classify groups the obsolete objects among those that an instance owns, and keeps their order. A Namespace or CRD
 // without a deletion policy is orphaned if deleting it would delete data that the instance or a descendant keeps.
 func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete manifest.Set) (r Removal, err error) {

@@ -80,13 +80,16 @@ func (s *Snapshot) Add(o manifest.Object) {
 	}
 }
 
-// AsStored returns o's tree with the two API server conversions that parameters depend on: a Namespace gets its name
-// label, and a Secret's stringData moves to data. It does not modify o.
+// AsStored returns o's tree with the API server conversions that parameters depend on: a Namespace gets its name
+// label and a phase, and a Secret's stringData moves to data. It does not modify o.
 func AsStored(o manifest.Object) map[string]any {
 	switch id := o.ID(); id.GVK() {
 	case namespaceKind:
 		o = o.Clone()
 		values.Set(o.Tree, []string{"metadata", "labels", corev1.LabelMetadataName}, id.Name)
+		if o.Tree["status"] == nil {
+			o.Tree["status"] = map[string]any{"phase": string(corev1.NamespaceActive)}
+		}
 	case secretKind:
 		o = o.Clone()
 		plain, _ := o.Tree["stringData"].(map[string]any)

@@ -93,7 +93,9 @@ func (r Renderer) RenderTree(ctx context.Context, s *Snapshot, in Resources, rec
 		for _, result := range all[len(all)-len(level):] {
 			maps.Copy(in.Templates, result.Nested.Templates)
 			for _, o := range result.Objects {
-				s.Add(o)
+				if !IsPartial(o) || s.objects[o.QualifiedID().Unversioned()] != nil {
+					s.Add(o)
+				}
 			}
 		}
 		level = next
@@ -103,12 +105,13 @@ func (r Renderer) RenderTree(ctx context.Context, s *Snapshot, in Resources, rec
 
 // recordOwner records an instance as the owner of its objects, unless another instance has rendered one of them.
 func recordOwner(owners map[manifest.ID]string, r Result) error {
-	for _, o := range r.Objects {
+	whole, _ := SplitPartial(r.Objects)
+	for _, o := range whole {
 		if id := o.QualifiedID().Unversioned(); owners[id] != "" {
 			return fmt.Errorf("%s is already rendered by instance %s", id, owners[id])
 		}
 	}
-	for _, o := range r.Objects {
+	for _, o := range whole {
 		owners[o.QualifiedID().Unversioned()] = r.Instance.Key()
 	}
 	return nil

@@ -87,6 +87,8 @@ func validateFieldRef(ref *templates.ObjectFieldRef) error {
 		return errors.New("objectFieldRef needs a valid apiVersion and kind")
 	case ref.NamespaceSelector != nil && (ref.Name != "" || ref.Namespace != ""):
 		return errors.New("namespaceSelector cannot be combined with name or namespace")
+	case ref.Name != "" && (ref.LabelSelector != nil || ref.FieldSelector != ""):
+		return errors.New("labelSelector and fieldSelector cannot be combined with name")
 	case gvk == secretKind && ref.Name == "":
 		return errors.New("cannot list Secrets; use secretKeyRef")
 	}

@@ -23,6 +23,19 @@ const (
 	AnnotationDeletionPolicyCompat = "templates.v2.stakater.com/deletion-policy"
 )
 
+// Partial ownership.
+const (
+	// AnnotationOwnership is OwnershipObject, the default, or OwnershipFields on a rendered object.
+	AnnotationOwnership = "templates.zaentrum.io/ownership"
+	// OwnershipObject makes the instance create, update and delete the object.
+	OwnershipObject = "Object"
+	// OwnershipFields makes the instance own only the rendered fields of an existing object.
+	OwnershipFields = "Fields"
+	// PrefixFields starts the keys of the label and the annotation that record the fields which an instance owns. Their
+	// format is internal.
+	PrefixFields = "fields.templates.zaentrum.io/"
+)
+
 // The values of AnnotationDeletionPolicy.
 const (
 	DeletionPolicyDelete = "Delete"

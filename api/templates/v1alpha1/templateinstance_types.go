@@ -59,6 +59,9 @@ type TemplateInstanceSpec struct {
 	// Suspend computes status.plan without changing any object.
 	Suspend bool `json:"suspend,omitempty"`
 
+	// IsolateFailures applies the other objects if some conflict or are refused. By default, nothing is applied then.
+	IsolateFailures bool `json:"isolateFailures,omitempty"`
+
 	// Parameters set parameters that the Template declares.
 	// +listType=map
 	// +listMapKey=name
@@ -131,6 +134,12 @@ type ObjectFieldRef struct {
 	// NamespaceSelector limits a list to the matching namespaces. The instance fails if none matches.
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`
 
+	// LabelSelector limits a list to the objects with matching labels.
+	LabelSelector *metav1.LabelSelector `json:"labelSelector,omitempty"`
+
+	// FieldSelector limits a list to the objects with matching fields, in kubectl's syntax, such as status.phase=Active.
+	FieldSelector string `json:"fieldSelector,omitempty"`
+
 	// JSONPath selects the field, in kubectl's syntax. A path with a wildcard, slice or filter yields a list.
 	// +kubebuilder:validation:MinLength=1
 	JSONPath string `json:"jsonPath"`
@@ -178,8 +187,15 @@ type TemplateInstanceStatus struct {
 	// Plan describes what resuming a suspended instance would change.
 	Plan *Plan `json:"plan,omitempty"`
 
-	// NeedsDeletion names objects whose immutable fields would have to change. They are recreated if they are deleted,
-	// which strict sync allows for them.
+	// FailedObjects is the number of objects that conflict or are refused.
+	FailedObjects int `json:"failedObjects,omitempty"`
+
+	// Failures describes the first of those objects.
+	// +listType=atomic
+	Failures []ObjectFailure `json:"failures,omitempty"`
+
+	// NeedsDeletion names objects whose immutable fields would have to change, and which may hold data. They are
+	// recreated if they are deleted, which strict sync allows for them.
 	// +listType=atomic
 	NeedsDeletion []string `json:"needsDeletion,omitempty"`
 
@@ -204,6 +220,17 @@ type TemplateInstanceStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
+// ObjectFailure describes an object that could not be applied.
+type ObjectFailure struct {
+	// Object is Kind/namespace/name, or Kind/name for a cluster-scoped object.
+	Object string `json:"object"`
+
+	// Reason is OwnershipConflict, MissingPermission or ApplyFailed.
+	Reason string `json:"reason"`
+
+	Message string `json:"message"`
+}
+
 // RenderedKind is a kind of object that an instance may manage.
 type RenderedKind struct {
 	APIVersion string `json:"apiVersion"`
@@ -212,6 +239,9 @@ type RenderedKind struct {
 	// Namespaces is set for Secrets, which are never listed cluster-wide.
 	// +listType=atomic
 	Namespaces []string `json:"namespaces,omitempty"`
+
+	// Partial is true if the instance owns only fields of these objects.
+	Partial bool `json:"partial,omitempty"`
 }
 
 // Plan counts objects by action and lists the changes.
@@ -236,7 +266,7 @@ func (p *Plan) Add(c Change) {
 	switch c.Action {
 	case ActionCreate:
 		p.Create++
-	case ActionUpdate, ActionReplace:
+	case ActionUpdate, ActionReplace, ActionRelease:
 		p.Update++
 	case ActionDelete:
 		p.Delete++
@@ -256,6 +286,8 @@ const (
 	ActionOrphan Action = "orphan"
 	// ActionReplace deletes and recreates an object. It counts as an update.
 	ActionReplace Action = "replace"
+	// ActionRelease removes an instance's fields from an object that it does not own. It counts as an update.
+	ActionRelease Action = "release"
 )
 
 // Change is a planned change to one object.

@@ -3,12 +3,15 @@ package template
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -82,9 +85,34 @@ func (c *cluster) instance(ctx context.Context, name string) (*templates.Templat
 	instance := new(templates.TemplateInstance)
 	err := c.client.Get(ctx, client.ObjectKey{Namespace: c.namespace, Name: name}, instance)
 	if apierrors.IsNotFound(err) {
-		return nil, fault.New(fault.NotFound, "instance %q not found in namespace %q", name, c.namespace).WithHint("see: %s", c.command("list", "-A"))
+		return nil, fault.New(fault.NotFound, "instance %q not found in namespace %q", name, c.namespace).WithHint("%s", c.hintElsewhere(ctx, name))
 	}
 	return instance, clusterError(err)
+}
+
+// hintElsewhere names the other namespaces that have an instance of that name, or else any instances.
+func (c *cluster) hintElsewhere(ctx context.Context, name string) string {
+	var list metav1.PartialObjectMetadataList
+	list.SetGroupVersionKind(templates.GroupVersion.WithKind(templates.KindTemplateInstance + "List"))
+	err := c.client.List(ctx, &list)
+	all, named := sets.New[string](), sets.New[string]()
+	for _, item := range list.Items {
+		if all.Insert(item.Namespace); item.Name == name {
+			named.Insert(item.Namespace)
+		}
+	}
+	switch namespaces := sets.List(all); {
+	case len(named) == 1:
+		return fmt.Sprintf("it is in namespace %s; pass -n %[1]s", sets.List(named)[0])
+	case err != nil, all.Has(c.namespace):
+		return "see: " + c.command("list", "-A")
+	case len(namespaces) == 0:
+		return "no other namespace has template instances"
+	case len(namespaces) == 1:
+		return fmt.Sprintf("namespace %s has template instances; see: %s", namespaces[0], c.command("list", "-n", namespaces[0]))
+	default:
+		return fmt.Sprintf("namespaces %s have template instances; see: %s", fault.JoinFirst(namespaces), c.command("list", "-A"))
+	}
 }
 
 // instances lists the instances in a namespace, or in all namespaces for "".

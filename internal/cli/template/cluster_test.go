@@ -81,7 +81,7 @@ func TestClusterCommands(t *testing.T) {
 	c, err := newClient(config)
 	check(t, err)
 	k, original := kubeconfig(t, config), readExample(t, "templates.yaml")
-	run(t, "", "list"+k).expect(t, 0, "no template instances in namespace zaentrum")
+	run(t, "", "list"+k).expect(t, 0, "no template instances in namespace zaentrum", "no other namespace")
 	fakeController(t, c, "{apiVersion: v1, kind: Namespace, metadata: {name: zaentrum}}\n---\n"+original+tenantNamespaces(24, 1))
 	updateStatus(t, c, "tenant-t23", func(i *templates.TemplateInstance) {
 		i.Status.Phase, i.Status.Message = templates.PhaseFailed, "broken\x1b[2J"
@@ -110,6 +110,12 @@ func TestClusterCommands(t *testing.T) {
 		run(t, "", "status tenants"+k).expect(t, 0, "tenants Ready 24 |- tenant-t23", "|- 4 more")
 		run(t, "", "status zaentrum/tenants --all"+k).expect(t, 0, "tenant-t22")
 		run(t, "", "status missing"+k).expect(t, 3, "not found")
+		run(t, "", "list -n default"+k).expect(t, 0, "namespace zaentrum has template instances", "zae template list -n zaentrum")
+		run(t, "", "status tenants -n default"+k).expect(t, 3, "it is in namespace zaentrum")
+		updateStatus(t, c, "tenant-t23", func(i *templates.TemplateInstance) {
+			i.Status.FailedObjects, i.Status.Failures = 3, []templates.ObjectFailure{{Object: "A/a", Reason: "ApplyFailed", Message: "A/a: refused"}}
+		})
+		run(t, "", "status tenant-t23"+k).expect(t, 0, "Failed objects A/a: refused … and 2 more")
 		updateStatus(t, c, "tenant-t00", func(i *templates.TemplateInstance) {
 			i.Status.Outputs = map[string]map[string]string{"podsUsed": {"ns-0/tenant": "3"}}
 			i.Status.Plan = &templates.Plan{Create: 3, Changes: []templates.Change{{Action: templates.ActionCreate, Kind: "Namespace", Name: "a"}}}
@@ -128,6 +134,27 @@ func TestClusterCommands(t *testing.T) {
 		check(t, c.Patch(t.Context(), adopted, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+templates.AnnotationAdopted+`":"true"}}}`))))
 		run(t, fmt.Sprintf(homes, "# nothing"), "diff -f -"+k).
 			expect(t, 0, "Data that would be deleted: Namespace/created Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted")
+	})
+	t.Run("diff plans fields and immutable changes", func(t *testing.T) {
+		const input = `{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: extras, namespace: zaentrum}, spec: {gotemplate: %q}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: extras, namespace: zaentrum}, spec: {templateRef: {name: extras}}}`
+		const pvc = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [%s], resources: {requests: {storage: 1Gi}}}}\n---\n"
+		const fields = "{apiVersion: v1, kind: Namespace, metadata: {name: ns-0, labels: {%s: x}, annotations: {templates.zaentrum.io/ownership: Fields}}}"
+		diff := func(text string, args ...any) outcome {
+			return run(t, fmt.Sprintf(input, fmt.Sprintf(text, args...)), "diff -f -"+k)
+		}
+		fakeController(t, c, fmt.Sprintf(input, fmt.Sprintf(pvc, "ReadWriteOnce")))
+		diff(pvc, "ReadWriteMany").expect(t, 1, "would fail:", "spec.accessModes cannot be changed")
+		diff(pvc+fields, "ReadWriteOnce", "added").expect(t, 0, "update Namespace/ns-0", "labels.added", "0 add, 1 update, 0 delete")
+		diff(pvc+fields, "ReadWriteOnce", "example.zaentrum.io/tenant").expect(t, 1, "would fail:", "already has another value")
+
+		marked := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "Namespace", "metadata": map[string]any{"name": "ns-1"}}}
+		check(t, c.Patch(t.Context(), marked, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"labels":{"`+template.FieldOwner("zaentrum/extras").Key()+`":"true"}}}`))))
+		updateStatus(t, c, "extras", func(i *templates.TemplateInstance) {
+			i.Status.Kinds = append(i.Status.Kinds, templates.RenderedKind{APIVersion: "v1", Kind: "Namespace", Partial: true})
+		})
+		diff(pvc, "ReadWriteOnce").expect(t, 0, "release Namespace/ns-1", "0 delete")
 	})
 	t.Run("approve", func(t *testing.T) {
 		expectApproval := func(want string) {

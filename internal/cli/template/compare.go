@@ -1,12 +1,15 @@
 package template
 
 import (
+	"errors"
+	"fmt"
 	"maps"
 	"slices"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/ignore"
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -14,7 +17,7 @@ import (
 // compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
 // returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
 // because live objects also hold defaults and other writers' fields.
-func compare(live map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set) {
+func compare(live map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
 	add := func(action templates.Action, o manifest.Object, fields []string) {
 		for i, field := range fields {
 			fields[i] = before.Parameters.Redact(after.Parameters.Redact(field))
@@ -27,7 +30,8 @@ func compare(live map[manifest.ID]manifest.Object, before, after template.Result
 		deployed[o.QualifiedID().Unversioned()] = template.AsStored(o)
 	}
 	stale := maps.Clone(live)
-	for _, o := range after.Objects {
+	whole, _ := template.SplitPartial(after.Objects)
+	for _, o := range whole {
 		id := o.QualifiedID().Unversioned()
 		if _, exists := live[id]; !exists {
 			add(templates.ActionCreate, o, nil)
@@ -39,16 +43,20 @@ func compare(live map[manifest.ID]manifest.Object, before, after template.Result
 			current, _ = project(live[id].Tree, desired).(map[string]any)
 		}
 		ignored.Copy(desired, current)
-		switch fields := apply.ChangedFields(current, desired); {
-		case template.Replaces(o.ID(), fields):
+		fields := apply.ChangedFields(current, desired)
+		switch immutable := template.ImmutableChanges(live[id], fields); {
+		case len(immutable) > 0 && (object.IsJob(o) || template.Replaceable(o, live[id], ignoreFields)):
 			add(templates.ActionReplace, o, fields)
+		case len(immutable) > 0:
+			message := fmt.Sprintf("%s: %s cannot be changed, and the object is not replaced because it may hold data", id, immutable[0])
+			return plan, nil, errors.New(before.Parameters.Redact(after.Parameters.Redact(message)))
 		case len(fields) > 0:
 			add(templates.ActionUpdate, o, fields)
 		default:
 			plan.Unchanged++
 		}
 	}
-	return plan, sortedObjects(stale)
+	return plan, sortedObjects(stale), nil
 }
 
 func change(action templates.Action, o manifest.Object, fields []string) templates.Change {

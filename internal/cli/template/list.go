@@ -39,7 +39,7 @@ func runList(ctx context.Context, a *cmdutil.App, o *listOptions) error {
 	if err != nil {
 		return err
 	}
-	namespace, where := c.namespace, "namespace "+c.namespace+"; pass -A to search all namespaces"
+	namespace, where := c.namespace, "namespace "+c.namespace
 	if o.allNamespaces {
 		namespace, where = "", "any namespace"
 	}
@@ -56,6 +56,9 @@ func runList(ctx context.Context, a *cmdutil.App, o *listOptions) error {
 	return a.Print(o.output, map[string]any{"instances": list}, cmdutil.Names(list, summary.key), func() {
 		if len(list) == 0 {
 			a.Err.Printf("no template instances in %s\n", where)
+			if !o.allNamespaces {
+				a.Err.Printf("hint: %s\n", c.hintElsewhere(ctx, ""))
+			}
 			return
 		}
 		var t ui.Table

@@ -69,6 +69,15 @@ func (s *liveSource) List(ctx context.Context, gvk schema.GroupVersionKind, name
 	return snapshot.List(ctx, gvk, namespace, selector)
 }
 
+// listed is like Get, but reads from one list of the kind, because an instance can have thousands of partial objects.
+func (s *liveSource) listed(ctx context.Context, id manifest.ID) (*unstructured.Unstructured, error) {
+	snapshot, err := s.snapshot(ctx, readKey{gvk: id.GVK()})
+	if err != nil {
+		return s.Get(ctx, id.GVK(), id.Namespace, id.Name)
+	}
+	return snapshot.Get(ctx, id.GVK(), id.Namespace, id.Name)
+}
+
 func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snapshot, error) {
 	return s.lists.get(key, func() (*template.Snapshot, error) {
 		set, err := s.list(ctx, key)
@@ -86,6 +95,9 @@ func (s *liveSource) snapshot(ctx context.Context, key readKey) (*template.Snaps
 func (s *liveSource) owned(ctx context.Context, instance *templates.TemplateInstance) map[manifest.ID]manifest.Object {
 	out := map[manifest.ID]manifest.Object{}
 	for _, kind := range template.RenderedKinds(instance) {
+		if kind.Partial {
+			continue
+		}
 		namespaces := kind.Namespaces
 		if len(namespaces) == 0 {
 			namespaces = []string{""}

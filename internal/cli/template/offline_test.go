@@ -36,6 +36,27 @@ func TestRender(t *testing.T) {
 	run(t, edit("v1, kind: Namespace", "example.org/v1, kind: Tennant"), "render -f -").expect(t, 0, "warning", "Tennant.example.org")
 }
 
+func TestRender_RBAC(t *testing.T) {
+	t.Parallel()
+	render := "render --rbac -f " + example + "templates.yaml -f -"
+	run(t, tenantNamespaces(2, 1), render).expect(t, 0, "kind: ClusterRole", `aggregate-to-controller: "true"`,
+		"- namespaces verbs: - list - watch", "- resourcequotas verbs: - create - delete - get - list - patch - watch",
+		"resourceNames: - view resources: - clusterroles verbs: - bind", "- rolebindings")
+	run(t, tenantNamespaces(0, 0), render).expect(t, 0, "Template zaentrum/tenants renders nothing")
+	if got := run(t, readExample(t, "tests/invalid-size.yaml"), render).expect(t, 1, `got "huge"`); got.stdout != "" {
+		t.Errorf("a failed render printed a role:\n%s", got.stdout)
+	}
+	const input = `{apiVersion: v1, kind: Secret, metadata: {name: source}, stringData: {k: v}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: a},
+ spec: {parameters: [{name: p}], gotemplate: "{apiVersion: example.org/v1, kind: Gateway, metadata: {name: a}}"}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: a},
+ spec: {templateRef: {name: a}, parameters: [{name: p, valueFrom: {secretKeyRef: {name: source, key: k}}}]}}`
+	run(t, input, "render --rbac -n home -f -").expect(t, 0, "- gateways", "kind: Role metadata: name: zae-templates-for-a namespace: home",
+		"resourceNames: - source resources: - secrets verbs: - list - watch", "kind: RoleBinding", "assuming that its resource is gateways")
+}
+
 func TestRender_PullsChartOrUsesLocalOne(t *testing.T) {
 	t.Parallel()
 	dir, registry := t.TempDir(), charttest.Serve(t)

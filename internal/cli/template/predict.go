@@ -91,8 +91,15 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 		return
 	}
 	owned := p.source.owned(ctx, live)
-	plan, obsolete := compare(owned, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
-	held, err := p.planRemoval(&plan, live, sortedObjects(owned), obsolete)
+	_, partial := template.SplitPartial(after.Objects)
+	plan, obsolete, err := compare(owned, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
+	if err == nil {
+		err = p.planPartial(ctx, &plan, live, after, t.Spec.IgnoreFields)
+	}
+	held := false
+	if err == nil {
+		held, err = p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial)
+	}
 	if err != nil {
 		p.report.add(instanceDiff{Instance: key, Error: err.Error(), AlreadyFailing: live.Status.Phase == templates.PhaseFailed})
 		return
@@ -106,11 +113,12 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 }
 
 // planRemoval adds the obsolete objects of an instance to its plan, and reports whether the brake would hold them.
-func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateInstance, owned, obsolete manifest.Set) (held bool, _ error) {
+func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateInstance, owned, obsolete, partial manifest.Set) (held bool, _ error) {
 	removal, err := p.family.Classify(live, owned, obsolete)
 	if err != nil {
 		return false, err
 	}
+	removal = removal.OrphaningPartial(partial)
 	impact, err := p.family.Impact(removal.Deletes...)
 	if err != nil {
 		return false, err
@@ -152,7 +160,8 @@ func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan) {
 		isInstance := c.APIVersion == templates.GroupVersion.String() && c.Kind == templates.KindTemplateInstance
 		if c.Action == templates.ActionDelete && isInstance && p.live[key] != nil && p.enter(ctx, key) {
 			teardown, owned := instanceDiff{Instance: key}, sortedObjects(p.source.owned(ctx, p.live[key]))
-			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned); err != nil {
+			p.planRelease(ctx, &teardown.Plan, p.live[key], nil)
+			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned, nil); err != nil {
 				teardown.Error = err.Error()
 			}
 			p.report.add(teardown)

@@ -33,7 +33,7 @@ func (f *offlineFlags) register(flags *pflag.FlagSet, formats ...string) {
 
 type renderOptions struct {
 	offlineFlags
-	recursive bool
+	recursive, rbac bool
 }
 
 func newRender(a *cmdutil.App) *cobra.Command {
@@ -43,9 +43,13 @@ func newRender(a *cmdutil.App) *cobra.Command {
 		Short: "render template instances without a cluster",
 		Long: `Render every TemplateInstance in the files and print the objects, including Secrets. The files also
 hold the Templates and the objects that parameters read. If an instance fails, the others are still
-printed and the exit status is 1.`,
+printed and the exit status is 1.
+
+With --rbac, print the role that the controller needs instead. It covers what the instances and their
+children read and render with this input.`,
 		Example: `  zae template render -f templates.yaml -f tenants.yaml --recursive
-  zae template render -f templates.yaml -f tenants.yaml -o name`,
+  zae template render -f templates.yaml -f tenants.yaml -o name
+  zae template render -f templates.yaml -f tenants.yaml --rbac`,
 		Args: cobra.ArbitraryArgs, // more files, as in -f *.yaml
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
 			if o.files = append(o.files, args...); len(o.files) == 0 {
@@ -56,6 +60,7 @@ printed and the exit status is 1.`,
 	}
 	o.register(cmd.Flags(), "json", "yaml", "name")
 	cmd.Flags().BoolVar(&o.recursive, "recursive", false, "also render the child instances that templates produce")
+	cmd.Flags().BoolVar(&o.rbac, "rbac", false, "print the role that the templates need instead of their objects")
 	return cmd
 }
 
@@ -64,30 +69,57 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	if err != nil {
 		return err
 	}
-	results, err := renderOffline(ctx, a, r, objects, o.namespace, o.recursive)
+	results, err := renderOffline(ctx, a, r, objects, o.namespace, o.recursive || o.rbac)
 	if err != nil {
 		return err
 	}
-	items := []any{}
-	var names []string
 	var failures []ui.Detail
 	for _, result := range results {
 		if result.Err != nil {
 			failures = append(failures, ui.Detail{Message: result.Instance.Key() + ": " + result.Err.Error()})
 		}
-		for _, object := range result.Objects {
-			items, names = append(items, object.Tree), append(names, object.QualifiedID().String())
-		}
 	}
-	if o.output == cmdutil.FormatJSON || o.output == cmdutil.FormatName {
-		err = a.Print(o.output, map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, names, nil)
-	} else {
-		err = writeYAML(a.Out.Raw, results)
+	switch {
+	case !o.rbac:
+		err = printRendered(a, o.output, results, func() error { return writeYAML(a.Out.Raw, results) })
+	case len(failures) == 0: // otherwise the role would be incomplete, and applying it could revoke permissions
+		err = printRBAC(a, o.output, objects, results)
 	}
 	if err != nil || len(failures) == 0 {
 		return err
 	}
 	return &ui.DetailedError{Fault: fault.New(fault.Invalid, "%d of %s failed", len(failures), ui.Count(len(results), "instance")), Details: failures}
+}
+
+func printRBAC(a *cmdutil.App, format cmdutil.Format, input manifest.Set, results []template.Result) error {
+	roles, warnings := template.RBAC(input, results)
+	for _, warning := range warnings {
+		a.Err.Printf("warning: %s\n", warning)
+	}
+	return printRendered(a, format, []template.Result{{Objects: roles}}, func() error {
+		for _, o := range roles {
+			text, err := ui.YAML(o.Tree)
+			if err != nil {
+				return err
+			}
+			a.Out.Raw("---\n" + text)
+		}
+		return nil
+	})
+}
+
+func printRendered(a *cmdutil.App, format cmdutil.Format, results []template.Result, printYAML func() error) error {
+	if format != cmdutil.FormatJSON && format != cmdutil.FormatName {
+		return printYAML()
+	}
+	items := []any{}
+	var names []string
+	for _, result := range results {
+		for _, object := range result.Objects {
+			items, names = append(items, object.Tree), append(names, object.QualifiedID().String())
+		}
+	}
+	return a.Print(format, map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, names, nil)
 }
 
 // renderOffline renders the instances among objects. Parameters read from the same objects instead of a cluster.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -62,6 +63,7 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *statusOption
 		view.table.Header("NAME", "TEMPLATE", "PHASE", "OBJECTS", "MESSAGE")
 		view.add(root, "")
 		view.table.Print(a.Out)
+		printFailures(a.Out, root)
 		printOutputs(a.Out, root)
 		if root.Plan != nil {
 			a.Out.Printf("\n%s  generation %d\n", ui.Style(ui.Strong, "Plan for "+root.key()), root.ObservedGeneration)
@@ -98,6 +100,20 @@ func (v *treeView) add(s summary, prefix string) {
 			return
 		}
 		v.add(child, prefix)
+	}
+}
+
+// printFailures lists the failed objects, unless the message already describes the only one.
+func printFailures(p *ui.Printer, s summary) {
+	if len(s.Failures) == 0 || (s.FailedObjects == 1 && s.Phase == templates.PhaseFailed) {
+		return
+	}
+	p.Printf("\n%s\n", ui.Style(ui.Bad, "Failed objects"))
+	for _, failure := range s.Failures {
+		p.Printf("  %s\n", failure.Message)
+	}
+	if more := s.FailedObjects - len(s.Failures); more > 0 {
+		p.Printf("  … and %d more\n", more)
 	}
 }
 

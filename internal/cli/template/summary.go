@@ -26,6 +26,7 @@ func summarize(i *templates.TemplateInstance) summary {
 	}
 	if s.ObservedGeneration != i.Generation {
 		s.Phase, s.Message, s.Plan = templates.PhasePending, "waiting for the controller", nil
+		s.FailedObjects, s.Failures = 0, nil
 	}
 	if i.DeletionTimestamp != nil {
 		s.Phase = templates.PhaseDeleting

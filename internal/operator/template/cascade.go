@@ -31,7 +31,7 @@ func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error 
 	if p.checkpoint.CascadeMarker {
 		return nil
 	}
-	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return mayHoldData(s.id()) })
+	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return s.owned && mayHoldData(s.id()) })
 	if !dataKind && !slices.ContainsFunc(p.ids, manifest.ID.IsData) { // a Secret is classified by its name
 		return nil
 	}

@@ -49,7 +49,7 @@ func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
 // rememberApplied keeps an instance with sync: once from applying again if its status is lost.
 func (p *pass) rememberApplied(ctx context.Context, scopes inventory) error {
 	p.checkpoint.AppliedOnce = nil
-	if p.template.Spec.Sync == v1alpha1.SyncOnce {
+	if p.template.Spec.Sync == v1alpha1.SyncOnce && p.status.Applied {
 		p.checkpoint.AppliedOnce = new(p.status.Objects)
 	}
 	return p.saveCheckpoint(ctx, scopes)

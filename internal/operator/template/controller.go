@@ -28,7 +28,7 @@ import (
 )
 
 // Name is the name of the controller's Lease, Service and webhook configuration.
-const Name = "zae-templates"
+const Name = template.FieldManager
 
 // Options configures the template controller and its runtime.
 type Options struct {

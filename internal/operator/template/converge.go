@@ -1,13 +1,14 @@
 package template
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
@@ -26,14 +27,11 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
-	removal, err := p.classify(ctx)
+	obsolete, err := p.classify(ctx)
 	if err != nil {
 		return err
 	}
-	if len(p.replacements) > 0 {
-		return p.replace(ctx)
-	}
-	if err := p.beforeApply(ctx, scopes, changes, removal); err != nil {
+	if err := p.beforeApply(ctx, scopes, changes, p.withoutKept(obsolete)); err != nil {
 		return err
 	}
 	report, err := p.apply(ctx, changes)
@@ -43,58 +41,91 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err := p.setOutputs(report.Live); err != nil {
 		return err
 	}
-	// A desired object can stay Terminating for days. Delay pruning only for objects of the same kind, which it may be
-	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
-	removal.Deletes, removal.Orphans = exceptKindsOf(removal.Deletes, report.Waiting), exceptKindsOf(removal.Orphans, report.Waiting)
-	held, pending, err := p.prune(ctx, removal)
-	if err != nil {
+	held, pending, err := p.removeObsolete(ctx, obsolete, report.Waiting)
+	switch {
+	case err != nil:
 		return err
-	}
-	if held != nil {
-		p.status.Objects = len(p.desired) + held.Count
+	case held != nil:
+		p.status.Objects = p.countRendered() + held.Count
 		p.setHeld(held)
+		if len(p.failures) > 0 { // no event reports that a failure is resolved
+			p.requeue(p.MaxRetryDelay)
+		}
 		return nil
-	}
-	if len(report.Waiting) > 0 {
-		message := "waiting for the deletion of " + summarize(report.Waiting) + " before recreating it"
-		return waitingError(message + describePending(pending))
+	case len(p.failures) > 0:
+		return p.partlyApplied(ctx, scopes, obsolete)
+	case len(report.Waiting) > 0:
+		return waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it" + describePending(pending))
+	case len(p.partial.missing) > 0:
+		p.status.Objects = p.countRendered() - len(p.partial.missing)
+		p.setWaiting("waiting for "+summarize(p.partial.missing)+" to exist, because the instance owns only its fields", pending)
+	default:
+		p.status.Applied, p.status.Objects = true, p.countRendered()
+		p.setReady(pending)
 	}
 	if p.unwatched { // a kind's CRD was missing earlier in this pass; requeue to watch that kind
 		p.requeue(coalesceDelay)
 	}
-	p.status.Applied, p.status.Objects = true, len(p.desired)
-	p.setReady(pending)
 	return p.shrinkInventory(ctx, scopes)
+}
+
+func (p *pass) countRendered() int { return len(p.ids) + len(p.partial.desired) }
+
+// removeObsolete prunes objects and releases fields, except for those that an unfinished apply could explain.
+func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, waiting []manifest.ID) (*v1alpha1.HeldPrune, *v1alpha1.PendingPrune, error) {
+	keepsHeldData := p.status.Brake.Engaged && len(p.failures) > 0 &&
+		slices.ContainsFunc(obsolete.Deletes, func(o manifest.Object) bool { return mayHoldData(o.ID()) })
+	if keepsHeldData { // pruning without that data would disengage the brake
+		return nil, nil, nil
+	}
+	// A desired object can stay Terminating for days. Delay pruning only for objects of the same kind, which it may be
+	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
+	removal := p.withoutKept(obsolete)
+	removal.Deletes, removal.Orphans = exceptKindsOf(removal.Deletes, waiting), exceptKindsOf(removal.Orphans, waiting)
+	held, pending, err := p.prune(ctx, removal)
+	if err != nil || held != nil {
+		return held, nil, err
+	}
+	return nil, pending, p.release(ctx, p.releasable())
+}
+
+// partlyApplied ends a pass with isolated failures.
+func (p *pass) partlyApplied(ctx context.Context, scopes inventory, obsolete template.Removal) error {
+	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
+	p.status.Objects = p.countRendered() - len(p.failures) - len(missing)
+	prefix := fmt.Sprintf("applied %d of %s", p.status.Objects, countObjects(p.countRendered()))
+	if kept := len(obsolete.Deletes) - len(p.withoutKept(obsolete).Deletes); kept > 0 {
+		prefix += ", postponed pruning " + countObjects(kept)
+	}
+	return cmp.Or(p.shrinkInventory(ctx, scopes), p.failuresError(prefix+"; "))
 }
 
 // dryRun first assumes that uncached objects do not exist, which saves a GET for each. That is safe because a create
 // fails if the object exists. A new instance with one object needs no dry run at all, unless its first attempt fails.
 func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
-	p.cluster.SkipSingleCreateDryRun = p.status.Phase == "" && len(p.status.Kinds) == 0 && !p.instance.Spec.Suspend
+	isNew := p.status.Phase == "" && len(p.status.Kinds) == 0
+	p.cluster.SkipSingleCreateDryRun = isNew && len(p.partial.desired) == 0 && !p.instance.Spec.Suspend
 	p.markAdopted()
 	changes, err := p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, p.instance.Spec.Suspend)
 	if isConflict(err) {
-		if p.observed, err = p.cluster.Observe(ctx, p.owner, p.ids); err != nil {
+		if p.observed, err = p.cluster.Observe(ctx, p.owner, qualifiedIDs(p.desired)); err != nil {
 			return nil, err
 		}
 		p.markAdopted()
 		changes, err = p.cluster.DryRun(ctx, p.owner, p.desired, p.observed, false)
 	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case len(changes.Foreign) > 0:
-		return nil, because("OwnershipConflict", fmt.Errorf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s (%s)",
-			summarize(changes.Foreign), v1alpha1.AnnotationAdopt, p.instance.Key(), adoptionWarning(changes.Foreign)))
 	}
-	return changes, p.checkRefusals(changes.Refused)
-}
-
-func adoptionWarning(ids []manifest.ID) string {
-	if slices.ContainsFunc(ids, func(id manifest.ID) bool { return !id.IsData() }) {
-		return "an adopted object is deleted when it is no longer rendered, unless it holds data or has " + v1alpha1.AnnotationDeletionPolicy + "=Orphan"
+	p.recordForeign(changes.Foreign...)
+	p.recordRefused(changes.Refused...)
+	if err := p.checkFailures(); err != nil {
+		return nil, err
 	}
-	return "adopted data is kept when it is no longer rendered, unless it has " + v1alpha1.AnnotationDeletionPolicy + "=Delete"
+	if err := p.dryRunPartial(ctx, changes); err != nil {
+		return nil, err
+	}
+	return changes, p.checkFailures()
 }
 
 // beforeApply stores what a teardown and the brake need, in case the controller crashes during the apply. A small apply
@@ -105,30 +136,32 @@ func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply
 	}
 	p.status.Brake.Baseline = p.baseline(removal.Deletes)
 	stored := p.instance.Status
-	large := len(p.desired)+len(scopes) > maxListed && !reflect.DeepEqual(stored.Kinds, p.status.Kinds)
+	large := p.countRendered()+len(scopes) > maxListed && !reflect.DeepEqual(stored.Kinds, p.status.Kinds)
 	replaces := len(changes.Creates) > 0 && stored.Brake.Baseline != p.status.Brake.Baseline
 	if !large && !replaces {
 		return nil
 	}
-	p.setPhase(v1alpha1.PhasePending, "Applying", "applying "+countObjects(len(p.desired)))
+	p.setPhase(v1alpha1.PhasePending, "Applying", "applying "+countObjects(p.countRendered()))
 	return p.writeStatus(ctx)
 }
 
 func (p *pass) apply(ctx context.Context, changes *apply.Changeset) (apply.Report, error) {
 	report, err := p.cluster.Apply(ctx, p.owner, changes)
+	p.recordRefused(report.Refused...)
+	if err == nil {
+		err = p.applyPartial(ctx, &report)
+	}
 	p.Telemetry.Changed("applied", report.Applied)
-	if p.state.drift.converged && len(report.Applied) > 0 && len(changes.Creates)+len(changes.Changes) > 0 {
-		p.state.drift.record(p.Now())
-		p.Telemetry.Changed("reverted", report.Applied)
-		p.event(corev1.EventTypeWarning, "DriftCorrected", "restored "+summarize(report.Applied))
+	p.announce("Replaced", "replacing ", report.Rerun)
+	drift := &p.state.drift
+	restored := slices.DeleteFunc(slices.Clone(report.Applied), drift.except.Has)
+	if drift.converged && len(restored) > 0 && len(changes.Creates)+len(changes.Changes)+len(p.partial.patches) > 0 {
+		drift.record(p.Now())
+		p.Telemetry.Changed("reverted", restored)
+		p.event(corev1.EventTypeWarning, "DriftCorrected", "restored "+summarize(restored))
 	}
-	switch {
-	case err != nil:
-		return report, err
-	case len(report.Refused) > 0:
-		return report, errors.New(summarize(report.Refused))
-	case len(report.Waiting) == 0:
-		p.state.drift.converged = true
+	if err = cmp.Or(err, p.checkFailures()); err == nil && len(report.Waiting) == 0 {
+		drift.converged, drift.except = true, sets.KeySet(p.failures).Insert(p.partial.missing...)
 	}
-	return report, nil
+	return report, err
 }

@@ -32,12 +32,12 @@ func because(reason string, err error) error {
 
 func reasonOf(err error) string {
 	if _, missing := apply.MissingPermission(err); missing {
-		return "MissingPermission"
+		return apply.ReasonMissingPermission
 	}
 	if e, ok := errors.AsType[reasonError](err); ok {
 		return e.reason
 	}
-	return "ApplyFailed"
+	return reasonApplyFailed
 }
 
 func isConflict(err error) bool { return err != nil && fault.CodeOf(err) == fault.Conflict }

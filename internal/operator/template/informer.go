@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"time"
 
@@ -51,7 +52,7 @@ const (
 
 func (s scope) labelIndex(o any) (entries []string, _ error) {
 	for key, value := range o.(client.Object).GetLabels() {
-		if key == v1alpha1.LabelOwner || !s.owned && s.kind == namespaceKind {
+		if key == v1alpha1.LabelOwner || (!s.owned && (s.kind == namespaceKind || strings.HasPrefix(key, v1alpha1.PrefixFields))) {
 			entries = append(entries, key+"="+value)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -30,7 +31,7 @@ var (
 )
 
 // inventory is the set of scopes in which an instance may own objects. It is stored in status.kinds and in the
-// checkpoint.
+// checkpoint. A scope that is not limited to owned objects holds partial objects.
 type inventory = sets.Set[scope]
 
 func inventoryOf(ids []manifest.ID) inventory {
@@ -45,17 +46,40 @@ func inventoryOf(ids []manifest.ID) inventory {
 	return out
 }
 
+func partialInventoryOf(objects manifest.Set) inventory {
+	out := inventory{}
+	for _, o := range objects {
+		out.Insert(scope{kind: o.ID().GVK()})
+	}
+	return out
+}
+
+func partialScopes(scopes inventory) inventory {
+	out := scopes.Clone()
+	maps.DeleteFunc(out, func(s scope, _ sets.Empty) bool { return s.owned })
+	return out
+}
+
+func ownedScopes(scopes inventory) inventory { return scopes.Difference(partialScopes(scopes)) }
+
+func (p *pass) renderedScopes() inventory {
+	return inventoryOf(p.ids).Union(partialInventoryOf(p.partial.desired))
+}
+
 func sorted(scopes inventory) []scope {
 	return slices.SortedFunc(maps.Keys(scopes), func(a, b scope) int {
-		return cmp.Or(cmp.Compare(a.kind.String(), b.kind.String()), cmp.Compare(a.namespace, b.namespace))
+		if a.kind != b.kind {
+			return cmp.Compare(a.kind.String(), b.kind.String())
+		}
+		return cmp.Or(cmp.Compare(strconv.FormatBool(a.owned), strconv.FormatBool(b.owned)), cmp.Compare(a.namespace, b.namespace))
 	})
 }
 
 func statusKinds(scopes inventory) (kinds []v1alpha1.RenderedKind) {
-	var previous schema.GroupVersionKind
+	var previous scope
 	for _, s := range sorted(scopes) {
-		if s.kind != previous {
-			kinds, previous = append(kinds, v1alpha1.RenderedKind{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind}), s.kind
+		if s.kind != previous.kind || s.owned != previous.owned {
+			kinds, previous = append(kinds, v1alpha1.RenderedKind{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind, Partial: !s.owned}), s
 		}
 		if last := &kinds[len(kinds)-1]; s.namespace != "" {
 			last.Namespaces = append(last.Namespaces, s.namespace)
@@ -78,7 +102,7 @@ func (p *pass) recorded() (inventory, error) {
 func (p *pass) scopesOf(kinds []v1alpha1.RenderedKind) (inventory, error) {
 	out := inventory{}
 	for _, k := range kinds {
-		s := scope{kind: schema.FromAPIVersionAndKind(k.APIVersion, k.Kind), owned: true}
+		s := scope{kind: schema.FromAPIVersionAndKind(k.APIVersion, k.Kind), owned: !k.Partial}
 		mapping, err := p.watches.mapping(s.kind.GroupKind(), s.kind.Version)
 		if meta.IsNoMatchError(err) {
 			mapping, err = p.watches.mapping(s.kind.GroupKind())
@@ -128,8 +152,11 @@ func (p *pass) listLive(ctx context.Context, s scope) ([]unstructured.Unstructur
 	if err != nil {
 		return nil, err
 	}
-	list, err := p.watches.client.Resource(mapping.Resource).Namespace(s.namespace).
-		List(ctx, metav1.ListOptions{LabelSelector: v1alpha1.LabelOwner + "=" + string(p.instance.UID)})
+	selector := v1alpha1.LabelOwner + "=" + string(p.instance.UID)
+	if !s.owned {
+		selector = p.fieldOwner().Key()
+	}
+	list, err := p.watches.client.Resource(mapping.Resource).Namespace(s.namespace).List(ctx, metav1.ListOptions{LabelSelector: selector})
 	if err != nil {
 		return nil, p.watches.listError(s.kind, err)
 	}
@@ -159,15 +186,27 @@ func (s snapshot) List(_ context.Context, list client.ObjectList, _ ...client.Li
 	return nil
 }
 
-// observe loads the instance's objects into p.observed. A kind that is not served has none.
+// observeRendered loads the objects in the recorded and the rendered scopes from the caches, and returns those scopes.
+func (p *pass) observeRendered(ctx context.Context, recorded inventory) (inventory, error) {
+	scopes := recorded.Union(p.renderedScopes())
+	p.state.subscriber.prefetch(scopes.UnsortedList()...)
+	if err := p.observe(ctx, scopes, p.listCached); err != nil {
+		return nil, err
+	}
+	// Nothing is written to a scope that cannot be listed, and recording it would block the teardown.
+	unreadable := inventoryOf(slices.Collect(maps.Keys(p.failures)))
+	return scopes.Difference(unreadable.Difference(recorded)), p.observePartial(ctx, scopes)
+}
+
+// observe loads the objects that the instance owns into p.observed. A kind that is not served has none.
 func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err error) {
 	objects := snapshot{}
-	for _, s := range sorted(scopes) {
+	for _, s := range sorted(ownedScopes(scopes)) {
 		items, err := list(ctx, s)
 		switch {
 		case meta.IsNoMatchError(err):
 			p.unwatched = true
-		case err != nil && !p.deletedWithNamespace(ctx, s, err):
+		case err != nil && !p.deletedWithNamespace(ctx, s, err) && !p.isolateScope(s, err):
 			return err
 		}
 		objects[s.kind] = append(objects[s.kind], items...)
@@ -179,12 +218,15 @@ func (p *pass) observe(ctx context.Context, scopes inventory, list lister) (err 
 
 // shrinkInventory forgets the scopes that are no longer rendered, once the API server confirms that they are empty.
 func (p *pass) shrinkInventory(ctx context.Context, scopes inventory) error {
-	rendered := inventoryOf(p.ids)
-	if !rendered.Equal(scopes) {
-		if err := p.observe(ctx, scopes.Difference(rendered), p.listLive); err != nil {
+	if unused := scopes.Difference(p.renderedScopes()); len(unused) > 0 {
+		if err := p.observe(ctx, unused, p.listLive); err != nil {
 			return err
 		}
-		scopes = rendered.Union(inventoryOf(qualifiedIDs(p.obsolete())))
+		partial, err := p.listPartial(ctx, unused)
+		if err != nil {
+			return err
+		}
+		scopes = scopes.Difference(unused).Union(inventoryOf(qualifiedIDs(p.obsolete()))).Union(partialInventoryOf(partial))
 		p.status.Kinds = statusKinds(scopes)
 	}
 	return p.rememberApplied(ctx, scopes)

@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
@@ -27,7 +28,10 @@ func (p *pass) refreshOutputs(ctx context.Context, scopes inventory) error {
 	if err := p.observe(ctx, scopes, p.listCached); err != nil {
 		return err
 	}
-	return p.setOutputs(p.observed.Owned)
+	if err := p.observePartial(ctx, scopes); err != nil {
+		return err
+	}
+	return p.setOutputs(slices.Concat(p.observed.Owned, p.partial.obsolete, slices.Collect(maps.Values(p.partial.live))))
 }
 
 func readsSecrets(instance *v1alpha1.TemplateInstance) bool {

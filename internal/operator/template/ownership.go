@@ -114,8 +114,8 @@ func (p *pass) markAdopted() {
 			adopted[id.Unversioned()] = !(ownership{}).Controls(p.owner, id, live) || template.Adopted(p.instance, live)
 		}
 	}
-	for i, o := range p.desired {
-		if adopted[p.ids[i].Unversioned()] {
+	for _, o := range p.desired {
+		if adopted[o.QualifiedID().Unversioned()] {
 			object.Child(o.Tree, "metadata", "annotations")[v1alpha1.AnnotationAdopted] = "true"
 			object.Stamp(o)
 		}

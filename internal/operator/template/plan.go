@@ -21,11 +21,14 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
+	removal = p.withoutKept(removal)
 	impact, err := p.family.Impact(removal.Deletes...)
 	if err != nil {
 		return err
 	}
-	plan := &v1alpha1.Plan{Data: p.listData(impact.Data), Unchanged: len(p.desired) - len(changes.Creates) - len(changes.Changes)}
+	plan := &v1alpha1.Plan{Data: p.listData(impact.Data), Unchanged: p.countRendered()}
+	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
+	plan.Unchanged -= len(changes.Creates) + len(changes.Changes) + len(p.partial.patches) + len(missing) + len(p.failures)
 	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
 		for _, id := range ids {
 			plan.Add(v1alpha1.Change{
@@ -37,11 +40,22 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	add(v1alpha1.ActionDelete, nil, qualifiedIDs(removal.Deletes)...)
 	add(v1alpha1.ActionOrphan, nil, qualifiedIDs(removal.Orphans)...)
 	for _, change := range changes.Changes {
-		if change.Refused { // only a replacement gets here
-			add(v1alpha1.ActionReplace, []string{"roleRef"}, change.ID)
-		} else {
+		if change.Rerun {
+			add(v1alpha1.ActionReplace, change.Fields, change.ID)
+		}
+	}
+	owner := p.fieldOwner()
+	for _, live := range p.releasable() {
+		id := live.QualifiedID()
+		add(v1alpha1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(p.ids, id))), id)
+	}
+	for _, change := range changes.Changes {
+		if !change.Rerun {
 			add(v1alpha1.ActionUpdate, change.Fields, change.ID)
 		}
+	}
+	for _, patch := range p.partial.patches {
+		add(v1alpha1.ActionUpdate, owner.Changed(patch.live, patch.result), patch.live.QualifiedID())
 	}
 	add(v1alpha1.ActionCreate, nil, changes.Creates...)
 	plan.Changes = first(plan.Changes, maxListed)
@@ -56,6 +70,13 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
 	if plan.Data != nil {
 		message += "; the deletions include " + describeData(plan.Data)
+	}
+	if len(p.failures) > 0 {
+		message += "; " + countObjects(len(p.failures)) + " would fail"
+		p.requeue(p.MaxRetryDelay) // no event reports that a failure is resolved
+	}
+	if len(missing) > 0 {
+		message += "; waiting for " + summarize(missing) + " to exist"
 	}
 	brake := p.brake()
 	if brake.Baseline = p.baseline(removal.Deletes); brake.Holds(impact, p.Now()) {

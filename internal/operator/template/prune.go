@@ -35,7 +35,7 @@ func (p *pass) classify(ctx context.Context) (template.Removal, error) {
 	if _, invalid := errors.AsType[*template.PolicyError](err); invalid {
 		err = because("InvalidDeletionPolicy", err)
 	}
-	return removal, err
+	return removal.OrphaningPartial(p.partial.desired), err
 }
 
 // loadFamily sets p.family from the caches, if the instance has children.
@@ -58,7 +58,7 @@ func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) 
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range sorted(scopes) {
+	for _, s := range sorted(ownedScopes(scopes)) {
 		if !s.id().IsData() && s.kind != secretKind { // a Secret is classified by its name
 			continue
 		}
@@ -140,9 +140,14 @@ func (p *pass) remove(ctx context.Context, objects manifest.Set, policy ownershi
 	p.cluster.Ownership = policy
 	defer func() { p.cluster.Ownership = ownership{} }() // the cluster outlives the pass
 	ids, err := p.cluster.Prune(ctx, p.owner, nil, &apply.Observation{Owned: objects})
-	if action := strings.ToLower(reason); len(ids) > 0 {
-		p.Telemetry.Changed(action, ids)
-		p.event(corev1.EventTypeNormal, reason, action+" "+summarize(ids))
-	}
+	p.announce(reason, strings.ToLower(reason)+" ", ids)
 	return ids, because("PruneFailed", err)
+}
+
+// announce counts changed objects and records an event, if there are any.
+func (p *pass) announce(reason, prefix string, ids []manifest.ID) {
+	if len(ids) > 0 {
+		p.Telemetry.Changed(strings.ToLower(reason), ids)
+		p.event(corev1.EventTypeNormal, reason, prefix+summarize(ids))
+	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/ignore"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/template"
@@ -38,14 +39,16 @@ type pass struct {
 	status     *v1alpha1.TemplateInstanceStatus // to be stored
 	checkpoint template.Checkpoint              // to be stored
 
-	template     v1alpha1.Template
-	parameters   *template.Parameters
-	desired      manifest.Set
-	ids          []manifest.ID // of desired
-	observed     *apply.Observation
-	replacements manifest.Set // live objects that must be recreated
-	family       template.Family
-	unwatched    bool // a kind was not served, so no event will report its objects
+	template   v1alpha1.Template
+	ignored    ignore.Fields
+	parameters *template.Parameters
+	desired    manifest.Set  // the objects to own as a whole, except those in a scope that cannot be listed
+	ids        []manifest.ID // of all objects to own as a whole
+	partial    partialObjects
+	observed   *apply.Observation
+	failures   map[manifest.ID]failure
+	family     template.Family
+	unwatched  bool // a kind was not served, so no event will report its objects
 }
 
 // Reconcile brings one instance's objects to their desired state, or removes them, and writes its status.
@@ -66,7 +69,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	p := &pass{
 		reconciler: r, state: state, cluster: state.cluster, instance: instance, status: instance.Status.DeepCopy(),
 		owner: apply.Owner{Namespace: instance.Namespace, Name: instance.Name, UID: instance.UID}, checkpoint: template.CheckpointOf(instance),
+		failures: map[manifest.ID]failure{},
 	}
+	p.cluster.Isolate, p.cluster.ShowMessages = instance.Spec.IsolateFailures, !readsSecrets(instance)
 	p.restoreStatus()
 	defer func() { state.brake = p.status.Brake }()
 	step := p.sync
@@ -102,8 +107,7 @@ func (p *pass) sync(ctx context.Context) error {
 	if err := p.render(ctx); err != nil {
 		return because("RenderFailed", err)
 	}
-	scopes = scopes.Union(inventoryOf(p.ids))
-	if err := p.observe(ctx, scopes, p.listCached); err != nil {
+	if scopes, err = p.observeRendered(ctx, scopes); err != nil {
 		return err
 	}
 	if p.instance.Spec.Suspend {

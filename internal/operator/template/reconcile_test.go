@@ -14,7 +14,7 @@ import (
 
 func TestFailure_ChangesNothing(t *testing.T) {
 	f := newFixture(t)
-	f.grant("", allVerbs, "widgets."+f.ns+".example.com")
+	f.grant("", allVerbs, "resourcequotas", "widgets."+f.ns+".example.com")
 	f.apply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: foreign}, data: {theirs: kept}}`)
 	f.start()
 	// The parameter is the text of a document, which replaces the ConfigMap "old".
@@ -33,6 +33,9 @@ func TestFailure_ChangesNothing(t *testing.T) {
 		{`valueFrom: {configMapKeyRef: {name: absent, key: k}}`, "absent does not exist"},
 		{`value: fail`, "broken on purpose"},
 		{`value: "{apiVersion: v1, kind: ConfigMap, metadata: {name: Not_Valid}}"`, "metadata.name not accepted"},
+		{`value: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {a: b c}}}"`, "a valid label must be"},
+		{`value: "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {memory: 4GB}}}"`,
+			`spec.hard.memory not accepted by the cluster (Malformed): invalid value "4GB": quantities must match`},
 		{`value: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: absent}}"`, "its namespace does not exist"},
 		{`value: "{apiVersion: v1, kind: Service, metadata: {name: a}}"`, "missing permission to list services"},
 		{child + `{name: x}}"`, "cycle"},
@@ -180,6 +183,7 @@ func TestSecretParameter_NeverLeaks(t *testing.T) {
 		"syntax":  `a: *{{ .parameters.names }}`,
 		"name":    configMap + `{name: {{ .parameters.names }} }}`,
 		"invalid": configMap + `{name: a, labels: {a: "{{ .parameters.names }}!"}}}`,
+		"derived": configMap + `{name: a, labels: {a: "{{ trunc 8 .parameters.names }}!"}}}`,
 	} {
 		f.template(name, text)
 		f.instance(name, from)
@@ -190,6 +194,9 @@ func TestSecretParameter_NeverLeaks(t *testing.T) {
 		f.instance(name, "valueFrom: {objectFieldRef: {apiVersion: v1, kind: secret, "+ref+"}}")
 		f.await(name, "Failed", "must be spelled Secret")
 	}
+	f.template("literal", `{apiVersion: v1, kind: Secret, metadata: {name: a, labels: {a: `+canary+`!}}}`)
+	f.instance("literal", literal())
+	f.await("literal", "Failed")
 	f.template("x", configMap+`{name: a}, data: {k: {{ .parameters.names }} }}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: out}, stringData: {k: {{ .parameters.names }}, token: initial}}`,
@@ -206,7 +213,7 @@ func TestSecretParameter_NeverLeaks(t *testing.T) {
 	requests := f.requests.take()
 	seen += fmt.Sprint(f.list(instanceKind), f.awaitEvent("ApplyFailed"), f.logs.take(), requests)
 	encode := func(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) }
-	if strings.Contains(seen, canary) || strings.Contains(seen, encode(canary)) {
+	if strings.Contains(seen, canary[:8]) || strings.Contains(seen, encode(canary)) {
 		t.Errorf("the secret leaked:\n%s", seen)
 	}
 	f.equal(matching(requests, "/api/v1/secrets"), "[]")

@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/apply/ignore"
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -42,10 +43,12 @@ func (p *pass) loadTemplate(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("ignoreFields: %w", err)
 	}
-	p.cluster.Preserve = nil
+	p.ignored, p.cluster.Preserve = ignored, nil
 	if len(ignored) > 0 {
 		p.cluster.Preserve = exceptMarks(ignored.Preserve)
 	}
+	ignoreFields := p.template.Spec.IgnoreFields // the cluster outlives the pass
+	p.cluster.Replaceable = func(want, live manifest.Object) bool { return template.Replaceable(want, live, ignoreFields) }
 	return nil
 }
 
@@ -68,7 +71,7 @@ type rendering struct {
 // inputs is rendered immediately.
 const brokenRetry = 10 * time.Minute
 
-// render sets p.desired and p.ids.
+// render sets p.desired, p.ids and p.partial.desired.
 func (p *pass) render(ctx context.Context) error {
 	last := &p.state.rendered
 	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), lossless(p.parameters.Values)})
@@ -85,9 +88,11 @@ func (p *pass) render(ctx context.Context) error {
 	if last.err != nil {
 		return last.err
 	}
-	if err := json.Unmarshal(last.objects, &p.desired); err != nil {
+	var objects manifest.Set
+	if err := json.Unmarshal(last.objects, &objects); err != nil {
 		return err
 	}
+	p.desired, p.partial.desired = template.SplitPartial(objects)
 	p.ids = qualifiedIDs(p.desired)
 	return p.checkChildren(ctx)
 }
@@ -112,7 +117,9 @@ func (p *pass) renderObjects(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	for _, o := range objects {
-		p.mark(o)
+		if !template.IsPartial(o) {
+			p.mark(o)
+		}
 	}
 	return json.Marshal(objects)
 }

@@ -4,12 +4,14 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/manifest"
 )
 
 // instanceState is kept between reconciles. A restart loses nothing that matters for safety.
@@ -19,6 +21,7 @@ type instanceState struct {
 	cluster    *apply.Cluster
 	lastWrite  lastwrite.Write
 	rendered   rendering
+	patched    map[manifest.ID]appliedFields
 	drift      driftBackoff
 	grace      graceTimers
 	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
@@ -36,6 +39,7 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 	r.forget(key)
 	s := &instanceState{
 		uid:        instance.UID,
+		patched:    map[manifest.ID]appliedFields{},
 		subscriber: r.watches.newSubscriber(func() { r.queue.AddAfter(reconcile.Request{NamespacedName: key}, coalesceDelay) }),
 		cluster:    &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner, Ownership: ownership{}},
 	}
@@ -52,7 +56,8 @@ func (r *reconciler) forget(key client.ObjectKey) {
 // driftBackoff slows down drift correction when another writer keeps changing the objects. It is reset when the
 // rendered objects change.
 type driftBackoff struct {
-	converged bool // the rendered objects were applied, so any further change is drift
+	converged bool                  // the rendered objects were applied, so any further change is drift
+	except    sets.Set[manifest.ID] // the objects that failed or did not exist then
 	reverts   int
 	last      time.Time
 }

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
@@ -45,10 +46,7 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 		if f, ok := errors.AsType[*fault.Fault](err); ok && f.Hint != "" {
 			message += "; " + f.Hint
 		}
-		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), message)
-		if refused, ok := errors.AsType[refusedError](err); ok {
-			p.status.NeedsDeletion = refused.immutable()
-		}
+		p.setPhase(v1alpha1.PhaseFailed, reasonOf(err), message+p.serverReason(err))
 	}
 	writeErr := p.writeStatus(ctx)
 	if writeErr != nil && !isConflict(writeErr) {
@@ -62,6 +60,17 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	return exponential(50*time.Millisecond, p.state.failures, limit)
 }
 
+// serverReason returns the API server's message for a failed request, unless it could quote a Secret or adds nothing.
+func (p *pass) serverReason(err error) string {
+	message := apply.ServerMessage(err)
+	_, described := apply.MissingPermission(err)
+	aboutSecret := strings.Contains(err.Error(), " "+secretKind.Kind+"/")
+	if message == "" || described || aboutSecret || !p.cluster.ShowMessages || strings.Contains(err.Error(), message) {
+		return ""
+	}
+	return ": " + message
+}
+
 // setPhase replaces everything in the status that describes the previous pass.
 func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	if p.instance.DeletionTimestamp != nil {
@@ -69,7 +78,8 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	}
 	s := p.status
 	s.Phase, s.Message, s.ObservedGeneration = phase, p.redact(message), p.instance.Generation
-	s.Plan, s.HeldPrune, s.PendingPrune, s.NeedsDeletion, s.Conditions = nil, nil, nil, nil, nil
+	s.Plan, s.HeldPrune, s.PendingPrune, s.Conditions = nil, nil, nil, nil
+	p.setFailures()
 	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
 }
 
@@ -90,6 +100,16 @@ func (p *pass) addCondition(kind string, value bool, reason string) {
 // setReady reports that the objects are applied. pending may be nil.
 func (p *pass) setReady(pending *v1alpha1.PendingPrune) {
 	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+describePending(pending))
+	p.setPending(pending)
+}
+
+// setWaiting reports a wait that a watch event ends. pending may be nil.
+func (p *pass) setWaiting(message string, pending *v1alpha1.PendingPrune) {
+	p.setPhase(v1alpha1.PhasePending, "Waiting", message+describePending(pending))
+	p.setPending(pending)
+}
+
+func (p *pass) setPending(pending *v1alpha1.PendingPrune) {
 	if p.status.PendingPrune = pending; pending != nil {
 		p.addCondition(v1alpha1.ConditionPrunePending, true, "GracePeriod")
 	}

@@ -29,6 +29,13 @@ func (p *pass) teardown(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	partial, err := p.listPartial(ctx, scopes)
+	if err != nil {
+		return err
+	}
+	if err := p.release(ctx, partial); err != nil { // first, because these fields may refer to the other objects
+		return err
+	}
 	for {
 		if err := p.observe(ctx, scopes, p.listLive); err != nil {
 			return err

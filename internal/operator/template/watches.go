@@ -51,7 +51,9 @@ type event struct {
 type filter func(*event) bool
 
 func newWatches(ctx context.Context, mgr ctrl.Manager) (*watches, error) {
-	c, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
+	httpClient := *mgr.GetHTTPClient()
+	httpClient.Transport = cacheInitRetries{httpClient.Transport}
+	c, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), &httpClient)
 	w := &watches{base: ctx, client: c, scopes: map[scope]*sharedWatch{}, newMapper: func() (meta.RESTMapper, error) {
 		return apiutil.NewDynamicRESTMapper(mgr.GetConfig(), mgr.GetHTTPClient())
 	}}
@@ -125,6 +127,21 @@ const restartDelay = time.Second
 
 // read returns the cache of a scope. It subscribes first, so that no event is missed.
 func (sub *subscriber) read(ctx context.Context, s scope, affects filter) (toolscache.Indexer, error) {
+	i, err := sub.subscribe(s, affects)
+	if err != nil {
+		return nil, err
+	}
+	return i.store, i.wait(ctx, s.kind.Kind)
+}
+
+// prefetch starts the informers of scopes that are about to be read, so that they sync concurrently.
+func (sub *subscriber) prefetch(scopes ...scope) {
+	for _, s := range scopes {
+		_, _ = sub.subscribe(s, func(*event) bool { return false }) // the read reports the error
+	}
+}
+
+func (sub *subscriber) subscribe(s scope, affects filter) (*informer, error) {
 	w := sub.watches
 	mapping, err := w.mapping(s.kind.GroupKind(), s.kind.Version)
 	if err != nil {
@@ -144,7 +161,7 @@ func (sub *subscriber) read(ctx context.Context, s scope, affects filter) (tools
 	shared.subscribers[sub] = append(shared.subscribers[sub], affects)
 	w.mu.Unlock()
 	sub.current[s] = append(sub.current[s], affects)
-	return i.store, i.wait(ctx, s.kind.Kind)
+	return i, nil
 }
 
 // commit unsubscribes from everything that was not read since the last commit.

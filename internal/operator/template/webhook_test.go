@@ -85,8 +85,9 @@ func TestStrict(t *testing.T) {
 	f.await("role", "Ready")
 	f.equal(f.field(binding, "team", "roleRef", "name"), "view")
 
-	t.Log("another immutable object can be deleted, and a failed instance stops protecting once it is not strict")
-	const frozen = `{apiVersion: v1, kind: ConfigMap, metadata: {name: frozen}, immutable: true, data: {k: {{ .parameters.names }} }}`
+	t.Log("an immutable object that is not replaced can be deleted, and a failed instance stops protecting once it is not strict")
+	const frozen = `{apiVersion: v1, kind: ConfigMap, metadata: {name: frozen, annotations: {templates.zaentrum.io/deletion-policy: Orphan}},
+  immutable: true, data: {k: {{ .parameters.names }} }}`
 	f.template("frozen", frozen, "sync: strict")
 	f.instance("frozen", "value: old")
 	f.await("frozen", "Ready")

@@ -1,0 +1,66 @@
+package template
+
+import (
+	"context"
+	"errors"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply/ignore"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+// planPartial adds the changes to objects of which the instance owns only fields.
+func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, after template.Result, ignoreFields []string) error {
+	owner := template.FieldOwner(after.Instance.Key())
+	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
+	_, partial := template.SplitPartial(after.Objects)
+	for _, want := range partial {
+		id := want.QualifiedID()
+		u, err := p.source.listed(ctx, id)
+		if err != nil { // the instance waits for a missing object, and the source records any other error
+			continue
+		}
+		live := manifest.Object{Tree: u.Object}
+		merged := owner.Merge(live, owner.WithIgnored(want, live, ignored), false)
+		if len(merged.Conflicts) > 0 {
+			return errors.New(after.Parameters.Redact(merged.Describe(owner)))
+		}
+		fields := owner.Changed(live, merged.Object)
+		for i, field := range fields {
+			fields[i] = after.Parameters.Redact(field)
+		}
+		if len(fields) > 0 {
+			plan.Add(change(templates.ActionUpdate, want, fields))
+		} else {
+			plan.Unchanged++
+		}
+	}
+	p.planRelease(ctx, plan, instance, after.Objects)
+	return nil
+}
+
+// planRelease adds the objects that have fields of the instance and are no longer rendered.
+func (p *predictor) planRelease(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, rendered manifest.Set) {
+	seen := sets.New[manifest.ID]()
+	for _, o := range rendered {
+		seen.Insert(o.QualifiedID().Unversioned())
+	}
+	selector := labels.SelectorFromSet(labels.Set{template.FieldOwner(instance.Key()).Key(): "true"})
+	for _, kind := range template.RenderedKinds(instance) {
+		if !kind.Partial {
+			continue
+		}
+		marked, _ := p.source.List(ctx, schema.FromAPIVersionAndKind(kind.APIVersion, kind.Kind), "", selector) // the source records the error
+		for _, u := range marked {
+			if o := (manifest.Object{Tree: u.Object}); !seen.Has(o.QualifiedID().Unversioned()) {
+				seen.Insert(o.QualifiedID().Unversioned())
+				plan.Add(change(templates.ActionRelease, o, nil))
+			}
+		}
+	}
+}

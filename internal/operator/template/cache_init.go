@@ -1,0 +1,41 @@
+package template
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"time"
+)
+
+// cacheInitRetries retries a request sooner than the API server asks while its watch cache for a kind initializes. That
+// starts with the first request for a custom kind and usually takes milliseconds, but the response always asks for a
+// delay of one second. Any other 429 response, such as throttling, is left to client-go.
+type cacheInitRetries struct{ next http.RoundTripper }
+
+const (
+	firstCacheInitDelay = 20 * time.Millisecond
+	maxCacheInitDelay   = 500 * time.Millisecond
+)
+
+func (t cacheInitRetries) RoundTrip(r *http.Request) (*http.Response, error) {
+	for delay := firstCacheInitDelay; ; delay *= 2 {
+		response, err := t.next.RoundTrip(r)
+		if err != nil || response.StatusCode != http.StatusTooManyRequests || r.Method != http.MethodGet || delay > maxCacheInitDelay {
+			return response, err
+		}
+		body, err := io.ReadAll(io.LimitReader(response.Body, 64<<10))
+		_ = response.Body.Close()
+		if err != nil {
+			return nil, err
+		}
+		if !bytes.Contains(body, []byte("storage is (re)initializing")) {
+			response.Body = io.NopCloser(bytes.NewReader(body))
+			return response, nil
+		}
+		select {
+		case <-r.Context().Done():
+			return nil, r.Context().Err()
+		case <-time.After(delay):
+		}
+	}
+}

@@ -1,0 +1,153 @@
+package template
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
+)
+
+const (
+	reasonConflict    = "OwnershipConflict"
+	reasonApplyFailed = "ApplyFailed"
+
+	maxFailures = 25 // in the status
+)
+
+// failure is why one desired object cannot be applied.
+type failure struct {
+	id              manifest.ID
+	reason, message string
+	foreign         bool // the whole object belongs to another owner
+	immutable       bool // only a deletion can update it
+	skipped         bool // because of another failure
+}
+
+func (f failure) String() string { return f.message }
+
+func (p *pass) recordForeign(ids ...manifest.ID) {
+	for _, id := range ids {
+		p.failures[id] = failure{id: id, reason: reasonConflict, message: p.describeForeign(id), foreign: true}
+	}
+}
+
+func (p *pass) describeForeign(ids ...manifest.ID) string {
+	warning := "adopted data is kept when it is no longer rendered, unless it has " + v1alpha1.AnnotationDeletionPolicy + "=Delete"
+	if slices.ContainsFunc(ids, func(id manifest.ID) bool { return !id.IsData() }) {
+		warning = "an adopted object is deleted when it is no longer rendered, unless it holds data or has " + v1alpha1.AnnotationDeletionPolicy + "=Orphan"
+	}
+	return fmt.Sprintf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s (%s)",
+		summarize(ids), v1alpha1.AnnotationAdopt, p.instance.Key(), warning)
+}
+
+func (p *pass) recordRefused(refusals ...apply.Refusal) {
+	for _, r := range refusals {
+		f := failure{id: r.ID, reason: reasonApplyFailed, message: r.String(), immutable: r.Immutable, skipped: r.Needs != manifest.ID{}}
+		switch {
+		case r.Reason == apply.ReasonMissingPermission:
+			f.reason = r.Reason
+		case r.Immutable && !r.ID.IsData() && !clientgoscheme.Scheme.Recognizes(r.ID.GVK()):
+			f.message += "; to have it replaced, render it with " + v1alpha1.AnnotationDeletionPolicy + ": Delete"
+		case !r.Immutable && !f.skipped && !p.cluster.ShowMessages:
+			f.message += " (details are hidden because a parameter comes from a Secret)"
+		}
+		p.failures[r.ID] = f
+	}
+}
+
+// sortedFailures puts causes before the objects that were skipped because of them.
+func (p *pass) sortedFailures() []failure {
+	var causes, skipped []failure
+	for _, id := range slices.SortedFunc(maps.Keys(p.failures), manifest.CompareIDs) {
+		if f := p.failures[id]; f.skipped {
+			skipped = append(skipped, f)
+		} else {
+			causes = append(causes, f)
+		}
+	}
+	return append(causes, skipped...)
+}
+
+// checkFailures ends the pass if an object has failed, unless the instance isolates failures.
+func (p *pass) checkFailures() error {
+	if len(p.failures) == 0 || p.instance.Spec.IsolateFailures {
+		return nil
+	}
+	return p.failuresError("")
+}
+
+// failuresError summarizes the failures, of which there must be at least one.
+func (p *pass) failuresError(prefix string) error {
+	all := p.sortedFailures()
+	var foreign []manifest.ID
+	var others []failure
+	for _, f := range all {
+		if f.foreign {
+			foreign = append(foreign, f.id)
+		} else {
+			others = append(others, f)
+		}
+	}
+	reason, parts := all[0].reason, []string(nil)
+	if len(foreign) > 0 {
+		reason, parts = reasonConflict, append(parts, p.describeForeign(foreign...))
+	}
+	if len(others) > 0 {
+		parts = append(parts, summarize(others))
+	}
+	return because(reason, fmt.Errorf("%s%s", prefix, strings.Join(parts, "; ")))
+}
+
+// setFailures lists the failures in the status.
+func (p *pass) setFailures() {
+	s := p.status
+	s.FailedObjects, s.Failures, s.NeedsDeletion = len(p.failures), nil, nil
+	for _, f := range p.sortedFailures() {
+		if len(s.Failures) < maxFailures {
+			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: p.redact(f.id.String()), Reason: f.reason, Message: p.redact(f.message)})
+		}
+		if f.immutable && len(s.NeedsDeletion) < maxListed {
+			s.NeedsDeletion = append(s.NeedsDeletion, f.id.String())
+		}
+	}
+}
+
+func (p *pass) isolation() template.Isolation {
+	return template.NewIsolation(p.ids, sets.KeySet(p.failures))
+}
+
+// withoutKept drops the obsolete objects that the failures so far could explain.
+func (p *pass) withoutKept(r template.Removal) template.Removal {
+	isolation := p.isolation()
+	return template.Removal{Deletes: isolation.Prunable(r.Deletes), Orphans: isolation.Prunable(r.Orphans)}
+}
+
+// isolateScope handles a scope that cannot be listed. If the instance isolates failures and lacks the permission in one
+// namespace, it fails the desired objects there, and reports whether there were any.
+func (p *pass) isolateScope(s scope, err error) (isolated bool) {
+	permission, missing := apply.MissingPermission(err)
+	if !missing || s.namespace == "" || !p.instance.Spec.IsolateFailures {
+		return false
+	}
+	for _, id := range p.ids {
+		if id.GVK() == s.kind && id.Namespace == s.namespace {
+			p.recordRefused(apply.Refusal{ID: id, Reason: apply.ReasonMissingPermission, Hint: "missing permission to " + permission.String()})
+			isolated = true
+		}
+	}
+	p.desired = slices.DeleteFunc(p.desired, func(o manifest.Object) bool { return p.failed(o.QualifiedID()) })
+	return isolated
+}
+
+func (p *pass) failed(id manifest.ID) bool {
+	_, failed := p.failures[id]
+	return failed
+}

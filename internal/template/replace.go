@@ -1,0 +1,86 @@
+package template
+
+import (
+	"slices"
+	"strings"
+
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/manifest"
+)
+
+// FieldManager is the field manager of the objects that the controller applies.
+const FieldManager = "zae-templates"
+
+// Replaceable reports whether an object may be deleted and recreated to change an immutable field, which is the case if
+// that loses nothing. zae cannot know what a custom resource holds, so it needs the deletion policy Delete.
+func Replaceable(want, live manifest.Object, ignoreFields []string) bool {
+	id := want.ID()
+	if id.GVK().Group == rbacv1.GroupName { // failing instead would leave the previous access in place
+		return true
+	}
+	for _, o := range []manifest.Object{want, live} {
+		if orphaned, err := Orphaned(o.Unstructured().GetAnnotations()); orphaned || err != nil {
+			return false
+		}
+	}
+	switch {
+	case id.IsData():
+		return false
+	case id.GVK() == secretKind, id.GVK() == configMapKind:
+		ignoresKeys := slices.ContainsFunc(ignoreFields, func(path string) bool { return within(path, "data", "binaryData") })
+		return !ignoresKeys && !slices.ContainsFunc(live.Unstructured().GetManagedFields(), otherManagerOfKeys)
+	case clientgoscheme.Scheme.Recognizes(id.GVK()):
+		policy, _, _ := unstructured.NestedString(live.Tree, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
+		return policy != "Delete" // of a StatefulSet
+	default:
+		return HasDeletionPolicy(want.Unstructured())
+	}
+}
+
+// keysField matches the keys of a Secret or ConfigMap in managed fields, which the controller's cache stores as a string.
+var keysField = lazy.Regexp(`"f:(data|binaryData)\\?":`)
+
+func otherManagerOfKeys(entry metav1.ManagedFieldsEntry) bool {
+	if entry.Manager == FieldManager || entry.FieldsV1 == nil {
+		return false
+	}
+	raw, err := entry.FieldsV1.MarshalJSON()
+	return err != nil || keysField().Match(raw)
+}
+
+// immutableFields lists the common ones by kind and group, to predict a change without a dry run.
+var immutableFields = map[string][]string{
+	"RoleBinding.rbac.authorization.k8s.io":        {"roleRef"},
+	"ClusterRoleBinding.rbac.authorization.k8s.io": {"roleRef"},
+	"Secret":                          {"type"},
+	"PersistentVolumeClaim":           {"spec.accessModes", "spec.volumeMode"},
+	"ResourceQuota":                   {"spec.scopes"},
+	"Deployment.apps":                 {"spec.selector"},
+	"DaemonSet.apps":                  {"spec.selector"},
+	"StatefulSet.apps":                {"spec.selector", "spec.serviceName", "spec.volumeClaimTemplates"},
+	"Job.batch":                       {"spec.selector", "spec.template"},
+	"StorageClass.storage.k8s.io":     {"provisioner", "parameters", "reclaimPolicy", "volumeBindingMode"},
+	"PriorityClass.scheduling.k8s.io": {"value"},
+}
+
+// ImmutableChanges returns the changed fields of a live object that are known to be immutable.
+func ImmutableChanges(live manifest.Object, changed []string) []string {
+	kind := live.ID().GVK()
+	immutable := immutableFields[kind.GroupKind().String()]
+	if (kind == secretKind || kind == configMapKind) && live.Tree["immutable"] == true {
+		immutable = slices.Concat(immutable, []string{"data", "binaryData"})
+	}
+	return slices.DeleteFunc(slices.Clone(changed), func(path string) bool { return !within(path, immutable...) })
+}
+
+// within reports whether path is one of the fields or beneath one.
+func within(path string, fields ...string) bool {
+	return slices.ContainsFunc(fields, func(field string) bool {
+		return path == field || strings.HasPrefix(path, field+".") || strings.HasPrefix(path, field+"[")
+	})
+}
