@@ -154,6 +154,7 @@ func describeData(data *v1alpha1.DataList) string {
 
 // writeStatus stores the status if it has changed, and records an event for a new problem or a recovery.
 func (p *pass) writeStatus(ctx context.Context) error {
+	shrinkStatus(p.status, statusRoom(p.instance))
 	before, after := p.instance.Status, p.status
 	if equality.Semantic.DeepEqual(&before, after) {
 		return nil
