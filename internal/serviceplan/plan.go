@@ -28,6 +28,11 @@ const (
 	HandOver  Action = "hand-over"
 	Uninstall Action = "uninstall"
 	Keep      Action = "keep"
+	Stop      Action = "stop"
+	Copy      Action = "copy"
+	Start     Action = "start"
+	Rotate    Action = "rotate"
+	Restart   Action = "restart"
 )
 
 // KindCapability is the kind of the steps that concern an operator.
@@ -75,7 +80,13 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 		next.DeletionTimestamp = &metav1.Time{}
 		p.BlockedBy = current.Status.UsedBy
 	} else if next.DeletionTimestamp == nil {
-		p.provision(&next)
+		if !onlyRotates(current, desired) {
+			p.provision(&next)
+		}
+		if current != nil {
+			p.copyData(current, desired)
+			p.rotatePassword(current, desired)
+		}
 	}
 	if desired != nil && current != nil && next.Spec.DeletionProtection {
 		before := *current
@@ -86,9 +97,7 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 		p.cleanUp(current, &next)
 	}
 	p.Protected = p.DeletesData && next.Spec.DeletionProtection
-	if desired != nil {
-		p.addWarnings(current, desired)
-	}
+	p.addWarnings(current, desired)
 	return p.Plan
 }
 
@@ -142,6 +151,7 @@ func (p *planner) provision(s *services.Service) {
 		for _, o := range p.operators(s.Kind) {
 			p.ensure(o)
 		}
+		p.ensureBackupPlugin(s)
 		for _, o := range Desired(s) {
 			if !slices.ContainsFunc(Owned(s), o.Is) {
 				p.add(Create, o, "")
@@ -192,6 +202,7 @@ func (p *planner) cleanUp(current, next *services.Service) {
 	if current.Spec.PostgresRef != nil && len(Orphans(next)) > 0 {
 		p.add(Keep, GatewayKey(current), "encrypts the gateway's data in postgres/"+current.Spec.PostgresRef.Name)
 	}
+	p.releaseBackupPlugin(current, next, retained)
 	if NeedsCapability(current) && len(Desired(next)) == 0 {
 		p.release(current.Kind, retained || next.Mode() == services.ModeAdopt)
 	}

@@ -71,7 +71,7 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 	}
 }
 
-// completeArguments completes addon names for NAME, and files for CHART and REF.
+// completeArguments completes addon names for NAME, services for KIND/NAME, and files for CHART and REF.
 func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc {
 	first := firstArgument(cmd)
 	names := withTimeout(a, func(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) []cobra.Completion {
@@ -84,6 +84,10 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 	switch {
 	case takesName(cmd):
 		at = names
+	case first == "KIND/NAME" && cmd.Name() == "create":
+		at = withTimeout(a, completeKinds)
+	case strings.HasSuffix(strings.Trim(first, "[]"), "/NAME") && cmd.HasParent() && cmd.Parent().Name() == "service":
+		at = withTimeout(a, completeServices)
 	case strings.Contains(first, "|NAME"):
 		at = func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			list, _ := names(cmd, args, typed)
@@ -151,7 +155,7 @@ func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
 // unfinished reports whether a value must follow the candidate.
 func unfinished(c cobra.Completion) bool {
 	word, _, _ := strings.Cut(c, "\t")
-	return strings.HasSuffix(word, "=")
+	return strings.HasSuffix(word, "=") || strings.HasSuffix(word, "/")
 }
 
 // appendCandidate adds a completion built from untrusted text. It skips words with control or shell characters.

@@ -24,7 +24,9 @@ type (
 type change struct {
 	writeFlags
 	a       *cmdutil.App
-	outcome string // created, updated or deleted
+	outcome string // created, updated, rotated or deleted
+	// verify, if set, checks the result once the service is Ready.
+	verify func(apitype.Service) error
 }
 
 func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) error {
@@ -37,13 +39,16 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 		return err
 	}
 	if len(planned.Doc.Fields) == 0 && ch.outcome != outcomeDeleted {
-		return ch.finish(ctx, c, ref, planned.Doc, "is up to date")
+		return ch.finish(ctx, c, ref, planned.Doc, ui.EndUnchanged, "is up to date")
+	}
+	if e := ch.a.Err.Events; e != nil {
+		emitPlan(e, ref, planned.Doc.Plan)
 	}
 	if err := ch.review(ctx, ch.a, ref.String(), planned.Doc.Plan, planned.Doc.Fields); err != nil {
 		return err
 	}
 	if ch.dryRun {
-		return ch.finish(ctx, c, ref, planned.Doc, "was not "+ch.outcome+" (dry run)")
+		return ch.finish(ctx, c, ref, planned.Doc, ui.EndPlanned, "was not "+ch.outcome+" (dry run)")
 	}
 	writeCtx, cancel := ch.a.WriteContext(ctx)
 	defer cancel()
@@ -51,31 +56,44 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 	if err != nil {
 		if cmdutil.MayHaveApplied(err) {
 			ch.a.Err.Printf("%s may have been %s; %s\n", ref, ch.outcome, statusHint(ref))
+			emitEnd(ch.a.Err.Events, ref, ui.EndLeft)
 		}
 		return err
 	}
-	if !ch.wait {
-		defer ch.a.Err.Printf("%s\n", statusHint(ref))
+	end := ui.EndInstalled
+	if ch.outcome == outcomeDeleted {
+		end = endDeleting
 	}
-	return ch.finish(ctx, c, ref, applied.Doc, "is being "+ch.outcome)
+	return ch.finish(ctx, c, ref, applied.Doc, end, "is being "+ch.outcome)
 }
 
-// finish waits if --wait is set, and prints the result.
-func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.Ref, doc apitype.ServiceChange, result string) (err error) {
+// finish waits if --wait is set, and prints the result. end and result describe the change before the wait.
+func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.Ref, doc apitype.ServiceChange, end ui.Outcome, result string) (err error) {
+	defer func() { emitEnd(ch.a.Err.Events, ref, end) }()
 	switch {
 	case !ch.wait:
+		if end == ui.EndInstalled || end == endDeleting {
+			defer ch.a.Err.Printf("%s\n", statusHint(ref))
+		}
 	case ch.outcome == outcomeDeleted, doc.Service.Status.Phase == servicesv1.PhaseDeleting:
-		result, err = "was deleted", ch.waitDeleted(ctx, ch.a, c, ref)
+		if err := ch.waitDeleted(ctx, ch.a, c, ref); err != nil {
+			return err
+		}
+		end, result = endDeleted, "was deleted"
 	default:
-		result = "is Ready"
-		doc.Service, err = ch.waitReady(ctx, ch.a, c, ref)
+		if doc.Service, err = ch.waitReady(ctx, ch.a, c, ref); err == nil && ch.verify != nil {
+			err = ch.verify(doc.Service)
+		}
+		if err != nil {
+			return err
+		}
+		if result = "is Ready"; end != ui.EndUnchanged {
+			end = ui.EndReady
+		}
 		connected := meta.FindStatusCondition(doc.Service.Status.Conditions, servicesv1.ConditionConnected)
-		if err == nil && connected != nil && connected.Status == metav1.ConditionFalse {
+		if connected != nil && connected.Status == metav1.ConditionFalse {
 			defer ch.a.Err.Printf("%s the controller cannot connect to %s: %s\n", ui.Style(ui.Changed, "warning:"), ref, connected.Message)
 		}
-	}
-	if err != nil {
-		return err
 	}
 	return ch.a.Print(ch.output, doc, []string{ref.String()}, func() { ch.a.Out.Printf("%s %s\n", ref, result) })
 }

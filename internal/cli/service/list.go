@@ -15,16 +15,26 @@ import (
 
 func newList(a *cmdutil.App) *cobra.Command {
 	var output cmdutil.Format
+	var watching bool
 	cmd := &cobra.Command{
 		Use:     "list",
 		Aliases: []string{"ls"},
 		Short:   "list services",
-		Long:    `List the services in the platform's namespace, and the addons and services that use them.`,
+		Long: `List the services in the platform's namespace, and the addons and services that use them.
+
+With --watch, print changes until you press Ctrl-C. With -o json, each change prints the whole list
+on one line.`,
 		Example: `  zae service list -o json`,
 		Args:    cmdutil.ExactArgs(),
-		RunE:    cmdutil.RunE(func(ctx context.Context, _ []string) error { return runList(ctx, a, output) }),
+		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error {
+			if watching {
+				return watchList(ctx, a, output)
+			}
+			return runList(ctx, a, output)
+		}),
 	}
 	output.Register(cmd.Flags())
+	registerWatch(cmd.Flags(), &watching)
 	return cmd
 }
 
@@ -42,14 +52,18 @@ func runList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
 			a.Err.Printf("no services found; to create one: zae service create postgres/main\n")
 			return
 		}
-		var t ui.Table
-		t.Header("SERVICE", "MODE", "PHASE", "USED BY", "MESSAGE")
-		for _, s := range got.Doc.Services {
-			message := strings.Join(ui.NonEmpty(s.Status.Message, backupProblem(s)), "; ")
-			t.Row(s.ID(), modeText(s), phaseText(s.Status.Phase), listText(s.Status.UsedBy), ui.OrDash(message))
-		}
+		t := listTable(got.Doc)
 		t.Print(a.Out)
 	})
+}
+
+func listTable(list apitype.ServiceList) (t ui.Table) {
+	t.Header("SERVICE", "MODE", "PHASE", "USED BY", "MESSAGE")
+	for _, s := range list.Services {
+		message := strings.Join(ui.NonEmpty(s.Status.Message, backupProblem(s)), "; ")
+		t.Row(s.ID(), modeText(s), phaseText(s.Status.Phase), listText(s.Status.UsedBy), ui.OrDash(message))
+	}
+	return t
 }
 
 func modeText(s apitype.Service) string { return string(cmp.Or(s.Spec.Mode, servicesv1.ModeManaged)) }

@@ -66,6 +66,7 @@ func (f *writeFlags) review(ctx context.Context, a *cmdutil.App, id string, plan
 var actionRoles = map[serviceplan.Action]ui.Role{
 	serviceplan.Install: ui.Good, serviceplan.Create: ui.Good,
 	serviceplan.Update: ui.Changed, serviceplan.HandOver: ui.Changed, serviceplan.Wait: ui.Changed,
+	serviceplan.Stop: ui.Changed, serviceplan.Copy: ui.Good, serviceplan.Start: ui.Good, serviceplan.Rotate: ui.Changed, serviceplan.Restart: ui.Changed,
 	serviceplan.Delete: ui.Bad, serviceplan.Uninstall: ui.Bad,
 }
 

@@ -24,7 +24,7 @@ To connect an addon, pass --bind PATH=KIND/NAME to zae addon add or zae addon up
 		Example: `  zae service list
   zae service create postgres/main --storage 10Gi`,
 	})
-	cmd.AddCommand(newCreate(a), newList(a), newStatus(a), newUpdate(a), newBackup(a), newBackups(a), newDelete(a))
+	cmd.AddCommand(newCreate(a), newList(a), newStatus(a), newUpdate(a), newRotate(a), newBackup(a), newBackups(a), newDelete(a))
 	return cmd
 }
 

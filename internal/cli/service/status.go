@@ -17,16 +17,26 @@ import (
 
 func newStatus(a *cmdutil.App) *cobra.Command {
 	var o waitFlags
+	var watching bool
 	cmd := &cobra.Command{
 		Use:        "status KIND/NAME",
 		SuggestFor: []string{"get", "show", "describe"},
 		Short:      "show a service's status",
-		Long:       `Show a service's datastore, consumers and operators. Credentials are never shown.`,
+		Long: `Show a service's datastore, consumers and operators. Credentials are never shown.
+
+With --watch, print each change until the service is deleted or you press Ctrl-C. With -o json, each
+change is a single line.`,
 		Example: `  zae service status postgres/main
   zae service status postgres/main --wait -o json`,
 	}
 	o.register(cmd.Flags(), "the service is Ready")
-	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error { return runStatus(ctx, a, ref, &o) })
+	registerWatch(cmd.Flags(), &watching)
+	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
+		if watching {
+			return watchStatus(ctx, a, ref, &o)
+		}
+		return runStatus(ctx, a, ref, &o)
+	})
 }
 
 func runStatus(ctx context.Context, a *cmdutil.App, ref servicesv1.Ref, o *waitFlags) error {
@@ -71,6 +81,9 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	if s.Spec.DeletionProtection {
 		t.Row("deletion protection", "on")
 	}
+	if s.Spec.CopyData {
+		t.Row("copy data", "on, for every migration")
+	}
 	addBackupRows(a, &t, s)
 	addRows(&t, "to be deleted", pendingDeletions(s)...)
 	if s.Status.Binding != nil {
@@ -81,6 +94,9 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	}
 	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); c != nil {
 		t.Row("connected", strings.Join(ui.NonEmpty(connectedText[c.Status], c.Message), ": "))
+	}
+	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionPasswordRotated); c != nil {
+		t.Row("last rotation", strings.Join(ui.NonEmpty(a.Since(&c.LastTransitionTime), c.Message), ": "))
 	}
 	t.Row("used by", listText(s.Status.UsedBy))
 	t.Print(p)

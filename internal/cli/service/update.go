@@ -19,18 +19,25 @@ func newUpdate(a *cmdutil.App) *cobra.Command {
 		Short:      "change a service or switch it to another datastore",
 		Long: `Change the settings that you pass, and keep the others. Pass --meilisearch= to turn off search.
 
-Changing the mode or type switches the service and its addons to another datastore. Data is not
-copied. A managed datastore that is no longer needed is deleted, unless the deletion policy is
-Retain. If the plan deletes data, you must type the service's name or pass --yes.
+Changing the mode, type or datastore name switches the service and its addons to another datastore.
+A managed datastore that is no longer needed is deleted, unless the deletion policy is Retain. If
+the plan deletes data, you must type the service's name or pass --yes.
+
+Data is copied only for postgres, with --copy-data. The new database must be empty, and the bound
+addons are stopped during the copy. If it fails, they start again with the old database; pass
+--copy-data again to retry. The setting also applies to later migrations, until you pass
+--copy-data=false.
 
 Before it deletes the old datastore, zae connects to the new one and checks that it is another
 server. If that fails, the old datastore stays, and zae service status shows why.`,
 		Example: `  zae service update postgres/main --instances 3 --wait
+  zae service update postgres/main --external prod-db --copy-data --wait
   zae service update postgres/main --external prod-db --deletion-policy Retain
   zae service update postgres/main --deletion-protection`,
 	}
 	registerSpecFlags(cmd.Flags())
 	cmd.Flags().Bool("skip-verify", false, "delete the old datastore without connecting to the new one")
+	cmd.Flags().Bool("copy-data", false, "copy a postgres database to the new datastore, while its addons are stopped")
 	ch.register(cmd.Flags(), "the service is Ready")
 	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {
 		spec, err := specFromFlags(cmd.Flags())

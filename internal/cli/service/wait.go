@@ -1,7 +1,9 @@
 package service
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"strings"
 	"time"
 
@@ -11,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -35,69 +38,110 @@ func (f *waitFlags) connect(ctx context.Context, a *cmdutil.App) (*client.Client
 	return a.Connect(ctx)
 }
 
+// progress prints each new state as a line with a timestamp or, with --events, as an event.
+type progress struct {
+	printer *ui.Printer
+	now     func() time.Time
+	shown   string
+}
+
+func newProgress(a *cmdutil.App, p *ui.Printer) *progress {
+	return &progress{printer: p, now: a.Process.Now}
+}
+
+func (g *progress) print(state string) {
+	if state != g.shown {
+		g.shown = state
+		g.printer.Printf("%s %s\n", ui.Style(ui.Faint, watch.Timestamp(g.printer, g.now())), state)
+	}
+}
+
+func (g *progress) update(s apitype.Service) {
+	if state := stateText(s); g.printer.Events == nil {
+		g.print(state)
+	} else if state != g.shown {
+		g.shown = state
+		emitState(g.printer.Events, s)
+	}
+}
+
+// explain adds the last state and a hint to the error of a wait that timed out or was interrupted.
+func (f *waitFlags) explain(ctx context.Context, err error, view *progress, hint string) error {
+	switch {
+	case errors.Is(err, watch.ErrTimeout):
+		return fault.New(fault.NotReady, "timed out after %s: %s", f.timeout, cmp.Or(view.shown, "the status was not read")).
+			WithHint("the controller continues in the background; %s", hint)
+	case err != nil && ctx.Err() != nil:
+		return fault.From(err).WithHint("the controller continues in the background; %s", hint)
+	}
+	return err
+}
+
 // poll calls check until it returns an empty state, and prints each new state. Temporary errors are retried.
 func (f *waitFlags) poll(ctx context.Context, a *cmdutil.App, hint string, check func() (state string, err error)) error {
-	deadline := time.After(f.timeout)
-	for printed := ""; ; {
+	view := newProgress(a, a.Err)
+	get := func(context.Context) (*string, error) {
 		state, err := check()
-		if err != nil && fault.CodeOf(err).Meaning().Retry {
-			state = err.Error()
-		} else if err != nil || state == "" {
-			return err
-		}
-		if state != printed && ctx.Err() == nil {
-			a.Err.Printf("%s %s\n", ui.Style(ui.Faint, a.Process.Now().Format(time.TimeOnly)), state)
-			printed = state
-		}
-		select {
-		case <-ctx.Done():
-			return fault.From(context.Cause(ctx)).WithHint("the controller continues in the background; %s", hint)
-		case <-deadline:
-			if err != nil {
-				return err
-			}
-			return fault.New(fault.NotReady, "timed out after %s: %s", f.timeout, state).WithHint("%s", hint)
-		case <-time.After(a.Timing.Poll):
-		}
+		return &state, err
 	}
+	err := watch.Poll(ctx, a, f.timeout, get, func(state *string) (bool, error) {
+		if *state != "" {
+			view.print(*state)
+		}
+		return *state == "", nil
+	})
+	return f.explain(ctx, err, view, hint)
+}
+
+type serviceResponse = client.Response[apitype.Service]
+
+func getter(c *client.Client, ref servicesv1.Ref) func(context.Context) (*serviceResponse, error) {
+	return func(ctx context.Context) (*serviceResponse, error) { return c.Service(ctx, ref) }
+}
+
+// follow reports the states of a service until observe returns true or an error.
+func (f *waitFlags) follow(ctx context.Context, a *cmdutil.App, c *client.Client, ref servicesv1.Ref, observe func(apitype.Service) (bool, error)) error {
+	view := newProgress(a, a.Err)
+	err := watch.Poll(ctx, a, f.timeout, getter(c, ref), func(got *serviceResponse) (bool, error) {
+		done, err := observe(got.Doc)
+		if !done || a.Err.Events != nil { // the command's result already reports the last state
+			view.update(got.Doc)
+		}
+		return done, err
+	})
+	return f.explain(ctx, err, view, statusHint(ref))
 }
 
 // waitReady waits until the service is Ready. It fails early if the service stays Blocked, which needs action from the
 // user.
 func (f *waitFlags) waitReady(ctx context.Context, a *cmdutil.App, c *client.Client, ref servicesv1.Ref) (doc apitype.Service, _ error) {
 	unblocked := time.Now()
-	err := f.poll(ctx, a, statusHint(ref), func() (string, error) {
-		got, err := c.Service(ctx, ref)
-		if err != nil {
-			return "", err
-		}
-		if doc = got.Doc; doc.Status.Phase != servicesv1.PhaseBlocked {
+	err := f.follow(ctx, a, c, ref, func(s apitype.Service) (bool, error) {
+		doc = s
+		switch {
+		case s.Status.Phase != servicesv1.PhaseBlocked:
 			unblocked = time.Now()
-		} else if time.Since(unblocked) > a.Timing.Degraded {
-			return "", nil
+		case time.Since(unblocked) <= a.Timing.Degraded:
+		case copyFailed(s): // the message has the next step
+			return false, fault.New(fault.NotReady, "%s", stateText(s))
+		default:
+			return false, fault.New(fault.NotReady, "%s", stateText(s)).WithHint("it recovers once the cause is fixed; %s", statusHint(ref))
 		}
-		if doc.Status.Phase == servicesv1.PhaseReady {
-			return "", nil
-		}
-		return stateText(doc), nil
+		return s.Status.Phase == servicesv1.PhaseReady, nil
 	})
-	if err == nil && doc.Status.Phase == servicesv1.PhaseBlocked {
-		err = fault.New(fault.NotReady, "%s", stateText(doc)).WithHint("it recovers once the cause is fixed; %s", statusHint(ref))
-	}
 	return doc, err
 }
 
+func copyFailed(s apitype.Service) bool {
+	return s.Status.Copy != nil && s.Status.Copy.Phase == servicesv1.CopyFailed
+}
+
 func (f *waitFlags) waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, ref servicesv1.Ref) error {
-	return f.poll(ctx, a, statusHint(ref), func() (string, error) {
-		switch got, err := c.Service(ctx, ref); {
-		case fault.CodeOf(err) == fault.NotFound:
-			return "", nil
-		case err != nil:
-			return "", err
-		default:
-			return stateText(got.Doc), nil
-		}
-	})
+	err := f.follow(ctx, a, c, ref, func(apitype.Service) (bool, error) { return false, nil })
+	if fault.CodeOf(err) == fault.NotFound {
+		return nil
+	}
+	return err
 }
 
 func stateText(s apitype.Service) string {

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -53,6 +54,7 @@ func (p *pass) syncBinding(ctx context.Context, a *addons.ZaentrumAddon) error {
 				annotate(s, annotationPreviousDigest, previous)
 			}
 		}
+		p.requestStop(s)
 		s.Labels[addons.LabelAddon], s.Data = a.Name, maps.Clone(p.connection.Data)
 		return nil
 	})
@@ -97,8 +99,10 @@ func (p *pass) addonSwitched(ctx context.Context, a *addons.ZaentrumAddon) (bool
 
 // rollout is the state of an addon's workloads.
 type rollout struct {
-	deployments, pods []string // their values checksums
-	complete          bool     // all Deployments are rolled out, and no pod is terminating
+	deployments, pods []string  // their values checksums
+	complete          bool      // all Deployments are rolled out, and no pod is terminating
+	stopped           bool      // all Deployments are scaled to zero, and no pod is left
+	terminatesAt      time.Time // when the last grace period of a terminating pod ends
 }
 
 func (p *pass) addonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r rollout, _ error) {
@@ -111,16 +115,21 @@ func (p *pass) addonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r rol
 	if err != nil {
 		return r, err
 	}
-	r.complete = true
+	r.complete, r.stopped = true, len(pods) == 0
 	for _, d := range list.Items {
 		r.deployments = append(r.deployments, d.Spec.Template.Annotations[addons.AnnotationValuesChecksum])
 		s, desired := d.Status, *d.Spec.Replicas
-		r.complete = r.complete && s.ObservedGeneration == d.Generation &&
+		observed := s.ObservedGeneration == d.Generation
+		r.stopped = r.stopped && observed && desired == 0 && s.Replicas == 0
+		r.complete = r.complete && observed && d.Annotations[addons.AnnotationResume] == "" &&
 			s.Replicas == desired && s.UpdatedReplicas == desired && s.AvailableReplicas == desired
 	}
 	for _, pod := range pods {
 		r.pods = append(r.pods, pod.Annotations[addons.AnnotationValuesChecksum])
 		r.complete = r.complete && pod.DeletionTimestamp == nil
+		if pod.DeletionTimestamp != nil && pod.DeletionTimestamp.After(r.terminatesAt) {
+			r.terminatesAt = pod.DeletionTimestamp.Time
+		}
 	}
 	return r, nil
 }

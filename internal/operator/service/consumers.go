@@ -20,8 +20,7 @@ type consumers struct {
 	adopters   []*services.Service // adopt one of its objects
 }
 
-// addonPrefix starts the entries of status.usedBy that name an addon.
-const addonPrefix = "addon/"
+const addonPrefix = serviceplan.AddonPrefix
 
 func (c consumers) names() []string {
 	names := sets.New[string]()
@@ -69,8 +68,8 @@ func serviceUses(s *services.Service) (keys []key) {
 		target := serviceplan.Primary(s)
 		keys = append(keys, key{target.Kind, s.Namespace, target.Name})
 	}
-	if serviceplan.NeedsCapability(s) {
-		keys = append(keys, capabilityKey(serviceplan.Capability(s.Kind)))
+	for _, id := range serviceplan.UsedCapabilities(s) {
+		keys = append(keys, capabilityKey(id))
 	}
 	return keys
 }

@@ -144,13 +144,16 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 }
 
 // checkPublishable returns nil if consumers may receive the connection c of the datastore d. A migration only switches
-// to a datastore that is ready and, if the old one is to be deleted, verified.
+// to a datastore that is ready and, if the old one is to be deleted, verified. A copy or a rotation must have finished.
 func (p *pass) checkPublishable(ctx context.Context, c connection.Connection, d *datastore) error {
 	if !p.switching() {
-		return nil
+		return p.rotatePassword(ctx, c, d)
 	}
 	if d.notReady != nil {
 		return d.notReady
 	}
-	return p.checkReplacement(ctx, c)
+	if err := p.checkReplacement(ctx, c); err != nil || !p.copies() {
+		return err
+	}
+	return p.requireCopy(ctx, c)
 }

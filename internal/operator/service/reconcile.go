@@ -77,8 +77,10 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	if s.DeletionTimestamp == nil {
 		err = runSteps(ctx, p.addFinalizer, p.findConsumers, p.admit, p.serve, p.completeMigration)
 		err = cmp.Or(err, referenced)
-	} else if err = p.finalize(ctx, referenced); err == nil {
-		return 0, nil
+	} else if err = p.cancelCopy(ctx); err == nil {
+		if err = p.finalize(ctx, referenced); err == nil {
+			return 0, nil
+		}
 	}
 	err = p.report(ctx, err)
 	return p.requeueAfter, err
@@ -87,9 +89,14 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 // serve provisions the datastore and copies its connection to the bound addons. They receive the last published
 // connection even while provisioning is waiting or blocked.
 func (p *pass) serve(ctx context.Context) error {
+	if err := p.settleCopy(ctx); err != nil {
+		return err
+	}
 	p.startMigration()
-	err := runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
+	err := runSteps(ctx, p.advanceCopy, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
 		p.applyObjects, p.connect, p.recordReferences)
+	err = p.finishCopy(ctx, err)
+	err = p.reconcileBackups(ctx, err)
 	p.setResult(services.ConditionDatastoreReady, err)
 	return cmp.Or(p.syncBindings(ctx), err)
 }

@@ -55,7 +55,9 @@ func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _
 		if err != nil {
 			return nil, err
 		}
-		if d != nil && !d.deleting {
+		// A Cluster that is shut down to archive its last writes was verified before, and can no longer be asked.
+		shutDown := d != nil && d.object != nil && d.object.GetAnnotations()[annotationStoppedAt] != ""
+		if d != nil && !d.deleting && !shutDown {
 			replaced = append(replaced, d)
 		}
 	}

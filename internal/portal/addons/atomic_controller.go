@@ -233,7 +233,6 @@ func (c *atomicController) remove(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		if r.Addon.UID != a.UID || !hasOpenRequest(&r.Addon) {
 			return errAtomicChanged
 		}
-		audit.From(ctx).SetDeleted(true)
 		_, err = c.deleteAddon(ctx, a.Name, deletion{keepValues: true, generation: &a.Generation})
 		return err
 	})

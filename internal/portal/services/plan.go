@@ -27,6 +27,9 @@ func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.
 	if !reflect.DeepEqual(overrides(before), overrides(after)) {
 		return apitype.ServiceChange{}, httpx.Invalid("managed.overrides cannot be changed through the API").WithHint("use kubectl")
 	}
+	if err := cmp.Or(serviceplan.Check(current, desired), serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
+		return apitype.ServiceChange{}, fault.New(fault.PlanBlocked, "%v", err)
+	}
 	out := apitype.ServiceChange{
 		Service: document(after), Plan: serviceplan.Compute(current, desired, capabilities), Fields: changedFields(before.Spec, after.Spec),
 	}

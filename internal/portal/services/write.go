@@ -83,6 +83,9 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	if err != nil {
 		return out, err
 	}
+	if m.spec, err = h.resolveRestore(ctx, m); err != nil {
+		return out, err
+	}
 	capabilities, err := h.capabilities(ctx)
 	if err != nil {
 		return out, err
@@ -92,15 +95,26 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 		if desired, err = h.send(ctx, client.NewDryRunClient(h.Cluster.API), m, current); err != nil {
 			return out, err
 		}
+		if err := h.checkNameFree(ctx, current, desired); err != nil {
+			return out, err
+		}
 		if inheritsSkipVerify(m, current, desired) {
 			m.spec = maps.Clone(m.spec)
 			m.spec["skipVerify"], desired.Spec.SkipVerify = nil, false
+		}
+		if retriesCopy(m, current) {
+			desired.Spec.CopyAttempt = current.Status.Copy.Attempt + 1
+			m.spec = maps.Clone(m.spec)
+			m.spec["copyAttempt"] = desired.Spec.CopyAttempt
 		}
 	}
 	if out, err = planChange(current, desired, capabilities); err != nil {
 		return out, err
 	}
 	out.Plan.Warnings = append(out.Plan.Warnings, h.referenceWarnings(ctx, desired)...)
+	if err := h.planBackups(ctx, &out.Plan, current, desired); err != nil {
+		return out, err
+	}
 	if m.dryRun {
 		return out, nil
 	}
@@ -115,6 +129,13 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 func inheritsSkipVerify(m mutation, current, desired *servicesv1.Service) bool {
 	_, set := m.spec["skipVerify"]
 	return !set && current != nil && desired.Spec.SkipVerify && serviceplan.Target(current) != serviceplan.Target(desired)
+}
+
+// retriesCopy reports whether m asks for a copy again after one has failed.
+func retriesCopy(m mutation, current *servicesv1.Service) bool {
+	_, counted := m.spec["copyAttempt"]
+	failed := current != nil && current.Status.Copy != nil && current.Status.Copy.Phase == servicesv1.CopyFailed
+	return failed && m.spec["copyData"] == true && !counted
 }
 
 // onlyAffectsDeletion reports whether m changes nothing but what a deletion does, which is how a held one is resolved.

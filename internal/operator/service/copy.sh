@@ -1,0 +1,90 @@
+# Copies the PostgreSQL database SOURCE into the empty database TARGET in one transaction, so that a failure leaves
+# nothing behind. With the argument "check", it copies only the schema and rolls back. Table data is streamed and needs
+# no disk space. copy_job.go explains the exit codes.
+set -u
+export LC_ALL=C
+
+on_source() { PGPASSWORD=$SOURCE_PASSWORD "$@" --no-password --dbname "$SOURCE"; }
+on_target() { PGPASSWORD=$TARGET_PASSWORD "$@" --no-password --dbname "$TARGET"; }
+# Terse errors leave out the rows that caused them.
+export PSQL='psql --no-psqlrc --quiet --no-align --tuples-only --set ON_ERROR_STOP=1 --set VERBOSITY=terse'
+DUMP='pg_dump --no-owner --no-privileges --no-tablespaces --no-publications --no-subscriptions --no-security-labels --lock-wait-timeout=60000'
+
+# The Service of a new database can take a moment to route to it.
+await() {
+	for _ in 1 2 3 4 5 6 7 8 9 10; do
+		pg_isready --quiet --dbname "$1" && return
+		sleep 1
+	done
+}
+
+relations="FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+	WHERE n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
+	AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')"
+
+await "$SOURCE"
+version=$(on_source $PSQL --command 'SHOW server_version_num') || exit 10
+await "$TARGET"
+used=$(on_target $PSQL --command "SELECT EXISTS (SELECT $relations) OR EXISTS (SELECT FROM pg_largeobject_metadata)") || exit 11
+[ "$used" = f ] || exit 12
+[ $((version / 10000)) -le "$(pg_dump --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')" ] || exit 13
+
+# Any insert, update or delete changes a table's row count or the sum of its transaction IDs.
+cat >fingerprint.sql <<EOF || exit 1
+SET statement_timeout = 0;
+SET lock_timeout = '60s';
+SELECT format('SELECT %s, count(*), sum(xmin::text::bigint) FROM ONLY %I.%I', c.oid, n.nspname, c.relname)
+	$relations AND c.relkind = 'r' ORDER BY c.oid \gexec
+SELECT count(*) FROM pg_largeobject_metadata;
+EOF
+
+# Only their owner may comment on these, and the target may already have them.
+skip='COMMENT - EXTENSION \|COMMENT - SCHEMA public '
+if [ "$1" = check ]; then
+	skip="$skip\|MATERIALIZED VIEW DATA "
+else
+	on_source $PSQL --file fingerprint.sql >fingerprint || exit 14
+fi
+on_source $DUMP --format custom --section pre-data --section post-data --file schema || exit 14
+pg_restore --list schema >contents || exit 14
+sed "/^[0-9]*; [0-9]* [0-9]* \($skip\)/d" contents >selected || exit 14
+
+# section runs a command that prints SQL, and applies a sed script to it. Servers before version 17 do not have
+# transaction_timeout.
+section() {
+	script=$1
+	shift
+	{ "$@" || : >incomplete; } | sed -e '1,/^SET row_security/{/^SET transaction_timeout/d;}' -e "$script" && [ ! -e incomplete ]
+}
+schema() { section '' pg_restore --no-owner --no-privileges --no-tablespaces --use-list selected --section "$1" --file - schema; }
+
+statements() {
+	echo 'BEGIN;'
+	schema pre-data || return
+	if [ "$1" = check ]; then
+		schema post-data && printf '%s\n' 'ROLLBACK;' '\echo done'
+		return
+	fi
+	# pg_dump wraps large objects in a transaction, which would commit this one.
+	section '/^COPY /,/^\\\.$/!{/^BEGIN;$/d;/^COMMIT;$/d;}' on_source $DUMP --section data || return
+	schema post-data || return
+	# psql runs the comparison, so that it is the last thing before the commit.
+	cat <<'EOF'
+SET client_min_messages = error;
+ANALYZE;
+RESET ALL;
+\if `PGPASSWORD=$SOURCE_PASSWORD $PSQL --no-password --dbname "$SOURCE" --file fingerprint.sql </dev/null | cmp -s - fingerprint && echo true || echo false`
+COMMIT;
+\echo done
+\else
+\echo changed
+\endif
+EOF
+}
+
+result=$(statements "$1" | on_target $PSQL --output /dev/null --file -) || exit 15
+case $result in
+done) ;;
+changed) exit 16 ;;
+*) exit 14 ;;
+esac

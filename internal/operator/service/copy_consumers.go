@@ -1,0 +1,114 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+const (
+	reasonCopyRefused = "CopyRefused"
+	// stopTimeout limits how long the addons may take to stop, not counting their pods' grace periods.
+	stopTimeout = 3 * time.Minute
+)
+
+// stopRequest returns the value of AnnotationStop for the binding Secrets, or "". It follows the stored status: an addon
+// must not start while a restarted controller could still complete the copy.
+func (p *pass) stopRequest() string {
+	if !p.saved.Copy.StopsAddons() {
+		return ""
+	}
+	return p.svc.Ref().String() + ":" + p.saved.Copy.ID
+}
+
+// requestStop sets or removes the stop request on a binding Secret.
+func (p *pass) requestStop(s *corev1.Secret) {
+	if request := p.stopRequest(); request != "" {
+		annotate(s, addons.AnnotationStop, request)
+		return
+	}
+	delete(s.Annotations, addons.AnnotationStop)
+	delete(s.Annotations, addons.AnnotationStopped)
+}
+
+// checkStoppable holds a copy, before it stops anything, until every consumer can be stopped and can then be started
+// with the new connection. Any change to a consumer triggers a reconcile.
+func (p *pass) checkStoppable(ctx context.Context) error {
+	if err := serviceplan.CheckStoppable(p.consumers.names()); err != nil {
+		return blocked(reasonCopyRefused, "%v", err)
+	}
+	for i := range p.consumers.addons {
+		a := &addons.ZaentrumAddon{} // the cached copy is incomplete
+		if err := p.live.Get(ctx, client.ObjectKeyFromObject(&p.consumers.addons[i]), a); err != nil {
+			return err
+		}
+		runsJob := slices.ContainsFunc(a.Status.Jobs, func(j addons.JobRun) bool { return !j.Deleted && j.State == addons.JobRunning })
+		switch {
+		case a.Status.LastAppliedChart == nil:
+		case a.Spec.Suspend:
+			return blocked(reasonCopyRefused, "addon/%s is suspended, so it could not start with the new connection; the copy starts once it is resumed", a.Name)
+		case a.Undecodable() || a.Status.Phase == addons.PhaseFailed:
+			return blocked(reasonCopyRefused, "addon/%s is Failed, so it could not start with the new connection; the copy starts once it is fixed", a.Name)
+		case a.AtomicPending():
+			return waiting("WaitingForConsumers", "the copy starts once the atomic upgrade of addon/%s has ended", a.Name)
+		case runsJob:
+			return waiting("WaitingForConsumers", "the copy starts once the Jobs of addon/%s have finished", a.Name)
+		}
+	}
+	return nil
+}
+
+// awaitStopped returns nil once the operator has acknowledged every stop request and the addons' pods are gone.
+func (p *pass) awaitStopped(ctx context.Context) error {
+	var running []string
+	since := p.svc.Status.Copy.Since.Time
+	for i := range p.consumers.addons {
+		a := &p.consumers.addons[i]
+		binding, err := p.getSecret(ctx, p.svc.Ref().BindingSecretName(a.Name))
+		if err != nil {
+			return err
+		}
+		rollout, err := p.addonRollout(ctx, a)
+		if err != nil {
+			return err
+		}
+		if binding == nil || binding.Annotations[addons.AnnotationStopped] != p.stopRequest() || !rollout.stopped {
+			running = append(running, addonPrefix+a.Name)
+		}
+		if rollout.terminatesAt.After(since) {
+			since = rollout.terminatesAt
+		}
+	}
+	switch names := strings.Join(running, ", "); {
+	case len(running) == 0:
+		return nil
+	case p.Now().Sub(since) > stopTimeout:
+		return p.failCopy(ctx, "%s did not stop within %s; check the pods, and that the addon operator runs", names, stopTimeout)
+	default:
+		return p.copyInProgress("stopping %s", names)
+	}
+}
+
+// checkStillStopped fails the copy if a consumer could be writing to the old datastore.
+func (p *pass) checkStillStopped(ctx context.Context) error {
+	if err := serviceplan.CheckStoppable(p.consumers.names()); err != nil {
+		return p.failCopy(ctx, "%v", err)
+	}
+	for _, a := range p.consumers.addons {
+		pods, err := p.activePods(ctx, client.MatchingLabels{addons.LabelAddon: a.Name})
+		if err != nil {
+			return err
+		}
+		if len(pods) > 0 {
+			return p.failCopy(ctx, "pod %s of addon/%s was started during the copy", pods[0].Name, a.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,198 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	_ "embed"
+	"fmt"
+	"strings"
+	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/serviceplan"
+)
+
+//go:embed copy.sh
+var copyScript string
+
+// copyJob is an argument of copy.sh, and part of the name of the Job that runs it.
+type copyJob string
+
+const (
+	jobCheck copyJob = "check"
+	jobCopy  copyJob = "copy"
+)
+
+const (
+	// labelCopy on the pods of a copy names the service, for NetworkPolicies.
+	labelCopy = "zaentrum.io/copy"
+	// jobStartTimeout limits how long a Job's pod may take to start. The copy itself has no limit.
+	jobStartTimeout = 5 * time.Minute
+)
+
+// copyExitCodes explains the exit codes of copy.sh. Its output is never read, since a server's errors can quote data.
+var copyExitCodes = map[int32]string{
+	10: "cannot connect to the old database",
+	11: "cannot connect to the new database, or it is a standby",
+	12: "the new database is not empty; empty it, or switch to it without copying with --copy-data=false",
+	13: "the old server has a newer major version than the new one",
+	14: "cannot dump the old database",
+	15: "the new database rejected the dump, for example because it lacks an extension or disk space",
+	16: "the old database changed during the copy; stop the clients that are not bound addons",
+}
+
+func (p *pass) copySecretName() string { return p.svc.Name + "-postgres-copy" }
+
+func (p *pass) copyJobKey(job copyJob) client.ObjectKey {
+	return client.ObjectKey{Namespace: p.svc.Namespace, Name: fmt.Sprintf("%s-%s-%s", p.svc.Name, job, p.svc.Status.Copy.ID)}
+}
+
+// copyEnvironment returns the variables with which copy.sh connects to one side, SOURCE or TARGET.
+func copyEnvironment(side string, c connection.Connection) (secretData, error) {
+	conninfo, err := connection.PostgresConninfo(c)
+	return secretData{side: []byte(conninfo), side + "_PASSWORD": []byte(c.Password)}, err
+}
+
+// ownByService lets Kubernetes delete a copy's object with the service, in case the finalizer is removed by force.
+func (p *pass) ownByService(o metav1.Object) {
+	o.SetOwnerReferences([]metav1.OwnerReference{{
+		APIVersion: services.GroupVersion.String(), Kind: string(p.svc.Kind), Name: p.svc.Name, UID: p.svc.UID,
+	}})
+}
+
+// runCopyJob creates a Job unless it exists. It returns nil once the Job has succeeded, and fails the copy if it cannot.
+func (p *pass) runCopyJob(ctx context.Context, name copyJob, activity string) error {
+	job := &batchv1.Job{}
+	err := p.live.Get(ctx, p.copyJobKey(name), job)
+	if apierrors.IsNotFound(err) {
+		job, err = p.createCopyJob(ctx, name)
+	}
+	if err != nil {
+		return err
+	}
+	if job.Status.Succeeded > 0 {
+		return nil
+	}
+	pods, err := p.listPods(ctx, map[string]string{batchv1.JobNameLabel: job.Name})
+	if err != nil {
+		return err
+	}
+	if job.Status.Failed > 0 {
+		return p.failCopy(ctx, "%s (see kubectl logs -n %s job/%s)", copyJobFailure(pods), job.Namespace, job.Name)
+	}
+	if len(pods) == 0 || pods[0].Status.Phase == corev1.PodPending {
+		problem := health.PodProblem(pods)
+		if p.Now().Sub(job.CreationTimestamp.Time) > jobStartTimeout {
+			return p.failCopy(ctx, "Job %s did not start within %s: %s", job.Name, jobStartTimeout, cmp.Or(problem, "see the namespace's events"))
+		}
+		if problem != "" {
+			activity += "; " + problem
+		}
+	}
+	return p.copyInProgress("%s", activity)
+}
+
+func copyJobFailure(pods []corev1.Pod) string {
+	for _, pod := range pods {
+		for _, container := range pod.Status.ContainerStatuses {
+			if exit := container.State.Terminated; exit != nil && exit.ExitCode != 0 {
+				return cmp.Or(copyExitCodes[exit.ExitCode], fmt.Sprintf("its pod exited with code %d (%s)", exit.ExitCode, cmp.Or(pod.Status.Reason, exit.Reason)))
+			}
+		}
+	}
+	return "its pod was deleted or evicted"
+}
+
+func (p *pass) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, error) {
+	pod, err := p.toolsPod(ctx)
+	if err != nil {
+		return nil, err
+	}
+	const workDir = "/tmp"
+	pod.RestartPolicy, pod.AutomountServiceAccountToken, pod.EnableServiceLinks = corev1.RestartPolicyNever, new(false), new(false)
+	pod.TerminationGracePeriodSeconds = new(int64(1)) // the shell ignores SIGTERM, and a killed copy is rolled back
+	pod.Volumes = []corev1.Volume{{Name: "work", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
+	pod.Containers[0] = corev1.Container{
+		Name: "copy", Image: pod.Containers[0].Image, WorkingDir: workDir,
+		Command:      []string{"sh", "-c", strings.ReplaceAll(copyScript, "$", "$$"), "copy", string(name)}, // the kubelet expands $
+		EnvFrom:      []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}},
+		VolumeMounts: []corev1.VolumeMount{{Name: "work", MountPath: workDir}},
+		Resources: corev1.ResourceRequirements{Requests: corev1.ResourceList{
+			corev1.ResourceCPU: resource.MustParse("50m"), corev1.ResourceMemory: resource.MustParse("128Mi"),
+		}},
+		SecurityContext: &corev1.SecurityContext{
+			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
+			Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
+		},
+	}
+	key, labels := p.copyJobKey(name), map[string]string{labelCopy: p.svc.Name}
+	job := &batchv1.Job{
+		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
+		Spec:       batchv1.JobSpec{BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: *pod}},
+	}
+	p.mark(job)
+	p.ownByService(job)
+	err = p.live.Create(ctx, job)
+	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) { // for example by a quota or an admission policy
+		return nil, p.failCopy(ctx, "cannot create Job %s: %v", job.Name, err)
+	}
+	return job, err
+}
+
+// toolsPod returns the settings with which a pod can run the image of the copy's Cluster. The security context comes
+// from its primary, for which CloudNativePG has chosen a user that the platform allows.
+func (p *pass) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
+	ref := services.ObjectReference{Kind: serviceplan.KindCluster, Name: p.svc.Status.Copy.Cluster}
+	cluster, err := p.getDatastore(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	if cluster == nil {
+		return nil, p.failCopy(ctx, "%s not found", ref)
+	}
+	pod := &corev1.PodSpec{}
+	err = runtime.DefaultUnstructuredConverter.FromUnstructured(tree{
+		"containers":       []any{tree{"image": cmp.Or(cluster.stringField("status.image"), cluster.stringField("spec.imageName"))}},
+		"imagePullSecrets": cluster.field("spec.imagePullSecrets"),
+		"nodeSelector":     cluster.field("spec.affinity.nodeSelector"),
+		"tolerations":      cluster.field("spec.affinity.tolerations"),
+	}, pod)
+	if err != nil {
+		return nil, err
+	}
+	primary := &corev1.Pod{}
+	if name := cluster.stringField("status.currentPrimary"); name != "" {
+		if err := p.live.Get(ctx, client.ObjectKey{Namespace: p.svc.Namespace, Name: name}, primary); client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+	}
+	pod.SecurityContext = cmp.Or(primary.Spec.SecurityContext, &corev1.PodSecurityContext{
+		RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
+	})
+	return pod, nil
+}
+
+// removeCopyObjects deletes the Secret and the Jobs of a copy. With keepFailed, a failed Job stays for its log.
+func (p *pass) removeCopyObjects(ctx context.Context, keepFailed bool) error {
+	for _, name := range []copyJob{jobCopy, jobCheck} {
+		job := &batchv1.Job{}
+		err := p.live.Get(ctx, p.copyJobKey(name), job)
+		if err == nil && (!keepFailed || job.Status.Failed == 0) {
+			err = p.live.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationBackground))
+		}
+		if client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return p.remove(ctx, secretRef(p.copySecretName()))
+}

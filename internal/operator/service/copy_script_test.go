@@ -1,0 +1,146 @@
+package service_test
+
+import (
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/testutil/postgrestest"
+	"zaentrum.io/zae/internal/testutil/tier"
+)
+
+// sampleData has what a text filter could mistake for a statement, and what only its owner may restore.
+const sampleData = `
+CREATE EXTENSION citext;
+CREATE SCHEMA "odd name";
+CREATE TYPE mood AS ENUM ('good', 'bad');
+CREATE TABLE notes (id serial PRIMARY KEY, mood mood, title citext);
+CREATE TABLE "odd name".lines (line text);
+CREATE TABLE tags (note int REFERENCES notes) PARTITION BY HASH (note);
+CREATE TABLE tags_0 PARTITION OF tags FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+CREATE PROCEDURE flush() LANGUAGE plpgsql AS $$BEGIN
+COMMIT;
+END$$;
+COMMENT ON TABLE notes IS 'Notizen, größer';
+INSERT INTO notes (mood, title) SELECT 'good', 'note ' || n FROM generate_series(1, 1000) n;
+INSERT INTO tags VALUES (1);
+INSERT INTO "odd name".lines VALUES ('COMMIT;'), ('\.'), ('BEGIN;'), ('SET transaction_timeout = 0;'), (repeat('ü', 100000));
+CREATE MATERIALIZED VIEW shares AS SELECT 1000 / count(*) AS share FROM notes;
+SELECT lo_from_bytea(4711, 'large');`
+
+const summarizeData = `SELECT (SELECT md5(string_agg(notes::text, '' ORDER BY id)) FROM notes), (SELECT last_value FROM notes_id_seq),
+	(SELECT md5(string_agg(line, '' ORDER BY line)) FROM "odd name".lines), (SELECT count(*) FROM tags), (SELECT share FROM shares), lo_get(4711),
+	obj_description('notes'::regclass), (SELECT prosrc FROM pg_proc WHERE proname = 'flush'), (SELECT count(*) FROM pg_constraint WHERE contype = 'f')`
+
+// scriptFixture runs copy.sh between two databases of a real server, each with an owner who is not a superuser.
+type scriptFixture struct {
+	*testing.T
+	server *postgrestest.Server
+	bin    string
+	path   string // directories that come first in PATH
+}
+
+func (f *scriptFixture) uri(name string, superuser bool) string {
+	u, err := url.Parse(f.server.Address())
+	if err != nil {
+		f.Fatal(err)
+	}
+	if u.Path = "/" + name; !superuser {
+		u.User, u.RawQuery = url.UserPassword(name, canary+" &'%"), "sslmode=disable&pool_max_conns=4"
+	}
+	return u.String()
+}
+
+func (f *scriptFixture) create(name string) {
+	f.server.Do(f, `CREATE ROLE "`+name+`" LOGIN PASSWORD '`+canary+` &''%'`)
+	f.server.Do(f, `CREATE DATABASE "`+name+`" OWNER "`+name+`"`)
+}
+
+func (f *scriptFixture) query(database, statements string) string {
+	f.Helper()
+	output, err := exec.Command(f.bin+"/psql", "-XAtqd", f.uri(database, true), "-c", statements).CombinedOutput()
+	if err != nil {
+		f.Fatalf("%v: %s", err, output)
+	}
+	return strings.TrimSpace(string(output))
+}
+
+func (f *scriptFixture) run(job, source, target string, wantExit int) {
+	f.Helper()
+	script, err := filepath.Abs("copy.sh")
+	if err != nil {
+		f.Fatal(err)
+	}
+	cmd := exec.Command("sh", script, job)
+	cmd.Dir, cmd.Env = f.TempDir(), []string{"PATH=" + f.path + f.bin + ":" + os.Getenv("PATH")}
+	for side, name := range map[string]string{"SOURCE": source, "TARGET": target} {
+		c, err := connection.Postgres.Parse(f.uri(name, false))
+		if err != nil {
+			f.Fatal(err)
+		}
+		conninfo, err := connection.PostgresConninfo(c)
+		if err != nil || strings.Contains(conninfo, canary) {
+			f.Fatalf("conninfo = %q, %v", conninfo, err)
+		}
+		cmd.Env = append(cmd.Env, side+"="+conninfo, side+"_PASSWORD="+c.Password)
+	}
+	output, _ := cmd.CombinedOutput()
+	if got := cmd.ProcessState.ExitCode(); got != wantExit || strings.Contains(string(output), canary) {
+		f.Fatalf("%s from %s to %s: exit code %d, want %d and no password:\n%s", job, source, target, got, wantExit, output)
+	}
+}
+
+// afterData runs a shell command each time pg_dump has written the table data. Its exit code replaces pg_dump's.
+func (f *scriptFixture) afterData(command string) {
+	dir := f.TempDir()
+	wrapper := "#!/bin/sh\n" + f.bin + `/pg_dump "$@" || exit` + "\n" + `case "$*" in *"--section data"*) ` + command + ";; esac\n"
+	if err := os.WriteFile(dir+"/pg_dump", []byte(wrapper), 0o700); err != nil {
+		f.Fatal(err)
+	}
+	f.path = dir + ":"
+}
+
+func TestCopyScript(t *testing.T) {
+	tier.Slow(t)
+	f := &scriptFixture{T: t, server: postgrestest.Start(t)}
+	f.bin = filepath.Dir(f.server.Program("psql"))
+	const source, target = "old", "new db"
+	f.create(source)
+	f.create(target)
+	f.query(source, `SET ROLE "old";`+sampleData)
+	f.query(target, "CREATE EXTENSION citext") // as an administrator would
+	fails := func(job string, wantExit int) {
+		t.Helper()
+		f.run(job, source, target, wantExit)
+		const leftovers = "SELECT count(*) + (SELECT count(*) FROM pg_largeobject_metadata) FROM pg_class WHERE relowner <> 10"
+		if got := f.query(target, leftovers); got != "0" {
+			t.Fatalf("%s with exit code %d left %s objects", job, wantExit, got)
+		}
+	}
+	fails("check", 0)
+	f.run("check", "missing", target, 10)
+	f.run("check", source, "missing", 11)
+	f.run("copy", source, source, 12)
+
+	f.afterData("exit 1")
+	fails("copy", 14)
+	f.afterData(`psql -Xqd '` + f.uri(source, true) + `' -c "UPDATE notes SET mood = 'bad' WHERE id = 7" >&2`)
+	fails("copy", 16)
+	f.path = ""
+	f.query(source, "CREATE EXTENSION pageinspect") // only a superuser can create it
+	fails("check", 15)
+	f.query(source, "DROP EXTENSION pageinspect")
+
+	f.run("copy", source, target, 0)
+	if got, want := f.query(target, summarizeData), f.query(source, summarizeData); got != want {
+		t.Errorf("the copy has %q, want %q", got, want)
+	}
+	if got := f.query(target, "SELECT tableowner FROM pg_tables WHERE tablename = 'notes'"); got != target {
+		t.Errorf("the copied table belongs to %q", got)
+	}
+	f.run("copy", source, target, 12)
+}

@@ -1,0 +1,116 @@
+package serviceplan
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+)
+
+// The kinds of the steps that concern a consumer.
+const (
+	KindAddon   = "Addon"
+	KindService = "Service"
+)
+
+// AddonPrefix starts the entries of status.usedBy that name an addon.
+const AddonPrefix = "addon/"
+
+var errOnlyPostgres = errors.New("zae copies the data of postgres services only; copy it yourself, and pass --copy-data=false")
+
+// Copies reports whether the data has to be copied before s switches from a datastore to the one in its spec.
+func Copies(s *services.Service, from services.Target) bool {
+	return s.Spec.CopyData && from.Ref != "" && from.Ref != Target(s).Ref
+}
+
+// CopyCluster returns the name of the Cluster whose image runs a copy. It prefers the source, because pg_dump must be at
+// least as new as the server that it reads.
+func CopyCluster(s *services.Service, from services.Target) (string, error) {
+	if s.Kind != services.KindPostgres {
+		return "", errOnlyPostgres
+	}
+	for _, side := range []services.Target{from, Target(s)} {
+		if name, ok := strings.CutPrefix(side.Ref, KindCluster+"/"); ok {
+			return name, nil
+		}
+	}
+	return "", errors.New("cannot copy between two external databases, because zae runs pg_dump from the image of a managed or adopted one; " +
+		"copy to mode managed first, or copy the data yourself and pass --copy-data=false")
+}
+
+// CheckStoppable returns an error if one of the consumers in status.usedBy cannot be stopped for a copy.
+func CheckStoppable(usedBy []string) error {
+	for _, consumer := range usedBy {
+		if !strings.HasPrefix(consumer, AddonPrefix) {
+			return fmt.Errorf("%s uses the database and cannot be stopped, so its writes could be lost; delete it and create it again after the copy", consumer)
+		}
+	}
+	return nil
+}
+
+// published returns the datastore that the consumers of s use.
+func published(s *services.Service) services.Target {
+	return cmp.Or(s.Status.Applied, &services.Applied{}).Target
+}
+
+// startsCopy reports whether a change starts or retries a copy.
+func startsCopy(current, desired *services.Service) bool {
+	if current == nil || desired == nil || !Copies(desired, published(current)) {
+		return false
+	}
+	held := current.Status.Copy == nil
+	return held || Target(current) != Target(desired) || current.Spec.CopyAttempt != desired.Spec.CopyAttempt
+}
+
+// CheckCopy refuses a copy that cannot work, or that comes too late.
+func CheckCopy(current, desired *services.Service) error {
+	switch {
+	case desired == nil || !desired.Spec.CopyData:
+		return nil
+	case desired.Kind != services.KindPostgres:
+		return errOnlyPostgres
+	case current == nil:
+		return nil
+	}
+	unchanged := Target(current) == Target(desired)
+	if current.Spec.CopyData && unchanged && current.Spec.CopyAttempt == desired.Spec.CopyAttempt {
+		return nil
+	}
+	from := published(current)
+	if Copies(desired, from) {
+		_, err := CopyCluster(desired, from)
+		return cmp.Or(err, CheckStoppable(current.Status.UsedBy))
+	}
+	if data := DataToDelete(current); unchanged && from.Ref != "" && len(data) > 0 {
+		return fmt.Errorf("the consumers have already switched to %s, so it is too late to copy; to keep %s, set the deletion policy to Retain", from.Ref, data[0])
+	}
+	return nil
+}
+
+// copyData plans a copy, which comes between the creation of the new datastore and the deletion of the old one.
+func (p *planner) copyData(current, desired *services.Service) {
+	from := published(current)
+	if !startsCopy(current, desired) {
+		if Copies(current, from) && !desired.Spec.CopyData && Target(current) == Target(desired) {
+			p.Warnings = append(p.Warnings, fmt.Sprintf("consumers switch from %s to %s; data is not copied", from.Ref, Primary(desired)))
+		}
+		return
+	}
+	p.addConsumers(Stop, current, "unavailable until the copy has finished")
+	p.add(Copy, Primary(desired), "from "+from.Ref+"; the new database must be empty")
+	p.addConsumers(Start, current, "with the new connection, or with the old one if the copy fails")
+	p.Warnings = append(p.Warnings, "bound addons are stopped for the whole copy; stop any other client of the database yourself, or the copy fails")
+}
+
+// addConsumers adds a step for each consumer of s.
+func (p *planner) addConsumers(action Action, s *services.Service, detail string) {
+	for _, consumer := range s.Status.UsedBy {
+		o := services.ObjectReference{Kind: KindService, Name: consumer}
+		if name, ok := strings.CutPrefix(consumer, AddonPrefix); ok {
+			o = services.ObjectReference{Kind: KindAddon, Name: name}
+		}
+		p.add(action, o, detail)
+	}
+}
