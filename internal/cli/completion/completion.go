@@ -34,6 +34,7 @@ func Requested(args []string) bool {
 
 // Register adds completions to cmd and its subcommands, derived from their usage lines and flags.
 func Register(a *cmdutil.App, cmd *cobra.Command) {
+	registerCatalog(a, cmd)
 	if cmd.ValidArgsFunction == nil {
 		cmd.ValidArgsFunction = completeArguments(a, cmd)
 	}
