@@ -34,7 +34,7 @@ func (b *fixture) createArchive(name string, backedUp, closed time.Time) {
 func TestBackups_RequestAndDeletionPlan(t *testing.T) {
 	b := newServicesFixture(t)
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main"}`, 202)
-	b.expectProblem(b.do("POST", mainPath+"/backups", nil), 422, "refused")
+	b.expectProblem(b.do("POST", mainPath+"/backups", nil), 400, "invalid")
 	if got := fmt.Sprint(b.changeService("DELETE", mainPath+"?dryRun=true", nil, 200).Plan.Warnings); !strings.Contains(got, "no backup of Cluster/main") {
 		t.Errorf("warnings without a backup: %s", got)
 	}
@@ -46,7 +46,7 @@ func TestBackups_RequestAndDeletionPlan(t *testing.T) {
 		`"backup":{"destination":"s3://bucket"}`:                                                   "secretName",
 		`"restore":{"destination":"s3://bucket","secretName":"s3","archive":"a"}`:                  "only be set when the service is created",
 	} {
-		if r := b.do("PATCH", mainPath, `{"spec":{`+patch+`}}`); r.status != 422 || !strings.Contains(r.String(), want) || strings.Contains(r.String(), "hidden") {
+		if r := b.do("PATCH", mainPath, `{"spec":{`+patch+`}}`); r.status/100 != 4 || !strings.Contains(r.String(), want) || strings.Contains(r.String(), "hidden") {
 			t.Errorf("%s: got %s, want %q", patch, r, want)
 		}
 	}
@@ -88,11 +88,11 @@ func TestBackups_Restore(t *testing.T) {
 		{`"restore":{"archive":"main-1"}`, 200, `"storage":"5Gi"`},
 		{`"restore":{"archive":"main-1"}`, 200, `"version":"17.5"`},
 		{`"restore":{"archive":"postgres/main","time":"2020-01-05T01:00:00.5+01:00"}`, 200, "from archive main-1"},
-		{`"restore":{"archive":"postgres/main","time":"2020-01-01T00:00:00Z"}`, 422, "main-1 starts at 2020-01-02"},
-		{`"restore":{"archive":"postgres/main","time":"2020-01-11T00:00:00Z"}`, 422, "main-1 ends at 2020-01-10"},
-		{`"restore":{"archive":"postgres/main","time":"2999-01-01T00:00:00Z"}`, 422, "in the future"},
-		{`"restore":{"archive":"main-1"},"managed":{"version":"18.1"}`, 422, "needs PostgreSQL 17"},
-		{`"restore":{"archive":"main-1"},"mode":"external","external":{"secretName":"a"}`, 422, "needs mode managed"},
+		{`"restore":{"archive":"postgres/main","time":"2020-01-01T00:00:00Z"}`, 400, "main-1 starts at 2020-01-02"},
+		{`"restore":{"archive":"postgres/main","time":"2020-01-11T00:00:00Z"}`, 400, "main-1 ends at 2020-01-10"},
+		{`"restore":{"archive":"postgres/main","time":"2999-01-01T00:00:00Z"}`, 400, "in the future"},
+		{`"restore":{"archive":"main-1"},"managed":{"version":"18.1"}`, 400, "needs PostgreSQL 17"},
+		{`"restore":{"archive":"main-1"},"mode":"external","external":{"secretName":"a"}`, 400, "needs mode managed"},
 		{`"restore":{"archive":"postgres/other"}`, 404, "no completed backup"},
 		{`"restore":{"archive":"elsewhere"}`, 404, "unknown"},
 		{`"restore":{"archive":"elsewhere","destination":"s3://other","secretName":"s3"}`, 200, "not checked in advance"},

@@ -122,14 +122,14 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchive, now time.Time) error {
 	restore := s.Spec.Restore
 	if s.Mode() != services.ModeManaged {
-		return fault.New(fault.Refused, "a restore needs mode managed")
+		return fault.New(fault.Invalid, "a restore needs mode managed")
 	}
 	at, err := time.Parse(time.RFC3339, restore.Time)
 	if err != nil && restore.Time != "" {
-		return fault.New(fault.Refused, "restore.time must be in RFC 3339 format, such as %s", formatTime(now))
+		return fault.New(fault.Invalid, "restore.time must be in RFC 3339 format, such as %s", formatTime(now))
 	}
 	if at.After(now) {
-		return fault.New(fault.Refused, "restore.time is in the future").WithHint("omit it to restore the latest state")
+		return fault.New(fault.Invalid, "restore.time is in the future").WithHint("omit it to restore the latest state")
 	}
 	created := slices.IndexFunc(p.Steps, func(s Step) bool { return s.Action == Create && s.Kind == KindCluster })
 	if created >= 0 {
@@ -155,13 +155,13 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 	got, _, _ := strings.Cut(cmp.Or(s.Spec.Managed, &services.Managed{}).Version, ".")
 	switch {
 	case first == nil:
-		return fault.New(fault.Refused, "archive %s has no completed backup", archive.Name).WithHint(listBackupsHint)
+		return fault.New(fault.Invalid, "archive %s has no completed backup", archive.Name).WithHint(listBackupsHint)
 	case want != "" && got != want:
-		return fault.New(fault.Refused, "archive %s needs PostgreSQL %s", archive.Name, want).WithHint("omit the version, and change it after the restore")
+		return fault.New(fault.Invalid, "archive %s needs PostgreSQL %s", archive.Name, want).WithHint("omit the version, and change it after the restore")
 	case !at.IsZero() && at.Before(first.Time):
-		return fault.New(fault.Refused, "archive %s starts at %s", archive.Name, formatTime(first.Time)).WithHint("choose a later time")
+		return fault.New(fault.Invalid, "archive %s starts at %s", archive.Name, formatTime(first.Time)).WithHint("choose a later time")
 	case closed != nil && at.After(closed.Time):
-		return fault.New(fault.Refused, "archive %s ends at %s", archive.Name, formatTime(closed.Time)).WithHint("omit the time to restore its latest state")
+		return fault.New(fault.Invalid, "archive %s ends at %s", archive.Name, formatTime(closed.Time)).WithHint("omit the time to restore its latest state")
 	case closed == nil:
 		p.warnBackups("writes of the last five minutes may not be archived yet; to include them, first run zae service backup postgres/%s --wait", archive.Spec.Service)
 	}
@@ -181,7 +181,7 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now time.Ti
 	}
 	if to != nil {
 		if _, err := NextBackup(to, now); err != nil {
-			return fault.New(fault.Refused, "%v", err)
+			return fault.New(fault.Invalid, "%v", err)
 		}
 	}
 	switch {

@@ -17,6 +17,9 @@ import (
 	"zaentrum.io/zae/testbed/internal/debian"
 )
 
+// pythonModules are the Debian packages that Barman needs for S3, without their prefix.
+const pythonModules = "barman boto3 botocore certifi chardet charset-normalizer dateutil idna jmespath pkg-resources psycopg2 requests s3transfer six urllib3"
+
 // BarmanCloud returns an image that serves as both the operator and the sidecar of CloudNativePG's Barman Cloud plugin.
 // It has the plugin's static binary and Debian's Barman, which is older than the one in the official image.
 func BarmanCloud(ctx context.Context, manager string, progress io.Writer) (Image, error) {
@@ -25,7 +28,7 @@ func BarmanCloud(ctx context.Context, manager string, progress io.Writer) (Image
 		return Image{}, fmt.Errorf("the Barman image needs Debian's package python3: %w", err)
 	}
 	packages := []string{"barman-cli-cloud", python + "-minimal", "lib" + python + "-minimal", "lib" + python + "-stdlib"}
-	for name := range strings.FieldsSeq("barman boto3 botocore dateutil jmespath pkg-resources psycopg2 s3transfer six urllib3") {
+	for name := range strings.FieldsSeq(pythonModules) {
 		packages = append(packages, "python3-"+name)
 	}
 	root, err := debian.Unpack(ctx, progress, packages...)
@@ -82,14 +85,7 @@ func barmanLayer(ctx context.Context, root, python string) ([]byte, error) {
 			return nil, err
 		}
 	}
-	libraries, err := exec.CommandContext(ctx, "ldd", programs...).Output()
-	if err != nil {
-		return nil, fmt.Errorf("ldd: %w", err)
-	}
-	for _, match := range sharedLibrary.FindAllStringSubmatch(string(libraries), -1) {
-		l.copies[match[1]] = match[1]
-	}
-	return l.archive()
+	return l.archiveWithLibraries(ctx, programs...)
 }
 
 // SeaweedFS returns an image with an S3 server from conda-forge, and BusyBox.
@@ -105,5 +101,9 @@ func SeaweedFS(ctx context.Context, progress io.Writer) (Image, error) {
 	if err != nil {
 		return Image{}, err
 	}
-	return image.WithFile("/bin/weed", filepath.Join(prefix, "bin", "weed"))
+	weed := filepath.Join(prefix, "bin", "weed")
+	// It is a static binary that still names the dynamic loader, so it gets the libraries of another program.
+	archive, err := layer{copies: map[string]string{"/bin/weed": weed}}.archiveWithLibraries(ctx, "/bin/true")
+	image.Layers = append(image.Layers, archive)
+	return image, err
 }

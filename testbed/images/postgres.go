@@ -81,6 +81,11 @@ func postgresLayer(ctx context.Context, prefix string) ([]byte, error) {
 			return nil, err
 		}
 	}
+	return l.archiveWithLibraries(ctx, programs...)
+}
+
+// archiveWithLibraries adds this machine's shared libraries that the programs need.
+func (l layer) archiveWithLibraries(ctx context.Context, programs ...string) ([]byte, error) {
 	libraries, err := exec.CommandContext(ctx, "ldd", programs...).Output()
 	if len(libraries) == 0 { // it also fails if one of the programs is a script
 		return nil, fmt.Errorf("ldd: %w", err)

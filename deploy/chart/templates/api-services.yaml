@@ -7,15 +7,15 @@ metadata:
   namespace: {{ $ns }}
 rules:
   - apiGroups: [services.zaentrum.io]
-    resources: [postgresclusters, clickhouseinstances, redisinstances, meilisearchinstances, gateways, chatuis]
-    verbs: [get, list{{ if not .Values.services.apiReadOnly }}, create, patch, delete{{ end }}]
-  - apiGroups: [services.zaentrum.io]
     resources: [postgresarchives]
     verbs: [list]
   # A plan reports a retained datastore that holds a new service's name.
   - {apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [get]}
   - {apiGroups: [clickhouse.com], resources: [clickhouseclusters], verbs: [get]}
   - {apiGroups: [redis.redis.opstreelabs.in], resources: [redis, redisreplications], verbs: [get]}
+  - apiGroups: [services.zaentrum.io]
+    resources: [postgresclusters, clickhouseinstances, redisinstances, meilisearchinstances, gateways, chatuis]
+    verbs: [get, list{{ if not .Values.services.apiReadOnly }}, create, patch, delete{{ end }}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -164,9 +164,11 @@ func finished(r services.BackupRun) bool {
 // checkBackups returns the reason why the database is not backed up, or nil.
 func (p *pass) checkBackups(ctx context.Context, cluster *unstructured.Unstructured, runs []services.BackupRun) error {
 	status := p.svc.Status.Backup
-	if archivingFails(cluster) {
+	message := stringAt(upstreamCondition(cluster, "ContinuousArchiving"), "message")
+	// When backups are turned on, archiving fails until the pods have been replaced.
+	enabling := status.LastSuccessfulAt == nil && findBackupCause(message) == causeNoPlugin
+	if archivingFails(cluster) && !enabling {
 		p.requeueWithin(backupPoll)
-		message := stringAt(upstreamCondition(cluster, "ContinuousArchiving"), "message")
 		cause := p.diagnoseBackup(ctx, message, stringAt(cluster.Object, "status.currentPrimary"), p.Now().Add(-5*time.Minute), barmanSidecar)
 		return blocked(services.ReasonArchivingFailed, "WAL archiving fails, so WAL accumulates on the volume: %s", cause)
 	}

@@ -14,6 +14,7 @@ import (
 )
 
 const (
+	causeNoPlugin         = "the pod does not run the backup plugin"
 	causeNoBackup         = "the archive has no backup from before the requested time; check the archive, the destination and the time"
 	causeTargetNotReached = "the archive has no transaction after the requested time; choose an earlier time, or none for the latest state"
 )
@@ -37,7 +38,7 @@ var backupCauses = []struct {
 	{"the object store reported an internal error", []string{"(500)", "(503)", "InternalError", "ServiceUnavailable", "SlowDown"}},
 	{"the archive already holds another database's WAL", []string{"Expected empty archive"}},
 	{"the pod was restarted", []string{"instance manager was restarted", "target pod is healthy"}},
-	{"the pod does not run the backup plugin", []string{"plugin is not available"}},
+	{causeNoPlugin, []string{"plugin is not available"}},
 }
 
 // findBackupCause returns the cause for the last line of text that has a known one, or "".
