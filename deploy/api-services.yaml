@@ -28,15 +28,15 @@ metadata:
   name: zae-api-services
 rules:
   - apiGroups: [services.zaentrum.io]
-    resources: [postgresclusters, clickhouseinstances, redisinstances, meilisearchinstances, gateways, chatuis]
-    verbs: [get, list, create, patch, delete]
-  - apiGroups: [services.zaentrum.io]
     resources: [postgresarchives]
     verbs: [list]
   # A plan reports a retained datastore that holds a new service's name.
   - {apiGroups: [postgresql.cnpg.io], resources: [clusters], verbs: [get]}
   - {apiGroups: [clickhouse.com], resources: [clickhouseclusters], verbs: [get]}
   - {apiGroups: [redis.redis.opstreelabs.in], resources: [redis, redisreplications], verbs: [get]}
+  - apiGroups: [services.zaentrum.io]
+    resources: [postgresclusters, clickhouseinstances, redisinstances, meilisearchinstances, gateways, chatuis]
+    verbs: [get, list, create, patch, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -77,6 +77,7 @@ kind: Pod
 metadata: {name: s3, labels: {app: s3}}
 spec:
   terminationGracePeriodSeconds: 1
+  enableServiceLinks: false # SeaweedFS would read S3_PORT as a flag
   containers:
     - name: s3
       image: REGISTRY/seaweedfs:1

@@ -50,6 +50,7 @@ func TestBackup(t *testing.T) {
 
 	// Enable backups on a running database, at first with a wrong key.
 	run(0, "service create postgres/books --yes --wait --timeout 5m")
+	h.kubectl("wait", "pod/s3", "--for=condition=Ready", "--timeout=1m")
 	h.queryService("books", "books", "CREATE TABLE entries (n int PRIMARY KEY, payload text)")
 	insert("books", 1, 1000)
 	setSecretKey("c4n4ry-wrong")
@@ -118,9 +119,12 @@ func TestPostgresChanges(t *testing.T) {
 	h.queryService("sized", "sized", "CREATE TABLE entries AS SELECT 7 AS n")
 	pod := h.get("pod/sized-1", ".metadata.uid")
 
-	h.Log(h.run(1, "service update postgres/sized --storage 2Gi --yes --wait", "expan"))
+	h.Log(h.run(1, "service update postgres/sized --storage 2Gi --yes --wait", "allowVolumeExpansion"))
+	if size := h.get("postgresclusters/sized", ".spec.managed.storage"); size != "" {
+		h.Errorf("the plan accepted the size %s", size)
+	}
 	h.kubectl("patch", "postgresclusters/sized", "--type=merge", "-p", `{"spec": {"managed": {"storage": "2Gi"}}}`)
-	h.Log(h.run(1, "service status postgres/sized --wait", "Blocked", "expan"))
+	h.Log(h.run(1, "service status postgres/sized --wait", "Blocked", "allowVolumeExpansion"))
 	if size := h.get(cluster, ".spec.storage.size"); size != "1Gi" {
 		h.Fatalf("the Cluster's size is %s, which stops CloudNativePG from reconciling it", size)
 	}
