@@ -45,7 +45,7 @@ type browserConfig struct {
 	Screenshots string `json:"screenshots"`
 }
 
-func newPageHarness(t *testing.T, o oidc.Options, operatorArgs ...string) *pageHarness {
+func newPageHarness(t *testing.T, o oidc.Options, apiArgs ...string) *pageHarness {
 	t.Helper()
 	for _, needed := range []string{chromium, filepath.Join(webDir(), "node_modules", "playwright-core", "package.json")} {
 		if _, err := os.Stat(needed); err != nil {
@@ -60,11 +60,11 @@ func newPageHarness(t *testing.T, o oidc.Options, operatorArgs ...string) *pageH
 	t.Cleanup(func() { _ = listener.Close() }) // in case the ingress never starts
 	h := &pageHarness{ingress: &ingress{}}
 	h.oidcHarness = newOIDCHarnessWith(t, o, options{
-		first: true, timeout: 20 * time.Minute, operatorArgs: operatorArgs,
-		apiArgs: []string{
+		first: true, timeout: 20 * time.Minute,
+		apiArgs: append([]string{
 			"--public-origin", "http://" + listener.Addr().String(),
 			"--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t),
-		},
+		}, apiArgs...),
 	})
 	h.ingress.serve(h.harness, listener, h.URL)
 	h.control = serveControl(h)
@@ -241,6 +241,39 @@ func TestPage_Live(t *testing.T) {
 	h := newPageHarness(t, oidc.Options{})
 	h.pushFaulty("stalling", faultyDeployment, "image-pull")
 	h.browse("live.test.ts")
+}
+
+const bulletinReadme = `<p align="center"><img src="/logo.png"></p>
+<script>document.title = "changed"</script>
+
+# Bulletin board
+
+![](/logo.svg) Posts **announcements** on the portal's home page. See the [manual](https://example.org/bulletin).
+
+## Features
+
+- Scheduled posts
+- Read receipts
+
+| Value | Default |
+|---|---|
+| retention | 30 days |
+`
+
+func TestPage_Catalog(t *testing.T) {
+	const manifest = `{"service":"bulletin","kind":"addon","version":"1.0.0","commands":[],"checks":[],"topics":[],"components":[]}`
+	args := []string{"--resolve", "bulletin=" + serveDocs(t, map[string]string{"/.well-known/zaentrum-capability.json": manifest})}
+	for _, name := range []string{"bulletin", "example", "missing"} {
+		args = append(args, "--catalog-source", name+"=oci://"+bed.Registry+"/charts/"+name)
+	}
+	h := newPageHarness(t, oidc.Options{}, args...)
+	tiny, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "tiny", "templates", "tiny.yaml"))
+	h.must(err)
+	objects := strings.NewReplacer("tiny", "bulletin", "AppVersion", "Version").Replace(string(tiny))
+	for _, version := range []string{"1.0.0", "1.1.0"} {
+		h.push("bulletin", version, map[string]string{"README.md": bulletinReadme, "templates/objects.yaml": objects})
+	}
+	h.browse("catalog.test.ts")
 }
 
 func TestPage_ServicesAndTemplates(t *testing.T) {

@@ -1,4 +1,3 @@
-import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import axe from 'axe-core'
 import { chromium, type Browser, type BrowserContext, type Locator, type Page } from 'playwright-core'
@@ -52,6 +51,9 @@ function encodings(secret: string): string[] {
   }
   return out
 }
+
+/** The screenshots in docs/screenshots. */
+const documented = new Set(['addons', 'catalog', 'install-form', 'plan', 'services', 'templates'])
 
 /** An isolated browser context that records its console output and requests. */
 export class Visitor {
@@ -134,16 +136,24 @@ export class Visitor {
     expect(found).toEqual([])
   }
 
-  /** Saves a screenshot for the docs if SCREENSHOTS is set. */
-  async screenshot(name: 'addons' | 'install-form' | 'plan' | 'services' | 'templates'): Promise<void> {
-    if (testbed.screenshots === '') return
-    mkdirSync(testbed.screenshots, { recursive: true })
+  /** Saves a screenshot for the docs if SCREENSHOTS is set. If GALLERY is a directory, saves it there at both widths and in both themes. */
+  async screenshot(name: string): Promise<void> {
     const size = this.page.viewportSize() ?? { width: 1280, height: 900 }
-    // Grow the viewport so that the sticky footer does not cover content.
-    const height = await this.page.evaluate(() => document.documentElement.scrollHeight)
-    await this.page.setViewportSize({ width: size.width, height: Math.max(size.height, height) })
-    await this.page.screenshot({ path: join(testbed.screenshots, `${name}.png`), animations: 'disabled' })
-    await this.page.setViewportSize(size)
+    const save = async (path: string, width: number, colorScheme: 'light' | 'dark') => {
+      await this.page.emulateMedia({ colorScheme })
+      await this.page.setViewportSize({ width, height: 480 })
+      // Grow the viewport so that the sticky footer does not cover content.
+      await this.page.setViewportSize({ width, height: await this.page.evaluate(() => document.documentElement.scrollHeight) })
+      await this.page.screenshot({ path, animations: 'disabled' })
+      await this.page.setViewportSize(size)
+    }
+    const gallery = process.env.GALLERY
+    if (gallery) {
+      for (const theme of ['dark', 'light'] as const) {
+        for (const width of [360, size.width]) await save(join(gallery, `${name}-${width}-${theme}.png`), width, theme)
+      }
+    }
+    if (testbed.screenshots !== '' && documented.has(name)) await save(join(testbed.screenshots, `${name}.png`), size.width, 'light')
   }
 
   /** Fails if anything overflows the page or its container horizontally. */

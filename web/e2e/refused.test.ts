@@ -10,7 +10,7 @@ async function add(v: Visitor, chart: string, version: string, name = ''): Promi
   await v.textbox('Chart').fill(chart)
   await v.textbox('Version').fill(version)
   await v.textbox('Name').fill(name)
-  await v.button('Plan').click()
+  await v.button('Review plan').click()
 }
 
 async function gone(name: string): Promise<void> {
@@ -92,7 +92,7 @@ values:
   await waitVisible(v.page.getByText('moved to secret inputs'))
   await v.checkPage()
   expect(await v.textbox('Version').inputValue()).toBe('1.2.0')
-  await v.button('Plan').click()
+  await v.button('Review plan').click()
   await waitVisible(v.heading('Plan for pasted'))
   await waitVisible((await v.field('database.url')).getByText('never shown'))
   await v.expectNoLeak()
@@ -165,7 +165,7 @@ test('supports keyboard-only use', async () => {
   await waitVisible(v.heading('example'))
   await expect.poll(async () => v.focused()).toBe('example')
   await waitVisible(v.page.getByText('Ready and registered'))
-  await v.tabTo('Values')
+  await v.tabTo('Edit values')
   await keyboard.press('Enter')
   await waitVisible(v.heading('Values for example'))
   await waitVisible(v.page.locator('summary', { hasText: 'Worker' }))
@@ -174,7 +174,7 @@ test('supports keyboard-only use', async () => {
   await v.tabTo('input-worker.replicas')
   await keyboard.press('ControlOrMeta+A')
   await keyboard.type('2')
-  await v.enabledButton('Install')
+  await v.enabledButton('Apply changes')
   await v.tabTo('Discard edits')
   await keyboard.press('Enter')
   await waitVisible(v.page.getByText('No changes yet'))
@@ -199,10 +199,10 @@ test('fits a phone in dark mode with reduced motion', async () => {
   await waitVisible(v.row('example'))
   await v.checkPage()
   await v.row('example').getByRole('button').tap()
-  await v.link('Values').tap()
+  await v.link('Edit values').tap()
   await waitVisible(v.heading('Values for example'))
   await (await v.input('worker.replicas')).fill('2')
-  await v.enabledButton('Install')
+  await v.enabledButton('Apply changes')
   await v.checkPage()
   for (const [path, heading] of [
     ['/add', 'Add an addon'],
@@ -210,6 +210,7 @@ test('fits a phone in dark mode with reduced motion', async () => {
     ['/addon/example/upgrade', 'Upgrade example'],
     ['/addon/example/remove', 'Remove example'],
     ['/addon/example/plan', 'Plan for example'],
+    ['/audit', 'Audit log'],
     ['/rules', 'Rules'],
   ] as const) {
     await v.go(path)
@@ -250,7 +251,7 @@ slowTest('lists addons when the server cannot install charts', async () => {
   await waitVisible(v.heading('Add an addon'))
   await v.textbox('Chart').fill(`${testbed.registry}tiny`)
   await v.textbox('Version').fill('1.0.0')
-  await v.button('Plan').click({ force: true })
+  await v.button('Review plan').click({ force: true })
   expect(v.requests('POST /api/portal')).toBe(0)
   await v.checkPage()
 })

@@ -9,22 +9,50 @@ const visit = browserFixture()
 
 const row = (v: Visitor, text: RegExp): Locator => v.page.getByRole('row', { name: text })
 
-test('creates a service, binds an addon to it, and deletes it once unused', async () => {
+/** The number of instances in the CloudNativePG Cluster. */
+const instances = async () => (await control({ do: 'kubectl', args: ['get', 'clusters.postgresql.cnpg.io/main', '-o', 'jsonpath={.spec.instances}'] })).out
+
+test('creates and edits a service, binds an addon to it, and deletes it once unused', async () => {
   const v = await visit()
   await v.signIn('admin', '/services')
   await v.button('Create').click()
   await v.page.getByRole('textbox', { name: 'Name' }).fill('main')
-  await v.button('Plan').click()
+  await v.button('Review plan').click()
   await waitVisible(row(v, /Install .*cloudnative-pg/))
   await v.checkPage()
   await v.button('Create service').click()
   await waitVisible(row(v, /cloudnative-pg .*Ready/).filter({ hasText: 'Owned' }))
   await waitVisible(v.page.getByText('main-postgres-connection'))
 
+  await v.button('Edit').click()
+  await v.page.getByLabel('Instances').fill('2')
+  await v.checkPage()
+  await v.screenshot('edit-service')
+  await v.button('Review plan').click()
+  await waitVisible(v.page.getByText(/managed.instances: .* → 2/))
+  await v.checkPage()
+  await v.screenshot('service-plan')
+  expect(await instances()).toBe('1')
+  await v.button('Apply changes').click()
+  await waitVisible(v.heading('postgres/main'))
+  await expect.poll(instances).toBe('2')
+  await v.screenshot('service')
+
+  // Moving the database copies its data by default, which the plan shows.
+  await v.button('Edit').click()
+  await v.page.getByLabel('Mode').selectOption('external')
+  await v.textbox('Secret name').fill('elsewhere')
+  await v.button('Review plan').click()
+  await waitVisible(v.page.getByText('Deletes data: Cluster/main'))
+  await waitVisible(row(v, /^Copy /))
+  expect(await v.button('Apply changes').isDisabled()).toBe(true)
+  await v.screenshot('service-move')
+  await v.button('Cancel').click()
+
   await v.go('/add')
   await v.textbox('Chart').fill(testbed.registry + 'example')
   await v.textbox('Version').fill('1.2.0')
-  await v.button('Plan').click()
+  await v.button('Review plan').click()
   await (await v.field('database.url')).getByRole('button', { name: /^Bind to service/ }).click()
   await v.button('Bind').click()
   await waitVisible(v.page.getByText('Bound to postgres/main (uri)'))

@@ -106,7 +106,7 @@ test('keeps form input while reauthenticating', async () => {
   await control({ do: 'end-sessions', user: 'admin' })
   // The page notices at its next refresh, 30 seconds before the token expires.
   await new Promise((resolve) => setTimeout(resolve, 6000))
-  await v.button('Plan').click()
+  await v.button('Review plan').click()
   const dialog = v.page.getByRole('dialog', { name: 'Your session has expired' })
   await waitVisible(dialog)
   await v.checkPage()
@@ -115,7 +115,7 @@ test('keeps form input while reauthenticating', async () => {
   await dialog.waitFor({ state: 'detached' })
   if (!other.isClosed()) await other.close()
   expect(await v.textbox('Name').inputValue()).toBe('kept-over')
-  await v.button('Plan').click()
+  await v.button('Review plan').click()
   await waitVisible(v.heading('Plan for kept-over'))
 })
 

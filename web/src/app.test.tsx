@@ -68,7 +68,7 @@ describe('App', () => {
     fireEvent.change(chart, { target: { value: 'oci://registry.example.org/charts/example' } })
     fireEvent.change(screen.getByLabelText('Version'), { target: { value: '1.0.0' } })
     instance.once('GET /addon-charts/example', () => problem(401, 'no-bearer', 'not taken'))
-    fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Review plan' }))
     const dialog = await screen.findByRole('dialog', { name: 'Your session has expired' })
     expect(chart.isConnected).toBe(true)
     expect(chart.value).toBe('oci://registry.example.org/charts/example')

@@ -7,9 +7,10 @@ import { Session } from './auth/session'
 import { ForwardedPage, ConfigError, NotAdmin, SessionExpiredDialog, SignInPage, Waiting } from './auth/pages'
 import { ErrorBoundary } from './error-boundary'
 import { DraftProvider } from './flow/draft-context'
-import { base, pathOf, RouterProvider, useRouter } from './router'
-import { ServicesContext, type Flash } from './services'
+import { base, pathOf, RouterProvider, useRouter, type Route } from './router'
+import { ServicesContext, useServices, type Flash } from './services'
 import { Shell } from './shell'
+import { PageHeader } from './pages/common'
 import { ListPage } from './pages/list'
 import { NotFoundPage } from './pages/not-found'
 import { Announcer, Skeleton, useAnnounce } from './ui'
@@ -17,8 +18,10 @@ import { Announcer, Skeleton, useAnnounce } from './ui'
 /** Pages outside the initial bundle. */
 const lazyPages = {
   add: () => import('./pages/add'),
+  catalog: () => import('./pages/catalog/chart'),
   addon: () => import('./pages/addon'),
   change: () => import('./pages/change'),
+  storedPlan: () => import('./pages/stored-plan'),
   upgrade: () => import('./pages/upgrade'),
   remove: () => import('./pages/remove'),
   setup: () => import('./pages/setup'),
@@ -27,11 +30,16 @@ const lazyPages = {
   services: () => import('./pages/services/list'),
   service: () => import('./pages/services/detail'),
   createService: () => import('./pages/services/create'),
+  editService: () => import('./pages/services/edit'),
   templates: () => import('./pages/templates'),
+  audit: () => import('./pages/audit'),
+  kept: () => import('./pages/kept'),
 }
 const AddPage = lazy(lazyPages.add)
+const CatalogChartPage = lazy(lazyPages.catalog)
 const AddonPage = lazy(lazyPages.addon)
 const ChangePage = lazy(lazyPages.change)
+const StoredPlanPage = lazy(lazyPages.storedPlan)
 const UpgradePage = lazy(lazyPages.upgrade)
 const RemovePage = lazy(lazyPages.remove)
 const SetupPage = lazy(lazyPages.setup)
@@ -40,7 +48,10 @@ const RulesPage = lazy(lazyPages.rules)
 const ServiceListPage = lazy(lazyPages.services)
 const ServicePage = lazy(lazyPages.service)
 const CreateServicePage = lazy(lazyPages.createService)
+const EditServicePage = lazy(lazyPages.editService)
 const TemplatesPage = lazy(lazyPages.templates)
+const AuditPage = lazy(lazyPages.audit)
+const KeptPage = lazy(lazyPages.kept)
 
 /** Lazy pages are preloaded after this delay so that navigation is instant. */
 const preloadDelayMs = 2000
@@ -140,14 +151,16 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
   const api = useMemo(() => new Api({ bearer: session }), [session])
   const [flashes, setFlashes] = useState<Flash[]>([])
   const [availability, setAvailability] = useState<Availability>()
+  const [isViewer, setIsViewer] = useState(false)
   const [error, setError] = useState<ApiError>()
   const [attempt, setAttempt] = useState(0)
 
   useEffect(() => {
     const abort = new AbortController()
-    api.availability(abort.signal).then(
-      (a) => {
+    Promise.all([api.availability(abort.signal), api.me(abort.signal)]).then(
+      ([a, me]) => {
         setAvailability(a)
+        setIsViewer(me.isViewer)
         setError(undefined)
       },
       (err: unknown) => {
@@ -180,7 +193,7 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
     setFlashes((all) => all.filter((f) => !shownFlashes.includes(f)))
     setShownFlashes(flashes)
   }
-  const services = useMemo(() => ({ api, flash }), [api, flash])
+  const services = useMemo(() => ({ api, flash, isAdmin: !isViewer }), [api, flash, isViewer])
 
   if (error?.status === 403) return <NotAdmin userName={userName} error={error} onOther={() => void session.signInAsOther()} onSignOut={() => void session.signOut()} />
   return (
@@ -196,7 +209,8 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
         <DraftProvider>
           <ErrorBoundary key={pathOf(route)}>
             <Suspense fallback={<Skeleton label="Loading" lines={6} />}>
-              <Page availability={availability} />
+              {/* The role decides which controls a page shows. */}
+              {availability || error ? <Page availability={availability} /> : <Skeleton label="Loading" lines={6} />}
             </Suspense>
           </ErrorBoundary>
         </DraftProvider>
@@ -205,13 +219,22 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
   )
 }
 
+const viewerPages = new Set<Route['page']>(['list', 'addon', 'services', 'service', 'templates', 'template', 'audit', 'rules', 'rule', 'not-found'])
+
 function Page({ availability }: { availability: Availability | undefined }) {
   const { route } = useRouter()
+  const { isAdmin } = useServices()
+  if (!isAdmin && route.page === 'plan') return <StoredPlanPage name={route.name} />
+  if (!isAdmin && !viewerPages.has(route.page)) {
+    return <PageHeader title="Admin access required" pageKey="forbidden" back={{ to: { page: 'list' }, text: 'Addons' }} sub="You can view status, plans, history and the audit log." />
+  }
   switch (route.page) {
     case 'list':
       return <ListPage availability={availability} />
     case 'add':
       return <AddPage availability={availability} />
+    case 'catalog':
+      return <CatalogChartPage source={route.source} name={route.name} />
     case 'addon':
       return <AddonPage key={route.name} name={route.name} />
     case 'plan':
@@ -231,6 +254,12 @@ function Page({ availability }: { availability: Availability | undefined }) {
       return <ServicePage kind={route.kind} name={route.name} />
     case 'create-service':
       return <CreateServicePage />
+    case 'edit-service':
+      return <EditServicePage kind={route.kind} name={route.name} />
+    case 'audit':
+      return <AuditPage />
+    case 'kept':
+      return <KeptPage />
     case 'templates':
       return <TemplatesPage name={undefined} />
     case 'template':

@@ -7,8 +7,9 @@ export type Route =
   | { page: 'add' }
   | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup'; name: string }
   | { page: 'logs'; name: string; workload?: string }
-  | { page: 'services' | 'create-service' | 'templates' }
-  | { page: 'service'; kind: string; name: string }
+  | { page: 'services' | 'create-service' | 'templates' | 'audit' | 'kept' }
+  | { page: 'service' | 'edit-service'; kind: string; name: string }
+  | { page: 'catalog'; source: string; name: string }
   | { page: 'template'; name: string }
   | { page: 'rules' }
   | { page: 'rule'; id: string }
@@ -16,7 +17,7 @@ export type Route =
   | { page: 'signed-out' }
   | { page: 'not-found' }
 
-const topLevel = ['add', 'services', 'create-service', 'templates', 'signed-in', 'signed-out'] as const
+const topLevel = ['add', 'services', 'create-service', 'templates', 'audit', 'kept', 'signed-in', 'signed-out'] as const
 const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup'])
 
 export function routeOf(pathname: string): Route {
@@ -33,6 +34,7 @@ export function routeOf(pathname: string): Route {
   }
   const [first, second, third, ...more] = segments
   if (first === 'addon' && second !== undefined && third === 'logs' && more.length < 2) return { page: 'logs', name: second, workload: more[0] ?? '' }
+  if (first === 'services' && second !== undefined && third !== undefined && more.join('/') === 'edit') return { page: 'edit-service', kind: second, name: third }
   if (more.length > 0) return { page: 'not-found' }
   if (first === undefined || first === 'index.html') return { page: 'list' }
   if (first === 'addon' && second !== undefined) {
@@ -40,6 +42,7 @@ export function routeOf(pathname: string): Route {
     return parts.has(third) ? { page: third as 'plan', name: second } : { page: 'not-found' }
   }
   if (first === 'services' && second !== undefined && third !== undefined) return { page: 'service', kind: second, name: third }
+  if (first === 'catalog' && second !== undefined && third !== undefined) return { page: 'catalog', source: second, name: third }
   if (third !== undefined) return { page: 'not-found' }
   if (first === 'templates' && second !== undefined) return { page: 'template', name: second }
   if (first === 'rules') return second === undefined ? { page: 'rules' } : { page: 'rule', id: second }
@@ -63,6 +66,10 @@ export function pathOf(route: Route): string {
       return `${base}/addon/${encodeURIComponent(route.name)}/logs${route.workload ? `/${encodeURIComponent(route.workload)}` : ''}`
     case 'service':
       return `${base}/services/${encodeURIComponent(route.kind)}/${encodeURIComponent(route.name)}`
+    case 'edit-service':
+      return `${pathOf({ ...route, page: 'service' })}/edit`
+    case 'catalog':
+      return `${base}/catalog/${encodeURIComponent(route.source)}/${encodeURIComponent(route.name)}`
     case 'template':
       return `${base}/templates/${encodeURIComponent(route.name)}`
     case 'rule':
@@ -167,7 +174,7 @@ export function Link({ to, back, onClick, children, ...rest }: LinkProps) {
 /** Sets the document title, and focuses the heading when `key` changes. */
 export function usePage(title: string, heading: React.RefObject<HTMLElement | null>, key: string) {
   useEffect(() => {
-    document.title = `${title} · Addons`
+    document.title = `${title} · Settings`
   }, [title])
   // Runs before paint and before the list restores its scroll position.
   useLayoutEffect(() => {

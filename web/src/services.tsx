@@ -11,6 +11,8 @@ export interface Flash {
 export interface Services {
   api: Api
   flash: (flash: Flash) => void
+  /** False for a viewer, who cannot write or read values, previews and logs. */
+  isAdmin: boolean
 }
 
 export const ServicesContext = createContext<Services | undefined>(undefined)

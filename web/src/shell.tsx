@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import type { ApiError } from './api/problem'
-import { Link } from './router'
-import type { Flash } from './services'
-import { Button, Icon, Notice } from './ui'
+import { Link, useRouter, type Route } from './router'
+import { useServices, type Flash } from './services'
+import { Badge, Button, Icon, Notice } from './ui'
 import { ErrorNotice } from './pages/common'
 
 interface Props {
@@ -17,6 +17,7 @@ interface Props {
 
 /** The layout around every page: header, offline banner and flash messages. */
 export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry, children }: Props) {
+  const { isAdmin } = useServices()
   const main = useRef<HTMLElement>(null)
   return (
     <>
@@ -34,29 +35,18 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
         <div className="top-inner">
           <Link to={{ page: 'list' }} className="brand">
             <Icon name="puzzle" />
-            <span className="brand-section">Settings</span>
-            <span aria-hidden="true" className="faint brand-section">
-              /
-            </span>
-            <span>Addons</span>
+            <span>Settings</span>
           </Link>
-          <nav aria-label="settings" className="row tight">
-            <Link to={{ page: 'services' }} className="top-link">
-              Services
-            </Link>
-            <Link to={{ page: 'templates' }} className="top-link">
-              Templates
-            </Link>
-            <Link to={{ page: 'rules' }} className="top-link">
-              Rules
-            </Link>
+          <Tabs />
+          <div className="row tight top-user">
             <span className="user-name" title={userName}>
               {userName}
             </span>
+            {isAdmin ? null : <Badge plain>Read-only</Badge>}
             <Button small onClick={onSignOut}>
               Sign out
             </Button>
-          </nav>
+          </div>
         </div>
       </header>
       <Offline />
@@ -75,6 +65,36 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
         {children}
       </main>
     </>
+  )
+}
+
+const tabs = { list: 'Addons', services: 'Services', templates: 'Templates', audit: 'Audit', rules: 'Rules' } as const
+
+type Tab = keyof typeof tabs
+
+/** The tab of each page. All other pages belong to the addons. */
+const tabOf: Partial<Record<Route['page'], Tab>> = {
+  services: 'services',
+  service: 'services',
+  'create-service': 'services',
+  'edit-service': 'services',
+  templates: 'templates',
+  template: 'templates',
+  audit: 'audit',
+  rules: 'rules',
+  rule: 'rules',
+}
+
+function Tabs() {
+  const current = tabOf[useRouter().route.page] ?? 'list'
+  return (
+    <nav aria-label="settings" className="tabs">
+      {(Object.keys(tabs) as Tab[]).map((page) => (
+        <Link key={page} to={{ page }} aria-current={page === current ? 'true' : undefined}>
+          {tabs[page]}
+        </Link>
+      ))}
+    </nav>
   )
 }
 

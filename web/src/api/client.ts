@@ -7,16 +7,23 @@ import type {
   AddressRequest,
   Apps,
   Audit,
+  AutoUpdatePolicy,
   Availability,
+  BackupList,
   CapabilityList,
+  Catalog,
+  CatalogChart,
   ChartVersions,
   CreateRequest,
   CreateServiceRequest,
   DeleteAnswer,
   EventLog,
   History,
+  KeptObjects,
   Logs,
+  Me,
   PatchRequest,
+  PatchServiceRequest,
   Pods,
   Preview,
   PreviewRequest,
@@ -29,6 +36,7 @@ import type {
   Setup,
   TemplateInstance,
   TemplateInstances,
+  Updates,
   ValuesSecrets,
   WriteAnswer,
 } from './types'
@@ -64,7 +72,7 @@ export interface WithETag<T> {
 export type WriteMode = { dryRun: 'true' } | { confirm: string }
 
 interface ApiRequest {
-  method: 'GET' | 'POST' | 'PATCH' | 'DELETE'
+  method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
   path: string
   body?: unknown
   headers?: Record<string, string>
@@ -107,8 +115,13 @@ export class Api {
   availability = (signal?: AbortSignal) => this.read<Availability>(`${root}/addon-charts`, signal)
   addons = (signal?: AbortSignal) => this.read<Addons>(`${root}/addons`, signal)
   apps = (signal?: AbortSignal) => this.read<Apps>(`${root}/apps`, signal)
-  audit = (limit: number, addon?: string, signal?: AbortSignal) =>
-    this.read<Audit>(`${root}/audit?limit=${limit}${addon ? `&addon=${encodeURIComponent(addon)}` : ''}`, signal)
+  me = (signal?: AbortSignal) => this.read<Me>(`${root}/me`, signal)
+  audit = (query: Record<string, string>, signal?: AbortSignal) => this.read<Audit>(withQuery(`${root}/audit`, query), signal)
+  catalog = (query: Record<string, string>, signal?: AbortSignal) => this.read<Catalog>(withQuery(`${root}/addon-catalog`, query), signal)
+  catalogChart = (query: Record<string, string>, signal?: AbortSignal) => this.read<CatalogChart>(withQuery(`${root}/addon-catalog/chart`, query), signal)
+  /** Checks the registries for newer chart versions. */
+  updates = () => this.read<Updates>(`${root}/addon-updates`)
+  kept = (signal?: AbortSignal) => this.read<KeptObjects>(`${root}/addon-kept-objects`, signal)
   eventLog = (name: string, signal?: AbortSignal) => this.read<EventLog>(`${charts(name)}/event-log`, signal)
   logs = (name: string, query: string, signal?: AbortSignal) => this.read<Logs>(`${charts(name)}/logs?${query}`, signal)
   pods = (name: string, signal?: AbortSignal) => this.read<Pods>(`${charts(name)}/pods`, signal)
@@ -116,11 +129,12 @@ export class Api {
   versions = (name: string, signal?: AbortSignal) => this.read<ChartVersions>(`${charts(name)}/versions`, signal)
   valuesSecrets = (name: string, signal?: AbortSignal) => this.read<ValuesSecrets>(`${charts(name)}/values-secrets`, signal)
   removal = (name: string, signal?: AbortSignal) => this.read<Removal>(`${charts(name)}/removal`, signal)
-  /** Returns the patch that restores a revision. It changes nothing. */
-  rollback = (name: string, revision: number) => this.read<Rollback>(`${charts(name)}/rollback?revision=${revision}`)
+  /** Returns the patch that restores a revision, by default the previous healthy one. It changes nothing. */
+  rollback = (name: string, revision?: number) => this.read<Rollback>(`${charts(name)}/rollback${revision ? `?revision=${revision}` : ''}`)
   setup = (name: string, signal?: AbortSignal) => this.read<Setup>(`${registered(name)}/setup`, signal)
   services = (signal?: AbortSignal) => this.read<ServiceList>(`${root}/services`, signal)
   service = (kind: string, name: string, signal?: AbortSignal) => this.read<Service>(servicePath(kind, name), signal)
+  backups = (query: Record<string, string>, signal?: AbortSignal) => this.read<BackupList>(withQuery(`${root}/backups`, query), signal)
   capabilities = (signal?: AbortSignal) => this.read<CapabilityList>(`${root}/capabilities`, signal)
   templateInstances = (query: Record<string, string>, signal?: AbortSignal) => this.read<TemplateInstances>(withQuery(`${root}/template-instances`, query), signal)
   templateInstance = (name: string, signal?: AbortSignal) => this.read<TemplateInstance>(`${root}/template-instances/${encodeURIComponent(name)}`, signal)
@@ -138,9 +152,12 @@ export class Api {
   create = (body: CreateRequest) => this.write<WriteAnswer>({ method: 'POST', path: `${root}/addon-charts`, body })
   addAddress = (body: AddressRequest) => this.write<AddressAnswer>({ method: 'POST', path: `${root}/addons`, body })
   discard = (name: string, generation: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/discard`, body: { generation } })
-  resume = (name: string, generation: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/resume`, body: { generation } })
+  suspend = (name: string, generation?: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/suspend`, body: { generation } })
+  resume = (name: string, generation?: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/resume`, body: { generation } })
   restart = (name: string, component?: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/restart`, body: component ? { component } : {} })
   rerun = (name: string, job: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/rerun`, body: { job } })
+  setAutoUpdate = (name: string, body: AutoUpdatePolicy) => this.write<WriteAnswer>({ method: 'PUT', path: `${charts(name)}/auto-update`, body })
+  disableAutoUpdate = (name: string) => this.write<WriteAnswer>({ method: 'DELETE', path: `${charts(name)}/auto-update` })
   patch = (name: string, body: PatchRequest) => this.write<WriteAnswer>({ method: 'PATCH', path: charts(name), body })
 
   /** Installs the plan of a generation. With an ETag, fails if the plan has changed. */
@@ -159,6 +176,8 @@ export class Api {
   }
 
   createService = (body: CreateServiceRequest, mode: WriteMode) => this.write<ServiceChange>({ method: 'POST', path: withQuery(`${root}/services`, mode), body })
+  requestBackup = (kind: string, name: string) => this.write<unknown>({ method: 'POST', path: `${servicePath(kind, name)}/backups` })
+  patchService = (kind: string, name: string, body: PatchServiceRequest, mode: WriteMode) => this.write<ServiceChange>({ method: 'PATCH', path: withQuery(servicePath(kind, name), mode), body })
 
   async deleteService(kind: string, name: string, mode: WriteMode): Promise<ServiceChange> {
     return readJson<ServiceChange>(await this.send({ method: 'DELETE', path: withQuery(servicePath(kind, name), mode) }))

@@ -22,6 +22,7 @@ export function DraftProvider({ children }: { children: ReactNode }) {
 
 function continues(draft: Draft, route: Route): boolean {
   if (route.page === 'plan' || route.page === 'values' || route.page === 'upgrade') return route.name === draft.name
+  if (route.page === 'catalog') return route.source === draft.catalog?.source && route.name === draft.catalog.name
   return route.page === 'rule' || (route.page === 'add' && !draft.base)
 }
 

@@ -1,6 +1,7 @@
 import { deepEqual, getOwn } from '../api/json'
 import type { AddonChart, Change, CreateRequest, Install, PatchRequest, SecretRef, Values } from '../api/types'
 import { isObject } from '../form/tree'
+import type { Route } from '../router'
 
 /** A change that exists only in this tab's memory until the user confirms it. */
 export interface Draft {
@@ -8,14 +9,19 @@ export interface Draft {
   /** The stored addon that the patch applies to; undefined for a new addon. */
   base: AddonChart | undefined
   patch: PatchRequest
+  /** Set for a new addon from the catalog. With repo, patch.chart is a name in that Helm repository. */
+  catalog?: { source: string; name: string; repo?: string | undefined }
   /** Set if the patch restores a revision. The notes list what it cannot restore. */
   rollback?: { notes: string[]; target?: Install }
 }
 
+/** Returns the page on which the chart of a new addon was chosen. */
+export const originOf = (draft: Draft | undefined): Route => (draft?.catalog ? { page: 'catalog', source: draft.catalog.source, name: draft.catalog.name } : { page: 'add' })
+
 /** Returns the request that creates a new addon. */
-export function createRequest({ name, patch }: Draft): CreateRequest {
+export function createRequest({ name, patch, catalog }: Draft): CreateRequest {
   const { chart = '', version, digest, values, secretValues, secretRefs } = patch
-  return { name, chart, version, digest, values, secretValues, secretRefs }
+  return { name, chart, repo: catalog?.repo, version, digest, values, secretValues, secretRefs }
 }
 
 /** Returns the secret references that a draft's edits apply to. A patch with valuesFrom replaces the stored ones. */

@@ -3,17 +3,29 @@ import { ApiError, asApiError } from '../api/problem'
 import type { AddonChart } from '../api/types'
 import { createRequest, type Draft } from './draft'
 import { isPlanned } from './plan-errors'
+import { isOlder } from './reference'
 
 const pollIntervalMs = 250
 const maxPolls = 120
 /** A plan fails until the Secret of a new service binding exists. */
 const failedPolls = 60
 
+/** Names what installing a plan does, for its button. */
+export function installVerb(stored: AddonChart | undefined, draft: Draft | undefined, planned: AddonChart | undefined): string {
+  if (!stored?.lastAppliedChart) return 'Install'
+  if (draft?.rollback) return 'Roll back'
+  const { chart, version, digest } = draft?.patch ?? {}
+  if (chart || version || digest || stored.pending?.changes.includes('chart')) {
+    return isOlder(planned?.plan?.chart?.version, stored.deployedVersion ?? stored.lastAppliedChart.version) ? 'Downgrade' : 'Upgrade'
+  }
+  return draft || stored.pending ? 'Apply changes' : 'Resume'
+}
+
 /** Stores a draft as a suspended change, unless the addon has changed since. Returns the new generation. */
 export async function saveDraft(api: Api, draft: Draft, previewed?: AddonChart): Promise<number> {
   const { name, base, patch } = draft
   // A range may resolve to a newer version by now.
-  const version = previewed && (!base || patch.version) ? previewed.chart.version : patch.version
+  const version = previewed && (!base || patch.version) ? (previewed.chart.version ?? previewed.desiredVersion ?? patch.version) : patch.version
   const answer = base ? await api.patch(name, { ...patch, version, suspend: true, generation: base.generation }) : await api.create({ ...createRequest(draft), version, generation: 0 })
   return answer.generation
 }

@@ -50,6 +50,20 @@ export function deletesData(plan: Plan | undefined, object: ObjectRef): boolean 
   return (plan?.deletesData ?? []).some(sameObject(object))
 }
 
+/** Returns the effects on a row's object, without what the row itself shows: its operation and its fields. */
+export function effectsOf(plan: Plan, { object, op }: Row): string[] {
+  const prefix = `${nameOf(object)} `
+  return (plan.effects ?? [])
+    .filter((effect) => effect.startsWith(prefix))
+    .map((effect) => effect.slice(prefix.length).replace(/^(rolls its pods): .*/, '$1'))
+    .filter((effect) => !(op === 'delete' && effect.startsWith('is deleted; its data')) && !(op === 're-run' && /^runs again($|: .*\)$)/.test(effect)))
+}
+
+/** Returns the effects that belong to no changed object. */
+export function otherEffects(plan: Plan, rows: Row[]): string[] {
+  return (plan.effects ?? []).filter((effect) => !rows.some((r) => r.op !== 'keep' && effect.startsWith(`${nameOf(r.object)} `)))
+}
+
 export function countByOp(rows: Row[]): Record<Op, number> {
   const n: Record<Op, number> = { add: 0, adopt: 0, update: 0, 're-run': 0, delete: 0, keep: 0, refused: 0 }
   for (const r of rows) n[r.op]++
@@ -85,7 +99,7 @@ function fieldsOf(changes: Changes, m: ModifiedObject | undefined): string[] {
 
 export const checksumField = 'spec.template.metadata.annotations[zaentrum.io/values-checksum]'
 
-function shortField(path: string): string {
+export function shortField(path: string): string {
   if (path === checksumField) return 'values checksum'
   for (const prefix of ['spec.template.spec.', 'spec.template.', 'spec.']) {
     if (path.startsWith(prefix)) return path.slice(prefix.length)

@@ -169,6 +169,18 @@ export function useDelayedFlag(condition: boolean, seconds: number): boolean {
   return condition && long
 }
 
+const debounceMs = 300
+
+/** Returns a search text once the user has stopped typing. */
+export function useDebounced(text: string): string {
+  const [settled, setSettled] = useState(text)
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), debounceMs)
+    return () => clearTimeout(timer)
+  }, [text])
+  return settled
+}
+
 /** Fetches on mount, whenever `read` changes, and on demand. */
 export function useFetch<T>(read: ((signal: AbortSignal) => Promise<T>) | undefined): Fetched<T> {
   const [result, setResult] = useState<{ doc?: T; error?: ApiError }>({})

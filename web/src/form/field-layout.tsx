@@ -47,7 +47,7 @@ export function FieldLayout({ id, label, path, required, changed, missing, error
         </span>
       ) : null}
       {changed ? <Badge tone="warn" plain>Changed</Badge> : null}
-      {missing && !error ? <Badge tone="bad">Missing</Badge> : null}
+      {missing && !error ? <Badge tone="busy" plain>Missing</Badge> : null}
     </>
   )
   return (

@@ -159,6 +159,9 @@ it('collapses empty optional groups until they have errors', () => {
   expect(open()).toEqual(['Mail', 'vault'])
   answer({}, { errors: [{ path: 'tls.key', message: 'is required' }] })
   expect(open()).toEqual(['Mail', 'vault', 'tls'])
+  // It is an error only if the user removed the deployed value.
+  expect(control('tls.key').getAttribute('aria-invalid')).toBeNull()
+  answer({}, { errors: [{ path: 'tls.key', message: 'is required' }], before: { values: {}, secretRefs: { 'tls.key': { name: 's' } } } })
   expect(control('tls.key').getAttribute('aria-invalid')).toBe('true')
 })
 
@@ -228,7 +231,7 @@ it('can clear secrets that the schema does not declare', async () => {
 })
 
 it('shows group errors on a relevant field', () => {
-  renderForm(addonOf('required-in-groups'), { errors: [{ path: 'base', message: 'is required' }, { path: 'base.extra', message: 'is not in the schema (additionalProperties)' }] })
+  renderForm(addonOf('required-in-groups'), { before: { values: { base: { url: 'u' } }, secretRefs: {} }, errors: [{ path: 'base', message: 'is required' }, { path: 'base.extra', message: 'is not in the schema (additionalProperties)' }] })
   const message = (id: string) => document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')?.textContent
   expect(message('input-base.url')).toBe('Value is missing: base is required')
   expect(message('inputs-rest')).toBe('Value is invalid at base.extra: is not in the schema')

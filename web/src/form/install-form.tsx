@@ -70,11 +70,14 @@ export function InstallForm(props: InstallFormProps) {
   const onEnter = useCallback((id: string) => editing.enter(id), [editing])
   const onLeave = useCallback((id: string) => editing.leave(id), [editing])
   const onMove = useCallback((field: Field, secret: string | undefined) => editing.moveToSecret(field.input.path, field.keys, secret), [editing])
-  const byField = useMemo(() => errorsByField(form, errors), [form, errors])
+  const { byField, needed } = useMemo(() => {
+    const unfilled = errors.filter((e) => isUnfilled(form, e, before))
+    return { byField: errorsByField(form, errors.filter((e) => !unfilled.includes(e))), needed: errorsByField(form, unfilled) }
+  }, [form, errors, before])
 
   if (!doc.plan && form.fields.length === 0) return null // the inputs are not known yet
   const now = applyEdits(form, values, edits)
-  const parts: FormProps = { doc, values, now, edits, before, kept, disabled, stale, unsaved, byField, onEdit, onEnter, onLeave, onChange, onMove, onDone: editing.flush }
+  const parts: FormProps = { doc, values, now, edits, before, kept, disabled, stale, unsaved, byField, needed, onEdit, onEnter, onLeave, onChange, onMove, onDone: editing.flush }
   const changed = before ? form.fields.filter((f) => isChanged(f, now, doc, before)).length : 0
   const undeclared = undeclaredSecrets(form, doc)
   const others = Object.keys(extraValues(form, values)).length > 0 || undeclared.length > 0
@@ -136,6 +139,14 @@ function sameInputs(a: Input[], b: Input[]): boolean {
   return a === b || (a.length === b.length && a.every((one, i) => deepEqual(bare(one), bare(b[i] ?? one))))
 }
 
+/** Whether an error only reports a required input that never had a value. The user has not made a mistake yet. */
+function isUnfilled(form: Form, { path, message }: { path: string; message: string }, before: DeployedValues | undefined): boolean {
+  const exact = fieldAt(form, path)
+  const field = exact ?? fieldOfGroup(form, path)
+  if (!field || !message.startsWith('is required') || (exact && exact.input.path !== path)) return false
+  return !before || (getIn(before.values, field.keys) === undefined && !Object.hasOwn(before.secretRefs, field.input.path))
+}
+
 function errorsByField(form: Form, errors: { path: string; message: string }[]): Map<string, string> {
   const out = new Map<string, string>()
   for (const { path, message } of errors) {
@@ -181,6 +192,8 @@ interface FormProps {
   stale: boolean
   unsaved: UnsavedTracker
   byField: Map<string, string>
+  /** The required fields that are not filled in yet, by ID. */
+  needed: Map<string, string>
   onEdit: (field: Field, control: ControlKind, draft: unknown, result: ParseResult) => void
   onEnter: (id: string) => void
   onLeave: (id: string) => void
@@ -296,16 +309,17 @@ const maxIndent = 4
 
 /** A collapsible group. Optional empty groups start collapsed and expand when they contain an error. */
 function FieldGroup({ section, ...parts }: FormProps & { section: Section }) {
-  const { doc, values, now, before, byField } = parts
+  const { doc, values, now, before, byField, needed } = parts
   const fields = fieldsIn(section)
   const errorCount = fields.filter((f) => byField.has(f.id)).length
+  const unresolved = errorCount + fields.filter((f) => needed.has(f.id)).length
   const given = fields.some((f) => getIn(values, f.keys) !== undefined || (f.input.secret && Object.hasOwn(doc.secretRefs, f.input.path)))
-  const [open] = useState(section.required || given || errorCount > 0)
+  const [open] = useState(section.required || given || unresolved > 0)
   const changed = before ? fields.some((f) => isChanged(f, now, doc, before)) : false
   const box = useRef<HTMLDetailsElement>(null)
   useEffect(() => {
-    if (errorCount > 0 && box.current) box.current.open = true
-  }, [errorCount])
+    if (unresolved > 0 && box.current) box.current.open = true
+  }, [unresolved])
   const there = getIn(values, section.keys)
   return (
     <details className={section.keys.length > maxIndent ? 'form-group deep' : 'form-group'} ref={box} open={open}>
@@ -317,7 +331,7 @@ function FieldGroup({ section, ...parts }: FormProps & { section: Section }) {
           </Badge>
         ) : null}
         {errorCount > 0 ? <Badge tone="bad">{count(errorCount, 'problem')}</Badge> : null}
-        {!section.required && !given && errorCount === 0 ? <span className="field-mark">Optional, not set</span> : null}
+        {!section.required && !given && unresolved === 0 ? <span className="field-mark">Optional, not set</span> : null}
       </summary>
       <div className="form-group-body stack" role="group" aria-label={section.title}>
         {section.description ? <p className="field-help">{section.description}</p> : null}

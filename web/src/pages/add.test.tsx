@@ -20,7 +20,7 @@ async function open() {
 
 const field = (label: string) => screen.getByLabelText<HTMLInputElement>(label, { selector: 'input' })
 const type = (label: string, value: string) => fireEvent.change(field(label), { target: { value } })
-const plan = () => fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
+const plan = () => fireEvent.click(screen.getByRole('button', { name: 'Review plan' }))
 
 /** Installs the previewed addon and returns the request that created it. */
 async function install() {

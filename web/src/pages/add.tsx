@@ -1,32 +1,28 @@
 import { useEffect, useRef, useState, type SyntheticEvent } from 'react'
-import { asApiError } from '../api/problem'
 import type { Availability } from '../api/types'
-import { useAction } from '../flow/action'
 import { applyChange } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { defaultName, validateDigest, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
-import { Link, useRouter } from '../router'
-import { useServices } from '../services'
 import { Button, Card, Checkbox, Notice, TextInput } from '../ui'
 import { AddressForm } from './address'
-import { PageHeader, ErrorNotice } from './common'
+import { CatalogSearch } from './catalog/search'
+import { PageHeader } from './common'
+import { useNewAddon } from './new-addon'
 import { Paste, ImportSummary } from './paste'
 
 type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name' | 'plain', string>>
 
-/** Selects a chart to preview, or registers an address. */
+/** Selects a chart to preview, from the catalog or by reference, or registers an address. */
 export default function AddPage({ availability }: { availability: Availability | undefined }) {
-  const { api } = useServices()
-  const { go } = useRouter()
-  const [draft, setDraft] = useDraft()
-  const { run, error, disabledReason } = useAction()
+  const [previous] = useDraft()
+  const draft = previous?.catalog ? undefined : previous
+  const { review, notices, disabledReason } = useNewAddon()
   const [ref, setRef] = useState(draft?.patch.chart ?? '')
   const [version, setVersion] = useState(draft?.patch.version ?? '')
   const [digest, setDigest] = useState(draft?.patch.digest ?? '')
   const [name, setName] = useState(draft && draft.name !== defaultName(ref) ? draft.name : '')
   const [invalid, setInvalid] = useState<FieldErrors>({})
-  const [exists, setExists] = useState('')
   const [pasted, setPasted] = useState<Pasted>()
   const [plain, setPlain] = useState(false)
   const form = useRef<HTMLFormElement>(null)
@@ -52,7 +48,6 @@ export default function AddPage({ availability }: { availability: Availability |
   const submit = (e: SyntheticEvent) => {
     e.preventDefault()
     if (disabledReason || unavailable) return
-    setExists('')
     const found: FieldErrors = { digest: validateDigest(digest) }
     const source = parseReference(ref, version)
     if ('invalid' in source) found[source.field] = source.invalid
@@ -62,17 +57,10 @@ export default function AddPage({ availability }: { availability: Availability |
     if (pasted && pasted.left.length > 0 && !plain) found.plain = 'Confirm this, or remove these values from the document'
     setInvalid(found)
     if ('invalid' in source || Object.values(found).some(Boolean)) return
-    const lookup = api.addon(addonName).catch((err: unknown) => {
-      if (asApiError(err).code !== 'not-found') throw err
-    })
-    run(lookup, (existing) => {
-      if (existing) return setExists(addonName)
-      // Inputs entered earlier are kept only for the same chart.
-      const inputs = draft?.patch.chart === source.ref ? draft.patch : {}
-      const patch = { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined }
-      setDraft(applyChange({ name: addonName, base: undefined, patch }, pasted ?? {}))
-      go({ page: 'plan', name: addonName })
-    })
+    // Inputs entered earlier are kept only for the same chart.
+    const inputs = draft?.patch.chart === source.ref ? draft.patch : {}
+    const start = { name: addonName, base: undefined, patch: { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined } }
+    review(applyChange(start, pasted ?? {}) ?? start)
   }
 
   return (
@@ -83,28 +71,21 @@ export default function AddPage({ availability }: { availability: Availability |
           <p>{availability.note}</p>
         </Notice>
       ) : null}
-      {error ? <ErrorNotice error={error} /> : null}
-      {exists ? (
-        <Notice kind="warn" live title={`Addon ${exists} already exists`}>
-          <p className="row tight">
-            <Link to={{ page: 'upgrade', name: exists }}>Change chart or version</Link>
-            <Link to={{ page: 'values', name: exists }}>Edit values</Link>
-          </p>
-        </Notice>
-      ) : null}
+      {unavailable ? null : <CatalogSearch />}
       <div className="narrow stack wide">
         <form ref={form} onSubmit={submit} noValidate>
           <Card
-            title="Chart"
+            title="Install by reference"
             foot={
               <div className="row">
                 <Button type="submit" variant="primary" disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
-                  Plan
+                  Review plan
                 </Button>
               </div>
             }
           >
             <div className="stack">
+              {notices}
               <TextInput id="add-ref" label="Chart" marks={<span className="field-mark">Required</span>} help="oci://registry/path/chart or the https:// URL of a chart archive" value={ref} onChange={(e) => setRef(e.target.value)} error={invalid.ref} required />
               <TextInput id="add-version" label="Version" help="A version or a range such as ^1.2. Leave empty for the latest stable version." value={version} onChange={(e) => setVersion(e.target.value)} error={invalid.version} />
               <TextInput id="add-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive" value={digest} onChange={(e) => setDigest(e.target.value)} error={invalid.digest} />

@@ -46,7 +46,7 @@ describe('install progress', () => {
     act(() => instance.put('example', { phase: 'Degraded', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }))
     expect((await screen.findByText('ImagePullBackOff', { selector: 'span' })).className).toContain('warn-text')
     act(() => instance.put('example', { phase: 'Ready', registered: false, components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1 }] }))
-    await waitFor(() => expect(screen.getAllByText('Ready').map((e) => e.className)).toEqual(['badge good', 'badge good']))
+    await waitFor(() => expect(screen.getAllByText('Ready').map((e) => e.className)).toEqual(['badge good']))
   })
 
   it('shows deployed health next to a pending change', async () => {
@@ -57,6 +57,21 @@ describe('install progress', () => {
     act(() => instance.put('example', { phase: 'PlanFailed', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }))
     expect((await screen.findAllByText('Degraded'))[0]?.className).toBe('badge warn')
     expect(screen.getAllByText('Change refused')[0]?.className).toBe('badge bad')
+  })
+
+  it('shows no green badge for a failing addon', async () => {
+    instance.put('example', { phase: 'Degraded' })
+    visit(instance, { page: 'addon', name: 'example' })
+    await screen.findByText('Live')
+    expect(document.querySelector('.badge.good')).toBeNull()
+  })
+
+  it('suspends an addon', async () => {
+    instance.put('example')
+    visit(instance, { page: 'addon', name: 'example' })
+    await click('Suspend')
+    await screen.findByText('example is suspended')
+    expect(instance.writes()).toEqual([['POST /addon-charts/example/suspend', { generation: 1 }]])
   })
 
   it('resumes an addon that is suspended without a change', async () => {
@@ -97,10 +112,10 @@ describe('previous revisions', () => {
     instance.once('GET /addon-charts/example/rollback', (request) => json({ patch, notes: [`a note for ${request.query}`] }))
     visit(instance, { page: 'addon', name: 'example' })
     await screen.findByText('never became Ready')
-    await click('Plan rollback: 0.9.0 (revision 7)')
+    await click('Roll back to 0.9.0 (revision 7)')
     await screen.findByText('a note for ?revision=7')
     expect(instance.writes()).toEqual([])
-    await click('Install')
+    await click('Roll back')
     await waitForPage('example')
     expect(instance.writes()).toEqual([['PATCH /addon-charts/example', patch], ['POST /addon-charts/example/install', { generation: 2 }]])
   })

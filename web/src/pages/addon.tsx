@@ -8,7 +8,10 @@ import { useServices } from '../services'
 import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow } from '../ui'
 import { sanitize } from '../ui/text'
 import { RegisterDialog } from './address'
+import { UpdatesCard } from './auto-update'
+import { Signer } from './chart-facts'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
+import { useLifecycle } from './lifecycle'
 import { PendingNotice, SuspendedNotice } from './pending'
 import { PendingPruneNotice, shortDigest } from './plan'
 import { RestartButton, WorkloadActions } from './restart'
@@ -18,7 +21,6 @@ import { consolePath } from './setup'
 /** Shows an addon's install progress and live status. */
 export default function AddonPage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
-  const { go } = useRouter()
   const announce = useAnnounce()
   const announced = useRef('')
 
@@ -45,20 +47,7 @@ export default function AddonPage({ name }: { name: string }) {
         }
         sub={doc ? text : undefined}
       >
-        {doc && !doc.deleting ? (
-          <>
-            {planned || doc.pending ? (
-              <Button variant="primary" onClick={() => go({ page: 'plan', name })}>
-                {countBlockers(doc.plan) > 0 ? 'View plan' : 'Review and install'}
-              </Button>
-            ) : null}
-            <Button onClick={() => go({ page: 'upgrade', name })}>{planned ? 'Change chart or version' : 'Upgrade'}</Button>
-            <Button onClick={() => go({ page: 'values', name })}>Values</Button>
-            {planned ? null : <Button onClick={() => go({ page: 'logs', name })}>Logs</Button>}
-            {doc.components.length > 1 ? <RestartButton doc={doc} /> : null}
-            <Button onClick={() => go({ page: 'remove', name })}>{planned ? 'Cancel' : 'Remove'}</Button>
-          </>
-        ) : null}
+        {doc && !doc.deleting ? <Actions doc={doc} /> : null}
       </PageHeader>
       {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc ? (
@@ -66,7 +55,7 @@ export default function AddonPage({ name }: { name: string }) {
           <OperatorLagNotice doc={doc} />
           <AtomicNotice doc={doc} />
           {doc.suspended ? <ManagedNotice addon={doc} /> : null}
-          {doc.pending ? <PendingNotice doc={doc} /> : doc.suspended && !planned ? <SuspendedNotice doc={doc} /> : null}
+          {doc.pending ? <PendingNotice doc={doc} /> : doc.suspended && !planned ? <SuspendedNotice name={name} /> : null}
           <PendingPruneNotice doc={doc} />
           <div className="columns">
             <div className="stack wide">
@@ -76,6 +65,7 @@ export default function AddonPage({ name }: { name: string }) {
             </div>
             <div className="stack wide">
               <Details doc={doc} />
+              <UpdatesCard doc={doc} onChanged={refresh} />
             </div>
           </div>
         </>
@@ -93,12 +83,47 @@ export default function AddonPage({ name }: { name: string }) {
   )
 }
 
+function Actions({ doc }: { doc: AddonChart }) {
+  const { name } = doc
+  const { isAdmin } = useServices()
+  const { go } = useRouter()
+  const { rollBack, setSuspended, dialog, disabledReason } = useLifecycle(name, doc.generation)
+  const planned = doc.suspended && !doc.lastAppliedChart
+  if (!isAdmin) return doc.plan ? <Button onClick={() => go({ page: 'plan', name })}>View plan</Button> : null
+  return (
+    <>
+      {planned || doc.pending ? (
+        <Button variant="primary" onClick={() => go({ page: 'plan', name })}>
+          {countBlockers(doc.plan) > 0 ? 'View plan' : 'Review plan'}
+        </Button>
+      ) : null}
+      <Button onClick={() => go({ page: 'upgrade', name })}>{planned ? 'Change chart or version' : 'Upgrade'}</Button>
+      <Button onClick={() => go({ page: 'values', name })}>Edit values</Button>
+      {planned ? null : <Button onClick={() => go({ page: 'logs', name })}>Logs</Button>}
+      {doc.lastAppliedChart ? (
+        <Button disabledReason={disabledReason} showReason={false} onClick={() => rollBack()}>
+          Roll back
+        </Button>
+      ) : null}
+      {planned || doc.pending ? null : (
+        <Button disabledReason={disabledReason} showReason={false} onClick={() => setSuspended(!doc.suspended)}>
+          {doc.suspended ? 'Resume' : 'Suspend'}
+        </Button>
+      )}
+      {doc.components.length > 1 ? <RestartButton doc={doc} /> : null}
+      <Button onClick={() => go({ page: 'remove', name })}>{planned ? 'Cancel install' : 'Remove'}</Button>
+      {dialog}
+    </>
+  )
+}
+
 /** Shown when no chart addon has this name: it is either registered by address or does not exist. */
 function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void }) {
   const { doc, stream, error, refresh } = useAddons()
   const addon = doc?.addons.find((a) => a.name === name && a.address !== undefined)
   const [refreshing, setRefreshing] = useState(false)
   const { go } = useRouter()
+  const { isAdmin } = useServices()
   return (
     <>
       <PageHeader
@@ -115,8 +140,8 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
         }
         sub={addon ? 'Registered by address. This server lists the addon but does not manage it.' : undefined}
       >
-        {addon ? <Button onClick={() => setRefreshing(true)}>Refresh manifest</Button> : null}
-        {addon ? <Button onClick={() => go({ page: 'remove', name })}>Remove</Button> : null}
+        {addon && isAdmin ? <Button onClick={() => setRefreshing(true)}>Refresh manifest</Button> : null}
+        {addon && isAdmin ? <Button onClick={() => go({ page: 'remove', name })}>Remove</Button> : null}
       </PageHeader>
       {refreshing && addon?.address ? <RegisterDialog proxyUrl={addon.address} onClose={() => setRefreshing(false)} /> : null}
       {addon ? (
@@ -159,11 +184,12 @@ function Address({ addon }: { addon: Addon }) {
 
 /** Renders the console and setup links of a registered addon. */
 function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
-  const { api } = useServices()
+  const { api, isAdmin } = useServices()
   const apps = useFetch(registered ? api.apps : undefined)
   if (!registered) return undefined
   const app = apps.doc?.apps.find((a) => a.addon === name)
   const console = app ? consolePath(app.baseUrl) : undefined
+  if (!console && !isAdmin) return undefined
   return (
     <div className="row">
       {console ? (
@@ -172,9 +198,11 @@ function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
           Open console
         </a>
       ) : null}
-      <Link className="button" to={{ page: 'setup', name }}>
-        Setup
-      </Link>
+      {isAdmin ? (
+        <Link className="button" to={{ page: 'setup', name }}>
+          Setup
+        </Link>
+      ) : null}
     </div>
   )
 }
@@ -210,7 +238,7 @@ function Progress({ doc }: { doc: AddonChart }) {
   if (doc.components.length === 0 && doc.jobs.length === 0 && !doc.lastAppliedChart && doc.suspended) return null
   const observed = doc.observedGeneration >= doc.generation
   return (
-    <Card title={done ? 'Components' : 'Progress'} aside={done ? <Badge tone="good">Ready and registered</Badge> : observed ? <PhaseBadge addon={doc} /> : <Badge tone="busy">Accepted</Badge>}>
+    <Card title={done ? 'Components' : 'Progress'} aside={observed ? null : <Badge tone="busy">Accepted</Badge>}>
       <ul className="progress">
         {doc.components.map((c) => {
           const ready = c.ready >= c.desired && !c.reason
@@ -291,6 +319,7 @@ function Details({ doc }: { doc: AddonChart }) {
         </dd>
         <dt>Desired</dt>
         <dd>{doc.desiredVersion || doc.chart.version || 'Archive URL'}</dd>
+        {doc.pending ? null : <Signer signature={doc.plan?.chart?.signature} />}
         {doc.managedBy ? (
           <>
             <dt>Managed by</dt>

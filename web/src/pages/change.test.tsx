@@ -24,7 +24,7 @@ const clean: Plan = {
   ],
   workloads: [{ kind: 'Deployment', name: 'example', images: ['ghcr.io/example/example:4.2.0'], ports: [8080] }],
   changes: { modified: [{ kind: 'Deployment', name: 'example', fields: ['spec.replicas'] }], images: [{ kind: 'Deployment', name: 'example', container: 'main', from: 'ghcr.io/example/example:4.1.0', to: 'ghcr.io/example/example:4.2.0' }] },
-  effects: ['Deployment/example rolls: 1 pod'],
+  effects: ['Deployment/example rolls its pods: containers[main].image'],
   warnings: ['Deployment/example: spec.template.spec.containers[main] has no limits'],
   findings: [{ id: 'resource-limits', level: 'warn', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.containers[main]', title: 'x' }],
 }
@@ -44,9 +44,14 @@ function planned(plan: Plan = clean) {
   instance.setPlan('example', plan)
 }
 
-const install = () => screen.getByRole('button', { name: 'Install' })
+const install = () => within(screen.getByRole('group', { name: 'plan actions' })).getByRole('button', { name: /^(Install|Upgrade|Apply changes|Resume)$/ })
 const installBlocker = () => document.getElementById(install().getAttribute('aria-describedby') ?? '')?.textContent
 const ready = () => waitFor(() => expect(install().getAttribute('aria-disabled')).toBeNull())
+
+async function apply() {
+  await ready()
+  fireEvent.click(install())
+}
 
 describe('plan', () => {
   it('shows workloads, changes, effects and warnings', async () => {
@@ -57,12 +62,43 @@ describe('plan', () => {
     const workloads = screen.getByRole('region', { name: 'Images and ports' })
     expect(within(workloads).getByText('ghcr.io/example/example:4.2.0')).toBeTruthy()
     expect(within(workloads).getByText('8080')).toBeTruthy()
-    const changes = within(screen.getByRole('region', { name: 'Objects that change' }))
-    expect(changes.getByText('image 4.1.0 → 4.2.0, replicas')).toBeTruthy()
-    expect(screen.getByText('Plan: 0 add, 1 update, 0 delete, 1 keep, 0 refused')).toBeTruthy()
-    expect(screen.getByText('Deployment/example rolls: 1 pod')).toBeTruthy()
+    const changes = within(screen.getByRole('list', { name: 'Objects that change' }))
+    expect(changes.getByText('image 4.1.0 → 4.2.0, replicas; rolls its pods; waits for rollout')).toBeTruthy()
+    expect(screen.getByText('Plan: 1 update, 1 keep')).toBeTruthy()
     const warning = within(screen.getByRole('list', { name: 'warnings' })).getByRole('link')
     expect(warning.getAttribute('href')).toBe('/portal/settings/addons/rules/resource-limits')
+  })
+
+  it('starts with data loss and warnings, and names each change once', async () => {
+    const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
+    const effects = [...(clean.effects ?? []), 'PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class', 'generates config.key']
+    instance.plan = { ...clean, changes: { ...clean.changes, removed: data }, deletesData: data, effects }
+    instance.diff = [{ kind: 'Deployment', name: 'example', action: 'update', fields: [{ path: 'spec.replicas', old: '1', new: '3' }] }]
+    await editReplicas()
+    await ready()
+    const plan = screen.getByRole('group', { name: 'plan' })
+    expect([...plan.querySelectorAll('.notice-title, h2')].map((e) => e.textContent)).toEqual(['This plan deletes data once the new revision is healthy', 'Warnings', 'example', 'Changes'])
+    for (const text of ['PersistentVolumeClaim/data', 'replicas', 'rolls its pods', 'generates config.key']) expect(plan.textContent.split(text).length - 1, text).toBe(1)
+  })
+
+  it.each([
+    ['Upgrade', { version: '1.3.0' }, ['chart']],
+    ['Downgrade', { version: '0.9.0' }, ['chart']],
+    ['Apply changes', { version: '1.0.0' }, ['values']],
+  ])('offers %s', async (name, chart, changes) => {
+    planned({ ...clean, chart })
+    instance.put('example', { pending: { ...pending, changes } })
+    visit(instance, { page: 'plan', name: 'example' })
+    await click(name)
+    await waitForPage('example')
+  })
+
+  it('names the signer and lists the release notes', async () => {
+    planned({ ...clean, chart: { ...clean.chart, signature: { verified: true, method: 'cosign-key', signer: 'release-key' } } })
+    instance.put('example', { releaseNotes: [{ kind: 'fixed', description: 'A crash at startup' }] })
+    visit(instance, { page: 'plan', name: 'example' })
+    await screen.findByText('release-key (cosign-key)')
+    expect(screen.getByRole('list', { name: 'release notes' }).textContent).toBe('Fixed A crash at startup')
   })
 
   it('shows one warning per rule with its objects', async () => {
@@ -85,8 +121,8 @@ describe('plan', () => {
     visit(instance, { page: 'plan', name: 'example' })
     const summary = await screen.findByText('13 other objects that change: 13 Secret')
     expect((summary.parentElement as HTMLDetailsElement).open).toBe(false)
-    expect(screen.getByRole('region', { name: 'Objects that change' }).textContent).toContain('Service/old')
-    const names = [...(summary.parentElement?.querySelectorAll('.cell-object') ?? [])].map((e) => e.textContent)
+    expect(screen.getByRole('list', { name: 'Objects that change' }).textContent).toContain('Service/old')
+    const names = [...(summary.parentElement?.querySelectorAll('.change-object') ?? [])].map((e) => e.textContent)
     expect(names.slice(0, 3)).toEqual(['Secret/number-1', 'Secret/number-2', 'Secret/number-3'])
     expect(names.at(-1)).toBe('Secret/number-13')
   })
@@ -115,6 +151,7 @@ describe('plan', () => {
     expect(notice?.className).toBe('notice info')
     expect(screen.getByText('Inputs needed')).toBeTruthy()
     expect(screen.queryByText('PlanFailed')).toBeNull()
+    expect(document.querySelector('[aria-invalid], .field-error, .badge.bad')).toBeNull()
     act(() => instance.setPlan('example', { ...clean, valuesErrors: ['database.url: is required', 'worker.replicas: is more than 4'] }))
     expect((await screen.findByText('The plan is refused (2)')).closest('.notice')?.className).toBe('notice bad')
     expect(screen.getByText('PlanFailed')).toBeTruthy()
@@ -135,10 +172,10 @@ describe('plan', () => {
   })
 
   it('links values errors to fields', async () => {
-    planned({ ...clean, valuesErrors: ['database.url: is required'] })
+    planned({ ...clean, valuesErrors: ['database.url: is too short'] })
     visit(instance, { page: 'plan', name: 'example' })
     const blockers = await screen.findByRole('list', { name: 'blocking problems' })
-    expect(installBlocker()).toBe('1 input missing')
+    expect(installBlocker()).toBe('1 values error')
     fireEvent.click(within(blockers).getByRole('link', { name: 'database.url' }))
     expect(document.activeElement?.id).toBe('input-database.url')
     expect(document.activeElement?.getAttribute('aria-invalid')).toBe('true')
@@ -164,7 +201,7 @@ describe('plan', () => {
     await ready()
     instance.charts.set('example', { ...instance.get('example'), planDigest: 'another' })
     fireEvent.click(install())
-    expect(await screen.findByText('The plan has changed. Review it again before installing.')).toBeTruthy()
+    expect(await screen.findByText('The plan has changed. Review it again.')).toBeTruthy()
     expect(instance.writes()).toEqual([])
   })
 
@@ -180,20 +217,20 @@ describe('plan', () => {
     expect(alert.textContent).toContain('look at it again')
   })
 
-  it('confirms deletions, defaulting to No', async () => {
+  it('confirms deletions, defaulting to Cancel', async () => {
     const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
     planned({ ...clean, changes: { removed: data }, deletesData: data })
     visit(instance, { page: 'plan', name: 'example' })
     await screen.findByRole('region', { name: 'Images and ports' })
     await ready()
     fireEvent.click(install())
-    const dialog = screen.getByRole('dialog', { name: 'Install this plan for example?' })
+    const dialog = screen.getByRole('dialog', { name: 'Delete objects of example?' })
     expect(dialog.textContent).toContain('PersistentVolumeClaim/data: its data may be deleted')
-    expect(within(dialog).getAllByRole('button').map((b) => b.textContent)).toEqual(['No', 'Install'])
-    fireEvent.click(within(dialog).getByRole('button', { name: 'No' }))
+    expect(within(dialog).getAllByRole('button').map((b) => b.textContent)).toEqual(['Cancel', 'Apply changes'])
+    fireEvent.click(within(dialog).getByRole('button', { name: 'Cancel' }))
     expect(instance.writes()).toEqual([])
     fireEvent.click(install())
-    fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Install' }))
+    fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Apply changes' }))
     await waitForPage('example')
     expect(instance.get('example').suspended).toBe(false)
   })
@@ -213,7 +250,7 @@ async function editReplicas(value = '3') {
 }
 
 async function confirm() {
-  await click('Install')
+  await apply()
   await waitForPage('example')
 }
 
@@ -237,7 +274,7 @@ describe('editing', () => {
     await ready()
     const patch = { values: three, secretValues: { 'database.url': secret } }
     expect(instance.previews().at(-1)).toEqual({ name: 'example', patch })
-    expect(screen.getByRole('row', { name: 'spec.replicas 1 3' })).toBeTruthy()
+    expect(screen.getByRole('list', { name: 'Fields of Deployment/example' }).textContent).toBe('replicas: 1 → 3')
     expect(allPageText()).not.toContain('canary-93')
     expect(instance.writes()).toEqual([])
     await confirm()
@@ -250,7 +287,7 @@ describe('editing', () => {
     await ready()
     expect(mayUnload()).toBe(false)
     fireEvent.click(screen.getByRole('link', { name: 'example' }))
-    await click('Values')
+    await click('Edit values')
     await screen.findByText('No changes yet')
     expect(mayUnload()).toBe(true)
     expect(screen.getByLabelText<HTMLInputElement>('Replicas').value).toBe('')
@@ -310,7 +347,7 @@ describe('editing', () => {
       return response
     })
     await editReplicas()
-    await click('Install')
+    await apply()
     await act(() => vi.advanceTimersByTimeAsync(31_000))
     await screen.findByText(message)
     expect(install().getAttribute('aria-disabled')).toBe('true')
@@ -324,7 +361,7 @@ describe('editing', () => {
     await screen.findByText('too many previews')
     expect(installBlocker()).toBe('No plan available')
     await click('Try again')
-    await click('Install')
+    await apply()
     await screen.findByText('quota exceeded')
     await confirm()
     expect(instance.get('example').values).toEqual(three)
@@ -356,7 +393,7 @@ describe('editing', () => {
   it.each([true, false])('does not redirect after the user navigated away (write fails: %s)', async (fails) => {
     const release = hold('PATCH', fails ? problem(422, 'cluster-refused', 'quota exceeded') : undefined)
     await editReplicas()
-    await click('Install')
+    await apply()
     fireEvent.click(screen.getByRole('link', { name: 'Rules' }))
     await waitForPage('Rules')
     release()
@@ -412,7 +449,7 @@ describe('a pending change', () => {
 describe('upgrade', () => {
   it('defaults to the latest version and installs the one that was previewed', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
-    await click('Plan')
+    await click('Review plan')
     await screen.findByRole('region', { name: 'Images and ports' })
     expect([instance.previews(), instance.writes()]).toEqual([[{ name: 'example', patch: { version: '*' } }], []])
     instance.latest = '3.0.0'
@@ -437,7 +474,7 @@ describe('upgrade', () => {
       fireEvent.change(version, { target: { value: '1.1.0' } })
       expect(newer.value).toBe('')
       fireEvent.change(newer, { target: { value: '1.2.0' } })
-      fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
+      fireEvent.click(screen.getByRole('button', { name: 'Review plan' }))
       await confirm()
       expect(instance.get('example').chart.version).toBe('1.2.0')
     })
@@ -472,14 +509,14 @@ describe('upgrade', () => {
     fireEvent.change(version, { target: { value: '0.9.0' } })
     expect(screen.getByText(/This is a downgrade: 0.9.0 is older than the deployed version, 1.0.0/)).toBeTruthy()
     instance.plan = { chart: { version: '0.9.0' } }
-    await click('Plan')
+    await click('Review plan')
     expect(await screen.findByText('(downgrade)')).toBeTruthy()
   })
 
   it('rejects an invalid digest', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
     fireEvent.change(await screen.findByLabelText('Digest'), { target: { value: 'sha256:12' } })
-    fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Review plan' }))
     await waitFor(() => expect(document.activeElement?.id).toBe('up-digest'))
     expect(instance.writes()).toEqual([])
   })
@@ -493,7 +530,7 @@ describe('cancelling a new addon', () => {
     instance.setPlan('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
     await screen.findByRole('region', { name: 'Images and ports' })
-    fireEvent.click(screen.getByRole('button', { name: 'Cancel' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Cancel install' }))
     await click('Cancel new')
     await waitForPage('Addons')
     expect(screen.getByText('new was cancelled; nothing was installed')).toBeTruthy()
@@ -515,7 +552,7 @@ describe('missing chart', () => {
     fireEvent.click(await screen.findByRole('link', { name: 'Change chart or version' }))
     await waitForPage('Chart for example')
     fireEvent.change(await screen.findByLabelText('Version'), { target: { value: '1.0.0' } })
-    fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Review plan' }))
     await confirm()
     expect(instance.get('example')).toMatchObject({ suspended: false, chart: { version: '1.0.0' } })
   })
@@ -555,7 +592,7 @@ describe('chart URL query string', () => {
 
   it('is preserved if the URL is unchanged', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
-    fireEvent.click(await screen.findByRole('button', { name: 'Plan' }))
+    fireEvent.click(await screen.findByRole('button', { name: 'Review plan' }))
     await waitFor(() => expect(instance.previews()).toEqual([{ name: 'example', patch: {} }]))
   })
 
@@ -564,11 +601,11 @@ describe('chart URL query string', () => {
     const other = 'https://charts.example.org/example-2.0.0.tgz?sig=x'
     const field = await screen.findByLabelText('Chart', { selector: 'input' })
     fireEvent.change(field, { target: { value: 'https://charts.example.org/example-2.0.0.tgz?…' } })
-    fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Review plan' }))
     await waitFor(() => expect(field.getAttribute('aria-invalid')).toBe('true'))
     expect(instance.writes()).toEqual([])
     fireEvent.change(field, { target: { value: other } })
-    fireEvent.click(screen.getByRole('button', { name: 'Plan' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Review plan' }))
     await waitFor(() => expect(instance.previews()).toEqual([{ name: 'example', patch: { chart: other } }]))
   })
 })

@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { AddonChart, Change } from '../api/types'
-import { applyChange, canRebase, rebase } from '../flow/draft'
+import { applyChange, canRebase, originOf, rebase } from '../flow/draft'
 import { useDraft, useUnloadWarning } from '../flow/draft-context'
-import { installReviewed, saveDraft } from '../flow/install'
+import { installReviewed, installVerb, saveDraft } from '../flow/install'
 import { parseValuesErrors, countBlockers } from '../flow/plan-errors'
 import { deletesData, nameOf } from '../flow/plan-rows'
 import { usePreview, type Review } from '../flow/preview'
@@ -29,7 +29,7 @@ export default function ChangePage({ name, mode }: { name: string; mode: Mode })
       <PageHeader
         title={mode === 'values' ? `Values for ${name}` : `Plan for ${name}`}
         pageKey={`${mode}/${name}`}
-        back={isNew ? { to: { page: 'add' }, text: 'Add an addon' } : { to: { page: 'addon', name }, text: name }}
+        back={isNew ? { to: originOf(draft), text: draft.catalog?.name ?? 'Add an addon' } : { to: { page: 'addon', name }, text: name }}
         badge={
           <>
             {doc ? <PhaseBadge addon={doc} /> : null}
@@ -89,6 +89,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
   const hasPlan = draft !== undefined || stored?.suspended === true
   const writeBlocker = blockerOf({ deleting: stored?.deleting === true, writing: frozen?.step === 'writing', conflict, undecided })
   const installBlocker = writeBlocker ?? planBlocker(review)
+  const verb = installVerb(stored, draft, doc)
 
   const status = hasPlan && current ? (planBlocker(review) ?? 'The plan is ready to install') : ''
   useEffect(() => {
@@ -174,7 +175,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
           </div>
         </Notice>
       ) : null}
-      {mismatch || superseded ? <Notice kind="warn" live title="The plan has changed. Review it again before installing." /> : null}
+      {mismatch || superseded ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
       {error && !conflict ? <ErrorNotice error={error} /> : null}
       {stored?.pending ? (
         <PendingNotice doc={stored} onDiscarded={() => (draft || mode === 'values' ? void loadLatest() : go({ page: 'addon', name }))}>
@@ -185,9 +186,9 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
           )}
         </PendingNotice>
       ) : stored?.suspended && stored.lastAppliedChart ? (
-        <Notice kind="warn" title={`${name} is suspended. Installing resumes it.`} />
+        <Notice kind="warn" title={`${name} is suspended. Applying a plan resumes it.`} />
       ) : null}
-      {stored?.pending && stored.keepSuspended ? <Notice kind="warn" title={`An admin suspended ${name}. Installing resumes it.`} /> : null}
+      {stored?.pending && stored.keepSuspended ? <Notice kind="warn" title={`An admin suspended ${name}. Applying a plan resumes it.`} /> : null}
       {draft?.rollback?.notes.length ? (
         <Notice kind="warn" title="This revision cannot be fully restored">
           <p>{draft.rollback.notes.join('; ')}</p>
@@ -212,7 +213,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
           <PlanColumn name={name} review={review} waiting={draft ? doc === stored : !doc?.plan && !current} />
         ) : (
           <Notice title="No changes yet">
-            <p>Edit a value to preview its plan. {name} is not affected until you install it.</p>
+            <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
           </Notice>
         )}
         <div className="stack wide">
@@ -222,22 +223,22 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       {hasPlan ? (
         <div className="bar" role="group" aria-label="plan actions">
           <Button variant="primary" disabledReason={installBlocker} showReason={false} onClick={() => submit(doc)}>
-            Install
+            {verb}
           </Button>
           {draft || !stored?.lastAppliedChart ? (
             <Button disabledReason={frozen ? 'Please wait' : undefined} showReason={false} onClick={draft ? discardEdits : () => go({ page: 'remove', name })}>
-              {draft && stored ? 'Discard edits' : 'Cancel'}
+              {!draft ? 'Cancel install' : stored && !draft.rollback && !draft.patch.version ? 'Discard edits' : 'Cancel'}
             </Button>
           ) : null}
           {doc?.features?.includes('atomic') ? (
             <Checkbox label={stored?.lastAppliedChart ? 'Roll back if it fails' : 'Remove it if it fails'} checked={atomic} disabled={frozen !== undefined} onChange={(e) => setAtomic(e.target.checked)} />
           ) : null}
           <p className="bar-status small soft" aria-live="polite">
-            {installBlocker ?? (draft ? 'This is a preview. Nothing is saved until you install.' : 'Nothing changes until you install')}
+            {installBlocker ?? `${draft ? 'This is a preview. ' : ''}Nothing changes until you select ${verb}.`}
           </p>
         </div>
       ) : null}
-      {frozen?.step === 'confirming' && doc ? <DeletionDialog doc={doc} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} /> : null}
+      {frozen?.step === 'confirming' && doc ? <DeletionDialog doc={doc} verb={verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} /> : null}
     </>
   )
 }
@@ -257,17 +258,17 @@ function PlanColumn({ name, review: { doc, diff, current, error }, waiting }: { 
   )
 }
 
-function DeletionDialog({ doc, onConfirm, onClose }: { doc: AddonChart; onConfirm: () => void; onClose: () => void }) {
+function DeletionDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; verb: string; onConfirm: () => void; onClose: () => void }) {
   const removed = [...(doc.plan?.deletesData ?? []), ...(doc.plan?.changes?.removed ?? []).filter((o) => !deletesData(doc.plan, o))]
   return (
     <Dialog
-      title={`Install this plan for ${doc.name}?`}
+      title={`Delete objects of ${doc.name}?`}
       onClose={onClose}
       foot={
         <>
-          <Button onClick={onClose}>No</Button>
+          <Button onClick={onClose}>Cancel</Button>
           <Button variant="danger" onClick={onConfirm}>
-            Install
+            {verb}
           </Button>
         </>
       }

@@ -66,7 +66,7 @@ const tones: Record<Phase, Tone> = {
 /** Shows the addon's phase. For a suspended addon, shows the deployed health and the state of any pending change. */
 export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
   if ('deleting' in addon && addon.deleting) return <Badge tone="busy">Removing</Badge>
-  if ('address' in addon && addon.address !== undefined) return <Badge tone={addon.registered ? 'good' : 'neutral'}>{addon.registered ? 'Registered' : 'Not registered'}</Badge>
+  if ('address' in addon && addon.address !== undefined) return <Badge>{addon.registered ? 'Registered' : 'Not registered'}</Badge>
   const phase = addon.phase ?? ''
   const health = deployedHealth(addon)
   if (health) {
@@ -83,7 +83,7 @@ export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
   return <Badge tone={tones[phase]}>{phase || 'Waiting for the operator'}</Badge>
 }
 
-/** Shows whether the page is receiving live updates. */
+/** Shows whether the page is receiving live updates. It is never green, which would read as the addon's health. */
 export function StreamStatus({ stream, onRefresh }: { stream: StreamState; onRefresh: () => void }) {
   const long = useDelayedFlag(stream === 'lost' || stream === 'connecting', 3)
   const announce = useAnnounce()
@@ -98,13 +98,7 @@ export function StreamStatus({ stream, onRefresh }: { stream: StreamState; onRef
     }
   }, [long, stream, announce])
   if (stream === 'over') return null // the addon was deleted
-  if (stream === 'live') {
-    return (
-      <span className="stream-status">
-        <Badge tone="good">Live</Badge>
-      </span>
-    )
-  }
+  if (stream === 'live') return <span className="stream-status small faint">Live</span>
   if (stream === 'absent' || stream === 'refused' || stream === 'ended' || long) {
     return (
       <span className="stream-status row tight">
@@ -115,11 +109,7 @@ export function StreamStatus({ stream, onRefresh }: { stream: StreamState; onRef
       </span>
     )
   }
-  return (
-    <span className="stream-status">
-      <Badge>{stream === 'paused' ? 'Paused' : 'Connecting'}</Badge>
-    </span>
-  )
+  return <span className="stream-status small faint">{stream === 'paused' ? 'Paused' : 'Connecting'}</span>
 }
 
 /** Warns that another tool applies the resource. */

@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { fakeClock } from '../testing/clock'
-import { FakeServer, json, problem } from '../testing/fake-server'
+import { FakeServer, json, pending, problem } from '../testing/fake-server'
 import { waitForPage, visit } from '../testing/visit'
 
 let instance: FakeServer
@@ -35,7 +35,7 @@ describe('addon list', () => {
     expect(row('gamma').textContent).toContain('Not registered: the manifest names another service')
     expect(screen.getByText('By address')).toBeTruthy()
     // No polling.
-    expect(instance.requests.map((a) => `${a.method} ${a.path}`).sort()).toEqual(['GET /addon-charts', 'GET /addons/events', 'GET /audit'])
+    expect(instance.requests.map((a) => `${a.method} ${a.path}`).sort()).toEqual(['GET /addon-charts', 'GET /addons/events', 'GET /audit', 'GET /me', 'GET /services', 'GET /template-instances'])
   })
 
   it('shows the last change without an audit entry', async () => {
@@ -80,12 +80,12 @@ describe('addon list', () => {
     expect(window.location.search).toBe('?q=charts%2F+BET')
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: '' } })
     fireEvent.change(screen.getByRole('combobox'), { target: { value: 'attention' } })
-    await waitFor(() => expect(screen.getAllByRole('link', { name: /alpha|beta|gamma/ }).map((a) => a.textContent)).toEqual(['beta']))
+    await waitFor(() => expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual(['beta']))
     fireEvent.change(screen.getByRole('combobox'), { target: { value: 'planned' } })
-    await waitFor(() => expect(screen.getAllByRole('link', { name: /alpha|beta|gamma/ }).map((a) => a.textContent)).toEqual(['gamma']))
+    await waitFor(() => expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).map((a) => a.textContent)).toEqual(['gamma']))
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'nothing' } })
     fireEvent.click(await screen.findByRole('button', { name: 'Show all' }))
-    await waitFor(() => expect(screen.getAllByRole('link', { name: /alpha|beta|gamma/ }).length).toBe(3))
+    await waitFor(() => expect(screen.getAllByRole('link', { name: /^(alpha|beta|gamma)$/ }).length).toBe(3))
   })
 
   it('shows and searches failure reasons', async () => {
@@ -113,10 +113,35 @@ describe('addon list', () => {
       for (const r of records) touched.add((r.target instanceof Element ? r.target : r.target.parentElement)?.closest('.list-row') ?? null)
     })
     observer.observe(screen.getByRole('list', { name: 'addons' }), { subtree: true, childList: true, characterData: true, attributes: true })
-    act(() => instance.put('addon-250', { phase: 'Degraded' }))
-    await waitFor(() => expect(one('addon-250')?.textContent).toContain('Degraded'))
+    act(() => instance.put('addon-250', { phase: 'Installing' }))
+    await waitFor(() => expect(one('addon-250')?.textContent).toContain('Installing'))
     observer.disconnect()
     expect([...touched]).toEqual([one('addon-250')])
+  })
+
+  it('puts everything that fails under Needs attention', async () => {
+    const down = [{ name: 'web', kind: 'Deployment', ready: 0, desired: 1, reason: 'no pods' }]
+    instance.put('healthy')
+    instance.put('failed', { phase: 'Failed' })
+    instance.put('paused', { phase: 'Planned', suspended: true, components: down })
+    instance.updates.set('held', { version: '2.0.0', latest: '2.0.0', state: 'NeedsReview', message: 'it deletes data' })
+    instance.put('held')
+    const backedUp = (reason: string) => ({ phase: 'Ready', conditions: [{ type: 'BackedUp', status: 'False', reason, message: 'no backup since Monday' }] })
+    const statuses = { main: backedUp('BackupOverdue'), fresh: backedUp('NoBackupYet'), stuck: { phase: 'Blocked' } }
+    instance.always('GET /services', () => json({ services: Object.entries(statuses).map(([name, status]) => ({ kind: 'postgres', name, spec: {}, status })) }))
+    instance.always('GET /template-instances', () => json({ instances: [{ name: 'acme', phase: 'Failed' }, { name: 'fine', phase: 'Ready' }], failed: 3 }))
+    visit(instance, { page: 'list' })
+    const section = await screen.findByRole('region', { name: 'Needs attention' })
+    const links = ['failed', 'Logs', 'held', 'paused', 'Logs', 'postgres/main', 'postgres/stuck', 'template/acme', '2 more template instances']
+    await waitFor(() => expect(within(section).getAllByRole('link').map((a) => a.textContent)).toEqual(links))
+    expect(row('held').textContent).toContain('2.0.0 is waiting for reviewit deletes data')
+  })
+
+  it('lists the data that removed addons kept', async () => {
+    instance.always('GET /addon-kept-objects', () => json({ objects: [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', size: '1Gi' }] }))
+    visit(instance, { page: 'list' })
+    fireEvent.click(await screen.findByRole('link', { name: 'Data kept by removed addons' }))
+    await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data 1Gi Add an addon named notes' })
   })
 
   it('shows an empty state', async () => {
@@ -205,19 +230,21 @@ describe('row actions', () => {
   const actions = async (name: string) => {
     fireEvent.click(await screen.findByRole('button', { name: `Actions for ${name}` }))
     const menu = document.getElementById(screen.getByRole('button', { name: `Actions for ${name}` }).getAttribute('aria-controls') ?? '')
-    return within(menu as HTMLElement).getAllByRole('link').map((a) => a.textContent)
+    return within(menu as HTMLElement).getAllByRole('listitem').map((a) => a.textContent)
   }
 
   it('depend on the addon’s state', async () => {
     instance.put('runs')
-    instance.put('changed', { suspended: true, phase: 'Planned' })
+    instance.put('changed', { suspended: true, phase: 'Planned', pending })
+    instance.put('paused', { suspended: true, phase: 'Planned' })
     instance.put('planned', { suspended: true, phase: 'Planned', registered: false })
     delete instance.get('planned').lastAppliedChart
     instance.addresses = [{ name: 'address', address: 'http://address', suspended: false, registered: true, components: [] }]
     visit(instance, { page: 'list' })
-    expect(await actions('runs')).toEqual(['Upgrade', 'Values', 'Logs', 'Setup', 'Remove'])
-    expect(await actions('changed')).toEqual(['Plan', 'Upgrade', 'Values', 'Logs', 'Setup', 'Remove'])
-    expect(await actions('planned')).toEqual(['Plan', 'Change chart or version', 'Values', 'Cancel'])
+    expect(await actions('runs')).toEqual(['Upgrade', 'Edit values', 'Logs', 'Setup', 'Roll back', 'Suspend', 'Remove'])
+    expect(await actions('paused')).toContain('Resume')
+    expect(await actions('changed')).toEqual(['Review plan', 'Upgrade', 'Edit values', 'Logs', 'Setup', 'Roll back', 'Remove'])
+    expect(await actions('planned')).toEqual(['Review plan', 'Change chart or version', 'Edit values', 'Cancel install'])
     expect(await actions('address')).toEqual(['Setup', 'Remove'])
   })
 

@@ -1,13 +1,16 @@
-import { memo, useCallback, useDeferredValue, useEffect, useId, useMemo, useRef, useState } from 'react'
+import { memo, useCallback, useDeferredValue, useEffect, useId, useMemo, useState } from 'react'
 import type { Addon, Availability } from '../api/types'
+import { failingComponent, hasFailed, isFailing, needsAttention, useOtherFailures, type Failure } from '../flow/attention'
 import { redactReference } from '../flow/reference'
 import { lastWrites, readyCount, deployedHealth, changeFromStatus, type LastChange } from '../flow/last-change'
 import { initialSearch, useScrollRestoration } from '../flow/scroll-restoration'
 import { useAddons, useFetch } from '../flow/watch'
 import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
-import { ago, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
+import { ago, Badge, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
 import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice } from './common'
+import { RowActions } from './row-actions'
+import { CheckUpdatesButton, UpdateStatus } from './update-status'
 import { sanitize } from '../ui/text'
 import './list.css'
 
@@ -18,13 +21,15 @@ const auditEntries = 500
 
 /** Shows a live list of all addons. */
 export function ListPage({ availability }: { availability: Availability | undefined }) {
-  const { api } = useServices()
+  const { api, isAdmin } = useServices()
   const { doc, stream, error, refresh } = useAddons()
   const { go } = useRouter()
   const [query, setQuery] = useState(() => new URLSearchParams(initialSearch()).get('q') ?? '')
   const [show, setShow] = useState<Filter>(() => parseFilter(new URLSearchParams(initialSearch()).get('show')))
-  const audit = useFetch(useCallback((signal: AbortSignal) => api.audit(auditEntries, undefined, signal), [api]))
+  const audit = useFetch(useCallback((signal: AbortSignal) => api.audit({ limit: String(auditEntries) }, signal), [api]))
+  const failures = useOtherFailures()
   const search = useId()
+  const attention = useId()
   const press = useScrollRestoration(doc !== undefined)
   const announce = useAnnounce()
 
@@ -52,12 +57,36 @@ export function ListPage({ availability }: { availability: Availability | undefi
     if (found) announce(found)
   }, [found, announce])
 
+  const failing = shown.filter(needsAttention)
+  const others = shown.filter((a) => !needsAttention(a))
+  const otherFailures = query === '' && (show === 'all' || show === 'attention') ? failures : []
+  const rows = (label: string, addons: Addon[]) => (
+    <>
+      <div className="list-head small faint" aria-hidden="true">
+        <span>Addon</span>
+        <span>State</span>
+        <span>Components</span>
+        <span>Update</span>
+        <span>Last change</span>
+        <span />
+      </div>
+      <ul className="list" aria-label={label} onClickCapture={press}>
+        {addons.map((a) => (
+          <AddonRow key={a.name} addon={a} last={latest(writes.get(a.name), doc?.seen.get(a.name))} />
+        ))}
+      </ul>
+    </>
+  )
+
   return (
     <>
       <PageHeader title="Addons" pageKey="list" badge={<StreamStatus stream={stream} onRefresh={refresh} />}>
-        <Button variant="primary" icon="plus" onClick={() => go({ page: 'add' })}>
-          Add
-        </Button>
+        {all > 0 ? <CheckUpdatesButton /> : null}
+        {isAdmin ? (
+          <Button variant="primary" icon="plus" onClick={() => go({ page: 'add' })}>
+            Add
+          </Button>
+        ) : null}
       </PageHeader>
       {availability && !availability.available ? (
         <Notice kind="warn" title="This server cannot install charts">
@@ -83,6 +112,21 @@ export function ListPage({ availability }: { availability: Availability | undefi
         </div>
         <span className="small faint result-count">{doc ? found || count(all, 'addon') : ''}</span>
       </div>
+      {failing.length + otherFailures.length > 0 ? (
+        <section className="card list-card attention" aria-labelledby={attention}>
+          <h2 id={attention} className="list-title">
+            Needs attention
+          </h2>
+          {failing.length > 0 ? rows('addons that need attention', failing) : null}
+          {otherFailures.length > 0 ? (
+            <ul aria-label="failing services and templates">
+              {otherFailures.map((failure) => (
+                <FailureRow key={failure.name} failure={failure} />
+              ))}
+            </ul>
+          ) : null}
+        </section>
+      ) : null}
       {doc === undefined ? (
         error ? null : (
           <div className="card list-card">
@@ -99,9 +143,11 @@ export function ListPage({ availability }: { availability: Availability | undefi
             </span>
             <h2>No addons yet</h2>
             <p className="soft">An addon is a Helm chart that the platform installs and manages.</p>
-            <Button variant="primary" icon="plus" onClick={() => go({ page: 'add' })}>
-              Add an addon
-            </Button>
+            {isAdmin ? (
+              <Button variant="primary" icon="plus" onClick={() => go({ page: 'add' })}>
+                Add an addon
+              </Button>
+            ) : null}
           </div>
         </div>
       ) : shown.length === 0 ? (
@@ -118,23 +164,25 @@ export function ListPage({ availability }: { availability: Availability | undefi
             </Button>
           </div>
         </div>
-      ) : (
-        <div className="card list-card">
-          <div className="list-head small faint" aria-hidden="true">
-            <span>Addon</span>
-            <span>State</span>
-            <span>Components</span>
-            <span>Last change</span>
-            <span />
-          </div>
-          <ul className="list" aria-label="addons" onClickCapture={press}>
-            {shown.map((a) => (
-              <AddonRow key={a.name} addon={a} last={latest(writes.get(a.name), doc.seen.get(a.name))} />
-            ))}
-          </ul>
-        </div>
-      )}
+      ) : others.length > 0 ? (
+        <div className="card list-card">{rows('addons', others)}</div>
+      ) : null}
+      {isAdmin ? (
+        <p className="small">
+          <Link to={{ page: 'kept' }}>Data kept by removed addons</Link>
+        </p>
+      ) : null}
     </>
+  )
+}
+
+function FailureRow({ failure: { name, to, state, message } }: { failure: Failure }) {
+  return (
+    <li className="attention-other">
+      <Link to={to}>{name}</Link>
+      <Badge tone="bad">{state}</Badge>
+      <span className="small soft">{sanitize(message)}</span>
+    </li>
   )
 }
 
@@ -153,7 +201,7 @@ function matches(a: Addon, query: string): boolean {
 /** Lists an addon's problems, most important first. */
 function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | 'soft' }[] {
   const unhealthy = failingComponent(a) ?? a.components.find((c) => c.reason)
-  const message = failing(a) ? (a.message ?? '') : ''
+  const message = hasFailed(a) ? (a.message ?? '') : ''
   return [
     ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
     // Skip a reason that the message already includes. While Installing, it is progress unless the component is failing.
@@ -162,15 +210,10 @@ function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | '
   ]
 }
 
-const failing = (a: Addon) => a.phase === 'PlanFailed' || a.phase === 'Failed' || a.phase === 'Degraded'
-
-/** A component can fail long before the phase does, such as with a crash loop during a rollout. */
-const failingComponent = (a: Addon) => a.components.find((c) => c.failing)
-
 function matchesFilter(a: Addon, show: Filter): boolean {
   switch (show) {
     case 'attention':
-      return failing(a) || !!failingComponent(a) || !!a.registrationError
+      return needsAttention(a)
     case 'planned':
       return a.suspended
     case 'ready':
@@ -191,7 +234,9 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
   const title = sanitize(addon.title || addon.name)
   const where = addon.chart ? redactReference(addon.chart.ref) : addon.address
   const reasons = reasonsOf(addon)
+  const { isAdmin } = useServices()
   const broken = failingComponent(addon)
+  const hasPods = addon.components.length > 0 || addon.chart?.lastApplied !== undefined
   const change = last ?? changeFromStatus(addon)
   return (
     <li className="list-row" data-name={addon.name}>
@@ -220,14 +265,15 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
             {r.text}
           </span>
         ))}
-        {broken || addon.phase === 'Degraded' ? (
+        {isAdmin && hasPods && isFailing(addon) ? (
           <Link to={{ page: 'logs', name: addon.name, workload: broken?.name ?? '' }} aria-label={`Logs of ${broken?.name ?? addon.name}`}>
             Logs
           </Link>
         ) : null}
       </div>
+      <div className="cell-update small">{addon.update ? <UpdateStatus name={addon.name} update={addon.update} /> : <span className="faint wide-only">–</span>}</div>
       <div className="cell-last small">{change ? <LastChangeCell change={change} /> : <span className="faint wide-only">–</span>}</div>
-      <Actions addon={addon} />
+      {isAdmin ? <RowActions addon={addon} /> : null}
     </li>
   )
 })
@@ -255,82 +301,5 @@ function LastChangeCell({ change }: { change: LastChange }) {
         {ago(change.at, now)}
       </time>
     </>
-  )
-}
-
-/** Approximate height of a menu item, in pixels. */
-const entryHeight = 44
-
-/** The menu renders only while open, because 500 rows would otherwise need 3,000 links. */
-function Actions({ addon }: { addon: Addon }) {
-  const [open, setOpen] = useState<'up' | 'down' | undefined>()
-  const { go } = useRouter()
-  const box = useRef<HTMLDivElement>(null)
-  const button = useRef<HTMLButtonElement>(null)
-  const list = useId()
-  useEffect(() => {
-    if (!open) return
-    const closeIfOutside = (e: Event) => {
-      if (e.target instanceof Node && !box.current?.contains(e.target)) setOpen(undefined)
-    }
-    const escape = (e: KeyboardEvent) => {
-      if (e.key !== 'Escape') return
-      setOpen(undefined)
-      button.current?.focus()
-    }
-    document.addEventListener('pointerdown', closeIfOutside)
-    document.addEventListener('focusin', closeIfOutside)
-    document.addEventListener('keydown', escape)
-    return () => {
-      document.removeEventListener('pointerdown', closeIfOutside)
-      document.removeEventListener('focusin', closeIfOutside)
-      document.removeEventListener('keydown', escape)
-    }
-  }, [open])
-  const name = addon.name
-  const entries: { text: string; to: Route }[] = addon.chart
-    ? [
-        ...(addon.suspended ? [{ text: 'Plan', to: { page: 'plan', name } as const }] : []),
-        { text: addon.suspended && !addon.chart.lastApplied ? 'Change chart or version' : 'Upgrade', to: { page: 'upgrade', name } },
-        { text: 'Values', to: { page: 'values', name } },
-        ...(addon.chart.lastApplied ? [{ text: 'Logs', to: { page: 'logs', name } as const }] : []),
-        ...(addon.registered ? [{ text: 'Setup', to: { page: 'setup', name } as const }] : []),
-        addon.suspended && !addon.chart.lastApplied ? { text: 'Cancel', to: { page: 'remove', name } } : { text: 'Remove', to: { page: 'remove', name } },
-      ]
-    : [
-        ...(addon.registered ? [{ text: 'Setup', to: { page: 'setup', name } as const }] : []),
-        { text: 'Remove', to: { page: 'remove', name } },
-      ]
-  // Open upwards if there is no room below.
-  const press = () => {
-    const at = button.current?.getBoundingClientRect()
-    const high = entries.length * entryHeight
-    setOpen(open ? undefined : at && at.bottom + high > window.innerHeight && at.top > high ? 'up' : 'down')
-  }
-  return (
-    <div className="cell-actions" ref={box}>
-      <button ref={button} type="button" className="button quiet small" aria-expanded={open !== undefined} aria-controls={open ? list : undefined} onClick={press}>
-        <span aria-hidden="true">Actions</span>
-        <span className="sr-only">Actions for {name}</span>
-        <Icon name="down" />
-      </button>
-      {open ? (
-        <ul id={list} className={open === 'up' ? 'menu up' : 'menu'}>
-          {entries.map((e) => (
-            <li key={e.text}>
-              <Link
-                to={e.to}
-                onClick={(ev) => {
-                  ev.preventDefault()
-                  go(e.to)
-                }}
-              >
-                {e.text}
-              </Link>
-            </li>
-          ))}
-        </ul>
-      ) : null}
-    </div>
   )
 }

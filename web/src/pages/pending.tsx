@@ -8,7 +8,7 @@ import { ErrorNotice } from './common'
 
 /** Describes a change that is stored but not installed, and offers to discard it. */
 export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart; onDiscarded?: () => void; children?: ReactNode }) {
-  const { api, flash } = useServices()
+  const { api, flash, isAdmin } = useServices()
   const { run, error, disabledReason } = useAction()
   /** The addon when the dialog opened. Only that generation is discarded. */
   const [confirming, setConfirming] = useState<AddonChart>()
@@ -26,11 +26,13 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
         <p>Not installed: {sanitize(doc.pending?.summary ?? '')}</p>
         <p className="soft">The deployed revision keeps running, but the addon is suspended, so drift is not corrected.</p>
         {children}
-        <div className="row">
-          <Button small disabledReason={disabledReason} showReason={false} onClick={() => setConfirming(doc)}>
-            Discard pending change
-          </Button>
-        </div>
+        {isAdmin ? (
+          <div className="row">
+            <Button small disabledReason={disabledReason} showReason={false} onClick={() => setConfirming(doc)}>
+              Discard pending change
+            </Button>
+          </div>
+        ) : null}
       </Notice>
       {error ? <ErrorNotice error={error} title="The pending change was not discarded" /> : null}
       {confirming ? (
@@ -39,7 +41,7 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
           onClose={close}
           foot={
             <>
-              <Button onClick={close}>No</Button>
+              <Button onClick={close}>Cancel</Button>
               <Button variant="danger" onClick={() => discard(confirming)}>
                 Discard
               </Button>
@@ -53,21 +55,10 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
   )
 }
 
-/** Offers to resume an addon that is suspended without a pending change. */
-export function SuspendedNotice({ doc }: { doc: AddonChart }) {
-  const { api } = useServices()
-  const { run, error, disabledReason } = useAction()
+export function SuspendedNotice({ name }: { name: string }) {
   return (
-    <>
-      <Notice kind="warn" title={`${doc.name} is suspended`}>
-        <p className="soft">It keeps running, but drift is not corrected.</p>
-        <div className="row">
-          <Button small disabledReason={disabledReason} showReason={false} onClick={() => run(api.resume(doc.name, doc.generation))}>
-            Resume
-          </Button>
-        </div>
-      </Notice>
-      {error ? <ErrorNotice error={error} /> : null}
-    </>
+    <Notice kind="warn" title={`${name} is suspended`}>
+      <p className="soft">It keeps running, but until it is resumed, drift is not corrected and updates are not installed.</p>
+    </Notice>
   )
 }

@@ -1,15 +1,19 @@
 import type { MouseEvent } from 'react'
 import type { AddonChart, Finding, ObjectDiff, ObjectRef, Plan } from '../api/types'
+import { originOf } from '../flow/draft'
+import { useDraft } from '../flow/draft-context'
 import { chartFailed, parseValuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { groupWarnings, matchFindings } from '../flow/findings'
 import { isOlder, redactReference } from '../flow/reference'
-import { summarizeKinds, countByOp, sortObjects, nameOf, planRows, type Row } from '../flow/plan-rows'
+import { sortObjects, nameOf } from '../flow/plan-rows'
 import { extraValuesId } from '../form/edit-buffer'
 import { buildForm, fieldAt, type Form } from '../form/fields'
 import { Link } from '../router'
+import { useServices } from '../services'
 import { Badge, Card, count, Notice, TableFrame } from '../ui'
 import { sanitize } from '../ui/text'
-import { FieldDiffs } from './diff'
+import { ReleaseNotes, Signer } from './chart-facts'
+import { ChangesCard } from './plan-changes'
 
 export function shortDigest(digest: string | undefined): string {
   if (!digest) return ''
@@ -30,11 +34,10 @@ export function PlanView({ doc, diff }: { doc: AddonChart; diff: ObjectDiff[] })
     <div className="stack wide">
       <Blockers doc={doc} plan={plan} />
       <DeletedData plan={plan} />
-      <ChartCard doc={doc} plan={plan} />
-      <ChangesCard plan={plan} />
-      <FieldDiffs diff={diff} />
-      <Workloads plan={plan} />
       <Warnings plan={plan} />
+      <ChartCard doc={doc} plan={plan} />
+      <ChangesCard plan={plan} diff={diff} />
+      <Workloads plan={plan} open={!doc.lastAppliedChart} />
     </div>
   )
 }
@@ -42,7 +45,7 @@ export function PlanView({ doc, diff }: { doc: AddonChart; diff: ObjectDiff[] })
 function DeletedData({ plan }: { plan: Plan }) {
   if (!plan.deletesData?.length) return null
   return (
-    <Notice kind="warn" title="This plan deletes data once the new revision is healthy">
+    <Notice kind="bad" title="This plan deletes data once the new revision is healthy">
       <ObjectList label="data to delete" objects={plan.deletesData} />
     </Notice>
   )
@@ -83,7 +86,8 @@ function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
     ) : null
   }
   const form = buildForm(doc.inputs ?? [], doc.groups ?? [])
-  const needed = countMissingInputs(doc)
+  // An upgrade can need new inputs, too.
+  const needed = countMissingInputs({ plan })
   return (
     <Notice kind={needed > 0 ? 'info' : 'bad'} title={needed > 0 ? `${count(needed, 'input')} needed to plan` : `The plan is refused (${countBlockers(plan)})`}>
       <ul className="list-plain" aria-label="blocking problems">
@@ -104,16 +108,20 @@ function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
 }
 
 export function ChangeChart({ name, isNew }: { name: string; isNew: boolean }) {
+  const [draft] = useDraft()
+  if (!useServices().isAdmin) return null
   return (
     <p>
-      <Link to={isNew ? { page: 'add' } : { page: 'upgrade', name }}>Change chart or version</Link>
+      <Link to={isNew ? originOf(draft) : { page: 'upgrade', name }}>Change chart or version</Link>
     </p>
   )
 }
 
 /** Links an error to its field. */
 function FieldLink({ path, form }: { path: string; form: Form }) {
+  const { isAdmin } = useServices()
   if (path === '') return null
+  if (!isAdmin) return `${path}: `
   // An error about a group links to its first field.
   const field = (fieldAt(form, path) ?? form.fields.find((f) => f.input.path.startsWith(`${path}.`)))?.id ?? extraValuesId
   const go = (e: MouseEvent) => {
@@ -181,89 +189,12 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
               </dd>
             </>
           ) : null}
+          <Signer signature={chart.signature} />
         </dl>
+        {doc.releaseNotes?.length ? <ReleaseNotes notes={doc.releaseNotes} /> : null}
         {doc.lastAppliedChart || chartFailed(doc) ? null : <ChangeChart name={doc.name} isNew={doc.generation === 0} />}
       </div>
     </Card>
-  )
-}
-
-/** Longer tables are collapsed into a summary. */
-const maxExpandedRows = 12
-
-function ChangesCard({ plan }: { plan: Plan }) {
-  const rows = planRows(plan)
-  const n = countByOp(rows)
-  const refused = countBlockers(plan)
-  const shown = sortObjects(rows.filter((r) => r.op !== 'keep'), (r) => r.object)
-  const kept = sortObjects(rows.filter((r) => r.op === 'keep'), (r) => r.object)
-  const parts = [`${n.add} add`, ...(n.adopt > 0 ? [`${n.adopt} adopt`] : []), `${n.update} update`, ...(n['re-run'] > 0 ? [`${n['re-run']} re-run`] : []), `${n.delete} delete`, `${n.keep} keep`, `${refused} refused`]
-  if (rows.length === 0 && (plan.effects ?? []).length === 0) return null
-  // Deletions and rejections are never collapsed.
-  const critical = shown.filter((r) => r.op === 'delete' || r.op === 'refused')
-  const folded = shown.length > maxExpandedRows ? shown.filter((r) => !critical.includes(r)) : []
-  return (
-    <Card title="Changes" aside={rows.length > 0 ? <span className="counts small">Plan: {parts.join(', ')}</span> : null}>
-      <div className="stack">
-        {shown.length === 0 && rows.length > 0 ? <p className="soft">No object changes</p> : null}
-        {shown.length > folded.length ? <Objects label="Objects that change" rows={folded.length > 0 ? critical : shown} refused={refused > 0} /> : null}
-        {folded.length > 0 ? (
-          <details>
-            <summary>
-              {folded.length} {critical.length > 0 ? 'other objects' : 'objects'} that change: {summarizeKinds(folded.map((r) => r.object))}
-            </summary>
-            <Objects label={critical.length > 0 ? 'Other objects that change' : 'Objects that change'} rows={folded} refused={refused > 0} />
-          </details>
-        ) : null}
-        {kept.length > 0 ? (
-          <details>
-            <summary>{count(kept.length, 'object')} unchanged</summary>
-            <ul className="mono small list-plain">
-              {kept.map((r) => (
-                <li key={nameOf(r.object)}>{nameOf(r.object)}</li>
-              ))}
-            </ul>
-          </details>
-        ) : null}
-        {(plan.effects ?? []).length > 0 ? (
-          <div className="stack tight">
-            <h3>Effects</h3>
-            <ul className="list-plain small">
-              {plan.effects?.map((e, i) => (
-                <li key={i}>{e}</li>
-              ))}
-            </ul>
-          </div>
-        ) : null}
-      </div>
-    </Card>
-  )
-}
-
-/** The operations of a refused plan are not colored, since none of them will run. */
-function Objects({ label, rows, refused }: { label: string; rows: Row[]; refused: boolean }) {
-  return (
-    <TableFrame label={label} heads={['Op', 'Object', 'Reason', 'Waits for']}>
-      {rows.map((r) => (
-        <tr key={`${r.op} ${nameOf(r.object)}`}>
-          <td data-label="Op">
-            <span className={`op ${refused && r.op !== 'refused' ? 'op-inactive' : `op-${r.op}`}`}>{r.op}</span>
-          </td>
-          <td data-label="Object" className="cell-object">
-            <span className="mono">
-              {r.object.kind}/<wbr />
-              {r.object.name}
-            </span>
-          </td>
-          <td data-label="Reason" className={r.reason ? '' : 'cell-empty'}>
-            {r.reason}
-          </td>
-          <td data-label="Waits for" className={r.waitsFor ? 'faint cell-waits' : 'faint cell-empty'}>
-            {r.waitsFor || '–'}
-          </td>
-        </tr>
-      ))}
-    </TableFrame>
   )
 }
 
@@ -291,11 +222,13 @@ function Warnings({ plan }: { plan: Plan }) {
   )
 }
 
-function Workloads({ plan }: { plan: Plan }) {
+/** Starts collapsed for a deployed addon, whose new images are already among the changes. */
+function Workloads({ plan, open }: { plan: Plan; open: boolean }) {
   const workloads = sortObjects(plan.workloads ?? [], (w) => w)
   if (workloads.length === 0) return null
   return (
-    <Card title="Workloads">
+    <details className="card fold" open={open}>
+      <summary>Workloads</summary>
       <TableFrame label="Images and ports" heads={['Workload', 'Images', 'Ports']}>
         {workloads.map((w) => (
           <tr key={nameOf(w)}>
@@ -316,6 +249,6 @@ function Workloads({ plan }: { plan: Plan }) {
           </tr>
         ))}
       </TableFrame>
-    </Card>
+    </details>
   )
 }

@@ -16,6 +16,7 @@ interface Props {
 /** The buttons below a component or Job. */
 export function WorkloadActions(props: Props) {
   const workload = props.job?.name ?? props.component ?? ''
+  if (!useServices().isAdmin) return null
   return (
     <div className="row tight">
       <Link className="button small" aria-label={`Logs of ${workload}`} to={{ page: 'logs', name: props.doc.name, workload }}>

@@ -2,7 +2,7 @@ import { fireEvent, screen } from '@testing-library/react'
 import { beforeEach, expect, it } from 'vitest'
 import type { Install } from '../api/types'
 import { fakeClock } from '../testing/clock'
-import { FakeServer, pending } from '../testing/fake-server'
+import { FakeServer, pending, problem } from '../testing/fake-server'
 import { click, visit, waitForPage } from '../testing/visit'
 
 let instance: FakeServer
@@ -22,17 +22,33 @@ it('shows what each revision changed, and a rollback that would change nothing',
   instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: {}, unchanged: true, notes: ['ConfigMap/old no longer exists'] }))
   visit(instance, { page: 'addon', name: 'example' })
   await screen.findByText('values: level; by ada')
-  await click('Plan rollback: 1.1.0 (revision 1)')
-  await screen.findByText('A rollback to revision 1 would change nothing')
+  await click('Roll back to 1.1.0 (revision 1)')
+  await screen.findByText('The rollback would change nothing')
   expect(screen.getByText('ConfigMap/old no longer exists')).toBeTruthy()
   expect(instance.writes()).toEqual([])
+})
+
+it('lets the server choose the revision to roll back to', async () => {
+  instance.put('example')
+  instance.once('GET /addon-charts/example/rollback', () => problem(400, 'invalid', 'addon example has no previous healthy revision'))
+  instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: { version: '0.9.0' }, notes: [], target: revision(1) }))
+  visit(instance, { page: 'addon', name: 'example' })
+  await click('Roll back')
+  await screen.findByText('addon example has no previous healthy revision')
+  await click('Close')
+  await click('Roll back')
+  await waitForPage('Plan for example')
+  await click('Roll back')
+  await waitForPage('example')
+  expect(instance.requests.filter((r) => r.path.endsWith('/rollback')).map((r) => r.query)).toEqual(['', ''])
+  expect(instance.get('example').chart.version).toBe('0.9.0')
 })
 
 it('requests an atomic install', async () => {
   instance.put('example', { suspended: true, phase: 'Planned', pending, features: ['atomic'], planDigest: 'sha256:1', plan: { chart: { name: 'example', version: '1.3.0' } } })
   visit(instance, { page: 'plan', name: 'example' })
   fireEvent.click(await screen.findByRole('checkbox', { name: 'Roll back if it fails' }))
-  await click('Install')
+  await click('Apply changes')
   await waitForPage('example')
   expect(instance.writes()).toEqual([['POST /addon-charts/example/install', { generation: 1, atomic: {} }]])
 })

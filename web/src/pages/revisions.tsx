@@ -1,24 +1,18 @@
-import { useCallback, useState } from 'react'
+import { useCallback } from 'react'
 import type { AddonChart, Install } from '../api/types'
-import { useAction } from '../flow/action'
-import { useDraft } from '../flow/draft-context'
 import { useFetch } from '../flow/watch'
-import { useRouter } from '../router'
 import { useServices } from '../services'
 import { Ago, Button, Card, Notice, useNow } from '../ui'
 import { sanitize } from '../ui/text'
-import { ErrorNotice } from './common'
+import { useLifecycle } from './lifecycle'
 import { shortDigest } from './plan'
 
 /** Lists the revisions with what each one changed. Each earlier one has a button that previews a rollback. */
 export function Revisions({ doc }: { doc: AddonChart }) {
-  const { api } = useServices()
-  const { go } = useRouter()
-  const [, setDraft] = useDraft()
+  const { api, isAdmin } = useServices()
   const now = useNow(15_000)
-  const { run, error, disabledReason: busy } = useAction()
-  const [unchanged, setUnchanged] = useState<{ revision: number; notes: string[] }>()
   const { name } = doc
+  const { rollBack, dialog, disabledReason: busy } = useLifecycle(name)
   // The operator updates the history together with the status.
   const statusKey = `${doc.observedGeneration} ${doc.phase} ${doc.jobs.map((j) => j.state).join()}`
   // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
@@ -26,24 +20,9 @@ export function Revisions({ doc }: { doc: AddonChart }) {
   const installs = history?.installs ?? []
   if (installs.length < 2) return null
 
-  const rollBack = (revision: number) =>
-    run(api.rollback(name, revision), ({ patch, notes, target, unchanged: same }) => {
-      if (same && (notes.length > 0 || !doc.suspended)) {
-        setUnchanged({ revision, notes })
-        return
-      }
-      setDraft({ name, base: doc, patch: { ...patch, generation: undefined }, rollback: { notes, target } })
-      go({ page: 'plan', name })
-    })
-
   return (
     <Card title="Revisions">
-      {error ? <ErrorNotice error={error} /> : null}
-      {unchanged ? (
-        <Notice kind="warn" live title={`A rollback to revision ${unchanged.revision} would change nothing`}>
-          <p>{sanitize(unchanged.notes.join('; ')) || 'The addon already has its chart, values and secrets.'}</p>
-        </Notice>
-      ) : null}
+      {dialog}
       <ul className="events">
         {installs.map((revision, i) => (
           <li key={`${label(revision)} ${revision.installedAt} ${revision.chart.digest ?? ''}`}>
@@ -52,9 +31,9 @@ export function Revisions({ doc }: { doc: AddonChart }) {
             </span>
             <div className="row spread">
               <Summary revision={revision} deployed={i === 0} />
-              {i === 0 ? null : (
-                <Button small aria-label={`Plan rollback: ${label(revision)}`} disabledReason={doc.deleting ? 'The addon is being removed' : busy} showReason={false} onClick={() => rollBack(revision.revision ?? 0)}>
-                  Plan rollback
+              {i === 0 || !isAdmin ? null : (
+                <Button small aria-label={`Roll back to ${label(revision)}`} disabledReason={doc.deleting ? 'The addon is being removed' : busy} showReason={false} onClick={() => rollBack(revision.revision)}>
+                  Roll back
                 </Button>
               )}
             </div>

@@ -1,6 +1,6 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useCallback, useState } from 'react'
 import type { TemplateInstance, TemplateInstanceSummary } from '../api/types'
-import { useFetch } from '../flow/watch'
+import { useDebounced, useFetch } from '../flow/watch'
 import { Link } from '../router'
 import { useServices } from '../services'
 import { Badge, Button, Card, count, Notice, Table, TextInput, type Tone } from '../ui'
@@ -9,7 +9,6 @@ import { PageHeader } from './common'
 import { Loaded } from './loaded'
 
 const pageSize = 100
-const searchDelayMs = 300
 const tones: Record<string, Tone> = { Ready: 'good', Failed: 'bad', Planned: 'neutral' }
 
 /** Shows all template instances, or one instance with its outputs and children. */
@@ -113,17 +112,14 @@ const columns = {
 function InstanceList({ title, parent }: { title: string; parent?: string }) {
   const { api } = useServices()
   const [typed, setTyped] = useState('')
-  const [{ q, limit }, setSearch] = useState({ q: '', limit: pageSize })
-  useEffect(() => {
-    if (typed === q) return
-    const timer = setTimeout(() => setSearch({ q: typed, limit: pageSize }), searchDelayMs)
-    return () => clearTimeout(timer)
-  }, [typed, q])
+  const q = useDebounced(typed)
+  const [expanded, setExpanded] = useState({ q, limit: pageSize })
+  const limit = expanded.q === q ? expanded.limit : pageSize
   const list = useFetch(useCallback((signal: AbortSignal) => api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal), [api, q, limit, parent]))
   return (
     <Loaded from={list}>
       {({ instances, matched, failed }) => (
-        <Card title={title} aside={<Refresh onClick={list.reload} />} foot={instances.length < matched && <Button onClick={() => setSearch({ q, limit: limit + pageSize })}>Show more</Button>}>
+        <Card title={title} aside={<Refresh onClick={list.reload} />} foot={instances.length < matched && <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>}>
           <div className="stack">
             <TextInput type="search" label="Search" placeholder="Name, template, state, message or output" value={typed} onChange={(e) => setTyped(e.target.value)} />
             <p role="status" className="small soft">

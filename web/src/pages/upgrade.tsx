@@ -80,7 +80,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
           foot={
             <div className="row">
               <Button type="submit" variant="primary" disabledReason={doc.deleting ? 'The addon is being removed' : undefined}>
-                Plan
+                Review plan
               </Button>
               <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
             </div>

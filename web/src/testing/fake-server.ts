@@ -1,5 +1,5 @@
 import { parse } from '../api/json'
-import type { Addon, AddonChart, Audit, Availability, CreateRequest, ObjectDiff, PatchRequest, Plan, PreviewRequest, SecretRef } from '../api/types'
+import type { Addon, AddonChart, Audit, Availability, Catalog, CreateRequest, ObjectDiff, PatchRequest, Plan, PreviewRequest, SecretRef, Update } from '../api/types'
 
 export interface RecordedRequest {
   method: string
@@ -22,6 +22,9 @@ export class FakeServer {
   readonly charts = new Map<string, AddonChart>()
   addresses: Addon[] = []
   audit: Audit = { entries: [] }
+  isViewer = false
+  readonly updates = new Map<string, Update>()
+  catalog: Catalog = { charts: [], matched: 0, sources: [] }
   plan: Plan = {}
   diff: ObjectDiff[] = []
   /** The version that a range resolves to. */
@@ -116,6 +119,7 @@ export class FakeServer {
         ...(d.message ? { message: d.message } : {}),
         suspended: d.suspended,
         pending: d.pending,
+        update: this.updates.get(d.name),
         registered: d.registered,
         ...(d.registrationError ? { registrationError: d.registrationError } : {}),
         components: d.components,
@@ -171,6 +175,10 @@ export class FakeServer {
         return json(this.availability)
       case 'GET /addons':
         return json(this.list())
+      case 'GET /me':
+        return json({ isAdmin: !this.isViewer, isViewer: this.isViewer })
+      case 'GET /addon-catalog':
+        return json(this.catalog)
       case 'GET /audit':
         return json(this.audit)
       case 'GET /apps':
@@ -211,6 +219,9 @@ export class FakeServer {
         return this.install({ ...doc, chart: doc.lastAppliedChart ?? doc.chart, values: {} }, request.body as { generation?: number })
       case 'PATCH ':
         return this.change(doc, request.body as PatchRequest)
+      case 'POST suspend':
+        this.charts.set(name, { ...doc, suspended: true, phase: 'Planned' })
+        return this.wrote(name)
       case 'POST resume':
       case 'POST install':
         return this.install(doc, request.body as { generation?: number })

@@ -34,6 +34,11 @@ export async function waitForPage(title: string | RegExp) {
   })
 }
 
+/** Sets the value of a form control as soon as it appears. */
+export async function fill(label: string | RegExp, value: string) {
+  fireEvent.change(await screen.findByLabelText(label), { target: { value } })
+}
+
 /** Clicks a button as soon as it is enabled. */
 export async function click(name: string) {
   const enabled = () => screen.getByRole('button', { name: (text, el) => text === name && !el.hasAttribute('aria-disabled') })

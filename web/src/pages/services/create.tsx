@@ -1,15 +1,15 @@
-import { useCallback, useState, type SyntheticEvent } from 'react'
+import { useCallback, useState } from 'react'
 import type { WriteMode } from '../../api/client'
 import type { CreateServiceRequest, Service } from '../../api/types'
 import { serviceId } from '../../flow/binding'
 import { useFetch } from '../../flow/watch'
 import { useServices } from '../../services'
-import { Button, Card, Select, TextInput } from '../../ui'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { backToServices } from './common'
 import { PlanDialog } from './plan-dialog'
 import { kinds, specFields, specOf, type Draft, type SpecField } from './spec-fields'
+import { SpecForm } from './spec-form'
 
 const identity: SpecField[] = [
   { path: 'kind', label: 'Kind', options: kinds },
@@ -23,55 +23,27 @@ export default function CreateServicePage() {
   return (
     <>
       <PageHeader title="Create a service" pageKey="create-service" back={backToServices} />
-      <Loaded from={list}>{({ services }) => <Form existing={services} onSubmit={setRequest} />}</Loaded>
+      <Loaded from={list}>{({ services }) => <Form services={services} onSubmit={setRequest} />}</Loaded>
       {request ? <Review request={request} onClose={() => setRequest(undefined)} /> : null}
     </>
   )
 }
 
-function Form({ existing, onSubmit }: { existing: Service[]; onSubmit: (request: CreateServiceRequest) => void }) {
+function Form({ services, onSubmit }: { services: Service[]; onSubmit: (request: CreateServiceRequest) => void }) {
+  const { api } = useServices()
   const [draft, setDraft] = useState<Draft>({})
+  // If backups are unavailable, the form offers no restore.
+  const backups = useFetch(useCallback((signal: AbortSignal) => api.backups({}, signal), [api]))
+  const archives = (backups.doc?.archives ?? []).flatMap(({ name, spec, status: { lastSuccessfulAt } }) =>
+    lastSuccessfulAt ? [[name, `postgres/${spec.service}, last backup ${new Date(lastSuccessfulAt).toLocaleString()} (${name})`] as const] : [],
+  )
   const { kind = 'postgres', name = '' } = draft
-  const fields = specFields(kind, draft, existing)
-  const submit = (e: SyntheticEvent) => {
-    e.preventDefault()
-    onSubmit({ kind, name: name.trim(), spec: specOf(fields, draft) })
-  }
-  return (
-    <form onSubmit={submit} className="narrow">
-      <Card
-        foot={
-          <Button type="submit" variant="primary">
-            Plan
-          </Button>
-        }
-      >
-        <div className="stack">
-          {[...identity, ...fields].map((field) => (
-            <Control key={field.path} field={field} value={draft[field.path]} onChange={(text) => setDraft({ ...draft, [field.path]: text })} />
-          ))}
-        </div>
-      </Card>
-    </form>
-  )
-}
-
-function Control({ field, value, onChange }: { field: SpecField; value: string | undefined; onChange: (text: string) => void }) {
-  const { label, help, required, numeric, options } = field
-  if (!options) return <TextInput label={label} help={help} required={required} type={numeric ? 'number' : 'text'} value={value ?? ''} onChange={(e) => onChange(e.target.value)} />
-  return (
-    <Select label={label} required={required} value={value ?? Object.keys(options)[0]} onChange={(e) => onChange(e.target.value)}>
-      {Object.entries(options).map(([option, text]) => (
-        <option key={option} value={option}>
-          {text}
-        </option>
-      ))}
-    </Select>
-  )
+  const fields = specFields({ kind, services, archives: Object.fromEntries(archives) }, draft)
+  return <SpecForm fields={[...identity, ...fields]} draft={draft} onChange={setDraft} onSubmit={() => onSubmit({ kind, name: name.trim(), spec: specOf(fields, draft) })} />
 }
 
 function Review({ request, onClose }: { request: CreateServiceRequest; onClose: () => void }) {
   const { api } = useServices()
   const send = useCallback((mode: WriteMode) => api.createService(request, mode), [api, request])
-  return <PlanDialog verb="Create" id={serviceId(request)} send={send} next={{ page: 'service', kind: request.kind, name: request.name }} onClose={onClose} />
+  return <PlanDialog action="create" id={serviceId(request)} send={send} next={{ page: 'service', kind: request.kind, name: request.name }} onClose={onClose} />
 }

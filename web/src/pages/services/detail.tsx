@@ -1,42 +1,65 @@
 import { useCallback, useState } from 'react'
 import type { WriteMode } from '../../api/client'
-import type { Service } from '../../api/types'
+import type { Service, Values } from '../../api/types'
 import { serviceId, type ServiceRef } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
+import { useRouter } from '../../router'
 import { useServices } from '../../services'
 import { Button, Card } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
-import { backToServices, CapabilityTable, Consumers, ServicePhase } from './common'
-import { PlanDialog } from './plan-dialog'
+import { BackupsCard } from './backups'
+import { backToServices, CapabilityTable, Consumers, Facts, ServicePhase } from './common'
+import { PatchDialog, PlanDialog } from './plan-dialog'
 
 /** Shows a service's datastore, consumers and operators. */
 export default function ServicePage({ kind, name }: ServiceRef) {
-  const { api } = useServices()
+  const { api, isAdmin } = useServices()
   const id = serviceId({ kind, name })
   const service = usePolled(useCallback((signal: AbortSignal) => api.service(kind, name, signal), [api, kind, name]))
-  const remove = useCallback((mode: WriteMode) => api.deleteService(kind, name, mode), [api, kind, name])
-  const [deleting, setDeleting] = useState(false)
   const current = service.error ? undefined : service.doc
   return (
     <>
       <PageHeader title={id} pageKey={`services/${id}`} back={backToServices} badge={current && <ServicePhase service={current} />}>
-        {current && current.status.phase !== 'Deleting' ? (
-          <Button variant="danger" onClick={() => setDeleting(true)}>
-            Delete
-          </Button>
-        ) : null}
+        {isAdmin && service.doc && service.error?.status !== 404 ? <Actions service={service.doc} /> : null}
       </PageHeader>
       <Loaded from={service}>{(doc) => <Details service={doc} />}</Loaded>
-      {deleting ? <PlanDialog verb="Delete" id={id} send={remove} next={backToServices.to} onClose={() => setDeleting(false)} /> : null}
+    </>
+  )
+}
+
+function Actions({ service }: { service: Service }) {
+  const { api } = useServices()
+  const { go } = useRouter()
+  const { kind, name, spec, status } = service
+  const remove = useCallback((mode: WriteMode) => api.deleteService(kind, name, mode), [api, kind, name])
+  const [deleting, setDeleting] = useState(false)
+  const [patch, setPatch] = useState<{ action: 'rotate' | 'copy'; spec: Values }>()
+  const active = status.phase !== 'Deleting'
+  const rotates = (kind === 'postgres' || kind === 'redis') && (spec.mode ?? 'managed') === 'managed'
+  const passwordRevision = Math.max(spec.passwordRevision ?? 0, status.passwordRevision ?? 0) + 1
+  return (
+    <>
+      {active && status.copy?.phase === 'Failed' ? (
+        <Button variant="primary" onClick={() => setPatch({ action: 'copy', spec: { copyData: true } })}>
+          Retry copy
+        </Button>
+      ) : null}
+      {/* A deletion that protection holds is resolved by editing. */}
+      <Button onClick={() => go({ page: 'edit-service', kind, name })}>Edit</Button>
+      {active && rotates ? <Button onClick={() => setPatch({ action: 'rotate', spec: { passwordRevision } })}>Rotate password</Button> : null}
+      {active ? <Button onClick={() => setDeleting(true)}>Delete</Button> : null}
+      {deleting ? <PlanDialog action="delete" id={serviceId(service)} send={remove} next={backToServices.to} onClose={() => setDeleting(false)} /> : null}
+      {patch ? <PatchDialog {...patch} service={service} onClose={() => setPatch(undefined)} /> : null}
     </>
   )
 }
 
 const connectedText: Record<string, string> = { True: 'Yes', False: 'No', Unknown: 'Not checked' }
 
-function Details({ service: { spec, status } }: { service: Service }) {
+function Details({ service }: { service: Service }) {
+  const { spec, status } = service
   const { mode = 'managed' } = spec
   const connected = status.conditions?.find((c) => c.type === 'Connected')
   const facts = {
@@ -44,9 +67,13 @@ function Details({ service: { spec, status } }: { service: Service }) {
     Mode: mode,
     Datastore: status.datastore?.ref,
     Provenance: status.datastore?.provenance,
+    Version: status.datastore?.version,
     'Chart version': status.datastore?.chartVersion,
-    ...(mode === 'managed' ? { Instances: spec.managed?.instances, Storage: spec.managed?.storage, 'Deletion policy': spec.deletionPolicy } : {}),
+    ...(mode === 'managed' ? { Instances: spec.managed?.instances, Storage: status.datastore?.storage?.size ?? spec.managed?.storage, 'Deletion policy': spec.deletionPolicy } : {}),
     'Deletion protection': spec.deletionProtection ? 'On' : undefined,
+    Backups: service.kind === 'postgres' && mode === 'managed' && !spec.backup && !status.backup ? 'Off' : undefined,
+    'Restored from': status.restore && [status.restore.archive, status.restore.time].filter(Boolean).join(' at '),
+    'Data copy': status.copy && sanitize([status.copy.phase, status.copy.message].filter(Boolean).join(': ')),
     'Connection Secret': status.binding?.name,
     Connected: connected && [connectedText[connected.status], sanitize(connected.message)].filter(Boolean).join(': '),
     'Used by': <Consumers ids={status.usedBy} />,
@@ -54,8 +81,9 @@ function Details({ service: { spec, status } }: { service: Service }) {
   return (
     <>
       <Card title="Overview">
-        <dl className="facts">{Object.entries(facts).flatMap(([label, value]) => (value ? [<dt key={label}>{label}</dt>, <dd key={`${label} value`}>{value}</dd>] : []))}</dl>
+        <Facts facts={facts} />
       </Card>
+      {status.backup || (spec.backup && mode === 'managed') ? <BackupsCard service={service} /> : null}
       {status.capabilities ? (
         <Card title="Capabilities">
           <CapabilityTable capabilities={status.capabilities} />

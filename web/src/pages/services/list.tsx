@@ -7,27 +7,30 @@ import { Button, Card, Table } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
+import { LastBackup } from './backups'
 import { CapabilityTable, Consumers, ServicePhase } from './common'
 
 const columns = {
   Service: (s: Service) => <Link to={{ page: 'service', kind: s.kind, name: s.name }}>{serviceId(s)}</Link>,
   Mode: (s: Service) => s.spec.mode ?? 'managed',
   State: (s: Service) => <ServicePhase service={s} />,
+  Version: (s: Service) => s.status.datastore?.version ?? '–',
+  'Last backup': (s: Service) => <LastBackup service={s} />,
   'Used by': (s: Service) => <Consumers ids={s.status.usedBy} />,
   Message: (s: Service) => sanitize(s.status.message ?? '–'),
 }
 
 /** Lists the platform's services and the operators behind them. */
 export default function ServiceListPage() {
-  const { api } = useServices()
+  const { api, isAdmin } = useServices()
   const { go } = useRouter()
   const list = usePolled(api.services)
   return (
     <>
       <PageHeader title="Services" pageKey="services">
-        <Button variant="primary" icon="plus" disabledReason={list.error?.code === 'unavailable' ? list.error.message : undefined} showReason={false} onClick={() => go({ page: 'create-service' })}>
+        {isAdmin ? (<Button variant="primary" icon="plus" disabledReason={list.error?.code === 'unavailable' ? list.error.message : undefined} showReason={false} onClick={() => go({ page: 'create-service' })}>
           Create
-        </Button>
+        </Button>) : null}
       </PageHeader>
       <Loaded from={list}>
         {({ services }) => (

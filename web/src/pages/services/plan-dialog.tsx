@@ -1,18 +1,28 @@
 import { useCallback, useState } from 'react'
 import type { WriteMode } from '../../api/client'
 import { asApiError, type ApiError } from '../../api/problem'
-import type { ServiceChange, ServicePlan, ServiceStep } from '../../api/types'
+import type { ServiceChange, ServicePlan, ServiceStep, Values } from '../../api/types'
+import { serviceId, type ServiceRef } from '../../flow/binding'
 import { useFetch } from '../../flow/watch'
 import { useIsCurrentPage, useRouter, type Route } from '../../router'
 import { useServices } from '../../services'
 import { Badge, Button, Dialog, Notice, Table, TextInput, type Tone } from '../../ui'
 import { capitalize } from '../../ui/text'
 import { ErrorNotice } from '../common'
+import { FieldDiffs } from '../diff'
 import { Loaded } from '../loaded'
 import { Consumers } from './common'
 
+const actions = {
+  create: { title: 'Create', button: 'Create service', outcome: 'is being created' },
+  update: { title: 'Change', button: 'Apply changes', outcome: 'is being updated' },
+  rotate: { title: 'Rotate the password of', button: 'Rotate password', outcome: 'is getting a new password' },
+  copy: { title: 'Copy the data of', button: 'Copy data', outcome: 'is copying its data' },
+  delete: { title: 'Delete', button: 'Delete service', outcome: 'is being deleted' },
+}
+
 interface Props {
-  verb: 'Create' | 'Delete'
+  action: keyof typeof actions
   id: string
   /** Must be memoized: a new function requests a new plan. */
   send: (mode: WriteMode) => Promise<ServiceChange>
@@ -22,7 +32,7 @@ interface Props {
 }
 
 /** Shows the plan of a write and applies it. If it deletes data, the user must type the service's name. */
-export function PlanDialog({ verb, id, send, next, onClose }: Props) {
+export function PlanDialog({ action, id, send, next, onClose }: Props) {
   const { flash } = useServices()
   const { go } = useRouter()
   const isCurrentPage = useIsCurrentPage()
@@ -30,13 +40,14 @@ export function PlanDialog({ verb, id, send, next, onClose }: Props) {
   const [typed, setTyped] = useState('')
   const [sending, setSending] = useState(false)
   const [error, setError] = useState<ApiError>()
-  const outcome = verb === 'Create' ? 'created' : 'deleted'
+  const { title, button, outcome } = actions[action]
 
   const apply = async ({ confirm }: ServiceChange) => {
     setSending(true)
     try {
       await send({ confirm })
-      flash({ kind: 'good', text: `${id} is being ${outcome}` })
+      flash({ kind: 'good', text: `${id} ${outcome}` })
+      onClose()
       if (isCurrentPage()) go(next)
     } catch (err) {
       if (!isCurrentPage()) flash({ kind: 'bad', text: `${id}: ${asApiError(err).message}` })
@@ -49,31 +60,38 @@ export function PlanDialog({ verb, id, send, next, onClose }: Props) {
   }
 
   const { doc } = planned
-  const busy = sending ? `The service is being ${outcome}` : undefined
+  const busy = sending ? `The service ${outcome}` : undefined
   const foot = (
     <>
       <Button disabledReason={busy} showReason={false} onClick={onClose}>
         Cancel
       </Button>
-      {doc && !isRefused(doc.plan) ? (
-        <Button variant={verb === 'Delete' ? 'danger' : 'primary'} disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy} showReason={false} onClick={() => void apply(doc)}>
-          {verb} service
+      {doc && !planned.error && !isRefused(doc.plan) ? (
+        <Button variant={action === 'delete' || doc.plan.deletesData ? 'danger' : 'primary'} disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy} showReason={false} onClick={() => void apply(doc)}>
+          {button}
         </Button>
       ) : null}
     </>
   )
   return (
-    <Dialog title={`${verb} ${id}`} foot={foot} onClose={() => (sending ? undefined : onClose())}>
+    <Dialog title={`${title} ${id}`} foot={foot} onClose={() => (sending ? undefined : onClose())}>
       {error ? <ErrorNotice error={error} /> : null}
-      <Loaded from={planned}>{({ plan }) => <Steps plan={plan} />}</Loaded>
+      <Loaded from={planned}>{({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}</Loaded>
       {doc?.plan.deletesData && !isRefused(doc.plan) ? <TextInput label={`This permanently deletes data. Type "${id}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} /> : null}
     </Dialog>
   )
 }
 
+/** Plans and applies a merge patch for a service's spec. The patch must be memoized. */
+export function PatchDialog({ service: { kind, name }, spec, ...rest }: Pick<Props, 'action' | 'onClose'> & { service: ServiceRef; spec: Values }) {
+  const { api } = useServices()
+  const send = useCallback((mode: WriteMode) => api.patchService(kind, name, { spec }, mode), [api, kind, name, spec])
+  return <PlanDialog {...rest} id={serviceId({ kind, name })} send={send} next={{ page: 'service', kind, name }} />
+}
+
 const isRefused = (plan: ServicePlan) => plan.blockedBy !== undefined || plan.protected === true
 
-const tones: Record<string, Tone> = { install: 'good', create: 'good', wait: 'warn', delete: 'bad', uninstall: 'bad' }
+const tones: Record<string, Tone> = { wait: 'warn', stop: 'warn', delete: 'bad', uninstall: 'bad' }
 
 const columns = {
   Action: (s: ServiceStep) => (
@@ -84,12 +102,12 @@ const columns = {
   Object: (s: ServiceStep) => (
     <>
       <p className="mono">{`${s.kind}/${s.name}`}</p>
-      {s.deletesData ? <p className="bad-text">Its data is permanently deleted</p> : <p className="soft">{s.detail}</p>}
+      {s.deletesData ? null : <p className="soft">{s.detail}</p>}
     </>
   ),
 }
 
-function Steps({ plan }: { plan: ServicePlan }) {
+function Steps({ plan, fields }: Pick<ServiceChange, 'plan' | 'fields'>) {
   if (plan.blockedBy) {
     return (
       <Notice kind="warn" live title="This service is in use">
@@ -102,15 +120,20 @@ function Steps({ plan }: { plan: ServicePlan }) {
   if (plan.protected) {
     return (
       <Notice kind="warn" live title="This service has deletion protection">
-        <p>{`It keeps ${data ?? 'its data'}. To turn it off, run zae service update with --deletion-protection=false.`}</p>
+        <p>{`It keeps ${data ?? 'its data'}. To delete data, edit the service and turn the protection off.`}</p>
       </Notice>
     )
   }
   return (
     <>
-      {data ? <p className="bad-text">{`Deletes data: ${data}`}</p> : null}
-      <Table label="Plan" rows={plan.steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} />
-      {plan.warnings?.map((text) => <Notice key={text} kind="warn" title={text} />)}
+      {data ? <Notice kind="bad" title={`Deletes data: ${data}`} /> : null}
+      {plan.warnings?.map((text) => (
+        <Notice key={text} kind="warn">
+          <p>{text}</p>
+        </Notice>
+      ))}
+      {fields.length > 0 ? <FieldDiffs label="Changed settings" fields={fields.map((f) => ({ path: f.path, old: f.from, new: f.to }))} /> : null}
+      {plan.steps.length > 0 ? <Table label="Plan" rows={plan.steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} /> : <p className="soft">No object changes</p>}
     </>
   )
 }

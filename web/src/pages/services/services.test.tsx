@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import type { CapabilityStatus, Service, ServicePlan } from '../../api/types'
 import { fakeClock } from '../../testing/clock'
 import { FakeServer, json, problem } from '../../testing/fake-server'
-import { visit, waitForPage } from '../../testing/visit'
+import { fill, visit, waitForPage } from '../../testing/visit'
 
 const main: Service = { kind: 'postgres', name: 'main', generation: 1, spec: {}, status: { phase: 'Ready', binding: { name: 'main-postgres-connection' }, usedBy: ['addon/notes'] } }
 const cache: Service = { kind: 'redis', name: 'cache', generation: 1, spec: {}, status: { phase: 'Progressing' } }
@@ -26,7 +26,6 @@ beforeEach(() => {
 
 const planned = (plan: ServicePlan, confirm: string) => () => json({ service: main, plan, fields: [], confirm })
 const press = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }))
-const type = async (label: string | RegExp, value: string) => fireEvent.change(await screen.findByLabelText(label), { target: { value } })
 
 describe('services', () => {
   it('shows consumers, provenance and versions, and follows changes', async () => {
@@ -47,14 +46,14 @@ describe('services', () => {
   it('creates from the visible fields after showing the plan', async () => {
     server.always('POST /services', planned({ deletesData: false, steps: [{ action: 'install', kind: 'Capability', name: 'cloudnative-pg' }] }, 'c1'))
     visit(server, { page: 'create-service' })
-    await type('Name', 'main')
-    await type('Mode', 'external')
-    await type('Secret name', 'abandoned')
-    await type('Mode', 'managed')
-    await type('Instances', '2')
-    await type('Storage', '5Gi')
-    await type('Deletion protection', 'on')
-    await press('Plan')
+    await fill('Name', 'main')
+    await fill('Mode', 'external')
+    await fill('Secret name', 'abandoned')
+    await fill('Mode', 'managed')
+    await fill('Instances', '2')
+    await fill('Storage', '5Gi')
+    await fill('Deletion protection', 'on')
+    await press('Review plan')
     await screen.findByText('Capability/cloudnative-pg')
     const body = { kind: 'postgres', name: 'main', spec: { mode: 'managed', managed: { instances: 2, storage: '5Gi' }, deletionProtection: true } }
     expect(server.writes()).toEqual([['POST /services?dryRun=true', body]])
@@ -71,13 +70,13 @@ describe('services', () => {
     visit(server, { page: 'service', kind: 'postgres', name: 'main' })
     await press('Delete')
     await press('Delete service')
-    await type(/permanently deletes data/, 'postgres/main')
+    await fill(/permanently deletes data/, 'postgres/main')
     expect(sent()).toEqual([])
     await screen.findByText('Deletes data: Cluster/main')
     await press('Delete service')
     await screen.findByText('the service changed')
     await press('Delete service')
-    await type(/permanently deletes data/, 'postgres/main')
+    await fill(/permanently deletes data/, 'postgres/main')
     await press('Delete service')
     await waitForPage('Services')
     expect(sent()).toEqual(['?confirm=c1', '?confirm=c2'])

@@ -1,0 +1,74 @@
+import { useCallback, useState } from 'react'
+import type { AuditEntry } from '../api/types'
+import { useDebounced, useFetch } from '../flow/watch'
+import { useServices } from '../services'
+import { Ago, Badge, Button, Card, Table, TextInput, useNow, type Tone } from '../ui'
+import { capitalize, sanitize } from '../ui/text'
+import { PageHeader } from './common'
+import { Loaded } from './loaded'
+
+const pageSize = 50
+
+/** Shows who changed what, newest first. */
+export default function AuditPage() {
+  const [typed, setTyped] = useState('')
+  const addon = useDebounced(typed.trim())
+  return (
+    <>
+      <PageHeader title="Audit log" pageKey="audit" sub="Changes and reads of logs, newest first. Values are never recorded." />
+      <div className="narrow">
+        <TextInput type="search" label="Addon" placeholder="All addons and services" value={typed} onChange={(e) => setTyped(e.target.value)} />
+      </div>
+      <Entries key={addon} addon={addon} />
+    </>
+  )
+}
+
+function Entries({ addon }: { addon: string }) {
+  const { api } = useServices()
+  const now = useNow(15_000)
+  /** The cursor of each page after the first, up to the current one. */
+  const [cursors, setCursors] = useState<number[]>([])
+  const before = cursors.at(-1)
+  const log = useFetch(useCallback((signal: AbortSignal) => api.audit({ limit: String(pageSize), ...(addon ? { addon } : {}), ...(before ? { before: String(before) } : {}) }, signal), [api, addon, before]))
+  const columns = {
+    Time: (e: AuditEntry) => <Ago at={e.time} now={now} />,
+    User: (e: AuditEntry) => <span title={`${e.subject} (${e.client})`}>{sanitize(e.user || e.subject)}</span>,
+    Action: (e: AuditEntry) => actionOf(e.verb),
+    Target: (e: AuditEntry) => sanitize(e.addon ?? e.resource ?? '–'),
+    Outcome: (e: AuditEntry) => (
+      <Badge plain tone={tones[e.outcome]}>
+        {capitalize(e.outcome)}
+      </Badge>
+    ),
+    Details: (e: AuditEntry) => sanitize([e.code, e.summary].filter(Boolean).join('; ')) || '–',
+  }
+  return (
+    <Loaded from={log}>
+      {({ entries, next }) => (
+        <Card
+          foot={
+            <div className="row">
+              {before ? <Button onClick={() => setCursors(cursors.slice(0, -1))}>Newer</Button> : <Button onClick={log.reload}>Refresh</Button>}
+              {next ? <Button onClick={() => setCursors(next === before ? cursors : [...cursors, next])}>Older</Button> : null}
+            </div>
+          }
+        >
+          {entries.length > 0 ? <Table label="Audit log" rows={entries} rowKey={(e) => String(e.id)} columns={columns} /> : <p className="soft">No entries</p>}
+        </Card>
+      )}
+    </Loaded>
+  )
+}
+
+const tones: Record<string, Tone> = { refused: 'warn', forbidden: 'bad', failed: 'bad', begun: 'warn' }
+
+/** Spells out an operation ID, such as installAddonChart, so that new operations need no translation. */
+function actionOf(verb: string): string {
+  return capitalize(
+    verb
+      .replace('AddonChart', 'Addon')
+      .replace(/^patch/, 'change')
+      .replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`),
+  )
+}

@@ -1,0 +1,100 @@
+import { useCallback, useId, useState, type SyntheticEvent } from 'react'
+import type { AddonChart, AutoUpdate } from '../api/types'
+import { useAction } from '../flow/action'
+import { useFetch } from '../flow/watch'
+import { useServices } from '../services'
+import { Ago, Button, Card, Dialog, TextInput, useNow } from '../ui'
+import { sanitize } from '../ui/text'
+import { ErrorNotice } from './common'
+import { UpdateStatus } from './update-status'
+
+/** Shows an addon's available update and its setting for automatic updates. */
+export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: () => void }) {
+  const { api, isAdmin } = useServices()
+  const [editing, setEditing] = useState(false)
+  const { name, autoUpdate } = doc
+  // Only the list reports available updates.
+  const statusKey = JSON.stringify([doc.deployedVersion, doc.suspended, autoUpdate])
+  // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
+  const list = useFetch(useCallback((signal: AbortSignal) => api.addons(signal), [api, statusKey]))
+  const update = list.doc?.addons.find((a) => a.name === name)?.update
+  if (!doc.lastAppliedChart) return null
+  return (
+    <Card title="Updates" foot={isAdmin && !doc.deleting ? <Button onClick={() => setEditing(true)}>{autoUpdate ? 'Edit automatic updates' : 'Set up automatic updates'}</Button> : null}>
+      <div className="stack">
+        <div className="cell-update">{update ? <UpdateStatus name={name} update={update} /> : <span className="soft">{list.doc ? 'No newer version is known' : '–'}</span>}</div>
+        <dl className="facts">
+          <dt>Automatic</dt>
+          <dd>{autoUpdate ? `${autoUpdate.range}, ${autoUpdate.window ?? 'at any time'}` : 'Off'}</dd>
+          {autoUpdate ? <Progress autoUpdate={autoUpdate} /> : null}
+        </dl>
+      </div>
+      {editing ? <PolicyDialog doc={doc} onChanged={onChanged} onClose={() => setEditing(false)} /> : null}
+    </Card>
+  )
+}
+
+const outcomes: Record<string, string> = { Held: 'held for review', RolledBack: 'rolled back' }
+
+function Progress({ autoUpdate: { skipped, last } }: { autoUpdate: AutoUpdate }) {
+  const now = useNow(15_000)
+  return (
+    <>
+      {skipped ? (
+        <>
+          <dt>Skipped</dt>
+          <dd className="warn-text">{sanitize(skipped)}</dd>
+        </>
+      ) : null}
+      {last ? (
+        <>
+          <dt>Last attempt</dt>
+          <dd title={sanitize(last.message ?? '')}>
+            {last.version} {outcomes[last.outcome] ?? last.outcome.toLowerCase()}, <Ago at={last.time} now={now} />
+          </dd>
+        </>
+      ) : null}
+    </>
+  )
+}
+
+function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged: () => void; onClose: () => void }) {
+  const { api } = useServices()
+  const { run, error, disabledReason } = useAction()
+  const form = useId()
+  const { name, autoUpdate } = doc
+  const deployed = doc.deployedVersion ?? doc.lastAppliedChart?.version
+  const [range, setRange] = useState(autoUpdate?.range ?? (deployed ? `^${deployed}` : ''))
+  const [times, setTimes] = useState(autoUpdate?.window ?? '')
+  const done = () => {
+    onChanged()
+    onClose()
+  }
+  const save = (e: SyntheticEvent) => {
+    e.preventDefault()
+    if (!disabledReason) run(api.setAutoUpdate(name, { range: range.trim(), window: times.trim() || undefined, timeoutSeconds: autoUpdate?.timeoutSeconds }), done)
+  }
+  const foot = (
+    <>
+      <Button onClick={onClose}>Cancel</Button>
+      {autoUpdate ? (
+        <Button disabledReason={disabledReason} showReason={false} onClick={() => run(api.disableAutoUpdate(name), done)}>
+          Turn off
+        </Button>
+      ) : null}
+      <Button type="submit" form={form} variant="primary" disabledReason={disabledReason} showReason={false}>
+        {autoUpdate ? 'Save' : 'Turn on'}
+      </Button>
+    </>
+  )
+  return (
+    <Dialog title={`Automatic updates for ${name}`} foot={foot} onClose={onClose}>
+      <p className="soft">zae installs a version only if its plan deletes no data, needs no input, adds no warning and satisfies the trust policy. It rolls back a version that does not become healthy.</p>
+      <form id={form} onSubmit={save} className="stack">
+        <TextInput label="Version range" help="Such as ^1.2 for minor versions, or ~1.2 for patches" required value={range} onChange={(e) => setRange(e.target.value)} />
+        <TextInput label="Time window" help="Such as Sat,Sun 02:00-05:00 Europe/Zurich. Leave empty to update at any time." value={times} onChange={(e) => setTimes(e.target.value)} />
+      </form>
+      {error ? <ErrorNotice error={error} /> : null}
+    </Dialog>
+  )
+}

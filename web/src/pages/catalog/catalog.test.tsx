@@ -1,0 +1,60 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react'
+import { beforeEach, expect, it } from 'vitest'
+import type { CatalogEntry } from '../../api/types'
+import { fakeClock } from '../../testing/clock'
+import { FakeServer, json, problem } from '../../testing/fake-server'
+import { click, fill, visit, waitForPage } from '../../testing/visit'
+
+const notes: CatalogEntry = { id: 'main/notes', source: 'main', name: 'notes', chart: 'notes', repo: 'https://charts.example.org', version: '2.0.0' }
+
+let server: FakeServer
+
+beforeEach(fakeClock)
+beforeEach(() => {
+  server = new FakeServer()
+  server.catalog = { charts: [notes], matched: 1, sources: [{ name: 'main', url: '', charts: 1 }, { name: 'other', url: '', charts: 0, error: 'connection refused' }] }
+  server.always('GET /addon-catalog/chart', () => json({ ...notes, versions: ['2.0.0', '1.0.0'], inputs: [], signature: { verified: false, enforced: true, message: 'no signature' } }))
+})
+
+it('installs the chosen version from a repository while another source is down', async () => {
+  visit(server, { page: 'add' })
+  await screen.findByText('connection refused')
+  await fill('Search the catalog', 'not')
+  await waitFor(() => expect(server.requests.at(-1)?.query).toBe('?q=not&limit=12'))
+  fireEvent.click(screen.getByRole('link', { name: 'notes' }))
+  await screen.findByText('Not verified, so it cannot be installed: no signature')
+  await fill('Version', '1.0.0')
+  await click('Review plan')
+  // The choice survives a step back.
+  fireEvent.click(await screen.findByRole('link', { name: 'Change chart or version' }))
+  expect((await screen.findByLabelText<HTMLSelectElement>('Version')).value).toBe('1.0.0')
+  await click('Review plan')
+  await click('Install')
+  await waitForPage('notes')
+  expect(server.writes()[0]).toEqual(['POST /addon-charts', { name: 'notes', chart: 'notes', repo: notes.repo, version: '1.0.0', generation: 0 }])
+})
+
+it('opens the plan of an update from the list', async () => {
+  server.updates.set('notes', { version: '1.1.0', latest: '2.0.0', state: 'NeedsReview' })
+  server.put('notes')
+  visit(server, { page: 'list' })
+  await click('Review upgrade of notes to 1.1.0')
+  await click('Upgrade')
+  await waitForPage('notes')
+  expect(server.get('notes').chart.version).toBe('1.1.0')
+})
+
+it('edits automatic updates and keeps the timeout', async () => {
+  server.put('notes', { autoUpdate: { range: '^1', timeoutSeconds: 900 } })
+  server.once('PUT', () => problem(400, 'invalid', 'invalid window'))
+  server.always('PUT', () => json({}))
+  visit(server, { page: 'addon', name: 'notes' })
+  await click('Edit automatic updates')
+  await fill('Time window', 'soon')
+  await click('Save')
+  await screen.findByText('invalid window')
+  await fill('Time window', 'Sat 02:00-05:00')
+  await click('Save')
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(server.writes()[1]).toEqual(['PUT /addon-charts/notes/auto-update', { range: '^1', window: 'Sat 02:00-05:00', timeoutSeconds: 900 }])
+})

@@ -1,0 +1,44 @@
+import type { KeptObject } from '../api/types'
+import { nameOf } from '../flow/plan-rows'
+import { useFetch } from '../flow/watch'
+import { useServices } from '../services'
+import { Card, Table } from '../ui'
+import { PageHeader } from './common'
+import { Loaded } from './loaded'
+
+const columns = {
+  Addon: (k: KeptObject) => k.addon,
+  Object: (k: KeptObject) => <span className="mono">{nameOf(k)}</span>,
+  Size: (k: KeptObject) => k.size ?? '–',
+  'To reuse it': (k: KeptObject) => (k.needsAdoption ? <code>{`zae addon adopt ${k.addon} --chart REF`}</code> : `Add an addon named ${k.addon}`),
+}
+
+/** Lists the PVCs and values Secrets that removed addons left. */
+export default function KeptPage() {
+  const kept = useFetch(useServices().api.kept)
+  return (
+    <>
+      <PageHeader title="Kept data" pageKey="kept" back={{ to: { page: 'list' }, text: 'Addons' }} sub="Volumes and secrets that removed addons left in the cluster." />
+      <Loaded from={kept}>
+        {({ objects }) =>
+          objects.length === 0 ? (
+            <Card>
+              <p className="soft">Removed addons left no data or values.</p>
+            </Card>
+          ) : (
+            <Card
+              foot={
+                <p className="small soft">
+                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. To delete an object permanently, run <code>kubectl delete</code> in
+                  the platform’s namespace.
+                </p>
+              }
+            >
+              <Table label="Kept objects" rows={objects} rowKey={nameOf} columns={columns} />
+            </Card>
+          )
+        }
+      </Loaded>
+    </>
+  )
+}

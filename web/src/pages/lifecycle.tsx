@@ -1,0 +1,61 @@
+import { useState } from 'react'
+import { ApiError } from '../api/problem'
+import { useAction } from '../flow/action'
+import { useDraft } from '../flow/draft-context'
+import { useRouter } from '../router'
+import { useServices } from '../services'
+import { Button, Dialog } from '../ui'
+import { sanitize } from '../ui/text'
+import { ErrorNotice } from './common'
+
+/** Upgrades, rolls back, suspends and resumes an addon. The caller renders `dialog`, which reports a failure. */
+export function useLifecycle(name: string, generation?: number) {
+  const { api } = useServices()
+  const { go } = useRouter()
+  const [, setDraft] = useDraft()
+  const { run, error, disabledReason } = useAction()
+  const [verb, setVerb] = useState('')
+  const [dismissed, setDismissed] = useState<ApiError>()
+
+  const loadRollback = async (revision?: number) => {
+    // Read the addon first, so that a change in between is reported as a conflict.
+    const { doc: base } = await api.addon(name)
+    const { patch, notes, target, unchanged } = await api.rollback(name, revision)
+    if (unchanged && (notes.length > 0 || !base.suspended)) {
+      const hint = sanitize(notes.join('; ')) || 'The addon already has its chart, values and secrets.'
+      throw new ApiError({ status: 0, code: 'invalid', detail: 'The rollback would change nothing', hint })
+    }
+    return { name, base, patch: { ...patch, generation: undefined }, rollback: { notes, target } }
+  }
+
+  const close = () => setDismissed(error)
+  return {
+    disabledReason,
+    /** Opens the plan that restores a revision, by default the previous healthy one. */
+    rollBack: (revision?: number) => {
+      setVerb('roll back')
+      run(loadRollback(revision), (draft) => {
+        setDraft(draft)
+        go({ page: 'plan', name })
+      })
+    },
+    /** Opens the plan of another version. */
+    upgrade: (version: string) => {
+      setVerb('upgrade')
+      run(api.addon(name), ({ doc: base }) => {
+        setDraft({ name, base, patch: { version } })
+        go({ page: 'plan', name })
+      })
+    },
+    setSuspended: (suspended: boolean) => {
+      setVerb(suspended ? 'suspend' : 'resume')
+      run(suspended ? api.suspend(name, generation) : api.resume(name, generation))
+    },
+    dialog:
+      error && error !== dismissed ? (
+        <Dialog title={`Cannot ${verb} ${name}`} onClose={close} foot={<Button onClick={close}>Close</Button>}>
+          <ErrorNotice error={error} />
+        </Dialog>
+      ) : null,
+  }
+}

@@ -1,0 +1,96 @@
+import { useEffect, useId, useRef, useState } from 'react'
+import type { Addon } from '../api/types'
+import { Link, type Route } from '../router'
+import { Icon } from '../ui'
+import { useLifecycle } from './lifecycle'
+
+type Entry = { text: string; to: Route } | { text: string; run: () => void }
+
+function entriesOf(addon: Addon, lifecycle: ReturnType<typeof useLifecycle>): Entry[] {
+  const { name, chart, suspended } = addon
+  const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Entry => ({ text, to: { page, name } })
+  const setup = addon.registered ? [link('Setup', 'setup')] : []
+  if (!chart) return [...setup, link('Remove', 'remove')]
+  if (suspended && !chart.lastApplied) return [link('Review plan', 'plan'), link('Change chart or version', 'upgrade'), link('Edit values', 'values'), link('Cancel install', 'remove')]
+  return [
+    ...(addon.pending ? [link('Review plan', 'plan')] : []),
+    link('Upgrade', 'upgrade'),
+    link('Edit values', 'values'),
+    link('Logs', 'logs'),
+    ...setup,
+    ...(chart.lastApplied ? [{ text: 'Roll back', run: () => lifecycle.rollBack() }] : []),
+    ...(addon.pending ? [] : [{ text: suspended ? 'Resume' : 'Suspend', run: () => lifecycle.setSuspended(!suspended) }]),
+    link('Remove', 'remove'),
+  ]
+}
+
+/** Approximate height of a menu item, in pixels. */
+const entryHeight = 44
+
+/** The menu renders only while open, because 500 rows would otherwise need 3,000 links. */
+export function RowActions({ addon }: { addon: Addon }) {
+  const [open, setOpen] = useState<'up' | 'down' | undefined>()
+  const lifecycle = useLifecycle(addon.name)
+  const box = useRef<HTMLDivElement>(null)
+  const button = useRef<HTMLButtonElement>(null)
+  const list = useId()
+  useEffect(() => {
+    if (!open) return
+    const closeIfOutside = (e: Event) => {
+      if (e.target instanceof Node && !box.current?.contains(e.target)) setOpen(undefined)
+    }
+    const escape = (e: KeyboardEvent) => {
+      if (e.key !== 'Escape') return
+      setOpen(undefined)
+      button.current?.focus()
+    }
+    document.addEventListener('pointerdown', closeIfOutside)
+    document.addEventListener('focusin', closeIfOutside)
+    document.addEventListener('keydown', escape)
+    return () => {
+      document.removeEventListener('pointerdown', closeIfOutside)
+      document.removeEventListener('focusin', closeIfOutside)
+      document.removeEventListener('keydown', escape)
+    }
+  }, [open])
+  const { name } = addon
+  const entries = entriesOf(addon, lifecycle)
+  // Open upwards if there is no room below.
+  const press = () => {
+    const at = button.current?.getBoundingClientRect()
+    const high = entries.length * entryHeight
+    setOpen(open ? undefined : at && at.bottom + high > window.innerHeight && at.top > high ? 'up' : 'down')
+  }
+  return (
+    <div className="cell-actions" ref={box}>
+      <button ref={button} type="button" className="button quiet small" aria-expanded={open !== undefined} aria-controls={open ? list : undefined} onClick={press}>
+        <span aria-hidden="true">Actions</span>
+        <span className="sr-only">Actions for {name}</span>
+        <Icon name="down" />
+      </button>
+      {open ? (
+        <ul id={list} className={open === 'up' ? 'menu up' : 'menu'}>
+          {entries.map((e) => (
+            <li key={e.text}>
+              {'to' in e ? (
+                <Link to={e.to}>{e.text}</Link>
+              ) : (
+                <button
+                  type="button"
+                  onClick={() => {
+                    setOpen(undefined)
+                    button.current?.focus()
+                    e.run()
+                  }}
+                >
+                  {e.text}
+                </button>
+              )}
+            </li>
+          ))}
+        </ul>
+      ) : null}
+      {lifecycle.dialog}
+    </div>
+  )
+}

@@ -1,0 +1,71 @@
+import { useCallback } from 'react'
+import type { BackupRun, Service } from '../../api/types'
+import { useAction } from '../../flow/action'
+import { backupProblem } from '../../flow/attention'
+import { serviceId } from '../../flow/binding'
+import { usePolled } from '../../flow/watch'
+import { useServices } from '../../services'
+import { Ago, Button, Card, Notice, Table, useNow } from '../../ui'
+import { sanitize } from '../../ui/text'
+import { ErrorNotice } from '../common'
+import { Loaded } from '../loaded'
+import { Facts } from './common'
+
+/** Shows the age of the last successful backup. */
+export function LastBackup({ service }: { service: Service }) {
+  const now = useNow(15_000)
+  const { backup } = service.status
+  if (!backup) return <span className="faint">{service.kind === 'postgres' && (service.spec.mode ?? 'managed') === 'managed' && !service.spec.backup ? 'Off' : '–'}</span>
+  return <span className={backupProblem(service) ? 'bad-text' : undefined}>{backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}</span>
+}
+
+const shownRuns = 10
+
+/** Shows a service's backup settings and its latest backups. */
+export function BackupsCard({ service }: { service: Service }) {
+  const { api, flash, isAdmin } = useServices()
+  const { run, error, disabledReason } = useAction()
+  const now = useNow(15_000)
+  const { kind, name, spec, status } = service
+  const list = usePolled(useCallback((signal: AbortSignal) => api.backups({ service: name }, signal), [api, name]))
+  const problem = backupProblem(service)
+  const first = status.backup?.firstRecoverableAt
+  const backUp = () => run(api.requestBackup(kind, name), () => flash({ kind: 'good', text: `A backup of ${serviceId(service)} was requested` }))
+  const columns = {
+    Started: (b: BackupRun) => <Ago at={b.startedAt} now={now} />,
+    State: (b: BackupRun) => <span className={b.phase === 'Failed' ? 'bad-text' : undefined}>{sanitize([b.phase, b.message].filter(Boolean).join(': '))}</span>,
+    Name: (b: BackupRun) => <span className="mono">{b.name}</span>,
+  }
+  const button = (
+    <Button small disabledReason={disabledReason} showReason={false} onClick={backUp}>
+      Back up now
+    </Button>
+  )
+  return (
+    <Card title="Backups" aside={isAdmin && status.phase !== 'Deleting' ? button : null}>
+      <div className="stack">
+        {error ? <ErrorNotice error={error} /> : null}
+        {problem ? (
+          <Notice kind="bad" title="Backups are failing">
+            <p>{sanitize(problem.message)}</p>
+          </Notice>
+        ) : null}
+        <Facts
+          facts={{
+            'Last good backup': <LastBackup service={service} />,
+            'Restorable from': first && new Date(first).toLocaleString(),
+            Destination: spec.backup?.destination,
+            Schedule: spec.backup?.schedule && `${spec.backup.schedule} (UTC)`,
+            Retention: spec.backup?.retention,
+          }}
+        />
+        <Loaded from={list}>
+          {({ archives }) => {
+            const runs = archives.find((a) => a.name === status.backup?.archive)?.status.backups ?? []
+            return runs.length > 0 ? <Table label="Latest backups" rows={runs.slice(0, shownRuns)} rowKey={(b) => b.name} columns={columns} /> : null
+          }}
+        </Loaded>
+      </div>
+    </Card>
+  )
+}

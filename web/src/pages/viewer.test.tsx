@@ -1,0 +1,50 @@
+import { screen } from '@testing-library/react'
+import { beforeEach, expect, it } from 'vitest'
+import type { Route } from '../router'
+import { fakeClock } from '../testing/clock'
+import { FakeServer, json, pending } from '../testing/fake-server'
+import { click, visit } from '../testing/visit'
+
+let server: FakeServer
+
+beforeEach(fakeClock)
+beforeEach(() => {
+  server = new FakeServer()
+  server.isViewer = true
+  server.updates.set('notes', { version: '2.0.0', latest: '2.0.0', state: 'Available' })
+  server.put('notes', { phase: 'Degraded', suspended: true, pending, plan: { valuesErrors: ['url: is required'] } })
+  const revision = (number: number) => ({ revision: number, chart: { version: '1.0.0' }, installedAt: '2026-01-02T00:00:00Z', ready: true })
+  const service = { kind: 'postgres', name: 'main', spec: {}, status: { phase: 'Ready', backup: { archive: 'main-1' } } }
+  server.always('GET /addon-charts/notes/history', () => json({ installs: [revision(2), revision(1)] }))
+  server.always('GET /services/postgres/main', () => json(service))
+  server.always('GET /services', () => json({ services: [service] }))
+  server.always('GET /capabilities', () => json({ capabilities: [] }))
+  server.always('GET /backups', () => json({ archives: [] }))
+})
+
+it.each<[Route, string, string[]]>([
+  [{ page: 'list' }, '2.0.0 available', ['Check for updates', 'notes']],
+  [{ page: 'addon', name: 'notes' }, 'Revisions', ['Addons', 'View plan']],
+  [{ page: 'plan', name: 'notes' }, '1 input needed to plan', ['notes']],
+  [{ page: 'values', name: 'notes' }, 'Admin access required', ['Addons']],
+  [{ page: 'services' }, 'None yet', ['postgres/main']],
+  [{ page: 'service', kind: 'postgres', name: 'main' }, 'None yet', ['Services']],
+])('shows a viewer no control that writes on %j', async (route, text, controls) => {
+  visit(server, route)
+  await screen.findByText(text)
+  const shown = [...screen.getByRole('main').querySelectorAll('a, button')].map((e) => e.textContent)
+  expect(shown.filter((name) => name !== 'Open console')).toEqual(controls)
+  expect(server.requests.filter((r) => r.method !== 'GET')).toEqual([])
+})
+
+it('pages through the audit log', async () => {
+  const entry = { time: new Date().toISOString(), subject: 's', client: 'c', user: 'ada', addon: 'notes', outcome: 'done' }
+  const newest = { entries: [{ ...entry, id: 2, verb: 'patchAddonChart', summary: 'changed: a.b' }], next: 2 }
+  server.always('GET /audit', ({ query }) => json(query.includes('before=2') ? { entries: [{ ...entry, id: 1, verb: 'createAddonChart' }] } : newest))
+  visit(server, { page: 'audit' })
+  await screen.findByRole('row', { name: /ada Change addon notes Done changed: a.b/ })
+  await click('Older')
+  await screen.findByText('Create addon')
+  await click('Newer')
+  await screen.findByText('Change addon')
+})
