@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
@@ -17,9 +16,7 @@ type extension struct {
 	name, description string
 	// chart is the chart to install. tenantChart, if set, is published for the template controller to pull.
 	chart, tenantChart string
-	// operator is the third-party operator whose CRD defines kind. The templates render objects of that kind.
-	operator string
-	kind     schema.GroupVersionKind
+	operator           operator
 	// teardown describes the effect of an uninstall on tenants.
 	teardown    string
 	deletesData bool
@@ -28,12 +25,12 @@ type extension struct {
 var catalog = []extension{
 	{
 		name: "argocd", description: "an Argo CD project per tenant", chart: "argocd",
-		operator: "Argo CD", kind: schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "AppProject"},
+		operator: argoCD,
 		teardown: "AppProjects with on-delete-purge are deleted. The others are kept, with their roles.",
 	},
 	{
-		name: "vault", description: "a Vault Enterprise namespace per tenant", chart: "vault-bootstrap", tenantChart: "vault-tenant",
-		operator: "vault-config-operator", kind: schema.GroupVersionKind{Group: "redhatcop.redhat.io", Version: "v1alpha1", Kind: "Namespace"},
+		name: "vault", description: "an OpenBao or Vault Enterprise namespace per tenant", chart: "vault-bootstrap", tenantChart: "vault-tenant",
+		operator:    vaultConfigOperator,
 		teardown:    "All tenants lose access to Vault. Their secrets are deleted unless the operator's Vault policy denies it.",
 		deletesData: true,
 	},

@@ -38,11 +38,8 @@ var groupFixes = map[string]string{
 }
 
 // prerequisitesOf derives the prerequisites from the rendered objects, so that they reflect the release's values.
-func prerequisitesOf(e extension, objects manifest.Set) (prerequisites, error) {
+func prerequisitesOf(objects manifest.Set) (prerequisites, error) {
 	needs := prerequisites{}
-	if !slices.ContainsFunc(objects, requestsCapability) {
-		needs[manifest.ID{APIVersion: e.kind.GroupVersion().String(), Kind: e.kind.Kind}] = "install " + e.operator
-	}
 	for _, o := range objects {
 		if err := needs.addObject(o); err != nil {
 			return nil, err
@@ -85,11 +82,14 @@ func (p prerequisites) addObject(o manifest.Object) error {
 
 // checkPrerequisites prints every missing prerequisite, and fails if there is one.
 func (r *release) checkPrerequisites(ctx context.Context, p *ui.Printer, objects manifest.Set) error {
-	needs, err := prerequisitesOf(r.extension, objects)
+	needs, err := prerequisitesOf(objects)
 	if err != nil {
 		return err
 	}
-	missing := 0
+	missing, err := r.operator.check(ctx, r.Kube, p, slices.ContainsFunc(objects, requestsCapability))
+	if err != nil {
+		return cmdutil.KubeError(err)
+	}
 	for _, id := range slices.SortedFunc(maps.Keys(needs), manifest.CompareIDs) {
 		what, fix := id.String(), needs[id]
 		switch err := lookup(ctx, r.Cluster, id); {
