@@ -99,7 +99,7 @@ func (s argoServer) checkRoles() {
 	const (
 		view  = "applications/get logs/get repositories/get "
 		edit  = view + "applications/create applications/update applications/sync "
-		owner = edit + "applications/delete applications/override exec/create repositories/create "
+		owner = edit + "applications/delete applications/override exec/create "
 	)
 	for _, tc := range []struct{ user, group, allowed string }{
 		{"member", "owners", owner},
@@ -109,7 +109,7 @@ func (s argoServer) checkRoles() {
 		{"ann", "other", view},
 		{"member", "cn=dev", ""},
 	} {
-		for action := range strings.FieldsSeq(owner + "clusters/create applicationsets/create") {
+		for action := range strings.FieldsSeq(owner + "repositories/create repositories/update clusters/create applicationsets/create") {
 			allowed := strings.Contains(tc.allowed, action)
 			for project, want := range map[string]bool{"argo-a": allowed, "argo-b": allowed && tc.group == "admins"} {
 				if got := s.canI(s.session(tc.user, tc.group), action, project); !strings.Contains(got, map[bool]string{true: `"yes"`, false: `"no"`}[want]) {
@@ -131,6 +131,11 @@ func TestArgoCD_RealServer(t *testing.T) {
 	s := startArgoServer(c)
 	c.eventually(`"yes"`, func() any { return s.canI(s.session("member", "owners"), "applications/get", "argo-a") })
 	s.checkRoles()
+
+	t.Log("owners can add a project-scoped repository, which bypasses source-repos, only if the chart allows it")
+	expect(t, c.zaeExtension("install argocd -y --set argocd.allowProjectRepositories=true"), "exit 0")
+	c.eventually(`"yes"`, func() any { return s.canI(s.session("member", "owners"), "repositories/create", "argo-a") })
+	expect(t, s.canI(s.session("member", "owners"), "repositories/create", "argo-b"), `"no"`)
 
 	t.Log("strict sync allows a token, which survives an apply")
 	c.eventually("cannot delete", func() any { return c.admin.Delete(t.Context(), argoProject("argo-a"), client.DryRunAll) })

@@ -25,6 +25,8 @@ argocd:
   server: https://kubernetes.default.svc
   # A tenant that can deploy to Argo CD's own namespace controls Argo CD.
   allowControlPlaneNamespace: false
+  # Let owners manage project-scoped repositories. Argo CD allows each of them as a source, whatever sourceRepos lists.
+  allowProjectRepositories: false
 
 scaffolding:
   # Which tenants get a project: Always, OnAnnotation or Never.

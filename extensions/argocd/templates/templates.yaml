@@ -32,7 +32,11 @@ spec:
       value:
         - name: owner
           members: owners
-          allow: ["applications, *", "repositories, *", "logs, get", "exec, create"]
+          allow:
+            - applications, *
+            - repositories, {{ if .Values.argocd.allowProjectRepositories }}*{{ else }}get{{ end }}
+            - logs, get
+            - exec, create
         - name: edit
           members: editors
           allow:

@@ -55,7 +55,7 @@ spec:
       name: acme-owner
       policies:
         - "p, proj:acme:acme-owner, applications, *, acme/*, allow"
-        - "p, proj:acme:acme-owner, repositories, *, acme/*, allow"
+        - "p, proj:acme:acme-owner, repositories, get, acme/*, allow"
         - "p, proj:acme:acme-owner, logs, get, acme/*, allow"
         - "p, proj:acme:acme-owner, exec, create, acme/*, allow"
     - groups:

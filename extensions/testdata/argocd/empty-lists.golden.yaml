@@ -51,7 +51,7 @@ spec:
       name: "123-owner"
       policies:
         - "p, proj:123:123-owner, applications, *, 123/*, allow"
-        - "p, proj:123:123-owner, repositories, *, 123/*, allow"
+        - "p, proj:123:123-owner, repositories, get, 123/*, allow"
         - "p, proj:123:123-owner, logs, get, 123/*, allow"
         - "p, proj:123:123-owner, exec, create, 123/*, allow"
     - groups:
