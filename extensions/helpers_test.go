@@ -73,14 +73,16 @@ func toJSON(tb testing.TB, v any) string {
 	return string(data)
 }
 
-// program returns the path of a program, or skips the test.
+// program returns the path of a program in $ZAE_TEST_PROGRAMS or PATH, or skips the test.
 func program(tb testing.TB, name string) string {
 	tb.Helper()
-	path, err := exec.LookPath(name)
-	if err != nil {
-		tb.Skipf("needs %s in PATH", name)
+	for _, file := range []string{filepath.Join(os.Getenv("ZAE_TEST_PROGRAMS"), name), name} {
+		if path, err := exec.LookPath(file); err == nil {
+			return path
+		}
 	}
-	return path
+	tb.Skipf("needs %s in ZAE_TEST_PROGRAMS or PATH", name)
+	return ""
 }
 
 // helmTemplate renders the chart in dir with YAML values. Each document ends with a separator.

@@ -1,17 +1,18 @@
 package extensions_test
 
 import (
-	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	corev1 "k8s.io/api/core/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
+	"sigs.k8s.io/yaml"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/testutil/upstreamtest"
@@ -35,16 +36,25 @@ type vaultCluster struct {
 	useHelm bool // instead of zae extension
 }
 
+// valuesFlags returns the flags that set vaultValues, and then values.
+func (c vaultCluster) valuesFlags(values string) (flags string) {
+	c.Helper()
+	for _, text := range []string{vaultValues, values} {
+		file := filepath.Join(c.TempDir(), "values.yaml")
+		check(c, os.WriteFile(file, []byte(text), 0o600))
+		flags += " -f " + file
+	}
+	return flags
+}
+
 func (c vaultCluster) install(values string) {
 	c.Helper()
-	file := filepath.Join(c.TempDir(), "values.yaml")
-	check(c, os.WriteFile(file, []byte(vaultValues+values), 0o600))
 	upstreamtest.InstallCRDs(c, c.config, "vault-config-operator")
 	c.apply(readFile(c, vaultFixture))
 	if c.useHelm {
-		c.helm("install", vaultRelease, "./vault-bootstrap", "-f", file)
+		c.helm(strings.Fields("install zae-vault ./vault-bootstrap" + c.valuesFlags(values))...)
 	} else {
-		expect(c, c.zaeExtension("install vault --yes -f "+file), "exit 0")
+		expect(c, c.zaeExtension("install vault --yes"+c.valuesFlags(values)), "exit 0")
 	}
 	c.await("zae-vault-shop", "Ready")
 	c.await("zae-vault-bank", "Ready")
@@ -62,6 +72,15 @@ func (c vaultCluster) uninstall() {
 		c.awaitObject("not found", vaultRef(templates.GroupVersion.String(), "Template", home, vaultRelease+suffix))
 	}
 	check(c, c.admin.DeleteAllOf(c.Context(), vaultRef("tenancy.zaentrum.io/v1alpha1", "Tenant", "", "")))
+}
+
+// deleteData deletes the Namespace and SecretEngineMount objects that an uninstall has left.
+func (c vaultCluster) deleteData() {
+	c.Helper()
+	for _, u := range append(c.objects("Namespace"), c.objects("SecretEngineMount")...) {
+		check(c, c.admin.Delete(c.Context(), &u))
+		check(c, client.IgnoreNotFound(c.admin.Patch(c.Context(), &u, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"finalizers": null}}`)))))
+	}
 }
 
 func vaultRef(apiVersion, kind, namespace, name string) *unstructured.Unstructured {
@@ -93,7 +112,10 @@ func TestVault_Lifecycle(t *testing.T) {
 	c := vaultCluster{newCluster(t), true}
 	patch := func(text string) client.Patch { return client.RawPatch(types.MergePatchType, []byte(text)) }
 	// All optional fields are set, so that the CRDs validate them.
-	c.install(`tenantValues: {sso: {issuer: "https://id.invalid"}, eso: {caCert: pem}, kubernetes: {caCert: pem, tokenReviewer: r, audience: vault}}`)
+	c.install(`vault: {caCert: "-----BEGIN CERTIFICATE-----"}
+tenantValues:
+  sso: {issuer: "https://id.invalid", caCert: "-----BEGIN CERTIFICATE-----"}
+  kubernetes: {caCert: pem, tokenReviewer: r, audience: vault}`)
 
 	t.Log("without the External Secrets CRDs, only the .eso child fails")
 	c.await("zae-vault-bank.eso", "Failed")
@@ -143,86 +165,43 @@ func TestVault_Lifecycle(t *testing.T) {
 	}
 }
 
-func TestVault_RealServer(t *testing.T) {
-	program(t, "vault")
-	c, provider := vaultCluster{cluster: newCluster(t)}, newVaultFakeProvider(t)
-	c.apply(readFile(t, "../deploy/crds/services/services.zaentrum.io_capabilityrequests.yaml"))
-	c.install(fmt.Sprintf(`eso: {enabled: false}
-tenantValues: {sso: {issuer: %q}, kubernetes: {host: %q, caCert: %q, tokenReviewer: reviewer}}`,
-		provider.url, strings.TrimSuffix(c.config.Host, "/"), c.config.CAData))
-	c.apply(vaultAccount(vaultRelease, "reviewer", "") + `---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: vault-reviewer},
-  roleRef: {kind: ClusterRole, name: "system:auth-delegator"}, subjects: [{kind: ServiceAccount, namespace: zae-vault, name: reviewer}]}`)
-	o := &vaultFakeOperator{vaultCluster: c, servers: map[string]vaultClient{}}
-	o.sync()
-	const own, shared = "kv/data/shop-prod/web/db", "kv/data/shop/bank/api/orders"
-
-	t.Log("a workload reaches only its own path")
-	web := o.workload("shop-prod", "web", "VAULT_")
-	web.only("PUT "+own, "PUT kv/data/shop-prod/web2/db", "PUT sys/policy/mine")
-	web.only("GET "+own, "GET kv/data/shop-prod/plain/db", "PUT kv/destroy/shop-prod/web/db")
-	web.only("LIST kv/metadata/shop-prod/web/", "LIST kv/metadata/shop-prod/", "DELETE kv/metadata/shop-prod/web/db")
-	o.servers["bank"].as(vaultRootToken).only("PUT kv/data/bank-prod/web/database")
-	o.workload("bank-prod", "web", "VAULT_").only("GET kv/data/bank-prod/web/database", "PUT kv/data/bank-prod/web/database")
-	loginAs := func(namespace, name string) error {
-		_, err := web.login("kubernetes/shop", "shop.shop-prod.web", o.token(namespace, name))
-		return err
-	}
-	check(t, loginAs("shop-prod", "web"))
-	expect(t, loginAs("bank-prod", "web"), "namespace not authorized")
-	expect(t, loginAs("shop-prod", "plain"), "name not authorized")
-
-	t.Log("sharing needs both sides")
-	sender, recipient := o.workload("shop-prod", "web", "VAULT_SHARED_"), o.workload("bank-prod", "web", "VAULT_SHARED_")
-	sender.only("PUT "+shared, "PUT kv/data/shop/other/x", "GET kv/data/bank/shop/x")
-	recipient.only("GET "+shared, "PUT "+shared, "GET kv/data/shop/other/x")
-	_, err := recipient.login("kubernetes/bank", "bank.bank-prod.web.shared", o.token("bank-prod", "batch"))
-	expect(t, err, "name not authorized")
-
-	t.Log("SSO roles match members literally")
-	owner, err := provider.login(web, "owners-groups", "bob@example.org", "shop-admins")
+func TestVault_OldCRDs(t *testing.T) {
+	c := vaultCluster{newCluster(t), true}
+	upstreamtest.InstallCRDs(t, c.config, "vault-config-operator")
+	defer upstreamtest.InstallCRDs(t, c.config, "vault-config-operator")
+	old := upstreamtest.Schemaless(schema.FromAPIVersionAndKind(vaultAPI, "SecretEngineMount"))
+	old.Spec.Versions[0].Schema = &apiextensionsv1.CustomResourceValidation{}
+	check(t, yaml.Unmarshal([]byte(`openAPIV3Schema: {type: object, properties: {spec: {type: object, x-kubernetes-preserve-unknown-fields: true,
+  properties: {authentication: {type: object, properties: {
+    path: {type: string}, role: {type: string}, serviceAccount: {type: object, properties: {name: {type: string}}}}}}}}}`), old.Spec.Versions[0].Schema))
+	_, err := envtest.InstallCRDs(c.config, envtest.CRDInstallOptions{CRDs: []*apiextensionsv1.CustomResourceDefinition{old}})
 	check(t, err)
-	owner.only("DELETE kv/metadata/old", "PUT sys/policy/mine")
-	viewer, err := provider.login(web, "viewers-users", "ada@example.org", "staff")
-	check(t, err)
-	viewer.only("GET "+own, "PUT "+own)
-	for _, role := range []string{"owners-groups", "viewers-groups", "viewers-users"} {
-		_, err = provider.login(web, role, "eve@example.org", "ab")
-		expect(t, err, "does not match")
-	}
 
-	t.Log("the operator cannot delete data")
-	o.servers["shop"].only("GET sys/mounts/kv/tune", "DELETE sys/mounts/kv", "GET "+own)
-	expect(t, o.servers["shop"].must(http.MethodPut, "sys/capabilities-self", map[string]any{"path": "sys/namespaces/shop"}), "capabilities:[create read update]")
+	t.Log("zae names the field and the version, and installs nothing")
+	expect(t, c.zaeExtension("install vault --yes"+c.valuesFlags("{}")),
+		"missing field spec.authentication.targetNamespace of SecretEngineMount: apply the CRDs of vault-config-operator v1.0.3 or later", "exit 1")
+	expect(t, c.zaeExtension("list"), "vault - not-installed")
 
-	t.Log("deleting the last namespace removes the grants and keeps the secrets")
-	var namespace corev1.Namespace
-	check(t, c.admin.Delete(t.Context(), vaultRef("v1", "Namespace", "", "shop-prod")))
-	c.await("zae-vault-shop", "not found")
-	o.sync()
-	web.denied("GET " + own)
-	sender.denied("PUT " + shared)
-	recipient.only("GET " + shared)
-	check(t, c.admin.Get(t.Context(), client.ObjectKey{Name: "shop-prod"}, &namespace))
-	namespace.Spec.Finalizers = nil // the test cluster has no namespace controller
-	check(t, c.admin.SubResource("finalize").Update(t.Context(), &namespace))
-	c.awaitObject("not found", vaultRef("v1", "Namespace", "", "shop-prod"))
-	c.apply(readFile(t, vaultFixture))
-	c.await("zae-vault-shop", "Ready")
-	o.sync()
-	web = o.workload("shop-prod", "web", "VAULT_")
-	expect(t, web.must(http.MethodGet, own, nil), vaultSecret)
-
-	t.Log("so does an uninstall that orphans the data")
-	expect(t, c.zaeExtension("install vault --yes --set dataDeletionPolicy=Orphan --set capabilities.request=true"), "vault policy write", "exit 0")
-	request := vaultRef("services.zaentrum.io/v1alpha1", "CapabilityRequest", "", vaultRelease)
-	c.awaitObject("[vault-config-operator]", request)
-	for _, u := range append(c.objects("Namespace"), c.objects("SecretEngineMount")...) {
-		c.awaitObject("deletion-policy:Orphan", &u)
-	}
+	t.Log("after helm install, the instance names the field, and recovers with the new CRDs")
+	c.helm(strings.Fields("install zae-vault ./vault-bootstrap" + c.valuesFlags("{}"))...)
+	c.await(vaultRelease, "spec.authentication.targetNamespace")
+	upstreamtest.InstallCRDs(t, c.config, "vault-config-operator")
+	c.await(vaultRelease, "Ready")
 	c.uninstall()
-	c.awaitObject("not found", request)
-	o.sync()
-	web.denied("GET " + own)
-	expect(t, web.as(vaultRootToken).must(http.MethodGet, own, nil), vaultSecret)
+}
+
+func TestVault_WarnsWithoutDriftDetection(t *testing.T) {
+	c := vaultCluster{cluster: newCluster(t)}
+	upstreamtest.InstallCRDs(t, c.config, "vault-config-operator")
+	for value, want := range map[string]bool{"false": true, "true": false} {
+		c.apply(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: operator, labels: {app.kubernetes.io/name: vault-config-operator}},
+  spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}},
+    spec: {containers: [{name: manager, image: example, env: [{name: ENABLE_DRIFT_DETECTION, value: "` + value + `"}]}]}}}}`)
+		out := c.zaeExtension("install vault --dry-run" + c.valuesFlags("{}"))
+		expect(t, out, "exit 0")
+		if got := strings.Contains(out, "warning: Deployment zaentrum/operator does not set ENABLE_DRIFT_DETECTION=true"); got != want {
+			t.Errorf("ENABLE_DRIFT_DETECTION=%s: warning = %t, want %t in:\n%s", value, got, want, out)
+		}
+	}
+	check(t, c.admin.Delete(t.Context(), vaultRef("apps/v1", "Deployment", home, "operator")))
 }

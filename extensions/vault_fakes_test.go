@@ -7,6 +7,7 @@ import (
 	"crypto/rsa"
 	"crypto/sha256"
 	"encoding/base64"
+	"encoding/pem"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -17,14 +18,11 @@ import (
 	"testing"
 	"time"
 
-	authenticationv1 "k8s.io/api/authentication/v1"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // vaultFakeOperator replaces vault-config-operator. It writes the cluster's objects to Vault under the shipped policy.
-// Only Vault Enterprise has namespaces, so it starts one dev server for each.
+// The free edition of Vault has no namespaces, so it starts one dev server for each.
 type vaultFakeOperator struct {
 	vaultCluster
 	servers map[string]vaultClient
@@ -39,16 +37,19 @@ var vaultParameters = map[string]string{
 	"kubernetesHost": "kubernetes_host", "kubernetesCACert": "kubernetes_ca_cert", "disableLocalCAJWT": "disable_local_ca_jwt",
 	"targetServiceAccounts": "bound_service_account_names", "targetNamespaces.targetNamespaces": "bound_service_account_namespaces",
 	"policies": "token_policies", "tokenPolicies": "token_policies", "tokenTTL": "token_ttl", "tokenMaxTTL": "token_max_ttl",
-	"OIDCDiscoveryURL": "oidc_discovery_url", "OIDCScopes": "oidc_scopes", "allowedRedirectURIs": "allowed_redirect_uris",
+	"OIDCDiscoveryURL": "oidc_discovery_url", "OIDCDiscoveryCAPEM": "oidc_discovery_ca_pem",
+	"OIDCScopes": "oidc_scopes", "allowedRedirectURIs": "allowed_redirect_uris",
 	"roleType": "role_type", "userClaim": "user_claim", "boundClaims": "bound_claims", "boundClaimsType": "bound_claims_type",
 }
+
+func (o *vaultFakeOperator) in(namespace string) vaultClient { return o.servers[namespace] }
 
 // sync writes new objects and deletes removed ones. It does not update.
 func (o *vaultFakeOperator) sync() {
 	o.Helper()
 	for _, u := range o.objects("Namespace") {
 		if _, ok := o.servers[u.GetName()]; !ok {
-			root := startVault(o.cluster)
+			root := startVault(o.cluster, "vault")
 			policy := strings.ReplaceAll(readFile(o, "vault-bootstrap/files/operator-policy.hcl"), `"+/`, `"`)
 			root.must(http.MethodPut, "sys/policy/operator", map[string]any{"policy": policy})
 			token := root.must(http.MethodPut, "auth/token/create", map[string]any{"policies": []string{"operator"}})
@@ -107,28 +108,10 @@ func (o *vaultFakeOperator) request(u unstructured.Unstructured) (vaultLocation,
 	return at, body
 }
 
-func (o *vaultFakeOperator) token(namespace, name string) string {
-	o.Helper()
-	var request authenticationv1.TokenRequest
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	check(o, o.admin.SubResource("token").Create(o.Context(), account, &request))
-	return request.Status.Token
-}
-
-// workload logs in as a ServiceAccount, with the namespace and role under a key prefix of its ConfigMap.
-func (o *vaultFakeOperator) workload(namespace, name, prefix string) vaultClient {
-	o.Helper()
-	config := o.awaitObject(prefix, vaultRef("v1", "ConfigMap", namespace, "vault-config-"+name))
-	get := func(key string) string { return fmt.Sprint(vaultField(config, "data."+key)) }
-	v, err := o.servers[get(prefix+"NAMESPACE")].login(get("VAULT_AUTH_PATH"), get(prefix+"ROLE"), o.token(namespace, name))
-	check(o, err)
-	return v
-}
-
 // vaultFakeProvider is an OpenID provider whose authorization code is the ID token itself.
 type vaultFakeProvider struct {
-	url string
-	key *rsa.PrivateKey
+	url, caCert string
+	key         *rsa.PrivateKey
 }
 
 func newVaultFakeProvider(t *testing.T) vaultFakeProvider {
@@ -136,14 +119,15 @@ func newVaultFakeProvider(t *testing.T) vaultFakeProvider {
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	check(t, err)
 	// One document serves as the discovery, key set and token response.
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		_, _ = fmt.Fprintf(w, `{"issuer": %[1]q, "authorization_endpoint": %[1]q, "token_endpoint": %[1]q, "jwks_uri": %[1]q,
 			"keys": [{"kty": "RSA", "e": "AQAB", "n": %[2]q}], "access_token": "unused", "id_token": %[3]q}`,
-			"http://"+r.Host, base64.RawURLEncoding.EncodeToString(key.N.Bytes()), r.FormValue("code"))
+			"https://"+r.Host, base64.RawURLEncoding.EncodeToString(key.N.Bytes()), r.FormValue("code"))
 	}))
 	t.Cleanup(server.Close)
-	return vaultFakeProvider{server.URL, key}
+	caCert := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	return vaultFakeProvider{server.URL, string(caCert), key}
 }
 
 func (p vaultFakeProvider) login(v vaultClient, role, email, group string) (vaultClient, error) {

@@ -1,13 +1,17 @@
 package extensions_test
 
 import (
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -17,24 +21,34 @@ const (
 	vaultSecret    = "example-value"
 )
 
-// vaultClient sends requests to a Vault dev server with one token.
+// vaultClient sends requests to a dev server with one token.
 type vaultClient struct {
-	tb         testing.TB
-	url, token string
+	tb                    testing.TB
+	http                  *http.Client
+	url, token, namespace string
+	caCert                string
 }
 
-// startVault runs a dev server on loopback until the test ends.
-func startVault(c *cluster) vaultClient {
+// startVault runs a dev server of vault or bao on loopback, with a private CA, until the test ends.
+func startVault(c *cluster, name string) vaultClient {
 	listener, err := new(net.ListenConfig).Listen(c.Context(), "tcp", "127.0.0.1:0")
 	check(c, err)
-	address := listener.Addr().String()
+	address, dir := listener.Addr().String(), c.TempDir()
 	check(c, listener.Close())
-	cmd := exec.CommandContext(c.Context(), program(c, "vault"), "server", "-dev", "-dev-no-store-token",
+	cmd := exec.CommandContext(c.Context(), program(c, name), "server", "-dev-tls", "-dev-tls-cert-dir="+dir, "-dev-no-store-token",
 		"-dev-root-token-id="+vaultRootToken, "-dev-listen-address="+address)
-	cmd.Env = []string{"HOME=" + c.TempDir()}
+	cmd.Env = []string{"HOME=" + dir}
 	check(c, cmd.Start())
 	c.Cleanup(func() { _ = cmd.Wait() }) // the context kills it
-	v := vaultClient{c.TB, "http://" + address, vaultRootToken}
+	v := vaultClient{tb: c.TB, url: "https://" + address, token: vaultRootToken}
+	c.eventually("END CERTIFICATE", func() any {
+		data, err := os.ReadFile(filepath.Join(dir, "vault-ca.pem"))
+		v.caCert = string(data)
+		return fmt.Sprint(v.caCert, err)
+	})
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM([]byte(v.caCert))
+	v.http = &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}}}
 	v.awaitMount(c, "secret")
 	return v
 }
@@ -44,13 +58,22 @@ func (v vaultClient) awaitMount(c *cluster, name string) {
 	c.eventually("max_versions", func() any { return fmt.Sprint(v.as(vaultRootToken).do(http.MethodGet, name+"/config", nil)) })
 }
 
-func (v vaultClient) as(token any) vaultClient { return vaultClient{v.tb, v.url, fmt.Sprint(token)} }
+func (v vaultClient) as(token any) vaultClient {
+	v.token = fmt.Sprint(token)
+	return v
+}
+
+func (v vaultClient) in(namespace string) vaultClient {
+	v.namespace = namespace
+	return v
+}
 
 func (v vaultClient) do(method, path string, body map[string]any) (map[string]any, error) {
 	request, err := http.NewRequestWithContext(v.tb.Context(), method, v.url+"/v1/"+path, strings.NewReader(toJSON(v.tb, body)))
 	check(v.tb, err)
 	request.Header.Set("X-Vault-Token", v.token)
-	response, err := http.DefaultClient.Do(request)
+	request.Header.Set("X-Vault-Namespace", v.namespace)
+	response, err := v.http.Do(request)
 	if err != nil {
 		return nil, err
 	}

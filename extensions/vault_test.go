@@ -1,7 +1,11 @@
 package extensions_test
 
 import (
+	"crypto/sha256"
+	"encoding/base64"
 	"fmt"
+	"io/fs"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -69,6 +73,7 @@ func TestVault_InstallGuards(t *testing.T) {
 		strings.Replace(vaultValues, "{registry", "{version: 9.0.0, registry", 1): "tenantChart.version must be",
 		vaultValues + "tenantValues: {ssoo: {}}":                                  "tenantValues.ssoo is unknown",
 		vaultValues + "tenantValues: {sso: {url: x}}":                             "url",
+		strings.Replace(vaultValues, "{address", "{caCert: ca.pem, address", 1):   "caCert",
 		vaultValues + "dataDeletionPolicy: orphan":                                "dataDeletionPolicy",
 	}
 	for key := range strings.FieldsSeq("component tenant knownTenants accessControl serviceAccounts deployments bootstrap") {
@@ -80,6 +85,44 @@ func TestVault_InstallGuards(t *testing.T) {
 	}
 	_, err := helmTemplate(t, "vault-tenant", "bootstrap: {version: 9.0.0}")
 	expect(t, err, "but the bootstrap chart has 9.0.0")
+}
+
+// The template controller caches a chart by its version, so a published version must never change.
+func TestVault_ChangedTenantChartHasNewVersion(t *testing.T) {
+	const file = "testdata/vault-tenant.sum"
+	hash := sha256.New()
+	check(t, filepath.WalkDir("vault-tenant", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			hash.Write([]byte(readFile(t, path)))
+		}
+		return err
+	}))
+	_, version, _ := strings.Cut(readFile(t, "vault-tenant/Chart.yaml"), "\nversion: ")
+	if want := fmt.Sprintf("%s %x\n", strings.TrimSpace(version), hash.Sum(nil)); readFile(t, file) != want {
+		t.Errorf("the tenant chart has changed: unless its version is unreleased, raise that of both Vault charts; then write this to %s:\n%s", file, want)
+	}
+}
+
+func TestVault_OptionalValues(t *testing.T) {
+	const ca = "-----BEGIN CERTIFICATE-----"
+	withCA := strings.Replace(vaultValues, "{address", "{caCert: '"+ca+"', address", 1)
+	renderer := newRenderer(t)
+	for values, want := range map[string][]string{
+		withCA: {`"caBundle":"` + base64.StdEncoding.EncodeToString([]byte(ca)), `"VAULT_CACERT_BYTES":"` + ca, `"tlsSecret":{"name":"zae-vault-ca"}`},
+		withCA + "tenantValues: {eso: {caCert: own}}": {`"caBundle":"b3du"`},
+		vaultValues + "tokenReviewer: {create: true}": {`"tokenReviewerServiceAccount":{"name":"zae-vault-token-reviewer"}`, "system:auth-delegator"},
+		vaultValues + "tokenReviewer: {create: true}\ntenantValues: {kubernetes: {tokenReviewer: own}}": {
+			`"tokenReviewerServiceAccount":{"name":"own"}`, `{"kind":"ServiceAccount","name":"own","namespace":"zae-vault"}`,
+		},
+		// The values of a release of version 0.1.0, as helm upgrade --reuse-values passes them.
+		strings.Replace(vaultValues, "{registry", "{version: 0.1.0, registry", 1) + "tokenReviewer: null": {`"name":"vault-tenant","url":"oci://registry.invalid/charts","version":"0.2.0"`},
+	} {
+		bootstrap, err := helmTemplate(t, "vault-bootstrap", values)
+		check(t, err)
+		input := bootstrap + vaultTenant("shop") + vaultNamespace("prod", "shop") +
+			vaultAccount("prod", "default", "@access: read") + vaultDeployment("prod", "site", "@secrets: db=db", "")
+		expect(t, bootstrap+toJSON(t, vaultRender(t, renderer, input)), want...)
+	}
 }
 
 func TestVault_RequestsCapabilities(t *testing.T) {

@@ -1,4 +1,4 @@
 apiVersion: v2
 name: vault-bootstrap
-description: A Vault Enterprise namespace for each tenant, configured through vault-config-operator
-version: 0.1.0
+description: An OpenBao or Vault Enterprise namespace for each tenant, configured through vault-config-operator
+version: 0.2.0

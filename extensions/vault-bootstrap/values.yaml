@@ -1,6 +1,8 @@
 vault:
-  # Required. The URL at which the operators and workloads reach Vault.
+  # Required. The URL at which the operators and workloads reach OpenBao or Vault.
   address: ""
+  # Its CA in PEM format, if it is private.
+  caCert: ""
   # The Kubernetes auth mount and role in Vault's root namespace that vault-config-operator logs in with.
   authPath: kubernetes
   role: zae-vault
@@ -13,12 +15,16 @@ tenantChart:
   # Required. The repository that holds the tenant chart, such as oci://registry.example.org/charts.
   registry: ""
   name: vault-tenant
-  # Must equal this chart's version.
-  version: 0.1.0
+  # Leave empty: the tenant chart always has this chart's version.
+  version: ""
   releaseName: vault
 
 # Settings for every tenant: kubernetes, sso, eso and tokenTTL. See zae extension values vault --tenant.
 tenantValues: {}
+
+tokenReviewer:
+  # Create a ServiceAccount with which Vault verifies tokens. Needed if Vault runs outside the cluster.
+  create: false
 
 # Holds the vault-config-operator objects and their ServiceAccount. Write access to it is admin access to Vault.
 configNamespace:

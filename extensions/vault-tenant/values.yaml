@@ -5,7 +5,7 @@ kubernetes:
   host: https://kubernetes.default.svc:443
   # The API server's CA in PEM format, if Vault runs outside the cluster.
   caCert: ""
-  # A ServiceAccount in the config namespace that can create TokenReviews, if Vault runs outside the cluster.
+  # A ServiceAccount in the config namespace that can create TokenReviews. The bootstrap chart's tokenReviewer.create sets it.
   tokenReviewer: ""
   # The audience that tokens must have. Empty accepts the default token of a pod.
   audience: ""
@@ -13,6 +13,8 @@ kubernetes:
 # OpenID Connect login for the members of a Tenant. Setting issuer enables it.
 sso:
   issuer: ""
+  # The issuer's CA in PEM format, if it is private.
+  caCert: ""
   # A Secret in the config namespace with the keys client_id and client_secret.
   credentialsSecret: vault-oidc
   userClaim: email
@@ -23,7 +25,7 @@ sso:
 
 eso:
   refreshInterval: 1h0m0s
-  # Vault's CA in PEM format, if it is private.
+  # Vault's CA in PEM format. Defaults to the bootstrap chart's vault.caCert.
   caCert: ""
 
 # The lifetime of a Vault token, in seconds.
@@ -37,8 +39,9 @@ accessControl: "{}"
 serviceAccounts: []
 deployments: []
 bootstrap:
-  version: 0.1.0
-  address: https://vault.example.org
+  version: 0.2.0
+  connection: {address: "https://vault.example.org"}
+  caCert: ""
   annotationPrefix: vault.stakater.com
   configNamespace: zae-vault
   sharedNamespace: shared

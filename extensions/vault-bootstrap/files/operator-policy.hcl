@@ -1,7 +1,8 @@
 # The policy of vault-config-operator, for Vault's root namespace. A leading + matches any child namespace.
 
 # Namespaces and secrets engines hold data, so they have no delete capability. Attach no other policy that adds it.
-path "sys/namespaces/*" { capabilities = ["create", "read", "update"] }
+# sys/namespaces/* would also allow locking and sealing a namespace.
+path "sys/namespaces/+" { capabilities = ["create", "read", "update"] }
 path "+/sys/mounts" { capabilities = ["read"] }
 path "+/sys/mounts/kv" { capabilities = ["create", "read", "update"] }
 path "+/sys/mounts/kv/tune" { capabilities = ["read", "update"] }

@@ -1,7 +1,11 @@
 {{/* The settings that the parent and the tenant chart share. */}}
 {{- define "vault.settings" -}}
 version: {{ .Chart.Version | quote }}
-address: {{ .Values.vault.address | required "vault.address is required" | trimSuffix "/" | quote }}
+connection:
+  address: {{ .Values.vault.address | required "vault.address is required" | trimSuffix "/" | quote }}
+  {{- if .Values.vault.caCert }}
+  tLSConfig: {tlsSecret: {name: zae-vault-ca}}
+  {{- end }}
 annotationPrefix: {{ .Values.annotationPrefix | quote }}
 configNamespace: {{ .Values.configNamespace.name | quote }}
 sharedNamespace: {{ .Values.vault.sharedNamespace | quote }}
@@ -9,6 +13,13 @@ authentication:
   path: {{ .Values.vault.authPath | quote }}
   role: {{ .Values.vault.role | quote }}
   serviceAccount: {name: zae-vault}
+{{- end }}
+
+{{/* The name of the token reviewer that this chart creates, if any. */}}
+{{- define "vault.tokenReviewer" }}
+{{- if (.Values.tokenReviewer | default dict).create }}
+{{-   dig "kubernetes" "tokenReviewer" "" .Values.tenantValues | default "zae-vault-token-reviewer" }}
+{{- end }}
 {{- end }}
 
 {{/* Teardown continues after helm uninstall or an Argo CD prune, and needs the objects with these annotations. */}}

@@ -1,3 +1,7 @@
+{{- $tenantValues := deepCopy .Values.tenantValues }}
+{{- with include "vault.tokenReviewer" . }}
+{{-   $tenantValues = mergeOverwrite $tenantValues (dict "kubernetes" (dict "tokenReviewer" .)) }}
+{{- end }}
 {{- /* Each slice has its own Template, so that missing External Secrets CRDs cannot fail the core slice. */}}
 {{- range $slice := list "core" "eso" }}
 ---
@@ -18,7 +22,8 @@ spec:
         component: {{ $slice }}
         bootstrap:
           {{- include "vault.settings" $ | nindent 10 }}
-        {{- with $.Values.tenantValues }}
+          caCert: {{ $.Values.vault.caCert | default "" | quote }}
+        {{- with $tenantValues }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
   outputs:
@@ -40,7 +45,7 @@ spec:
       repository:
         url: {{ $.Values.tenantChart.registry | required "tenantChart.registry is required; publish the tenant chart with zae extension push" | quote }}
         name: {{ $.Values.tenantChart.name | quote }}
-        version: {{ $.Values.tenantChart.version | quote }}
+        version: {{ $.Chart.Version | quote }}
     releaseName: {{ $.Values.tenantChart.releaseName | quote }}
     version: v4
     valuesTemplate: |

@@ -23,3 +23,14 @@ metadata:
 data:
   policy.hcl: |
     {{- .Files.Get "files/operator-policy.hcl" | trim | nindent 4 }}
+{{- with .Values.vault.caCert }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: zae-vault-ca
+  namespace: {{ $.Values.configNamespace.name | quote }}
+  {{- include "vault.keep" $ | nindent 2 }}
+data:
+  ca.crt: {{ b64enc . | quote }}
+{{- end }}

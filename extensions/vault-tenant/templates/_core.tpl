@@ -30,7 +30,10 @@ metadata:
   name: vault-config-{{ .name }}
   namespace: {{ quote .namespace }}
 data:
-  VAULT_ADDR: {{ quote $values.bootstrap.address }}
+  VAULT_ADDR: {{ quote $values.bootstrap.connection.address }}
+  {{- with $values.bootstrap.caCert }}
+  VAULT_CACERT_BYTES: {{ quote . }}
+  {{- end }}
   VAULT_NAMESPACE: {{ quote $tenant }}
   VAULT_AUTH_PATH: kubernetes/{{ $tenant }}
   VAULT_ROLE: {{ quote .role }}

@@ -43,11 +43,11 @@ metadata:
 spec:
   provider:
     vault:
-      server: {{ quote $values.bootstrap.address }}
+      server: {{ quote $values.bootstrap.connection.address }}
       namespace: {{ empty .suffix | ternary $values.tenant $values.bootstrap.sharedNamespace | quote }}
       path: kv
       version: v2
-      {{- with $values.eso.caCert }}
+      {{- with $values.eso.caCert | default $values.bootstrap.caCert }}
       caBundle: {{ b64enc . | quote }}
       {{- end }}
       auth:

@@ -8,8 +8,7 @@ metadata:
   name: {{ index . 2 | quote }}
   namespace: {{ quote $bootstrap.configNamespace }}
 spec:
-  connection:
-    address: {{ quote $bootstrap.address }}
+  connection: {{ toJson $bootstrap.connection }}
   authentication: {{ merge (dict "targetNamespace" (index . 1)) $bootstrap.authentication | toJson }}
 {{- end }}
 
