@@ -5,6 +5,8 @@ metadata:
   name: zae-templates-example
   labels:
     templates.zaentrum.io/aggregate-to-controller: "true"
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1" # Argo CD creates it first and deletes it last
 rules:
   - apiGroups: [""]
     resources: [namespaces]

@@ -1,6 +1,31 @@
 package e2e
 
-import "testing"
+import (
+	"testing"
+
+	"zaentrum.io/zae/testbed/stack"
+)
+
+// extension runs zae extension as cluster-admin, without a prompt.
+func (h *harness) extension(args ...string) stack.Result {
+	h.Helper()
+	return h.zae(0, append([]string{"extension"}, append(args, "--yes", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace)...)...)
+}
+
+// uninstallArgoExtension also deletes the kept cluster-wide objects, so that another test can install it.
+func (h *harness) uninstallArgoExtension() {
+	h.Helper()
+	h.extension("uninstall", "argocd")
+	h.kubectl("delete", "clusterrole,clusterrolebinding", "zae-argocd-read")
+}
+
+// uninstallVaultExtension is like uninstallArgoExtension.
+func (h *harness) uninstallVaultExtension() stack.Result {
+	h.Helper()
+	result := h.extension("uninstall", "vault")
+	h.kubectl("delete", "clusterrole,clusterrolebinding", "zae-vault")
+	return result
+}
 
 // The operator charts are stand-ins, and no Vault runs. The extensions package tests against a real one.
 func TestVaultExtension_RequestsItsOperators(t *testing.T) {
@@ -16,7 +41,7 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	registry := "oci://" + bed.Registry + "/charts"
 
 	h.zae(0, "extension", "push", "vault", registry, "--allow-loopback-registry", bed.Registry)
-	h.zae(0, "extension", "install", "vault", "--yes", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace,
+	h.extension("install", "vault",
 		"--set", "vault.address=https://vault.example.org,tenantChart.registry="+registry,
 		"--set", "tenants.apiVersion=tenancy.zaentrum.io/v1alpha1,capabilities.request=true")
 	operators := []string{"capability/vault-config-operator", "capability/external-secrets"}
@@ -27,10 +52,11 @@ func TestVaultExtension_RequestsItsOperators(t *testing.T) {
 	h.waitField("templateinstances", ".items[*].status.phase", "Ready Ready Ready")
 	h.waitField("configmap/vault-config-web", ".data.VAULT_NAMESPACE", "shop")
 
-	h.checkOutput(h.zae(0, "extension", "uninstall", "vault", "--yes", "--kubeconfig", bed.Kubeconfig, "-n", h.Namespace),
+	h.checkOutput(h.uninstallVaultExtension(),
 		`on cluster https://`, `Data that would be deleted:\s+Namespace/\S+/shared`, `SecretEngineMount/\S+/shop-kv`)
 	h.waitField("templateinstances", ".items[*].metadata.name", "")
 	h.waitField("configmap/vault-config-web", ".metadata.name", "")
+	h.kubectl("delete", "tenant/shop")
 	for _, operator := range operators {
 		h.waitField(operator, ".status.provenance", "absent")
 	}
