@@ -171,9 +171,18 @@ func TestVault_OldCRDs(t *testing.T) {
 	defer upstreamtest.InstallCRDs(t, c.config, "vault-config-operator")
 	old := upstreamtest.Schemaless(schema.FromAPIVersionAndKind(vaultAPI, "SecretEngineMount"))
 	old.Spec.Versions[0].Schema = &apiextensionsv1.CustomResourceValidation{}
-	check(t, yaml.Unmarshal([]byte(`openAPIV3Schema: {type: object, properties: {spec: {type: object, x-kubernetes-preserve-unknown-fields: true,
-  properties: {authentication: {type: object, properties: {
-    path: {type: string}, role: {type: string}, serviceAccount: {type: object, properties: {name: {type: string}}}}}}}}}`), old.Spec.Versions[0].Schema))
+	check(t, yaml.Unmarshal([]byte(`openAPIV3Schema:
+  type: object
+  properties:
+    spec:
+      type: object
+      properties:
+        name: &text {type: string}
+        type: *text
+        connection: &any {type: object, x-kubernetes-preserve-unknown-fields: true}
+        options: *any
+        config: *any
+        authentication: {type: object, properties: {path: *text, role: *text, serviceAccount: *any}}`), old.Spec.Versions[0].Schema))
 	_, err := envtest.InstallCRDs(c.config, envtest.CRDInstallOptions{CRDs: []*apiextensionsv1.CustomResourceDefinition{old}})
 	check(t, err)
 
