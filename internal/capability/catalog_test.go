@@ -115,3 +115,30 @@ func TestUpgradePolicy_Target(t *testing.T) {
 		}
 	}
 }
+
+func TestCatalog_MergesDocumentsInOrder(t *testing.T) {
+	t.Parallel()
+	const documents = "---\n# a comment\n---\ncapabilities: [{id: cloudnative-pg, release: {name: first, namespace: pg}}]\n" +
+		"---\ncapabilities: [{id: cloudnative-pg, release: {name: second}}]\n"
+	catalog, err := parseCatalog([]byte("\ufeff" + strings.ReplaceAll(documents, "\n", "\r\n")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if d, _ := catalog.Get(CloudNativePG); d.Release.String() != "pg/second" {
+		t.Errorf("got the release %s, want pg/second", d.Release)
+	}
+	if _, err := parseCatalog([]byte(documents + "---\ncapabilitys: []")); err == nil {
+		t.Error("an unknown field in the last document was accepted")
+	}
+}
+
+func TestCatalog_DetectsTheScopeOfLiteLLM(t *testing.T) {
+	t.Parallel()
+	w := deployment("default", "their-litellm", "a", "ghcr.io/palenaai/litellm-operator:v0.21.0")
+	w.Spec.Template.Spec.Containers[0].Args = []string{"--watch-namespaces=team-a"}
+	d := builtin(t, LiteLLM)
+	s := detect(d, &observation{crds: []liveCRD{{name: d.CRDsRequired[0], established: true}}, workloads: []*liveWorkload{newLiveWorkload(w)}})
+	if s.For("team-b").Reason != ReasonAdoptedScopeMismatch || s.For("team-a").Reason == ReasonAdoptedScopeMismatch {
+		t.Errorf("got %+v, want the scope team-a", s)
+	}
+}
