@@ -35,7 +35,8 @@ func TestScripts(t *testing.T) {
 	}
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txtar"), func(t *testing.T) {
-			h := newHarness(t)
+			// The expected output must not depend on when the server checks for updates.
+			h := newHarnessWith(t, options{apiArgs: []string{"--update-interval=0"}})
 			unreachable, err := bed.FreeAddr()
 			h.must(err)
 			testscript.Run(t, testscript.Params{
