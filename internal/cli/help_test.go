@@ -197,6 +197,12 @@ plan '' p.json
 frames frames.json
 serves /api/portal/apps apps.json
 serves /api/portal/check check.json
+serves /api/portal/audit none.json
+serves /api/portal/addon-catalog none.json
+serves /api/portal/addon-catalog/chart catalog.json
+serves /api/portal/addon-updates none.json
+responds PUT /addon-charts/example/auto-update none.json
+responds DELETE /addon-charts/example/auto-update none.json
 serves /api/portal/addon-charts/example/event-log none.json
 serves /api/portal/addon-charts/example/history history.json
 serves /api/portal/addon-charts/example/resource resource.json
@@ -227,6 +233,8 @@ database: {url: "postgres://c4n4ry"}
 {"status": {"phase": "Ready", "binding": {"name": "main-postgres-connection"}}}
 -- none.json --
 {"name": "example", "events": [], "secrets": []}
+-- catalog.json --
+{"id": "community/example", "chart": "oci://ghcr.io/example/charts/example", "version": "1.2.0"}
 -- apps.json --
 {"apps": [{"key": "example", "addon": "example", "proxyKey": "example", "baseUrl": "/portal/app/example", "title": "Example"}]}
 -- check.json --

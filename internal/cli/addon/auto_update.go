@@ -36,7 +36,7 @@ rolled back and not tried again. Any other version waits for review; see zae add
 
 Flags that you omit keep their values. Without flags, zae shows the policy and the last outcome.`,
 		Example: `  zae addon auto-update example --range ^1.2
-  zae addon auto-update example --window 'Sat,Sun 02:00-05:00 Europe/Zurich'
+  zae addon auto-update example --range "~1.2" --window "Sat,Sun 02:00-05:00 Europe/Zurich"
   zae addon auto-update example --off`,
 		Args:    cmdutil.ExactArgs("NAME"),
 		PreRunE: checkNameArg,

@@ -47,7 +47,7 @@ another tool. With --yes, it installs no plan that deletes data or is waiting fo
   zae addon upgrade example --version ^1.2 --reset-values --values values.yaml --dry-run
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
   zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes
-  zae addon upgrade --all --atomic`,
+  zae addon upgrade --all --atomic --yes`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if all {
 				return checkAllArgs(cmd, args)
