@@ -296,7 +296,7 @@ function LastChangeCell({ change }: { change: LastChange }) {
   const now = useNow(30_000)
   return (
     <>
-      <span className="truncate">{change.text}</span>
+      <span className="truncate-2">{change.text}</span>
       <time className="faint" dateTime={new Date(change.at).toISOString()}>
         {ago(change.at, now)}
       </time>

@@ -11,11 +11,15 @@ import { ErrorNotice } from '../common'
 import { Loaded } from '../loaded'
 import { Facts } from './common'
 
+/** A viewer cannot tell, because the server omits spec.backup for them. */
+export const hasBackupsOff = ({ kind, spec }: Service) => kind === 'postgres' && (spec.mode ?? 'managed') === 'managed' && !spec.backup
+
 /** Shows the age of the last successful backup. */
 export function LastBackup({ service }: { service: Service }) {
   const now = useNow(15_000)
+  const { isAdmin } = useServices()
   const { backup } = service.status
-  if (!backup) return <span className="faint">{service.kind === 'postgres' && (service.spec.mode ?? 'managed') === 'managed' && !service.spec.backup ? 'Off' : '–'}</span>
+  if (!backup) return <span className="faint">{isAdmin && hasBackupsOff(service) ? 'Off' : '–'}</span>
   return <span className={backupProblem(service) ? 'bad-text' : undefined}>{backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}</span>
 }
 

@@ -9,7 +9,7 @@ import { Button, Card } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
-import { BackupsCard } from './backups'
+import { BackupsCard, hasBackupsOff } from './backups'
 import { backToServices, CapabilityTable, Consumers, Facts, ServicePhase } from './common'
 import { PatchDialog, PlanDialog } from './plan-dialog'
 
@@ -59,6 +59,7 @@ function Actions({ service }: { service: Service }) {
 const connectedText: Record<string, string> = { True: 'Yes', False: 'No', Unknown: 'Not checked' }
 
 function Details({ service }: { service: Service }) {
+  const { isAdmin } = useServices()
   const { spec, status } = service
   const { mode = 'managed' } = spec
   const connected = status.conditions?.find((c) => c.type === 'Connected')
@@ -71,7 +72,7 @@ function Details({ service }: { service: Service }) {
     'Chart version': status.datastore?.chartVersion,
     ...(mode === 'managed' ? { Instances: spec.managed?.instances, Storage: status.datastore?.storage?.size ?? spec.managed?.storage, 'Deletion policy': spec.deletionPolicy } : {}),
     'Deletion protection': spec.deletionProtection ? 'On' : undefined,
-    Backups: service.kind === 'postgres' && mode === 'managed' && !spec.backup && !status.backup ? 'Off' : undefined,
+    Backups: isAdmin && hasBackupsOff(service) ? 'Off' : undefined,
     'Restored from': status.restore && [status.restore.archive, status.restore.time].filter(Boolean).join(' at '),
     'Data copy': status.copy && sanitize([status.copy.phase, status.copy.message].filter(Boolean).join(': ')),
     'Connection Secret': status.binding?.name,
