@@ -160,7 +160,7 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
     Promise.all([api.availability(abort.signal), api.me(abort.signal)]).then(
       ([a, me]) => {
         setAvailability(a)
-        setIsViewer(me.isViewer)
+        setIsViewer(me.isViewer ?? false)
         setError(undefined)
       },
       (err: unknown) => {

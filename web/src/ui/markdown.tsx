@@ -37,7 +37,7 @@ function render(tokens: Token[]): ReactNode[] {
 }
 
 function container(token: Token, key: number, children: ReactNode[]): ReactNode {
-  const href = token.attrGet('href') ?? ''
+  const href = String(token.attrGet('href') ?? '')
   if (token.tag === 'a' && /^https?:\/\//i.test(href)) {
     return (
       <a key={key} href={href} title={href} target="_blank" rel="noopener noreferrer nofollow">

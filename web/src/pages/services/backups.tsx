@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import type { BackupRun, Service } from '../../api/types'
+import type { BackupArchive, Service } from '../../api/types'
 import { useAction } from '../../flow/action'
 import { backupProblem } from '../../flow/attention'
 import { serviceId } from '../../flow/binding'
@@ -22,6 +22,8 @@ export function LastBackup({ service }: { service: Service }) {
   if (!backup) return <span className="faint">{isAdmin && hasBackupsOff(service) ? 'Off' : '–'}</span>
   return <span className={backupProblem(service) ? 'bad-text' : undefined}>{backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}</span>
 }
+
+type BackupRun = NonNullable<BackupArchive['status']['backups']>[number]
 
 const shownRuns = 10
 
