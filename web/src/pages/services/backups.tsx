@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import type { BackupArchive, Service } from '../../api/types'
+import type { Service, ServiceBackupRun } from '../../api/types'
 import { useAction } from '../../flow/action'
 import { backupProblem } from '../../flow/attention'
 import { serviceId } from '../../flow/binding'
@@ -23,8 +23,6 @@ export function LastBackup({ service }: { service: Service }) {
   return <span className={backupProblem(service) ? 'bad-text' : undefined}>{backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}</span>
 }
 
-type BackupRun = NonNullable<BackupArchive['status']['backups']>[number]
-
 const shownRuns = 10
 
 /** Shows a service's backup settings and its latest backups. */
@@ -38,9 +36,9 @@ export function BackupsCard({ service }: { service: Service }) {
   const first = status.backup?.firstRecoverableAt
   const backUp = () => run(api.requestBackup(kind, name), () => flash({ kind: 'good', text: `A backup of ${serviceId(service)} was requested` }))
   const columns = {
-    Started: (b: BackupRun) => <Ago at={b.startedAt} now={now} />,
-    State: (b: BackupRun) => <span className={b.phase === 'Failed' ? 'bad-text' : undefined}>{sanitize([b.phase, b.message].filter(Boolean).join(': '))}</span>,
-    Name: (b: BackupRun) => <span className="mono">{b.name}</span>,
+    Started: (b: ServiceBackupRun) => <Ago at={b.startedAt} now={now} />,
+    State: (b: ServiceBackupRun) => <span className={b.phase === 'Failed' ? 'bad-text' : undefined}>{sanitize([b.phase, b.message].filter(Boolean).join(': '))}</span>,
+    Name: (b: ServiceBackupRun) => <span className="mono">{b.name}</span>,
   }
   const button = (
     <Button small disabledReason={disabledReason} showReason={false} onClick={backUp}>
