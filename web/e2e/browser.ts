@@ -34,10 +34,7 @@ async function launch(): Promise<Browser> {
   return chromium.launch({
     executablePath: testbed.chromium,
     timeout: 120_000,
-    args: [
-      '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-      '--disable-component-update', '--disable-sync',
-    ],
+    args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
   })
 }
 
@@ -98,8 +95,17 @@ export class Visitor {
       const values = [...document.querySelectorAll<HTMLInputElement>('input, textarea, select')].map((e) => e.value)
       const databases = 'databases' in indexedDB ? (await indexedDB.databases()).map((d) => d.name) : []
       return JSON.stringify([
-        document.documentElement.outerHTML, values, Object.entries(localStorage), Object.entries(sessionStorage), document.cookie, location.href,
-        history.state, document.title, databases, await caches.keys(), performance.getEntries().map((e) => e.name),
+        document.documentElement.outerHTML,
+        values,
+        Object.entries(localStorage),
+        Object.entries(sessionStorage),
+        document.cookie,
+        location.href,
+        history.state,
+        document.title,
+        databases,
+        await caches.keys(),
+        performance.getEntries().map((e) => e.name),
       ])
     })
     return [inside, ...this.consoleLog, ...this.errors, ...this.requestLog].join('\n')
@@ -214,7 +220,10 @@ export class Visitor {
   }
 
   row(name: string): Locator {
-    return this.page.getByRole('list', { name: 'addons' }).getByRole('listitem').filter({ has: this.page.getByRole('link', { name, exact: true }) })
+    return this.page
+      .getByRole('list', { name: 'addons' })
+      .getByRole('listitem')
+      .filter({ has: this.page.getByRole('link', { name, exact: true }) })
   }
 
   /** Waits for a button to be enabled. Disabled buttons use aria-disabled. */
@@ -264,7 +273,10 @@ export class Visitor {
 
   /** Describes the page for a failure report. */
   async describe(): Promise<string> {
-    const text = await this.page.locator('body').innerText({ timeout: 2000 }).catch(() => 'nothing')
+    const text = await this.page
+      .locator('body')
+      .innerText({ timeout: 2000 })
+      .catch(() => 'nothing')
     return [this.page.url(), text, ...this.consoleLog.slice(-10), ...this.requestLog.slice(-12)].join('\n')
   }
 

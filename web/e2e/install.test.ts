@@ -118,7 +118,12 @@ test('shows the setup checklist', async () => {
   await v.signIn('admin', `/addon/${name}`)
   await v.link('Setup').click()
   await waitVisible(v.heading(`Set up ${name}`))
-  await waitVisible(v.heading(`Set up ${name}`).locator('..').getByText(/Ready|Needs setup/))
+  await waitVisible(
+    v
+      .heading(`Set up ${name}`)
+      .locator('..')
+      .getByText(/Ready|Needs setup/),
+  )
   await expect.poll(async () => v.page.getByRole('main').getByRole('listitem').count()).toBeGreaterThan(0)
   await v.checkPage()
   // An unknown addon has no checklist.
@@ -149,7 +154,10 @@ test('leaves the addon unchanged if the user types Replicas 0 and walks away', a
   await v.go('')
   await waitVisible(v.row(name).filter({ hasText: 'Ready' }))
   expect(await addon()).toMatchObject({ generation: before.generation, suspended: false, phase: 'Ready' })
-  await eventually('no preview is left', async () => (await control({ do: 'kubectl', args: ['get', 'zaentrumaddonpreviews,secrets', '-o', 'name'] })).out?.includes('preview') === false)
+  await eventually(
+    'no preview is left',
+    async () => (await control({ do: 'kubectl', args: ['get', 'zaentrumaddonpreviews,secrets', '-o', 'name'] })).out?.includes('preview') === false,
+  )
 })
 
 test('reports an upgrade to a missing version', async () => {
@@ -224,7 +232,10 @@ test('suspends and resumes', async () => {
   await waitVisible(v.page.getByText(`${name} is suspended`))
   expect((await addon()).suspended).toBe(true)
   await v.link('Addons').first().click()
-  await v.row(name).getByRole('button', { name: `Actions for ${name}` }).click()
+  await v
+    .row(name)
+    .getByRole('button', { name: `Actions for ${name}` })
+    .click()
   await v.button('Resume').click()
   await eventually('it is resumed', async () => !(await addon()).suspended)
 })
@@ -232,7 +243,10 @@ test('suspends and resumes', async () => {
 test('confirms removal and keeps values on request', async () => {
   const v = await visit()
   await v.signIn()
-  await v.row(name).getByRole('button', { name: `Actions for ${name}` }).click()
+  await v
+    .row(name)
+    .getByRole('button', { name: `Actions for ${name}` })
+    .click()
   await v.checkPage()
   await v.link('Remove').click()
   await waitVisible(v.heading(`Remove ${name}`))

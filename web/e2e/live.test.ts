@@ -38,7 +38,11 @@ async function planned(): Promise<void> {
 }
 
 test('does not lose concurrent edits', async () => {
-  const created = await api('POST', '/addon-charts', { chart: `${testbed.registry}example`, version: '1.2.0', secretValues: { 'database.url': testbed.canary } })
+  const created = await api('POST', '/addon-charts', {
+    chart: `${testbed.registry}example`,
+    version: '1.2.0',
+    secretValues: { 'database.url': testbed.canary },
+  })
   expect(created.status).toBe(202)
   const v = await visit()
   await v.signIn('admin', '/addon/example/plan')
@@ -285,7 +289,9 @@ slowTest('stays responsive with 500 addons', async () => {
     .toBe(true)
   const frames = await v.page.evaluate(() => (window as unknown as { frames: number[] }).frames.sort((a, b) => a - b))
   const slow = frames[Math.floor(frames.length * 0.95)] ?? Infinity
-  process.stderr.write(`measured: 500 rows: ${String(Math.round(longest))} ms from a key to its frame; scrolling, 95 of 100 frames within ${String(Math.round(slow))} ms\n`)
+  process.stderr.write(
+    `measured: 500 rows: ${String(Math.round(longest))} ms from a key to its frame; scrolling, 95 of 100 frames within ${String(Math.round(slow))} ms\n`,
+  )
   expect(frames[Math.floor(frames.length / 2)]).toBeLessThan(1000)
   // The search is kept in the URL so that it can be shared.
   await search.fill('addon-49')

@@ -108,7 +108,10 @@ values:
 
 test('shows values errors on their fields', async () => {
   const created = await api('POST', '/addon-charts', {
-    chart: `${testbed.registry}example`, version: '1.2.0', name: 'wrong', values: { worker: { replicas: 9, logLevel: 'loud' }, other: [1, { two: 3 }] },
+    chart: `${testbed.registry}example`,
+    version: '1.2.0',
+    name: 'wrong',
+    values: { worker: { replicas: 9, logLevel: 'loud' }, other: [1, { two: 3 }] },
     secretValues: { 'database.url': testbed.canary },
   })
   expect(created.status).toBe(202)
@@ -119,7 +122,7 @@ test('shows values errors on their fields', async () => {
   await waitVisible((await v.field('worker.logLevel')).locator('.field-error'))
   await v.checkPage()
   await v.link('worker.replicas').click()
-  const replicas = (await v.input('worker.replicas'))
+  const replicas = await v.input('worker.replicas')
   await expect.poll(async () => replicas.evaluate((e) => e === document.activeElement)).toBe(true)
   await replicas.fill('0')
   await (await v.input('worker.logLevel')).selectOption({ label: 'debug' })

@@ -94,7 +94,11 @@ test('lists failed template instances first, searches them and shows outputs', a
   await control({ do: 'kubectl', args: ['wait', 'templateinstance/tenant-globex', '--for=jsonpath={.status.phase}=Failed', '--timeout=2m'] })
   const v = await visit()
   await v.signIn('admin', '/templates')
-  expect(await row(v, /tenant/).first().innerText()).toMatch(/tenant-globex.*Failed.*huge/s)
+  expect(
+    await row(v, /tenant/)
+      .first()
+      .innerText(),
+  ).toMatch(/tenant-globex.*Failed.*huge/s)
   await v.checkPage()
   await v.screenshot('templates')
   await v.page.getByRole('searchbox').fill('acme')

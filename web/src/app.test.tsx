@@ -33,7 +33,9 @@ describe('App', () => {
     const asked: string[] = []
     vi.stubGlobal('fetch', (input: string) => {
       asked.push(input)
-      return input.endsWith('/config.json') ? Promise.resolve(Response.json({ issuer, clientId: 'zaentrum-web' })) : Promise.reject(new TypeError('failed to fetch'))
+      return input.endsWith('/config.json')
+        ? Promise.resolve(Response.json({ issuer, clientId: 'zaentrum-web' }))
+        : Promise.reject(new TypeError('failed to fetch'))
     })
     render(<App />)
     expect((await screen.findByRole('alert')).textContent).toBe('Cannot reach the sign-in provider')
@@ -42,11 +44,24 @@ describe('App', () => {
   })
 
   it('does not redirect when the API rejects the token', async () => {
-    sessionStorage.setItem(`oidc.user:${issuer}:zaentrum-web`, JSON.stringify({ access_token: 'a', token_type: 'Bearer', scope: 'openid', profile: { sub: 's', preferred_username: 'ada' }, expires_at: Math.floor(Date.now() / 1000) + 600 }))
+    sessionStorage.setItem(
+      `oidc.user:${issuer}:zaentrum-web`,
+      JSON.stringify({
+        access_token: 'a',
+        token_type: 'Bearer',
+        scope: 'openid',
+        profile: { sub: 's', preferred_username: 'ada' },
+        expires_at: Math.floor(Date.now() / 1000) + 600,
+      }),
+    )
     const asked: string[] = []
     vi.stubGlobal('fetch', (input: string) => {
       asked.push(input)
-      return Promise.resolve(input.endsWith('/config.json') ? Response.json({ issuer, clientId: 'zaentrum-web' }) : Response.json({ code: 'no-bearer', detail: 'not taken' }, { status: 401 }))
+      return Promise.resolve(
+        input.endsWith('/config.json')
+          ? Response.json({ issuer, clientId: 'zaentrum-web' })
+          : Response.json({ code: 'no-bearer', detail: 'not taken' }, { status: 401 }),
+      )
     })
     render(<App />)
     await screen.findByRole('heading', { name: 'Your session has expired' })
@@ -56,7 +71,16 @@ describe('App', () => {
   it('keeps form input when the session expires', async () => {
     window.history.replaceState(null, '', pathOf({ page: 'add' }))
     const key = `oidc.user:${issuer}:zaentrum-web`
-    sessionStorage.setItem(key, JSON.stringify({ access_token: 'a', token_type: 'Bearer', scope: 'openid', profile: { sub: 's', preferred_username: 'ada' }, expires_at: Math.floor(Date.now() / 1000) + 600 }))
+    sessionStorage.setItem(
+      key,
+      JSON.stringify({
+        access_token: 'a',
+        token_type: 'Bearer',
+        scope: 'openid',
+        profile: { sub: 's', preferred_username: 'ada' },
+        expires_at: Math.floor(Date.now() / 1000) + 600,
+      }),
+    )
     const instance = new FakeServer()
     vi.stubGlobal('fetch', (input: string, init?: RequestInit) => {
       if (input.endsWith('/config.json')) return Promise.resolve(Response.json({ issuer, clientId: 'zaentrum-web' }))

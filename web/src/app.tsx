@@ -77,7 +77,13 @@ export function App() {
   return (
     <Announcer>
       <RouterProvider>
-        {config === undefined ? <Waiting /> : config instanceof Error ? <ConfigError error={config} onRetry={() => setAttempt((n) => n + 1)} /> : <AuthGate config={config} />}
+        {config === undefined ? (
+          <Waiting />
+        ) : config instanceof Error ? (
+          <ConfigError error={config} onRetry={() => setAttempt((n) => n + 1)} />
+        ) : (
+          <AuthGate config={config} />
+        )}
       </RouterProvider>
     </Announcer>
   )
@@ -87,7 +93,13 @@ async function readConfig(): Promise<PageConfig> {
   const res = await fetch(`${base}/config.json`, { cache: 'no-store', credentials: 'omit' })
   if (!res.ok) throw new Error('no configuration')
   const config = (await res.json()) as PageConfig
-  if (config.issuer === '') throw new ApiError({ status: 0, code: 'unavailable', detail: 'Sign-in is not configured on this server', hint: 'Ask an admin to configure an OpenID issuer for zae serve-api' })
+  if (config.issuer === '')
+    throw new ApiError({
+      status: 0,
+      code: 'unavailable',
+      detail: 'Sign-in is not configured on this server',
+      hint: 'Ask an admin to configure an OpenID issuer for zae serve-api',
+    })
   return config
 }
 
@@ -139,7 +151,12 @@ function AuthGate({ config }: { config: PageConfig }) {
       return (
         <>
           {signIn.ended ? (
-            <SessionExpiredDialog ended={signIn.ended} onNewTab={() => void session.signInWithNewTab()} onRedirect={() => void session.signIn()} onDismiss={session.dismissPrompt} />
+            <SessionExpiredDialog
+              ended={signIn.ended}
+              onNewTab={() => void session.signInWithNewTab()}
+              onRedirect={() => void session.signIn()}
+              onDismiss={session.dismissPrompt}
+            />
           ) : null}
           <AuthenticatedApp key={signIn.sub} session={session} userName={signIn.userName} />
         </>
@@ -195,7 +212,8 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
   }
   const services = useMemo(() => ({ api, flash, isAdmin: !isViewer }), [api, flash, isViewer])
 
-  if (error?.status === 403) return <NotAdmin userName={userName} error={error} onOther={() => void session.signInAsOther()} onSignOut={() => void session.signOut()} />
+  if (error?.status === 403)
+    return <NotAdmin userName={userName} error={error} onOther={() => void session.signInAsOther()} onSignOut={() => void session.signOut()} />
   return (
     <ServicesContext value={services}>
       <Shell
@@ -226,7 +244,14 @@ function Page({ availability }: { availability: Availability | undefined }) {
   const { isAdmin } = useServices()
   if (!isAdmin && route.page === 'plan') return <StoredPlanPage name={route.name} />
   if (!isAdmin && !viewerPages.has(route.page)) {
-    return <PageHeader title="Admin access required" pageKey="forbidden" back={{ to: { page: 'list' }, text: 'Addons' }} sub="You can view status, plans, history and the audit log." />
+    return (
+      <PageHeader
+        title="Admin access required"
+        pageKey="forbidden"
+        back={{ to: { page: 'list' }, text: 'Addons' }}
+        sub="You can view status, plans, history and the audit log."
+      />
+    )
   }
   switch (route.page) {
     case 'list':

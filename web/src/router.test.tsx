@@ -22,7 +22,16 @@ describe('routes', () => {
     expect(routeOf(pathOf(route))).toEqual(route)
   })
 
-  it.each(['/', '/portal/settings/addonsx', `${base}/nothing`, `${base}/addon/a/b`, `${base}/addon/a/plan/b`, `${base}/add/x`, `${base}/rules/a/b`, `${base}/addon/%zz`])('treats %s as not found', (path) => {
+  it.each([
+    '/',
+    '/portal/settings/addonsx',
+    `${base}/nothing`,
+    `${base}/addon/a/b`,
+    `${base}/addon/a/plan/b`,
+    `${base}/add/x`,
+    `${base}/rules/a/b`,
+    `${base}/addon/%zz`,
+  ])('treats %s as not found', (path) => {
     expect(routeOf(path)).toEqual({ page: 'not-found' })
   })
 

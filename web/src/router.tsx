@@ -1,4 +1,16 @@
-import { createContext, useCallback, useContext, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore, type AnchorHTMLAttributes, type MouseEvent, type ReactNode } from 'react'
+import {
+  createContext,
+  useCallback,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useState,
+  useSyncExternalStore,
+  type AnchorHTMLAttributes,
+  type MouseEvent,
+  type ReactNode,
+} from 'react'
 
 export const base = '/portal/settings/addons'
 
@@ -34,7 +46,8 @@ export function routeOf(pathname: string): Route {
   }
   const [first, second, third, ...more] = segments
   if (first === 'addon' && second !== undefined && third === 'logs' && more.length < 2) return { page: 'logs', name: second, workload: more[0] ?? '' }
-  if (first === 'services' && second !== undefined && third !== undefined && more.join('/') === 'edit') return { page: 'edit-service', kind: second, name: third }
+  if (first === 'services' && second !== undefined && third !== undefined && more.join('/') === 'edit')
+    return { page: 'edit-service', kind: second, name: third }
   if (more.length > 0) return { page: 'not-found' }
   if (first === undefined || first === 'index.html') return { page: 'list' }
   if (first === 'addon' && second !== undefined) {

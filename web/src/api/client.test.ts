@@ -27,9 +27,13 @@ function instance(answers: (Response | 'nothing')[], bearer: Partial<TokenSource
   return { api, sent, ended }
 }
 
-const ok = (doc: unknown, headers: Record<string, string> = {}) => new Response(JSON.stringify(doc), { headers: { 'Content-Type': 'application/json', ...headers } })
+const ok = (doc: unknown, headers: Record<string, string> = {}) =>
+  new Response(JSON.stringify(doc), { headers: { 'Content-Type': 'application/json', ...headers } })
 const problem = (status: number, code: string, more: Record<string, unknown> = {}, headers: Record<string, string> = {}) =>
-  new Response(JSON.stringify({ type: 'about:blank', title: code, status, code, ...more }), { status, headers: { 'Content-Type': 'application/problem+json', ...headers } })
+  new Response(JSON.stringify({ type: 'about:blank', title: code, status, code, ...more }), {
+    status,
+    headers: { 'Content-Type': 'application/problem+json', ...headers },
+  })
 const refused = async (p: Promise<unknown>): Promise<ApiError> => {
   try {
     await p
@@ -85,7 +89,14 @@ describe('requests', () => {
 
   it('exposes the message, hint and trace ID', async () => {
     const { api } = instance([problem(409, 'conflict', { detail: 'changed meanwhile', hint: 'read it again', trace: 'abc' }, { 'Retry-After': '3' })])
-    expect(await refused(api.apps())).toMatchObject({ status: 409, code: 'conflict', message: 'changed meanwhile', hint: 'read it again', trace: 'abc', retryAfter: 3 })
+    expect(await refused(api.apps())).toMatchObject({
+      status: 409,
+      code: 'conflict',
+      message: 'changed meanwhile',
+      hint: 'read it again',
+      trace: 'abc',
+      retryAfter: 3,
+    })
   })
 
   it.each([
@@ -198,7 +209,10 @@ describe('timeouts', () => {
     const abort = new AbortController()
     const res = await api.stream('/x', undefined, abort.signal)
     let ended = false
-    void res.text().then(() => (ended = true), () => (ended = true))
+    void res.text().then(
+      () => (ended = true),
+      () => (ended = true),
+    )
     await vi.advanceTimersByTimeAsync(10 * requestTimeoutMs)
     expect(ended).toBe(false)
     abort.abort()

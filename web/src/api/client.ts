@@ -136,7 +136,8 @@ export class Api {
   service = (kind: string, name: string, signal?: AbortSignal) => this.read<Service>(servicePath(kind, name), signal)
   backups = (query: Record<string, string>, signal?: AbortSignal) => this.read<BackupList>(withQuery(`${root}/backups`, query), signal)
   capabilities = (signal?: AbortSignal) => this.read<CapabilityList>(`${root}/capabilities`, signal)
-  templateInstances = (query: Record<string, string>, signal?: AbortSignal) => this.read<TemplateInstances>(withQuery(`${root}/template-instances`, query), signal)
+  templateInstances = (query: Record<string, string>, signal?: AbortSignal) =>
+    this.read<TemplateInstances>(withQuery(`${root}/template-instances`, query), signal)
   templateInstance = (name: string, signal?: AbortSignal) => this.read<TemplateInstance>(`${root}/template-instances/${encodeURIComponent(name)}`, signal)
 
   async addon(name: string, signal?: AbortSignal): Promise<WithETag<AddonChart>> {
@@ -154,7 +155,8 @@ export class Api {
   discard = (name: string, generation: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/discard`, body: { generation } })
   suspend = (name: string, generation?: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/suspend`, body: { generation } })
   resume = (name: string, generation?: number) => this.write<WriteAnswer>({ method: 'POST', path: `${charts(name)}/resume`, body: { generation } })
-  restart = (name: string, component?: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/restart`, body: component ? { component } : {} })
+  restart = (name: string, component?: string) =>
+    this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/restart`, body: component ? { component } : {} })
   rerun = (name: string, job: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/rerun`, body: { job } })
   setAutoUpdate = (name: string, body: AutoUpdatePolicy) => this.write<WriteAnswer>({ method: 'PUT', path: `${charts(name)}/auto-update`, body })
   disableAutoUpdate = (name: string) => this.write<WriteAnswer>({ method: 'DELETE', path: `${charts(name)}/auto-update` })
@@ -168,16 +170,23 @@ export class Api {
 
   /** Deletes the addon if it is still at this generation. DELETE is idempotent, so it needs no key. */
   async remove(name: string, keepValues: boolean, generation: number, keepData?: boolean): Promise<DeleteAnswer> {
-    return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}${keepData === undefined ? '' : `&keepData=${keepData}`}` }))
+    return readJson<DeleteAnswer>(
+      await this.send({
+        method: 'DELETE',
+        path: `${charts(name)}?keepValues=${keepValues}&generation=${generation}${keepData === undefined ? '' : `&keepData=${keepData}`}`,
+      }),
+    )
   }
 
   async removeAddress(name: string): Promise<DeleteAnswer> {
     return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: registered(name) }))
   }
 
-  createService = (body: CreateServiceRequest, mode: WriteMode) => this.write<ServiceChange>({ method: 'POST', path: withQuery(`${root}/services`, mode), body })
+  createService = (body: CreateServiceRequest, mode: WriteMode) =>
+    this.write<ServiceChange>({ method: 'POST', path: withQuery(`${root}/services`, mode), body })
   requestBackup = (kind: string, name: string) => this.write<unknown>({ method: 'POST', path: `${servicePath(kind, name)}/backups` })
-  patchService = (kind: string, name: string, body: PatchServiceRequest, mode: WriteMode) => this.write<ServiceChange>({ method: 'PATCH', path: withQuery(servicePath(kind, name), mode), body })
+  patchService = (kind: string, name: string, body: PatchServiceRequest, mode: WriteMode) =>
+    this.write<ServiceChange>({ method: 'PATCH', path: withQuery(servicePath(kind, name), mode), body })
 
   async deleteService(kind: string, name: string, mode: WriteMode): Promise<ServiceChange> {
     return readJson<ServiceChange>(await this.send({ method: 'DELETE', path: withQuery(servicePath(kind, name), mode) }))
@@ -294,7 +303,12 @@ async function readJson<T>(res: Response): Promise<T> {
   try {
     return parse(text) as T
   } catch {
-    throw new ApiError({ status: res.status, code: 'foreign', detail: 'The response is not valid JSON', hint: 'A proxy may be responding instead of the server' })
+    throw new ApiError({
+      status: res.status,
+      code: 'foreign',
+      detail: 'The response is not valid JSON',
+      hint: 'A proxy may be responding instead of the server',
+    })
   }
 }
 

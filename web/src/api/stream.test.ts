@@ -9,7 +9,10 @@ class FakeConnection {
   closed = false
   readonly body = new ReadableStream<Uint8Array>({ start: (c) => void (this.out = c), cancel: () => void (this.closed = true) })
 
-  constructor(readonly lastId: string | undefined, signal: AbortSignal) {
+  constructor(
+    readonly lastId: string | undefined,
+    signal: AbortSignal,
+  ) {
     signal.addEventListener('abort', () => {
       if (this.closed) return
       this.closed = true

@@ -23,7 +23,10 @@ export class NewTabSignIn {
   private channel: BroadcastChannel | undefined
   private tab: Window | undefined
 
-  constructor(settings: UserManagerSettings, private readonly done: (user: User | undefined) => void) {
+  constructor(
+    settings: UserManagerSettings,
+    private readonly done: (user: User | undefined) => void,
+  ) {
     const tabNavigator: INavigator = {
       prepare: () =>
         Promise.resolve({

@@ -53,7 +53,17 @@ export function ForwardedPage() {
 }
 
 /** Overlays the page when the session expires, so unsaved edits are kept. */
-export function SessionExpiredDialog({ ended, onNewTab, onRedirect, onDismiss }: { ended: ExpiryPrompt; onNewTab: () => void; onRedirect: () => void; onDismiss: () => void }) {
+export function SessionExpiredDialog({
+  ended,
+  onNewTab,
+  onRedirect,
+  onDismiss,
+}: {
+  ended: ExpiryPrompt
+  onNewTab: () => void
+  onRedirect: () => void
+  onDismiss: () => void
+}) {
   if (!ended.asking) {
     return (
       <div className="offline row" role="status">

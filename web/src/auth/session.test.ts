@@ -8,7 +8,15 @@ const key = `oidc.user:${config.issuer}:${config.clientId}`
 const pageUrl = `${window.location.origin}${base}/`
 
 function stored(seconds: number, more: Record<string, unknown> = {}) {
-  const user = { access_token: 'first', refresh_token: 'again', token_type: 'Bearer', scope: 'openid profile', profile: { sub: 's', preferred_username: 'ada', iss: config.issuer, aud: config.clientId }, expires_at: Math.floor(Date.now() / 1000) + seconds, ...more }
+  const user = {
+    access_token: 'first',
+    refresh_token: 'again',
+    token_type: 'Bearer',
+    scope: 'openid profile',
+    profile: { sub: 's', preferred_username: 'ada', iss: config.issuer, aud: config.clientId },
+    expires_at: Math.floor(Date.now() / 1000) + seconds,
+    ...more,
+  }
   sessionStorage.setItem(key, JSON.stringify(user))
 }
 
@@ -18,7 +26,14 @@ function provider(token: () => Response) {
   vi.stubGlobal('fetch', (input: string) => {
     asked.push(input)
     if (input.includes('/.well-known/')) {
-      return Promise.resolve(Response.json({ issuer: config.issuer, authorization_endpoint: `${config.issuer}/auth`, token_endpoint: `${config.issuer}/token`, jwks_uri: `${config.issuer}/keys` }))
+      return Promise.resolve(
+        Response.json({
+          issuer: config.issuer,
+          authorization_endpoint: `${config.issuer}/auth`,
+          token_endpoint: `${config.issuer}/token`,
+          jwks_uri: `${config.issuer}/keys`,
+        }),
+      )
     }
     return Promise.resolve(token())
   })
@@ -105,7 +120,12 @@ describe('Session', () => {
   })
 
   it.each<[string, () => Response]>([
-    ['outage', () => { throw new TypeError('failed to fetch') }],
+    [
+      'outage',
+      () => {
+        throw new TypeError('failed to fetch')
+      },
+    ],
     ['error page', () => new Response('<html>', { status: 503, headers: { 'Content-Type': 'text/html' } })],
     ['server_error', () => Response.json({ error: 'server_error' }, { status: 500 })],
     ['overload', () => Response.json({ error: 'temporarily_unavailable' }, { status: 503 })],
@@ -158,7 +178,20 @@ describe('Session', () => {
   it('reports the provider’s error', async () => {
     const session = new Session(config)
     const state = 'f00'
-    sessionStorage.setItem(`oidc.${state}`, JSON.stringify({ id: state, created: Math.floor(Date.now() / 1000), request_type: 'si:r', code_verifier: 'v', authority: config.issuer, client_id: config.clientId, redirect_uri: `${pageUrl}signed-in`, scope: 'openid profile', response_mode: 'query' }))
+    sessionStorage.setItem(
+      `oidc.${state}`,
+      JSON.stringify({
+        id: state,
+        created: Math.floor(Date.now() / 1000),
+        request_type: 'si:r',
+        code_verifier: 'v',
+        authority: config.issuer,
+        client_id: config.clientId,
+        redirect_uri: `${pageUrl}signed-in`,
+        scope: 'openid profile',
+        response_mode: 'query',
+      }),
+    )
     const path = await session.start(`${pageUrl}signed-in?error=access_denied&error_description=no+entry&state=${state}`)
     expect(session.getSnapshot()).toMatchObject({ state: 'failed', what: 'Sign-in was denied: no entry' })
     expect(path).toBe(`${base}/`)
@@ -191,7 +224,9 @@ describe('reauthentication in a new tab', () => {
   const tokens = (sub: string) => {
     const part = (doc: unknown) => btoa(JSON.stringify(doc)).replaceAll('=', '')
     const now = Math.floor(Date.now() / 1000)
-    const id = [part({ alg: 'RS256' }), part({ iss: config.issuer, aud: config.clientId, sub, preferred_username: sub, iat: now, exp: now + 300 }), 'x'].join('.')
+    const id = [part({ alg: 'RS256' }), part({ iss: config.issuer, aud: config.clientId, sub, preferred_username: sub, iat: now, exp: now + 300 }), 'x'].join(
+      '.',
+    )
     return Response.json({ access_token: `of-${sub}`, refresh_token: 'again3', id_token: id, token_type: 'Bearer', expires_in: 300 })
   }
   const endedSession = async () => {
@@ -331,13 +366,18 @@ describe('silent sign-in', () => {
     session.ended()
     return session
   }
-  const asking = () => Object.keys(sessionStorage).filter((k) => /^oidc\.[0-9a-f]{32}$/.test(k)).map((k) => JSON.parse(sessionStorage.getItem(k) ?? '') as { data: unknown })
+  const asking = () =>
+    Object.keys(sessionStorage)
+      .filter((k) => /^oidc\.[0-9a-f]{32}$/.test(k))
+      .map((k) => JSON.parse(sessionStorage.getItem(k) ?? '') as { data: unknown })
 
   it('runs once and returns to the same page', async () => {
     const session = await lapse(`${base}/addon/example`)
     expect(session.getSnapshot()).toEqual({ state: 'checking' })
     await expect.poll(() => asking().map((s) => s.data)).toEqual([{ path: `${base}/addon/example`, quiet: true }])
-    const state = Object.keys(sessionStorage).find((k) => /^oidc\.[0-9a-f]{32}$/.test(k))?.slice(5)
+    const state = Object.keys(sessionStorage)
+      .find((k) => /^oidc\.[0-9a-f]{32}$/.test(k))
+      ?.slice(5)
     const back = new Session(config)
     expect(await back.start(`${pageUrl}signed-in?error=login_required&state=${state}`)).toBe(`${base}/addon/example`)
     expect(back.getSnapshot()).toEqual({ state: 'out', why: 'ended' })

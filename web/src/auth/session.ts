@@ -60,8 +60,16 @@ const providerTimeoutSeconds = 10
  * leave the refresh token in place.
  */
 const fatalErrors = new Set([
-  'invalid_grant', 'invalid_client', 'unauthorized_client', 'unsupported_grant_type', 'invalid_scope', 'access_denied',
-  'login_required', 'interaction_required', 'consent_required', 'account_selection_required',
+  'invalid_grant',
+  'invalid_client',
+  'unauthorized_client',
+  'unsupported_grant_type',
+  'invalid_scope',
+  'access_denied',
+  'login_required',
+  'interaction_required',
+  'consent_required',
+  'account_selection_required',
 ])
 
 /** Dex reports an expired refresh token as invalid_request. */
@@ -366,13 +374,20 @@ function failure(err: unknown): AuthState {
     return {
       state: 'failed',
       what: `Sign-in was denied: ${err.error_description ?? err.error ?? 'no reason provided'}`,
-      hint: err.error === 'access_denied' ? 'Sign in with an account that has access' : 'Sign in again. If the problem persists, ask an admin to check the client settings at the provider.',
+      hint:
+        err.error === 'access_denied'
+          ? 'Sign in with an account that has access'
+          : 'Sign in again. If the problem persists, ask an admin to check the client settings at the provider.',
     }
   }
   if (isUnsolicited(err)) {
     return { state: 'failed', what: 'This sign-in has expired or was started in another tab', hint: 'Sign in again' }
   }
-  return { state: 'failed', what: 'Cannot reach the sign-in provider', hint: 'Check your network connection and that this device trusts the provider’s certificate, then sign in again' }
+  return {
+    state: 'failed',
+    what: 'Cannot reach the sign-in provider',
+    hint: 'Check your network connection and that this device trusts the provider’s certificate, then sign in again',
+  }
 }
 
 /** Whether the authorization response belongs to a request that this tab did not make. */

@@ -56,7 +56,8 @@ export function useOtherFailures(): Failure[] {
 }
 
 /** Returns the condition of a service whose backups fail. Waiting for the first one is not a failure. */
-export const backupProblem = ({ status }: Service) => status.conditions?.find((c) => c.type === 'BackedUp' && c.status === 'False' && c.reason !== 'NoBackupYet')
+export const backupProblem = ({ status }: Service) =>
+  status.conditions?.find((c) => c.type === 'BackedUp' && c.status === 'False' && c.reason !== 'NoBackupYet')
 
 function serviceProblem(service: Service): Pick<Failure, 'state' | 'message'> | undefined {
   const { phase, message = '', conditions, copy } = service.status

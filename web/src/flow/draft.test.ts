@@ -18,7 +18,11 @@ it.each<[string, Change[], Change | undefined]>([
 })
 
 it.each([
-  [{ n: 2, g: { x: 1 } }, { n: 3, g: { x: 3 } }, { n: 2, g: { x: 3 } }],
+  [
+    { n: 2, g: { x: 1 } },
+    { n: 3, g: { x: 3 } },
+    { n: 2, g: { x: 3 } },
+  ],
   [{ n: 1 }, { n: 1, g: { x: 1, y: 2 } }, { n: 1, g: { y: 2 } }],
   [{ n: 1, g: { x: 1, y: 2 } }, {}, { g: { y: 2 } }],
 ])('rebases %j onto %j', (ours, theirs, merged) => {

@@ -16,7 +16,8 @@ export interface Draft {
 }
 
 /** Returns the page on which the chart of a new addon was chosen. */
-export const originOf = (draft: Draft | undefined): Route => (draft?.catalog ? { page: 'catalog', source: draft.catalog.source, name: draft.catalog.name } : { page: 'add' })
+export const originOf = (draft: Draft | undefined): Route =>
+  draft?.catalog ? { page: 'catalog', source: draft.catalog.source, name: draft.catalog.name } : { page: 'add' }
 
 /** Returns the request that creates a new addon. */
 export function createRequest({ name, patch, catalog }: Draft): CreateRequest {
@@ -27,7 +28,9 @@ export function createRequest({ name, patch, catalog }: Draft): CreateRequest {
 /** Returns the secret references that a draft's edits apply to. A patch with valuesFrom replaces the stored ones. */
 function startingRefs({ base, patch }: Draft): Record<string, SecretRef> {
   if (!patch.valuesFrom) return base?.secretRefs ?? {}
-  return Object.fromEntries(patch.valuesFrom.flatMap(({ kind, name, valuesKey, targetPath }) => (kind === 'Secret' && targetPath ? [[targetPath, { name, key: valuesKey }]] : [])))
+  return Object.fromEntries(
+    patch.valuesFrom.flatMap(({ kind, name, valuesKey, targetPath }) => (kind === 'Secret' && targetPath ? [[targetPath, { name, key: valuesKey }]] : [])),
+  )
 }
 
 /** Adds an edit to a draft. Returns undefined if the result no longer differs from the stored addon. */
@@ -38,7 +41,9 @@ export function applyChange(draft: Draft, change: Change): Draft | undefined {
   const edited = new Set([...Object.keys({ ...change.secretValues, ...change.secretRefs }), ...(change.clearSecrets ?? [])])
   const merge = <T>(a: Record<string, T> = {}, b: Record<string, T> = {}) => [...Object.entries(a).filter(([path]) => !edited.has(path)), ...Object.entries(b)]
   const toRecord = <T>(entries: [string, T][]) => (entries.length > 0 ? Object.fromEntries(entries) : undefined)
-  const cleared = [...(old.clearSecrets ?? []).filter((path) => !edited.has(path)), ...(change.clearSecrets ?? [])].filter((path) => Object.hasOwn(stored, path))
+  const cleared = [...(old.clearSecrets ?? []).filter((path) => !edited.has(path)), ...(change.clearSecrets ?? [])].filter((path) =>
+    Object.hasOwn(stored, path),
+  )
   const values = change.values ?? old.values
   const patch: PatchRequest = {
     ...old,

@@ -23,7 +23,10 @@ interface WarningGroup {
 
 /** Merges the warnings of each rule into one entry that lists the affected objects. */
 export function groupWarnings({ warnings = [], findings = [] }: Plan): WarningGroup[] {
-  const matched = matchFindings(warnings, findings.filter((f) => f.level !== 'refuse'))
+  const matched = matchFindings(
+    warnings,
+    findings.filter((f) => f.level !== 'refuse'),
+  )
   const entries = warnings.map((line, i) => ({ line, finding: matched[i] }))
   return entries.flatMap((entry): WarningGroup[] => {
     const { line, finding } = entry

@@ -83,7 +83,11 @@ describe('plans', () => {
   })
 
   it('splits values errors by path', () => {
-    expect(parseValuesErrors({ valuesErrors: ['database.url: is required', 'list[0].a: must be a string', 'template error at a/b.yaml:1:2', 'the values: are wrong'] })).toEqual([
+    expect(
+      parseValuesErrors({
+        valuesErrors: ['database.url: is required', 'list[0].a: must be a string', 'template error at a/b.yaml:1:2', 'the values: are wrong'],
+      }),
+    ).toEqual([
       { path: 'database.url', message: 'is required' },
       { path: 'list[0].a', message: 'must be a string' },
       { path: '', message: 'template error at a/b.yaml:1:2' },
@@ -120,11 +124,25 @@ describe('addon list', () => {
   it('describes the most important change', () => {
     expect(describeTransition(row('a'), row('a', { registered: true }))).toBe('registered')
     expect(describeTransition(row('a'), row('a', { registrationError: 'x' }))).toBe('registration failed')
-    expect(describeTransition(row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 0, desired: 1 }] }), row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 1, desired: 1 }] }))).toBe('1/1 ready')
+    expect(
+      describeTransition(
+        row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 0, desired: 1 }] }),
+        row('a', { components: [{ name: 'w', kind: 'Deployment', ready: 1, desired: 1 }] }),
+      ),
+    ).toBe('1/1 ready')
   })
 
   it('finds the last successful write', () => {
-    const entry = (more: Partial<AuditEntry>): AuditEntry => ({ id: 1, time: '2031-01-01T00:00:00Z', subject: 's', client: 'c', verb: 'patchAddonChart', outcome: 'done', addon: 'a', ...more })
+    const entry = (more: Partial<AuditEntry>): AuditEntry => ({
+      id: 1,
+      time: '2031-01-01T00:00:00Z',
+      subject: 's',
+      client: 'c',
+      verb: 'patchAddonChart',
+      outcome: 'done',
+      addon: 'a',
+      ...more,
+    })
     const writes = lastWrites([
       entry({ outcome: 'refused' }),
       entry({ user: 'ada', before: { chart: { ref: 'r', version: '1' } }, after: { chart: { ref: 'r', version: '2' } } }),
@@ -137,13 +155,30 @@ describe('addon list', () => {
 
   describe('installed and pending changes', () => {
     const chart = (version: string) => ({ ref: 'r', version })
-    const entry = (verb: string, before: AuditEntry['before'], after: AuditEntry['after'], changed: string[] = []): AuditEntry => ({ id: 1, time: '2031-01-01T00:00:00Z', subject: 's', client: 'c', outcome: 'done', addon: 'a', verb, changed, ...(before ? { before } : {}), ...(after ? { after } : {}) })
+    const entry = (verb: string, before: AuditEntry['before'], after: AuditEntry['after'], changed: string[] = []): AuditEntry => ({
+      id: 1,
+      time: '2031-01-01T00:00:00Z',
+      subject: 's',
+      client: 'c',
+      outcome: 'done',
+      addon: 'a',
+      verb,
+      changed,
+      ...(before ? { before } : {}),
+      ...(after ? { after } : {}),
+    })
     const runs = { chart: chart('1'), suspended: false }
     const waits = (version: string) => ({ chart: chart(version), suspended: true })
     const said = (...entries: AuditEntry[]) => lastWrites(entries).get('a')?.text
 
     it('summarizes a multi-step upgrade', () => {
-      expect(said(entry('installAddonChart', waits('2'), { chart: chart('2') }), entry('patchAddonChart', waits('1'), waits('2')), entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('1 → 2')
+      expect(
+        said(
+          entry('installAddonChart', waits('2'), { chart: chart('2') }),
+          entry('patchAddonChart', waits('1'), waits('2')),
+          entry('patchAddonChart', runs, waits('1'), ['x']),
+        ),
+      ).toBe('1 → 2')
       expect(said(entry('installAddonChart', waits('1'), runs), entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('x changed')
     })
 
@@ -161,8 +196,21 @@ describe('addon list', () => {
     })
 
     it('describes live transitions', () => {
-      const at = (more: Partial<Addon>): Addon => ({ name: 'a', suspended: false, registered: true, phase: 'Ready', components: [], chart: { ...chart('1'), lastApplied: chart('1') }, ...more })
-      const planned = at({ phase: 'Planned', suspended: true, pending: { changes: ['chart'], summary: 'chart', installable: true }, chart: { ...chart('2'), lastApplied: chart('1') } })
+      const at = (more: Partial<Addon>): Addon => ({
+        name: 'a',
+        suspended: false,
+        registered: true,
+        phase: 'Ready',
+        components: [],
+        chart: { ...chart('1'), lastApplied: chart('1') },
+        ...more,
+      })
+      const planned = at({
+        phase: 'Planned',
+        suspended: true,
+        pending: { changes: ['chart'], summary: 'chart', installable: true },
+        chart: { ...chart('2'), lastApplied: chart('1') },
+      })
       expect(describeTransition(at({}), planned)).toBe('change planned')
       expect(describeTransition(at({}), { ...planned, phase: 'PlanFailed' })).toBe('change refused')
       expect(describeTransition(planned, at({ phase: 'Installing', chart: { ...chart('2'), lastApplied: chart('2') } }))).toBe('1 → 2')

@@ -26,14 +26,21 @@ export async function saveDraft(api: Api, draft: Draft, previewed?: AddonChart):
   const { name, base, patch } = draft
   // A range may resolve to a newer version by now.
   const version = previewed && (!base || patch.version) ? (previewed.chart.version ?? previewed.desiredVersion ?? patch.version) : patch.version
-  const answer = base ? await api.patch(name, { ...patch, version, suspend: true, generation: base.generation }) : await api.create({ ...createRequest(draft), version, generation: 0 })
+  const answer = base
+    ? await api.patch(name, { ...patch, version, suspend: true, generation: base.generation })
+    : await api.create({ ...createRequest(draft), version, generation: 0 })
   return answer.generation
 }
 
 /** Waits for the plan of a generation and installs it. Returns false, without installing, if it is not the reviewed plan. */
 export async function installReviewed(api: Api, reviewed: AddonChart, generation: number, atomic = false): Promise<boolean> {
   const { name } = reviewed
-  let failure = new ApiError({ status: 0, code: 'busy', detail: `The operator has not planned ${name} yet`, hint: 'The change is saved but not installed. Install or discard it when the plan appears.' })
+  let failure = new ApiError({
+    status: 0,
+    code: 'busy',
+    detail: `The operator has not planned ${name} yet`,
+    hint: 'The change is saved but not installed. Install or discard it when the plan appears.',
+  })
   for (let poll = 0; poll < maxPolls; poll++) {
     const { doc, etag } = await api.addon(name)
     // A suspension does not change the generation of an addon that is already suspended for its plan.

@@ -27,7 +27,19 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
   return out
 }
 
-const verbs = new Set(['createAddonChart', 'addAddon', 'installAddonChart', 'deleteAddonChart', 'removeAddon', 'patchAddonChart', 'discardAddonChange', 'suspendAddon', 'resumeAddon', 'restartAddon', 'rerunAddonJob'])
+const verbs = new Set([
+  'createAddonChart',
+  'addAddon',
+  'installAddonChart',
+  'deleteAddonChart',
+  'removeAddon',
+  'patchAddonChart',
+  'discardAddonChange',
+  'suspendAddon',
+  'resumeAddon',
+  'restartAddon',
+  'rerunAddonJob',
+])
 
 function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
   switch (e.verb) {

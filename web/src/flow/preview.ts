@@ -48,7 +48,15 @@ export function usePreview(name: string, stored: AddonChart | undefined, draft: 
   const error = result.request === request ? result.error : undefined
   const current = result.request === request && !error
   const retry = () => setAttempt((n) => n + 1)
-  if (draft) return { doc: preview ? { ...preview.addon, lastAppliedChart: stored?.lastAppliedChart } : stored, diff: preview?.diff ?? [], secrets: preview?.valuesSecrets, current, error, retry }
+  if (draft)
+    return {
+      doc: preview ? { ...preview.addon, lastAppliedChart: stored?.lastAppliedChart } : stored,
+      diff: preview?.diff ?? [],
+      secrets: preview?.valuesSecrets,
+      current,
+      error,
+      retry,
+    }
   const matches = current && preview && preview.addon.generation === stored?.generation && preview.addon.planDigest === stored.planDigest
   return { doc: stored, diff: matches ? preview.diff : [], current: stored !== undefined && isPlanned(stored), error: undefined, retry }
 }

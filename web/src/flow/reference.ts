@@ -21,7 +21,11 @@ export function parseReference(text: string, version: string): Source | { invali
   if (/^[a-z+]+:\/\/[^/]*@/.test(ref)) return { invalid: 'Reference must not contain credentials: anyone who can view the addon can see it', field: 'ref' }
   if (!/^[\w.+*^~<>=!|, -]{0,128}$/.test(requested)) return { invalid: 'Enter a version such as 1.2.0, or a range such as ^1.2', field: 'version' }
   if (ref.startsWith('https://')) return { ref, version: requested }
-  if (ref.startsWith('http://')) return { invalid: 'Charts must use oci:// or https://. To register an addon that already runs at an http:// address, enter it under Address on the Add page.', field: 'ref' }
+  if (ref.startsWith('http://'))
+    return {
+      invalid: 'Charts must use oci:// or https://. To register an addon that already runs at an http:// address, enter it under Address on the Add page.',
+      field: 'ref',
+    }
   if (!ref.startsWith('oci://')) return { invalid: 'Reference must start with oci:// or https://', field: 'ref' }
   if (ref.includes('@')) return { invalid: 'Enter the digest in the Digest field', field: 'ref' }
   const tag = /^(oci:\/\/[^/]+\/.*?):([^/:]+)$/.exec(ref)
@@ -41,7 +45,12 @@ export function validateDigest(digest: string): string | undefined {
 export function defaultName(ref: string): string {
   let path: string
   try {
-    path = decodeURIComponent(ref.trim().replace(/^[a-z]+:\/\/[^/]*/, '').replace(/[?#].*$/, ''))
+    path = decodeURIComponent(
+      ref
+        .trim()
+        .replace(/^[a-z]+:\/\/[^/]*/, '')
+        .replace(/[?#].*$/, ''),
+    )
   } catch {
     return ''
   }
@@ -56,7 +65,8 @@ export function defaultName(ref: string): string {
 
 /** Returns an error message, or '' if the name is valid. */
 export function validateName(name: string): string {
-  if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name)) return 'Name must contain only lowercase letters, digits and hyphens, and must not start or end with a hyphen'
+  if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name))
+    return 'Name must contain only lowercase letters, digits and hyphens, and must not start or end with a hyphen'
   return name.length > 40 ? 'Name must be at most 40 characters long' : ''
 }
 

@@ -97,7 +97,10 @@ export function fromRows(field: Field, control: 'list' | 'map', rows: Row[]): Pa
     if ('value' in one) entries.push([row.name, one.value])
   }
   if (control === 'list') {
-    const problem = validate(field.input, entries.map(([, v]) => v))
+    const problem = validate(
+      field.input,
+      entries.map(([, v]) => v),
+    )
     return problem ? { problem } : { value: entries.map(([, v]) => v) }
   }
   return entries.length === 0 ? { cleared: true } : { value: Object.fromEntries(entries) }

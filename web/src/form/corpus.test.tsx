@@ -84,8 +84,7 @@ function answer(field: Field, edit: Edit) {
       const on = edit.choose === 0
       if (el.checked === on) fireEvent.click(el) // toggle twice to set the default explicitly
       fireEvent.click(el)
-    }
-    else throw new Error('there is nothing to choose')
+    } else throw new Error('there is nothing to choose')
   } else if (el instanceof HTMLButtonElement) fill(field, parse(edit.type ?? '') as unknown[] | Values)
   else fireEvent.change(el, { target: { value: edit.type } })
 }
@@ -93,7 +92,7 @@ function answer(field: Field, edit: Edit) {
 /** Replaces the rows of a list or map. */
 function fill(field: Field, value: unknown[] | Values) {
   const box = control(field).closest('.form-field') as HTMLElement
-  for (let remove; (remove = box.querySelector('.form-row button')); ) fireEvent.click(remove)
+  for (let remove; (remove = box.querySelector('.form-row button'));) fireEvent.click(remove)
   for (const [name, item] of isObject(value) ? Object.entries(value) : value.map((v) => ['', v])) {
     fireEvent.click(control(field))
     const [first, second] = [...([...box.querySelectorAll('.form-row')].at(-1)?.querySelectorAll<HTMLElement>('.control') ?? [])]
@@ -110,5 +109,11 @@ function fill(field: Field, value: unknown[] | Values) {
 /** Sorts keys, so that documents can be compared as exact JSON. */
 function sorted(v: unknown): unknown {
   if (Array.isArray(v)) return v.map(sorted)
-  return isObject(v) ? Object.fromEntries(Object.entries(v).sort(([a], [b]) => (a < b ? -1 : 1)).map(([k, item]) => [k, sorted(item)])) : v
+  return isObject(v)
+    ? Object.fromEntries(
+        Object.entries(v)
+          .sort(([a], [b]) => (a < b ? -1 : 1))
+          .map(([k, item]) => [k, sorted(item)]),
+      )
+    : v
 }

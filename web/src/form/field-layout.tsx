@@ -46,8 +46,16 @@ export function FieldLayout({ id, label, path, required, changed, missing, error
           {required}
         </span>
       ) : null}
-      {changed ? <Badge tone="warn" plain>Changed</Badge> : null}
-      {missing && !error ? <Badge tone="busy" plain>Missing</Badge> : null}
+      {changed ? (
+        <Badge tone="warn" plain>
+          Changed
+        </Badge>
+      ) : null}
+      {missing && !error ? (
+        <Badge tone="busy" plain>
+          Missing
+        </Badge>
+      ) : null}
     </>
   )
   return (

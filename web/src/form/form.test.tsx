@@ -23,7 +23,15 @@ function renderForm(doc: AddonChart, more: Partial<InstallFormProps> = {}) {
     set = setState
     return (
       <Announcer>
-        <InstallForm doc={state.doc} values={state.values ?? state.doc.values} errors={[]} before={doc.lastAppliedChart ? doc : undefined} onChange={onChange} {...more} {...state.more} />
+        <InstallForm
+          doc={state.doc}
+          values={state.values ?? state.doc.values}
+          errors={[]}
+          before={doc.lastAppliedChart ? doc : undefined}
+          onChange={onChange}
+          {...more}
+          {...state.more}
+        />
         <button type="button">elsewhere</button>
       </Announcer>
     )
@@ -231,7 +239,13 @@ it('can clear secrets that the schema does not declare', async () => {
 })
 
 it('shows group errors on a relevant field', () => {
-  renderForm(addonOf('required-in-groups'), { before: { values: { base: { url: 'u' } }, secretRefs: {} }, errors: [{ path: 'base', message: 'is required' }, { path: 'base.extra', message: 'is not in the schema (additionalProperties)' }] })
+  renderForm(addonOf('required-in-groups'), {
+    before: { values: { base: { url: 'u' } }, secretRefs: {} },
+    errors: [
+      { path: 'base', message: 'is required' },
+      { path: 'base.extra', message: 'is not in the schema (additionalProperties)' },
+    ],
+  })
   const message = (id: string) => document.getElementById(document.getElementById(id)?.getAttribute('aria-describedby')?.split(' ')[0] ?? '')?.textContent
   expect(message('input-base.url')).toBe('Value is missing: base is required')
   expect(message('inputs-rest')).toBe('Value is invalid at base.extra: is not in the schema')
@@ -254,13 +268,16 @@ it('renders chart text without markup', () => {
 
 it('blocks editing while disabled', () => {
   const { container } = renderForm(addonOf('lists'), { disabled: true })
-  for (const el of container.querySelectorAll<HTMLInputElement>('.form-field input, .form-field textarea, .form-field select')) expect(el.readOnly || el.disabled).toBe(true)
+  for (const el of container.querySelectorAll<HTMLInputElement>('.form-field input, .form-field textarea, .form-field select'))
+    expect(el.readOnly || el.disabled).toBe(true)
 })
 
 it('limits group indentation', () => {
   const path = Array.from({ length: 90 }, (_, i) => `g${i}`)
   const groups = path.map((_, i) => ({ path: path.slice(0, i + 1).join('.'), required: true }))
-  const inputs = [{ path: [...path, 'x'].join('.'), type: 'string' as const, required: true, requiredInGroup: true, secret: false, order: 0, group: path.join('.') }]
+  const inputs = [
+    { path: [...path, 'x'].join('.'), type: 'string' as const, required: true, requiredInGroup: true, secret: false, order: 0, group: path.join('.') },
+  ]
   const { container } = renderForm(addonOf('flat', { inputs, groups }))
   expect(container.querySelectorAll('.form-group:not(.deep)').length).toBe(5) // including the extra values group
   expect(container.querySelectorAll('.form-group.deep').length).toBe(86)
@@ -284,7 +301,18 @@ it('neutralizes bidirectional control characters', () => {
   const mark = '\u202e'
   const groups = [{ path: 'g', required: true, title: `group${mark}x`, description: `of\u2066y` }]
   const inputs = [
-    { path: 'g.a', type: 'string' as const, title: `title${mark}z`, description: `what\u200fever`, enum: [mark, `b${mark}`, 'b', '\u200b'], required: false, requiredInGroup: false, secret: false, order: 0, group: 'g' },
+    {
+      path: 'g.a',
+      type: 'string' as const,
+      title: `title${mark}z`,
+      description: `what\u200fever`,
+      enum: [mark, `b${mark}`, 'b', '\u200b'],
+      required: false,
+      requiredInGroup: false,
+      secret: false,
+      order: 0,
+      group: 'g',
+    },
     { path: 'g.b', type: 'string' as const, title: mark, default: `c${mark}`, required: false, requiredInGroup: false, secret: false, order: 1, group: 'g' },
   ]
   const { container } = renderForm(addonOf('flat', { inputs, groups, values: {} }))

@@ -66,18 +66,45 @@ export function InstallForm(props: InstallFormProps) {
   const dirty = [...edits.values()].some((e) => !e.flushed || 'problem' in e.result)
   useLayoutEffect(() => unsaved.setDirty('values', dirty), [unsaved, dirty])
 
-  const onEdit = useCallback((field: Field, control: ControlKind, draft: unknown, result: ParseResult) => editing.edit(field.id, field.keys, control, draft, result), [editing])
+  const onEdit = useCallback(
+    (field: Field, control: ControlKind, draft: unknown, result: ParseResult) => editing.edit(field.id, field.keys, control, draft, result),
+    [editing],
+  )
   const onEnter = useCallback((id: string) => editing.enter(id), [editing])
   const onLeave = useCallback((id: string) => editing.leave(id), [editing])
   const onMove = useCallback((field: Field, secret: string | undefined) => editing.moveToSecret(field.input.path, field.keys, secret), [editing])
   const { byField, needed } = useMemo(() => {
     const unfilled = errors.filter((e) => isUnfilled(form, e, before))
-    return { byField: errorsByField(form, errors.filter((e) => !unfilled.includes(e))), needed: errorsByField(form, unfilled) }
+    return {
+      byField: errorsByField(
+        form,
+        errors.filter((e) => !unfilled.includes(e)),
+      ),
+      needed: errorsByField(form, unfilled),
+    }
   }, [form, errors, before])
 
   if (!doc.plan && form.fields.length === 0) return null // the inputs are not known yet
   const now = applyEdits(form, values, edits)
-  const parts: FormProps = { doc, values, now, edits, before, kept, disabled, stale, unsaved, byField, needed, onEdit, onEnter, onLeave, onChange, onMove, onDone: editing.flush }
+  const parts: FormProps = {
+    doc,
+    values,
+    now,
+    edits,
+    before,
+    kept,
+    disabled,
+    stale,
+    unsaved,
+    byField,
+    needed,
+    onEdit,
+    onEnter,
+    onLeave,
+    onChange,
+    onMove,
+    onDone: editing.flush,
+  }
   const changed = before ? form.fields.filter((f) => isChanged(f, now, doc, before)).length : 0
   const undeclared = undeclaredSecrets(form, doc)
   const others = Object.keys(extraValues(form, values)).length > 0 || undeclared.length > 0
@@ -154,7 +181,11 @@ function errorsByField(form: Form, errors: { path: string; message: string }[]):
     const field = fieldAt(form, path)
     const inGroup = field ? undefined : fieldOfGroup(form, path)
     const inside = field ? path.slice(field.input.path.length).replace(/^\./, '') : path
-    const text = inGroup ? (message === 'is required' ? 'is missing: ' : 'is invalid: ') + `${path} ${message}` : inside ? nestedErrorText(field, inside, message) : message
+    const text = inGroup
+      ? (message === 'is required' ? 'is missing: ' : 'is invalid: ') + `${path} ${message}`
+      : inside
+        ? nestedErrorText(field, inside, message)
+        : message
     const id = field?.id ?? inGroup?.id ?? extraValuesId
     const others = out.get(id)
     out.set(id, others ? `${others}; ${text}` : text)
@@ -206,19 +237,48 @@ function SectionContents({ section, ...parts }: FormProps & { section: Section }
   return (
     <>
       {section.parts.map((part) =>
-        'field' in part ? <FormField key={part.field.id} field={part.field} group={section.title} {...parts} /> : <FieldGroup key={part.section.id} section={part.section} {...parts} />,
+        'field' in part ? (
+          <FormField key={part.field.id} field={part.field} group={section.title} {...parts} />
+        ) : (
+          <FieldGroup key={part.section.id} section={part.section} {...parts} />
+        ),
       )}
     </>
   )
 }
 
-function FormField({ field, group, doc, values, edits, before, kept, disabled, stale, unsaved, byField, onEdit, onEnter, onLeave, onChange, onMove, onDone }: FormProps & { field: Field; group: string }) {
+function FormField({
+  field,
+  group,
+  doc,
+  values,
+  edits,
+  before,
+  kept,
+  disabled,
+  stale,
+  unsaved,
+  byField,
+  onEdit,
+  onEnter,
+  onLeave,
+  onChange,
+  onMove,
+  onDone,
+}: FormProps & { field: Field; group: string }) {
   const { input } = field
   const state = (doc.inputs ?? noInputs).find((i) => i.order === input.order && i.path === input.path)?.state
   const ref = input.keys ? undefined : getOwn(doc.secretRefs, input.path)
   // The plan may predate setting this secret.
   const stalePlan = ref !== undefined && state === 'missing' && stale
-  const shared = { field, group, state: stalePlan ? ('set' as const) : state, disabled, error: stalePlan ? undefined : byField.get(field.id), compared: before !== undefined }
+  const shared = {
+    field,
+    group,
+    state: stalePlan ? ('set' as const) : state,
+    disabled,
+    error: stalePlan ? undefined : byField.get(field.id),
+    compared: before !== undefined,
+  }
   const fresh = doc.lastAppliedChart === undefined
   if (field.kind === 'none') {
     return (

@@ -4,7 +4,6 @@ import { capitalize } from '../ui/text'
 import type { Field } from './fields'
 import { formatValue } from './validate'
 
-
 /** Turns a validation error into a sentence, without the JSON Schema keyword. */
 export function formatError(problem: string): string {
   const text = problem.replace(/ \([A-Za-z]+\)(?=$|;)/g, '')
@@ -106,6 +105,7 @@ export function statusText(field: Field, { value, before, changed, fresh, state 
   const chart = i.chartValue
   if (chart !== undefined && given) parts.push(defaultHint(field))
   // Omit the schema default if it equals the chart default.
-  if (i.default !== undefined && (chart === undefined || !deepEqual(i.default, chart)) && state !== 'generated') parts.push(`${schemaDefaultLabel}: ${display(i.default)}`)
+  if (i.default !== undefined && (chart === undefined || !deepEqual(i.default, chart)) && state !== 'generated')
+    parts.push(`${schemaDefaultLabel}: ${display(i.default)}`)
   return parts.map(capitalize).join(' · ')
 }

@@ -19,7 +19,15 @@ function parseError(doc: unknown): string {
 }
 
 it('imports a request', () => {
-  const doc = { name: 'other', chart: ref, version: '1.2.0', digest: 'sha256:00', values: { worker: { replicas: 2 } }, secretValues: { 'database.url': 'x' }, secretRefs: { 'config.key': { name: 'zaentrum-addon-other-values-a' } } }
+  const doc = {
+    name: 'other',
+    chart: ref,
+    version: '1.2.0',
+    digest: 'sha256:00',
+    values: { worker: { replicas: 2 } },
+    secretValues: { 'database.url': 'x' },
+    secretRefs: { 'config.key': { name: 'zaentrum-addon-other-values-a' } },
+  }
   expect(parseOk(doc)).toEqual({
     name: 'other',
     ref,
@@ -35,7 +43,16 @@ it('imports a request', () => {
 
 it('imports an API response', () => {
   const doc = addonOf('contract-installed')
-  expect(parseOk(doc)).toEqual({ name: 'example', ref: doc.chart.ref, version: '1.2.0', values: doc.values, secretValues: {}, secretRefs: doc.secretRefs, moved: [], left: [] })
+  expect(parseOk(doc)).toEqual({
+    name: 'example',
+    ref: doc.chart.ref,
+    version: '1.2.0',
+    values: doc.values,
+    secretValues: {},
+    secretRefs: doc.secretRefs,
+    moved: [],
+    left: [],
+  })
 })
 
 it('accepts paths named like built-in properties', () => {
@@ -52,9 +69,19 @@ it('imports a ZaentrumAddon', () => {
     apiVersion: 'zaentrum.io/v1alpha1',
     kind: 'ZaentrumAddon',
     metadata: { name: 'example' },
-    spec: { chart: { ref, version: '1.2.0' }, values: { a: 1 }, valuesFrom: [{ kind: 'Secret', name: 'zaentrum-addon-example-values', valuesKey: 'k', targetPath: 'database.url' }] },
+    spec: {
+      chart: { ref, version: '1.2.0' },
+      values: { a: 1 },
+      valuesFrom: [{ kind: 'Secret', name: 'zaentrum-addon-example-values', valuesKey: 'k', targetPath: 'database.url' }],
+    },
   }
-  expect(parseOk(doc)).toMatchObject({ name: 'example', ref, version: '1.2.0', values: { a: 1 }, secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values', key: 'k' } } })
+  expect(parseOk(doc)).toMatchObject({
+    name: 'example',
+    ref,
+    version: '1.2.0',
+    values: { a: 1 },
+    secretRefs: { 'database.url': { name: 'zaentrum-addon-example-values', key: 'k' } },
+  })
   const other = { ...doc, spec: { ...doc.spec, valuesFrom: [{ kind: 'ConfigMap', name: 'zaentrum-addon-example-x' }] } }
   expect(parseError(other)).toContain('spec.valuesFrom[0]')
 })
@@ -66,7 +93,9 @@ it('imports bare values with any keys', () => {
 })
 
 it('accepts exact numbers', () => {
-  expect(parseOk('{"a": [0.1, 1e3, 1.50, -2.5e-7, 0.0, 0e999, 1E22, 123456789012345]}').values).toEqual({ a: [0.1, 1000, 1.5, -2.5e-7, 0, 0, 1e22, 123456789012345] })
+  expect(parseOk('{"a": [0.1, 1e3, 1.50, -2.5e-7, 0.0, 0e999, 1E22, 123456789012345]}').values).toEqual({
+    a: [0.1, 1000, 1.5, -2.5e-7, 0, 0, 1e22, 123456789012345],
+  })
   expect(parseOk({ a: JSON.parse('['.repeat(99) + ']'.repeat(99)) as unknown }).values).toBeTruthy()
 })
 
@@ -75,7 +104,16 @@ it('long integers keep their digits', () => {
 })
 
 it('extracts suspected secrets', () => {
-  const doc = { chart: ref, version: '1.2.0', values: { database: { url: 'postgres://me:pass@db/x', pool: 3 }, smtp: { password: 'hunter22', host: 'mail' }, tls: { cert: 'x', privateKey: 'y' }, secretName: 'kept' } }
+  const doc = {
+    chart: ref,
+    version: '1.2.0',
+    values: {
+      database: { url: 'postgres://me:pass@db/x', pool: 3 },
+      smtp: { password: 'hunter22', host: 'mail' },
+      tls: { cert: 'x', privateKey: 'y' },
+      secretName: 'kept',
+    },
+  }
   const read = parseOk(doc)
   expect(read.moved).toEqual(['database.url', 'smtp.password', 'tls.privateKey'])
   expect(read.secretValues).toEqual({ 'database.url': 'postgres://me:pass@db/x', 'smtp.password': 'hunter22', 'tls.privateKey': 'y' })
@@ -87,7 +125,11 @@ it('prefers the schema to heuristics', () => {
     { path: 'a.password', secret: false },
     { path: 'a.greeting', secret: true },
   ].map((i, order) => ({ ...i, order, type: 'string' as const, required: false, requiredInGroup: false }))
-  expect(parseOk({ a: { password: 'x', greeting: 'y' } }, inputs)).toMatchObject({ values: { a: { password: 'x' } }, secretValues: { 'a.greeting': 'y' }, moved: ['a.greeting'] })
+  expect(parseOk({ a: { password: 'x', greeting: 'y' } }, inputs)).toMatchObject({
+    values: { a: { password: 'x' } },
+    secretValues: { 'a.greeting': 'y' },
+    moved: ['a.greeting'],
+  })
 })
 
 it('reports secrets that cannot be extracted', () => {

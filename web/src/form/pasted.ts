@@ -148,7 +148,8 @@ function secrets(v: unknown): Record<string, string> {
 function references(v: unknown): Record<string, SecretRef> {
   const out: [string, SecretRef][] = Object.entries(object('secretRefs', v)).map(([path, ref]) => {
     checkPath('secretRefs', path)
-    if (!isObject(ref) || typeof ref.name !== 'string' || (ref.key !== undefined && typeof ref.key !== 'string')) throw new ImportError(`secretRefs: ${path} does not name a Secret`)
+    if (!isObject(ref) || typeof ref.name !== 'string' || (ref.key !== undefined && typeof ref.key !== 'string'))
+      throw new ImportError(`secretRefs: ${path} does not name a Secret`)
     return [path, ref.key === undefined ? { name: ref.name } : { name: ref.name, key: ref.key }]
   })
   return Object.fromEntries(out)

@@ -29,7 +29,14 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
   const actions = (
     <>
       {mayBeEmpty ? <Action text="Set to empty string" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ value: '' }, '')} /> : null}
-      {suggests ? <Action text="Use suggested value" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ value: input.default }, undefined, controlOf(field, input.default))} /> : null}
+      {suggests ? (
+        <Action
+          text="Use suggested value"
+          label={field.label}
+          disabled={disabled}
+          onPress={() => applyAndFocus({ value: input.default }, undefined, controlOf(field, input.default))}
+        />
+      ) : null}
       {isSet ? <Action text="Clear" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ cleared: true }, undefined)} /> : null}
     </>
   )
@@ -56,7 +63,13 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
         actions={actions}
         group={composite}
       >
-        {(wiring) => (composite ? <RowEditor {...props} error={error} control={control} value={value} wiring={wiring} /> : <Control {...props} control={control} value={value} wiring={wiring} />)}
+        {(wiring) =>
+          composite ? (
+            <RowEditor {...props} error={error} control={control} value={value} wiring={wiring} />
+          ) : (
+            <Control {...props} control={control} value={value} wiring={wiring} />
+          )
+        }
       </FieldLayout>
     </div>
   )
@@ -213,7 +226,9 @@ function JsonControl({ field, control, value, edit, state, disabled, wiring, onE
         spellCheck={false}
         readOnly={disabled}
         rows={Math.min(16, Math.max(3, draft.split('\n').length))}
-        placeholder={state === 'chart' ? defaultHint(field) : field.input.default === undefined ? undefined : `${schemaDefaultLabel}: ${stringify(field.input.default)}`}
+        placeholder={
+          state === 'chart' ? defaultHint(field) : field.input.default === undefined ? undefined : `${schemaDefaultLabel}: ${stringify(field.input.default)}`
+        }
         onChange={(e) => onEdit(field, control, e.target.value, fromText(field, control, e.target.value))}
       />
       {replaced ? (

@@ -6,7 +6,16 @@ import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
 
 /** Row editor for a list or a map. */
-export function RowEditor({ field, control, value, edit, error, disabled, wiring, onEdit }: PlainProps & { control: 'list' | 'map'; wiring: ControlAttributes }) {
+export function RowEditor({
+  field,
+  control,
+  value,
+  edit,
+  error,
+  disabled,
+  wiring,
+  onEdit,
+}: PlainProps & { control: 'list' | 'map'; wiring: ControlAttributes }) {
   const box = useRef<HTMLDivElement>(null)
   const rows: Row[] = Array.isArray(edit?.draft) ? (edit.draft as Row[]) : rowsOf(control, value)
   const type = (control === 'list' ? field.input.listOf : field.input.mapOf) ?? 'string'
@@ -19,7 +28,9 @@ export function RowEditor({ field, control, value, edit, error, disabled, wiring
   const put = (id: number, part: Partial<Row>) => change(rows.map((r) => (r.id === id ? { ...r, given: true, ...part } : r)))
   /** Links an invalid row to the error message below the editor. */
   const errorAttributes = (row: Row, i: number) => {
-    const invalid = (error ?? '').split('; ').some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
+    const invalid = (error ?? '')
+      .split('; ')
+      .some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
     return invalid ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
   }
   const add = () => {
@@ -42,15 +53,43 @@ export function RowEditor({ field, control, value, edit, error, disabled, wiring
       {rows.map((row, i) => (
         <div className="form-row" key={row.id}>
           {control === 'map' ? (
-            <input {...errorAttributes(row, i)} type="text" className="control mono" aria-label={`name of ${noun} ${i + 1}`} placeholder="Name" value={row.name} readOnly={disabled} autoComplete="off" spellCheck={false} onChange={(e) => put(row.id, { name: e.target.value })} />
+            <input
+              {...errorAttributes(row, i)}
+              type="text"
+              className="control mono"
+              aria-label={`name of ${noun} ${i + 1}`}
+              placeholder="Name"
+              value={row.name}
+              readOnly={disabled}
+              autoComplete="off"
+              spellCheck={false}
+              onChange={(e) => put(row.id, { name: e.target.value })}
+            />
           ) : null}
           {type === 'boolean' ? (
-            <select {...errorAttributes(row, i)} className="control" aria-label={`${noun} ${i + 1}`} value={row.text} disabled={disabled} onChange={(e) => put(row.id, { text: e.target.value })}>
+            <select
+              {...errorAttributes(row, i)}
+              className="control"
+              aria-label={`${noun} ${i + 1}`}
+              value={row.text}
+              disabled={disabled}
+              onChange={(e) => put(row.id, { text: e.target.value })}
+            >
               <option value="true">true</option>
               <option value="false">false</option>
             </select>
           ) : isMultiline(row.text) ? (
-            <textarea {...errorAttributes(row, i)} className="control" aria-label={`${noun} ${i + 1}`} value={row.text} readOnly={disabled} autoComplete="off" spellCheck={false} rows={3} onChange={(e) => put(row.id, { text: e.target.value })} />
+            <textarea
+              {...errorAttributes(row, i)}
+              className="control"
+              aria-label={`${noun} ${i + 1}`}
+              value={row.text}
+              readOnly={disabled}
+              autoComplete="off"
+              spellCheck={false}
+              rows={3}
+              onChange={(e) => put(row.id, { text: e.target.value })}
+            />
           ) : (
             <SingleLineInput
               {...errorAttributes(row, i)}
@@ -75,7 +114,15 @@ export function RowEditor({ field, control, value, edit, error, disabled, wiring
               }}
             />
           )}
-          <Button variant="quiet" small icon="close" disabledReason={disabled ? 'Editing is disabled' : undefined} showReason={false} aria-label={`Remove ${noun} ${i + 1}`} onClick={() => remove(i)}>
+          <Button
+            variant="quiet"
+            small
+            icon="close"
+            disabledReason={disabled ? 'Editing is disabled' : undefined}
+            showReason={false}
+            aria-label={`Remove ${noun} ${i + 1}`}
+            onClick={() => remove(i)}
+          >
             {''}
           </Button>
         </div>

@@ -12,8 +12,20 @@ const secretSuffixes = /\b(?:jwt|bearer|salt|pin)$/
 
 /** Ambiguous words, each with a test for the value. */
 const ambiguousWords: [RegExp, (value: string) => boolean][] = [
-  [/\bauth$/, (v) => !/^(?:none|off|on|true|false|yes|no|enabled|disabled|required|optional|any|all|basic|bearer|digest|form|header|ldap|ntlm|kerberos|oauth2?|oidc|openid|saml|sso|mtls|tls|plain|login|cram-?md5|scram-.*|xoauth2|proxy|internal|external|anonymous|default|token|password|jwt|local|native)$/i.test(v)],
-  [/\blicen[cs]e$/, (v) => !/^(?:0bsd|a?gpl|lgpl|apache|artistic|bsd|bsl|cc0|cc-by|epl|eupl|isc|mit|mpl|unlicense|wtfpl|zlib|proprietary|commercial|community|enterprise|trial|free|none|basic)\b/i.test(v)],
+  [
+    /\bauth$/,
+    (v) =>
+      !/^(?:none|off|on|true|false|yes|no|enabled|disabled|required|optional|any|all|basic|bearer|digest|form|header|ldap|ntlm|kerberos|oauth2?|oidc|openid|saml|sso|mtls|tls|plain|login|cram-?md5|scram-.*|xoauth2|proxy|internal|external|anonymous|default|token|password|jwt|local|native)$/i.test(
+        v,
+      ),
+  ],
+  [
+    /\blicen[cs]e$/,
+    (v) =>
+      !/^(?:0bsd|a?gpl|lgpl|apache|artistic|bsd|bsl|cc0|cc-by|epl|eupl|isc|mit|mpl|unlicense|wtfpl|zlib|proprietary|commercial|community|enterprise|trial|free|none|basic)\b/i.test(
+        v,
+      ),
+  ],
   [/\bkey$/, (v) => isRandom(v)],
 ]
 

@@ -112,8 +112,12 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           }}
         />
       ) : null}
-      {choices.length > 0 && !choosing ? <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing('secret')} /> : null}
-      {services.length > 0 && !choosing ? <Action text="Bind to service" label={field.label} disabled={disabled} onPress={() => setChoosing('service')} /> : null}
+      {choices.length > 0 && !choosing ? (
+        <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing('secret')} />
+      ) : null}
+      {services.length > 0 && !choosing ? (
+        <Action text="Bind to service" label={field.label} disabled={disabled} onPress={() => setChoosing('service')} />
+      ) : null}
       {changed && before !== undefined ? (
         <Action
           text="Revert"
@@ -192,7 +196,9 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       {plain !== undefined ? (
         <div className="row tight form-note">
           <span className="small warn-text">Anyone who can view the addon can read this value, so the plan is refused.</span>
-          {typeof plain === 'string' && plain !== '' ? <Action text="Convert to secret" label={field.label} disabled={disabled} onPress={() => onMove(field, plain)} /> : null}
+          {typeof plain === 'string' && plain !== '' ? (
+            <Action text="Convert to secret" label={field.label} disabled={disabled} onPress={() => onMove(field, plain)} />
+          ) : null}
           <Action text="Remove value" label={field.label} disabled={disabled} onPress={() => onMove(field, undefined)} />
         </div>
       ) : null}
@@ -336,7 +342,15 @@ function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: Se
       <label htmlFor={id} className="small soft">
         Secret to read {label} from (newest first)
       </label>
-      <select id={id} ref={select} className="control" aria-describedby={`${id}-name`} value={chosen} disabled={disabled} onChange={(e) => setChosen(Number(e.target.value))}>
+      <select
+        id={id}
+        ref={select}
+        className="control"
+        aria-describedby={`${id}-name`}
+        value={chosen}
+        disabled={disabled}
+        onChange={(e) => setChosen(Number(e.target.value))}
+      >
         {choices.map((one, i) => (
           <option key={`${one.name}/${one.key}`} value={i}>
             {choiceText(one, path)}

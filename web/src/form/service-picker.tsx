@@ -31,7 +31,13 @@ export function ServicePicker({ label, path, disabled, onChoose, onCancel }: Pro
           </option>
         ))}
       </Select>
-      <Select label="Connection key" help="The input follows password rotations and migrations" value={key} disabled={disabled} onChange={(e) => setKey(e.target.value)}>
+      <Select
+        label="Connection key"
+        help="The input follows password rotations and migrations"
+        value={key}
+        disabled={disabled}
+        onChange={(e) => setKey(e.target.value)}
+      >
         {connectionKeys.map((k) => (
           <option key={k}>{k}</option>
         ))}

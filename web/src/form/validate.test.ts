@@ -24,18 +24,35 @@ it('compares numbers exactly', () => {
   expect([isMultiple(0.3, 0.1), isMultiple(1e-7, 1e-8), isMultiple(0.35, 0.1), isMultiple(9007199254740993n, 2)]).toEqual([true, true, false, false])
 })
 
-it.each([
-  '{"a":[1,2,{"b":null}],"c":"\\u0041\\n","d":-1.5e+10,"e":true}',
-  ' [ ] ',
-  '"x"',
-  '0',
-  '{"a":{}}',
-])('scan accepts %s like JSON.parse', (text) => {
+it.each(['{"a":[1,2,{"b":null}],"c":"\\u0041\\n","d":-1.5e+10,"e":true}', ' [ ] ', '"x"', '0', '{"a":{}}'])('scan accepts %s like JSON.parse', (text) => {
   JSON.parse(text)
   expect(scan(text).whole).toBe(true)
 })
 
-it.each(['', '{', '[1,]', '{"a":1,}', '{a:1}', "'x'", '01', '1.', '.5', '+1', 'nul', 'trueish', '"\n"', '"\\x"', '{"a" 1}', '[1 2]', '1 2', '[}', '{]', 'NaN', '{"a":1}}', '\u00a01'])('scan rejects %j like JSON.parse', (text) => {
+it.each([
+  '',
+  '{',
+  '[1,]',
+  '{"a":1,}',
+  '{a:1}',
+  "'x'",
+  '01',
+  '1.',
+  '.5',
+  '+1',
+  'nul',
+  'trueish',
+  '"\n"',
+  '"\\x"',
+  '{"a" 1}',
+  '[1 2]',
+  '1 2',
+  '[}',
+  '{]',
+  'NaN',
+  '{"a":1}}',
+  '\u00a01',
+])('scan rejects %j like JSON.parse', (text) => {
   expect(() => parse(text)).toThrow()
   expect(scan(text).whole).toBe(false)
 })
@@ -88,7 +105,13 @@ it('round-trips list and map rows', () => {
   expect(fromRows(list, 'list', [])).toEqual({ value: [] })
   expect(fromRows(list, 'list', [{ id: 0, name: '', text: '1.5', given: true }])).toEqual({ problem: 'item 1 must be an integer' })
   const map = fieldOf({ mapOf: 'string' })
-  expect(fromRows(map, 'map', rowsOf('map', { a: '', 'b.c': 'x', ['__proto__']: 'y' }))).toEqual({ value: Object.fromEntries([['a', ''], ['b.c', 'x'], ['__proto__', 'y']]) })
+  expect(fromRows(map, 'map', rowsOf('map', { a: '', 'b.c': 'x', ['__proto__']: 'y' }))).toEqual({
+    value: Object.fromEntries([
+      ['a', ''],
+      ['b.c', 'x'],
+      ['__proto__', 'y'],
+    ]),
+  })
   expect(fromRows(map, 'map', [])).toEqual({ cleared: true })
   const row = { id: 0, name: 'a', text: 'x', given: true }
   expect(fromRows(map, 'map', [row, { ...row, id: 1 }])).toEqual({ problem: 'entry 2 has a duplicate name' })
@@ -101,7 +124,15 @@ it('disambiguates similar options', () => {
 })
 
 it('maps error paths to fields', () => {
-  const form = buildForm([input({ path: 'a.b', keys: ['a.b'], unaddressable: true }), input({ path: 'a.b', order: 1 }), input({ path: 'a.bc', order: 2 }), input({ path: 'l', order: 3 })], [])
+  const form = buildForm(
+    [
+      input({ path: 'a.b', keys: ['a.b'], unaddressable: true }),
+      input({ path: 'a.b', order: 1 }),
+      input({ path: 'a.bc', order: 2 }),
+      input({ path: 'l', order: 3 }),
+    ],
+    [],
+  )
   expect(fieldAt(form, 'a.b')?.keys).toEqual(['a', 'b'])
   expect(fieldAt(form, 'a.bc')?.input.order).toBe(2)
   expect(fieldAt(form, 'l[0].x')?.input.order).toBe(3)

@@ -14,7 +14,12 @@ export type ParseResult = { value: unknown } | { cleared: true } | { problem: st
 /** Parses and validates a field's text. String inputs are never coerced. */
 export function parseInput(input: Input, text: string): ParseResult {
   if (text === '') return { cleared: true }
-  return read(input.type === 'json' ? undefined : input.type, text, (value) => validate(input, value), input.keys?.length ?? (input.path === '' ? 0 : input.path.split('.').length))
+  return read(
+    input.type === 'json' ? undefined : input.type,
+    text,
+    (value) => validate(input, value),
+    input.keys?.length ?? (input.path === '' ? 0 : input.path.split('.').length),
+  )
 }
 
 /** Parses one entry of a list or map. */
@@ -35,7 +40,8 @@ function read(type: InputType | undefined, text: string, problemOf: (value: unkn
     if (depth + level > maxDepth) return { problem: `must not be nested more than ${maxDepth} levels deep` }
     value = jsonOrText(json)
     if (holdsInfinity(value)) return { problem: 'cannot be held in JSON' }
-    if (whole && inexact !== undefined) return { problem: type === undefined ? `has a number that would lose precision at ${formatPosition(text, inexact)}` : 'would lose precision' }
+    if (whole && inexact !== undefined)
+      return { problem: type === undefined ? `has a number that would lose precision at ${formatPosition(text, inexact)}` : 'would lose precision' }
   }
   const problem = problemOf(value)
   return problem ? { problem } : { value }
@@ -115,9 +121,20 @@ export function withArticle(type: string): string {
 /** Formats indented JSON with bigint support. */
 export function formatJson(value: unknown, indent = ''): string {
   const deeper = indent + '  '
-  const list = (open: string, lines: string[], close: string) => (lines.length === 0 ? open + close : `${open}\n${lines.map((l) => deeper + l).join(',\n')}\n${indent}${close}`)
-  if (Array.isArray(value)) return list('[', value.map((v) => formatJson(v, deeper)), ']')
-  if (isObject(value)) return list('{', Object.entries(value).map(([k, v]) => `${JSON.stringify(k)}: ${formatJson(v, deeper)}`), '}')
+  const list = (open: string, lines: string[], close: string) =>
+    lines.length === 0 ? open + close : `${open}\n${lines.map((l) => deeper + l).join(',\n')}\n${indent}${close}`
+  if (Array.isArray(value))
+    return list(
+      '[',
+      value.map((v) => formatJson(v, deeper)),
+      ']',
+    )
+  if (isObject(value))
+    return list(
+      '{',
+      Object.entries(value).map(([k, v]) => `${JSON.stringify(k)}: ${formatJson(v, deeper)}`),
+      '}',
+    )
   return stringify(value)
 }
 
@@ -126,5 +143,11 @@ const maxShown = 60
 /** Formats a value on one line. Strings are quoted only if they are empty or have surrounding whitespace. */
 export function formatValue(value: unknown): string {
   const text = typeof value === 'string' && value.trim() === value && value !== '' ? value.replace(/\s+/g, ' ') : stringify(value)
-  return escapeInvisible(text.length > maxShown ? `${Array.from(text).slice(0, maxShown - 1).join('')}…` : text)
+  return escapeInvisible(
+    text.length > maxShown
+      ? `${Array.from(text)
+          .slice(0, maxShown - 1)
+          .join('')}…`
+      : text,
+  )
 }

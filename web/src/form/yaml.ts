@@ -9,7 +9,13 @@ export function toJson(text: string): string | { problem: string } {
   const at = (offset: number, cause: string) => ({ problem: `${formatPosition(source, offset)}: ${cause}` })
   if (source.trimStart().startsWith('```')) return at(source.indexOf('```'), 'remove the Markdown code fence')
   try {
-    const doc = parseDocument(source.replace(/\r(?!\n)/g, '\n'), { schema: 'core', intAsBigInt: true, merge: true, prettyErrors: false, resolveKnownTags: false })
+    const doc = parseDocument(source.replace(/\r(?!\n)/g, '\n'), {
+      schema: 'core',
+      intAsBigInt: true,
+      merge: true,
+      prettyErrors: false,
+      resolveKnownTags: false,
+    })
     const [error] = [...doc.errors, ...doc.warnings]
     if (error && source.includes('\u00a0')) return at(source.indexOf('\u00a0'), 'non-breaking space')
     if (error) return at(error.pos[0], error.code.toLowerCase().replaceAll('_', ' '))

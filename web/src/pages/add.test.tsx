@@ -92,7 +92,9 @@ describe('adding a chart', () => {
   })
 
   it('shows server errors', async () => {
-    instance.once('POST /addon-previews', () => problem(409, 'name-taken', 'the name example belongs to an app that was registered by hand', { hint: 'give it another name' }))
+    instance.once('POST /addon-previews', () =>
+      problem(409, 'name-taken', 'the name example belongs to an app that was registered by hand', { hint: 'give it another name' }),
+    )
     await open()
     type('Chart', 'oci://registry.example.org/charts/example:1.2.0')
     plan()

@@ -59,13 +59,22 @@ export default function AddPage({ availability }: { availability: Availability |
     if ('invalid' in source || Object.values(found).some(Boolean)) return
     // Inputs entered earlier are kept only for the same chart.
     const inputs = draft?.patch.chart === source.ref ? draft.patch : {}
-    const start = { name: addonName, base: undefined, patch: { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined } }
+    const start = {
+      name: addonName,
+      base: undefined,
+      patch: { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined },
+    }
     review(applyChange(start, pasted ?? {}) ?? start)
   }
 
   return (
     <>
-      <PageHeader title="Add an addon" pageKey="add" back={{ to: { page: 'list' }, text: 'Addons' }} sub="You will review a plan before anything is installed." />
+      <PageHeader
+        title="Add an addon"
+        pageKey="add"
+        back={{ to: { page: 'list' }, text: 'Addons' }}
+        sub="You will review a plan before anything is installed."
+      />
       {unavailable ? (
         <Notice kind="warn" title="This server cannot install charts">
           <p>{availability.note}</p>
@@ -86,14 +95,51 @@ export default function AddPage({ availability }: { availability: Availability |
           >
             <div className="stack">
               {notices}
-              <TextInput id="add-ref" label="Chart" marks={<span className="field-mark">Required</span>} help="oci://registry/path/chart or the https:// URL of a chart archive" value={ref} onChange={(e) => setRef(e.target.value)} error={invalid.ref} required />
-              <TextInput id="add-version" label="Version" help="A version or a range such as ^1.2. Leave empty for the latest stable version." value={version} onChange={(e) => setVersion(e.target.value)} error={invalid.version} />
-              <TextInput id="add-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive" value={digest} onChange={(e) => setDigest(e.target.value)} error={invalid.digest} />
-              <TextInput id="add-name" label="Name" help="Must match the service name in the addon’s manifest. Defaults to the last part of the reference." placeholder={proposed} value={name} onChange={(e) => setName(e.target.value)} error={invalid.name} />
+              <TextInput
+                id="add-ref"
+                label="Chart"
+                marks={<span className="field-mark">Required</span>}
+                help="oci://registry/path/chart or the https:// URL of a chart archive"
+                value={ref}
+                onChange={(e) => setRef(e.target.value)}
+                error={invalid.ref}
+                required
+              />
+              <TextInput
+                id="add-version"
+                label="Version"
+                help="A version or a range such as ^1.2. Leave empty for the latest stable version."
+                value={version}
+                onChange={(e) => setVersion(e.target.value)}
+                error={invalid.version}
+              />
+              <TextInput
+                id="add-digest"
+                label="Digest"
+                help="Optional sha256:… digest to verify the chart archive"
+                value={digest}
+                onChange={(e) => setDigest(e.target.value)}
+                error={invalid.digest}
+              />
+              <TextInput
+                id="add-name"
+                label="Name"
+                help="Must match the service name in the addon’s manifest. Defaults to the last part of the reference."
+                placeholder={proposed}
+                value={name}
+                onChange={(e) => setName(e.target.value)}
+                error={invalid.name}
+              />
               {pasted ? (
                 <ImportSummary pasted={pasted} onDrop={() => setPasted(undefined)}>
                   {pasted.left.length > 0 ? (
-                    <Checkbox id="add-plain" label="Send them as plain values anyway" error={invalid.plain} checked={plain} onChange={(e) => setPlain(e.target.checked)} />
+                    <Checkbox
+                      id="add-plain"
+                      label="Send them as plain values anyway"
+                      error={invalid.plain}
+                      checked={plain}
+                      onChange={(e) => setPlain(e.target.checked)}
+                    />
                   ) : null}
                 </ImportSummary>
               ) : null}

@@ -17,8 +17,18 @@ describe('install progress', () => {
   const component = (name: string, ready: number, reason?: string) => ({ name, kind: 'Deployment', ready, desired: 1, ...(reason ? { reason } : {}) })
 
   it('follows components until Ready and registered', async () => {
-    instance.put('example', { phase: 'Installing', registered: false, components: [component('example', 0), component('worker', 0, 'ImagePullBackOff: not found')], jobs: [{ name: 'migrate', state: 'Running' }] })
-    instance.always('GET /addon-charts/example/event-log', () => json({ name: 'example', events: [{ at: new Date().toISOString(), count: 2, type: 'Warning', reason: 'NotReady', note: 'worker cannot pull its image' }] }))
+    instance.put('example', {
+      phase: 'Installing',
+      registered: false,
+      components: [component('example', 0), component('worker', 0, 'ImagePullBackOff: not found')],
+      jobs: [{ name: 'migrate', state: 'Running' }],
+    })
+    instance.always('GET /addon-charts/example/event-log', () =>
+      json({
+        name: 'example',
+        events: [{ at: new Date().toISOString(), count: 2, type: 'Warning', reason: 'NotReady', note: 'worker cannot pull its image' }],
+      }),
+    )
     visit(instance, { page: 'addon', name: 'example' })
     await waitForPage('example')
     expect(await screen.findByText('Applied, waiting for 2 components')).toBeTruthy()
@@ -27,23 +37,37 @@ describe('install progress', () => {
     expect(screen.getByText('Job migrate')).toBeTruthy()
     expect(await screen.findByText('worker cannot pull its image', { exact: false })).toBeTruthy()
     expect(screen.queryByRole('link', { name: 'Open console' })).toBeNull()
-    act(() => instance.put('example', { phase: 'Ready', components: [component('example', 1), component('worker', 1)], jobs: [{ name: 'migrate', state: 'Complete' }] }))
+    act(() =>
+      instance.put('example', {
+        phase: 'Ready',
+        components: [component('example', 1), component('worker', 1)],
+        jobs: [{ name: 'migrate', state: 'Complete' }],
+      }),
+    )
     expect(await screen.findByText('Ready, waiting for registration')).toBeTruthy()
     act(() => instance.put('example', { registered: true }))
     const console = await screen.findByRole('link', { name: 'Open console' })
     expect(console.getAttribute('href')).toBe('/apps/example/')
-    await waitFor(() => expect([...document.querySelectorAll('[aria-live="polite"]')].map((e) => e.textContent).join()).toContain('example: Ready and registered'))
+    await waitFor(() =>
+      expect([...document.querySelectorAll('[aria-live="polite"]')].map((e) => e.textContent).join()).toContain('example: Ready and registered'),
+    )
   })
 
   it('shows a rollout as progress', async () => {
-    instance.put('example', { phase: 'Installing', registered: true, components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1, reason: 'the rollout has not started' }] })
+    instance.put('example', {
+      phase: 'Installing',
+      registered: true,
+      components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1, reason: 'the rollout has not started' }],
+    })
     visit(instance, { page: 'addon', name: 'example' })
     const reason = await screen.findByText('the rollout has not started')
     const line = reason.closest('li') as HTMLElement
     expect(line.querySelector('.warn-text')).toBeNull()
     expect(within(line).getByText('Rolling out')).toBeTruthy()
     expect(within(line).getByRole('progressbar').hasAttribute('value')).toBe(false)
-    act(() => instance.put('example', { phase: 'Degraded', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }))
+    act(() =>
+      instance.put('example', { phase: 'Degraded', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }),
+    )
     expect((await screen.findByText('ImagePullBackOff', { selector: 'span' })).className).toContain('warn-text')
     act(() => instance.put('example', { phase: 'Ready', registered: false, components: [{ name: 'example', kind: 'Deployment', ready: 1, desired: 1 }] }))
     await waitFor(() => expect(screen.getAllByText('Ready').map((e) => e.className)).toEqual(['badge good']))
@@ -54,7 +78,9 @@ describe('install progress', () => {
     visit(instance, { page: 'addon', name: 'example' })
     expect((await screen.findAllByText('Ready'))[0]?.className).toBe('badge good')
     expect(screen.getAllByText('Change planned').length).toBeGreaterThan(0)
-    act(() => instance.put('example', { phase: 'PlanFailed', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }))
+    act(() =>
+      instance.put('example', { phase: 'PlanFailed', components: [{ name: 'example', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] }),
+    )
     expect((await screen.findAllByText('Degraded'))[0]?.className).toBe('badge warn')
     expect(screen.getAllByText('Change refused')[0]?.className).toBe('badge bad')
   })
@@ -101,7 +127,12 @@ describe('previous revisions', () => {
   const ref = 'oci://registry.example.org/charts/example'
   const at = (digest: string) => `sha256:${digest.repeat(64)}`
   const installed = (version: string, digest: string, more: Partial<Install> = {}): Install => ({
-    chart: { ref, version, digest: at(digest) }, values: {}, secretRefs: {}, installedAt: '2026-01-02T00:00:00Z', ready: true, ...more,
+    chart: { ref, version, digest: at(digest) },
+    values: {},
+    secretRefs: {},
+    installedAt: '2026-01-02T00:00:00Z',
+    ready: true,
+    ...more,
   })
   const had = (...installs: Install[]) => instance.always('GET /addon-charts/example/history', () => json({ name: 'example', installs }))
 
@@ -117,7 +148,10 @@ describe('previous revisions', () => {
     expect(instance.writes()).toEqual([])
     await click('Roll back')
     await waitForPage('example')
-    expect(instance.writes()).toEqual([['PATCH /addon-charts/example', patch], ['POST /addon-charts/example/install', { generation: 2 }]])
+    expect(instance.writes()).toEqual([
+      ['PATCH /addon-charts/example', patch],
+      ['POST /addon-charts/example/install', { generation: 2 }],
+    ])
   })
 
   it('is hidden with a single revision', async () => {
@@ -165,12 +199,24 @@ it.each(['/apps/example/', '/apps/example/a%20b?x=y#z', '/äpp/'])('accepts cons
   expect(consolePath(path)).toBe(path)
 })
 
-it.each(['//evil.example.org/', '/\t/evil.example.org/', '/\n/evil.example.org/', '/\\evil.example.org/', '/a\\b', '\t//evil.example.org/', 'https://evil.example.org/', 'apps/example', '', '/a b', '/a\u0000', '/\u202egro', '/\u00a0', 'javascript:alert(1)'])(
-  'rejects console path %j',
-  (path) => {
-    expect(consolePath(path)).toBeUndefined()
-  },
-)
+it.each([
+  '//evil.example.org/',
+  '/\t/evil.example.org/',
+  '/\n/evil.example.org/',
+  '/\\evil.example.org/',
+  '/a\\b',
+  '\t//evil.example.org/',
+  'https://evil.example.org/',
+  'apps/example',
+  '',
+  '/a b',
+  '/a\u0000',
+  '/\u202egro',
+  '/\u00a0',
+  'javascript:alert(1)',
+])('rejects console path %j', (path) => {
+  expect(consolePath(path)).toBeUndefined()
+})
 
 describe('address addons', () => {
   it('shows details', async () => {
@@ -207,7 +253,9 @@ describe('removal', () => {
 
   function answerRemoval(pvcs: string[], impact: Partial<RemovalImpact>) {
     const defaults = { keepData: false, losesVolumes: pvcs.length > 0, losesKeys: false, secretInputs: [], generatedValues: [], keptSecrets: [] }
-    instance.always('GET /addon-charts/example/removal', () => json({ name: 'example', generation: 1, objects: [], pvcs, valuesSecrets: [], rows: [], impact: { ...defaults, ...impact } }))
+    instance.always('GET /addon-charts/example/removal', () =>
+      json({ name: 'example', generation: 1, objects: [], pvcs, valuesSecrets: [], rows: [], impact: { ...defaults, ...impact } }),
+    )
   }
 
   it('keeps data and values without asking for the name', async () => {
@@ -275,7 +323,12 @@ describe('removal', () => {
     visit(instance, { page: 'remove', name: 'example' })
     const typed = await screen.findByLabelText<HTMLInputElement>(/Type "example"/)
     fireEvent.change(typed, { target: { value: 'example' } })
-    const now = { ...instance.get('example'), generation: 2, observedGeneration: 2, plan: { ...plan, objects: [...plan.objects, { kind: 'PersistentVolumeClaim', name: 'more' }] } }
+    const now = {
+      ...instance.get('example'),
+      generation: 2,
+      observedGeneration: 2,
+      plan: { ...plan, objects: [...plan.objects, { kind: 'PersistentVolumeClaim', name: 'more' }] },
+    }
     instance.charts.set('example', now) // without a stream event
     fireEvent.click(screen.getByRole('button', { name: 'Remove example' }))
     expect(await screen.findByText('example was changed by another user')).toBeTruthy()
@@ -309,7 +362,13 @@ describe('setup checklist', () => {
   it('links only to the same origin', async () => {
     instance.put('example')
     const section = (key: string, target: string) => ({ key, title: `do ${key}`, required: key === 'a', target, state: 'needs-setup' as const })
-    instance.always('GET /addons/example/setup', () => json({ name: 'example', state: 'needs-setup', sections: [section('a', '/apps/example/setup'), section('b', 'https://evil.example.org/'), section('c', '//evil.example.org/')] }))
+    instance.always('GET /addons/example/setup', () =>
+      json({
+        name: 'example',
+        state: 'needs-setup',
+        sections: [section('a', '/apps/example/setup'), section('b', 'https://evil.example.org/'), section('c', '//evil.example.org/')],
+      }),
+    )
     visit(instance, { page: 'setup', name: 'example' })
     const link = await screen.findByRole('link', { name: 'do a' })
     expect(link.getAttribute('href')).toBe('/apps/example/setup')

@@ -255,14 +255,17 @@ function Progress({ doc }: { doc: AddonChart }) {
                 {c.reason ? <span className={invalid ? 'small warn-text' : 'small soft'}>{c.reason}</span> : null}
                 <WorkloadActions doc={doc} component={c.name} />
               </div>
-              <span className="small faint">
-                {progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}
-              </span>
+              <span className="small faint">{progressing && c.ready >= c.desired ? 'Rolling out' : `${c.ready}/${c.desired} ready`}</span>
               {progressing && c.ready >= c.desired ? (
                 // The ready pods belong to the previous revision.
                 <progress className="meter" aria-label={`${c.name}: rolling out`} />
               ) : (
-                <progress className={ready ? 'meter full' : 'meter'} value={c.desired === 0 ? 1 : Math.min(c.ready, c.desired)} max={c.desired || 1} aria-label={`${c.name}: ${c.ready} of ${c.desired} ready`} />
+                <progress
+                  className={ready ? 'meter full' : 'meter'}
+                  value={c.desired === 0 ? 1 : Math.min(c.ready, c.desired)}
+                  max={c.desired || 1}
+                  aria-label={`${c.name}: ${c.ready} of ${c.desired} ready`}
+                />
               )}
             </li>
           )
@@ -274,7 +277,9 @@ function Progress({ doc }: { doc: AddonChart }) {
             </span>
             <div className="stack tight">
               <span>Job {j.name}</span>
-              {j.reason ? <span className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}>{j.reason}</span> : null}
+              {j.reason ? (
+                <span className={`small ${j.state === 'Failed' ? 'bad-text' : j.state === 'Running' ? 'warn-text' : 'soft'}`}>{j.reason}</span>
+              ) : null}
               <WorkloadActions doc={doc} job={j} />
             </div>
             <span className="small faint">{j.state}</span>
@@ -289,7 +294,9 @@ function Progress({ doc }: { doc: AddonChart }) {
               <span>Registration</span>
               {doc.registrationError ? <span className="small bad-text">{doc.registrationError}</span> : null}
             </div>
-            <span className="small faint">{doc.registered ? 'Registered' : doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}</span>
+            <span className="small faint">
+              {doc.registered ? 'Registered' : doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}
+            </span>
           </li>
         )}
       </ul>

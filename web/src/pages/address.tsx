@@ -31,7 +31,12 @@ export function AddressForm() {
           }
         >
           <div className="stack">
-            <TextInput label="Address" help="The URL of its Service, such as http://my-addon:8080. Nothing is deployed." value={address} onChange={(e) => setAddress(e.target.value)} />
+            <TextInput
+              label="Address"
+              help="The URL of its Service, such as http://my-addon:8080. Nothing is deployed."
+              value={address}
+              onChange={(e) => setAddress(e.target.value)}
+            />
             <Checkbox label="Move the addon if it is registered at another address" checked={move} onChange={(e) => setMove(e.target.checked)} />
           </div>
         </Card>

@@ -30,7 +30,12 @@ function Entries({ addon }: { addon: string }) {
   /** The cursor of each page after the first, up to the current one. */
   const [cursors, setCursors] = useState<number[]>([])
   const before = cursors.at(-1)
-  const log = useFetch(useCallback((signal: AbortSignal) => api.audit({ limit: String(pageSize), ...(addon ? { addon } : {}), ...(before ? { before: String(before) } : {}) }, signal), [api, addon, before]))
+  const log = useFetch(
+    useCallback(
+      (signal: AbortSignal) => api.audit({ limit: String(pageSize), ...(addon ? { addon } : {}), ...(before ? { before: String(before) } : {}) }, signal),
+      [api, addon, before],
+    ),
+  )
   const columns = {
     Time: (e: AuditEntry) => <Ago at={e.time} now={now} />,
     User: (e: AuditEntry) => <span title={`${e.subject} (${e.client})`}>{sanitize(e.user || e.subject)}</span>,

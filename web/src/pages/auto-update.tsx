@@ -20,9 +20,16 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
   const update = list.doc?.addons.find((a) => a.name === name)?.update
   if (!doc.lastAppliedChart) return null
   return (
-    <Card title="Updates" foot={isAdmin && !doc.deleting ? <Button onClick={() => setEditing(true)}>{autoUpdate ? 'Edit automatic updates' : 'Set up automatic updates'}</Button> : null}>
+    <Card
+      title="Updates"
+      foot={
+        isAdmin && !doc.deleting ? <Button onClick={() => setEditing(true)}>{autoUpdate ? 'Edit automatic updates' : 'Set up automatic updates'}</Button> : null
+      }
+    >
       <div className="stack">
-        <div className="cell-update">{update ? <UpdateStatus name={name} update={update} /> : <span className="soft">{list.doc ? 'No newer version is known' : '–'}</span>}</div>
+        <div className="cell-update">
+          {update ? <UpdateStatus name={name} update={update} /> : <span className="soft">{list.doc ? 'No newer version is known' : '–'}</span>}
+        </div>
         <dl className="facts">
           <dt>Automatic</dt>
           <dd>{autoUpdate ? `${autoUpdate.range}, ${autoUpdate.window ?? 'at any time'}` : 'Off'}</dd>
@@ -72,7 +79,8 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   }
   const save = (e: SyntheticEvent) => {
     e.preventDefault()
-    if (!disabledReason) run(api.setAutoUpdate(name, { range: range.trim(), window: times.trim() || undefined, timeoutSeconds: autoUpdate?.timeoutSeconds }), done)
+    if (!disabledReason)
+      run(api.setAutoUpdate(name, { range: range.trim(), window: times.trim() || undefined, timeoutSeconds: autoUpdate?.timeoutSeconds }), done)
   }
   const foot = (
     <>
@@ -89,10 +97,24 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
   )
   return (
     <Dialog title={`Automatic updates for ${name}`} foot={foot} onClose={onClose}>
-      <p className="soft">zae installs a version only if its plan deletes no data, needs no input, adds no warning and satisfies the trust policy. It rolls back a version that does not become healthy.</p>
+      <p className="soft">
+        zae installs a version only if its plan deletes no data, needs no input, adds no warning and satisfies the trust policy. It rolls back a version that
+        does not become healthy.
+      </p>
       <form id={form} onSubmit={save} className="stack">
-        <TextInput label="Version range" help="Such as ^1.2 for minor versions, or ~1.2 for patches" required value={range} onChange={(e) => setRange(e.target.value)} />
-        <TextInput label="Time window" help="Such as Sat,Sun 02:00-05:00 Europe/Zurich. Leave empty to update at any time." value={times} onChange={(e) => setTimes(e.target.value)} />
+        <TextInput
+          label="Version range"
+          help="Such as ^1.2 for minor versions, or ~1.2 for patches"
+          required
+          value={range}
+          onChange={(e) => setRange(e.target.value)}
+        />
+        <TextInput
+          label="Time window"
+          help="Such as Sat,Sun 02:00-05:00 Europe/Zurich. Leave empty to update at any time."
+          value={times}
+          onChange={(e) => setTimes(e.target.value)}
+        />
       </form>
       {error ? <ErrorNotice error={error} /> : null}
     </Dialog>

@@ -9,7 +9,18 @@ const secret = 'postgres://example:canary-93@db/x'
 
 const inputs: Input[] = [
   { path: 'database.url', type: 'string', title: 'Connection URL', required: true, requiredInGroup: true, secret: true, order: 0, group: 'database' },
-  { path: 'worker.replicas', type: 'integer', title: 'Replicas', required: false, requiredInGroup: false, secret: false, order: 1, group: 'worker', minimum: 0, maximum: 4 },
+  {
+    path: 'worker.replicas',
+    type: 'integer',
+    title: 'Replicas',
+    required: false,
+    requiredInGroup: false,
+    secret: false,
+    order: 1,
+    group: 'worker',
+    minimum: 0,
+    maximum: 4,
+  },
 ]
 const groups = [
   { path: 'database', title: 'Database', required: true },
@@ -23,10 +34,15 @@ const clean: Plan = {
     { kind: 'Secret', name: 'example-env' },
   ],
   workloads: [{ kind: 'Deployment', name: 'example', images: ['ghcr.io/example/example:4.2.0'], ports: [8080] }],
-  changes: { modified: [{ kind: 'Deployment', name: 'example', fields: ['spec.replicas'] }], images: [{ kind: 'Deployment', name: 'example', container: 'main', from: 'ghcr.io/example/example:4.1.0', to: 'ghcr.io/example/example:4.2.0' }] },
+  changes: {
+    modified: [{ kind: 'Deployment', name: 'example', fields: ['spec.replicas'] }],
+    images: [{ kind: 'Deployment', name: 'example', container: 'main', from: 'ghcr.io/example/example:4.1.0', to: 'ghcr.io/example/example:4.2.0' }],
+  },
   effects: ['Deployment/example rolls its pods: containers[main].image'],
   warnings: ['Deployment/example: spec.template.spec.containers[main] has no limits'],
-  findings: [{ id: 'resource-limits', level: 'warn', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.containers[main]', title: 'x' }],
+  findings: [
+    { id: 'resource-limits', level: 'warn', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.containers[main]', title: 'x' },
+  ],
 }
 
 let instance: FakeServer
@@ -40,7 +56,13 @@ beforeEach(() => {
 
 /** Sets up a pending change. */
 function planned(plan: Plan = clean) {
-  instance.put('example', { suspended: true, pending, generation: 5, observedGeneration: 5, chart: { ref: 'oci://registry.example.org/charts/example', version: '1.3.0' } })
+  instance.put('example', {
+    suspended: true,
+    pending,
+    generation: 5,
+    observedGeneration: 5,
+    chart: { ref: 'oci://registry.example.org/charts/example', version: '1.3.0' },
+  })
   instance.setPlan('example', plan)
 }
 
@@ -71,14 +93,24 @@ describe('plan', () => {
 
   it('starts with data loss and warnings, and names each change once', async () => {
     const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
-    const effects = [...(clean.effects ?? []), 'PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class', 'generates config.key']
+    const effects = [
+      ...(clean.effects ?? []),
+      'PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class',
+      'generates config.key',
+    ]
     instance.plan = { ...clean, changes: { ...clean.changes, removed: data }, deletesData: data, effects }
     instance.diff = [{ kind: 'Deployment', name: 'example', action: 'update', fields: [{ path: 'spec.replicas', old: '1', new: '3' }] }]
     await editReplicas()
     await ready()
     const plan = screen.getByRole('group', { name: 'plan' })
-    expect([...plan.querySelectorAll('.notice-title, h2')].map((e) => e.textContent)).toEqual(['This plan deletes data once the new revision is healthy', 'Warnings', 'example', 'Changes'])
-    for (const text of ['PersistentVolumeClaim/data', 'replicas', 'rolls its pods', 'generates config.key']) expect(plan.textContent.split(text).length - 1, text).toBe(1)
+    expect([...plan.querySelectorAll('.notice-title, h2')].map((e) => e.textContent)).toEqual([
+      'This plan deletes data once the new revision is healthy',
+      'Warnings',
+      'example',
+      'Changes',
+    ])
+    for (const text of ['PersistentVolumeClaim/data', 'replicas', 'rolls its pods', 'generates config.key'])
+      expect(plan.textContent.split(text).length - 1, text).toBe(1)
   })
 
   it.each([
@@ -158,7 +190,13 @@ describe('plan', () => {
   })
 
   it('links violations to rules and blocks Install', async () => {
-    planned({ ...clean, violations: ['Deployment/example: spec.template.spec.hostNetwork: the host’s network is not an addon’s'], findings: [{ id: 'no-host-network', level: 'refuse', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.hostNetwork', title: 'x' }] })
+    planned({
+      ...clean,
+      violations: ['Deployment/example: spec.template.spec.hostNetwork: the host’s network is not an addon’s'],
+      findings: [
+        { id: 'no-host-network', level: 'refuse', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.hostNetwork', title: 'x' },
+      ],
+    })
     visit(instance, { page: 'plan', name: 'example' })
     const blockers = await screen.findByRole('list', { name: 'blocking problems' })
     expect(installBlocker()).toBe('The plan is refused (1)')
@@ -226,7 +264,11 @@ describe('plan', () => {
     fireEvent.click(install())
     const dialog = screen.getByRole('dialog', { name: 'Delete objects of example?' })
     expect(dialog.textContent).toContain('PersistentVolumeClaim/data: its data may be deleted')
-    expect(within(dialog).getAllByRole('button').map((b) => b.textContent)).toEqual(['Cancel', 'Apply changes'])
+    expect(
+      within(dialog)
+        .getAllByRole('button')
+        .map((b) => b.textContent),
+    ).toEqual(['Cancel', 'Apply changes'])
     fireEvent.click(within(dialog).getByRole('button', { name: 'Cancel' }))
     expect(instance.writes()).toEqual([])
     fireEvent.click(install())
@@ -278,7 +320,10 @@ describe('editing', () => {
     expect(allPageText()).not.toContain('canary-93')
     expect(instance.writes()).toEqual([])
     await confirm()
-    expect(instance.writes()).toEqual([['PATCH /addon-charts/example', { ...patch, suspend: true, generation: 1 }], ['POST /addon-charts/example/install', { generation: 2 }]])
+    expect(instance.writes()).toEqual([
+      ['PATCH /addon-charts/example', { ...patch, suspend: true, generation: 1 }],
+      ['POST /addon-charts/example/install', { generation: 2 }],
+    ])
   })
 
   it('leaves nothing behind when the user walks away', async () => {
@@ -315,7 +360,11 @@ describe('editing', () => {
     await ready()
   })
 
-  it.each([['Replicas', '2'], ['Replicas', '9'], ['Connection URL', secret]])('does not install before %s %s is previewed', async (label, value) => {
+  it.each([
+    ['Replicas', '2'],
+    ['Replicas', '9'],
+    ['Connection URL', secret],
+  ])('does not install before %s %s is previewed', async (label, value) => {
     await editReplicas()
     await ready()
     enter(label, value, false)
@@ -416,7 +465,9 @@ describe('a pending change', () => {
   })
 
   it('is installed with another edit only on request', async () => {
-    instance.always('GET /addon-charts/example/history', () => Response.json({ installs: [{ chart: {}, values: { worker: { replicas: 1 } }, secretRefs: {} }] }))
+    instance.always('GET /addon-charts/example/history', () =>
+      Response.json({ installs: [{ chart: {}, values: { worker: { replicas: 1 } }, secretRefs: {} }] }),
+    )
     await editReplicas()
     await screen.findByText('Current: 1 · New: 3')
     expect(installBlocker()).toBe(undecided)
@@ -465,7 +516,9 @@ describe('upgrade', () => {
     }
 
     it('can be selected or typed', async () => {
-      instance.always(versions, () => Response.json({ name: 'example', chart: instance.get('example').chart, versions: ['1.10.0', '1.2.0', '1.0.0'], newer: ['1.10.0', '1.2.0'] }))
+      instance.always(versions, () =>
+        Response.json({ name: 'example', chart: instance.get('example').chart, versions: ['1.10.0', '1.2.0', '1.0.0'], newer: ['1.10.0', '1.2.0'] }),
+      )
       const newer = await opened()
       await waitFor(() => expect([...newer.options].map((o) => o.text)).toEqual(['2 versions available', '1.10.0', '1.2.0']))
       const version = screen.getByLabelText<HTMLInputElement>('Version')
@@ -541,7 +594,13 @@ describe('cancelling a new addon', () => {
 describe('missing chart', () => {
   const message = 'chart oci://registry.example.org/charts/example 9.9.9 not found: check reference and version'
   const mistyped = (parts = {}) => {
-    instance.put('example', { suspended: true, phase: 'PlanFailed', message, chart: { ref: 'oci://registry.example.org/charts/example', version: '9.9.9' }, ...parts })
+    instance.put('example', {
+      suspended: true,
+      phase: 'PlanFailed',
+      message,
+      chart: { ref: 'oci://registry.example.org/charts/example', version: '9.9.9' },
+      ...parts,
+    })
     delete instance.get('example').plan
   }
 
@@ -615,7 +674,15 @@ it('offers Secrets kept from a previous install', async () => {
   const { lastAppliedChart, ...doc } = instance.get('again')
   expect(lastAppliedChart).toBeTruthy()
   instance.charts.set('again', doc)
-  const made = (name: string, createdAt: string, keys: string[]) => ({ name: `zaentrum-addon-again-values-${name}`, keys, createdAt, kept: true, generated: false, referenced: [], seen: true })
+  const made = (name: string, createdAt: string, keys: string[]) => ({
+    name: `zaentrum-addon-again-values-${name}`,
+    keys,
+    createdAt,
+    kept: true,
+    generated: false,
+    referenced: [],
+    seen: true,
+  })
   const secrets = [made('a', '2026-01-01T00:00:00Z', ['database.url']), made('b', '2026-02-01T00:00:00Z', ['database.url', 'mail.password'])]
   instance.always('GET /addon-charts/again/values-secrets', () => Response.json({ name: 'again', secrets }))
   visit(instance, { page: 'plan', name: 'again' })

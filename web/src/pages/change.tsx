@@ -217,7 +217,18 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
           </Notice>
         )}
         <div className="stack wide">
-          {doc ? <Inputs doc={doc} stored={stored} draft={draft} previewSecrets={review.secrets} stale={!current} unsaved={unsaved} disabled={stored?.deleting === true || frozen !== undefined || conflict} onChange={edit} /> : null}
+          {doc ? (
+            <Inputs
+              doc={doc}
+              stored={stored}
+              draft={draft}
+              previewSecrets={review.secrets}
+              stale={!current}
+              unsaved={unsaved}
+              disabled={stored?.deleting === true || frozen !== undefined || conflict}
+              onChange={edit}
+            />
+          ) : null}
         </div>
       </div>
       {hasPlan ? (
@@ -231,14 +242,21 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
             </Button>
           ) : null}
           {doc?.features?.includes('atomic') ? (
-            <Checkbox label={stored?.lastAppliedChart ? 'Roll back if it fails' : 'Remove it if it fails'} checked={atomic} disabled={frozen !== undefined} onChange={(e) => setAtomic(e.target.checked)} />
+            <Checkbox
+              label={stored?.lastAppliedChart ? 'Roll back if it fails' : 'Remove it if it fails'}
+              checked={atomic}
+              disabled={frozen !== undefined}
+              onChange={(e) => setAtomic(e.target.checked)}
+            />
           ) : null}
           <p className="bar-status small soft" aria-live="polite">
             {installBlocker ?? `${draft ? 'This is a preview. ' : ''}Nothing changes until you select ${verb}.`}
           </p>
         </div>
       ) : null}
-      {frozen?.step === 'confirming' && doc ? <DeletionDialog doc={doc} verb={verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} /> : null}
+      {frozen?.step === 'confirming' && doc ? (
+        <DeletionDialog doc={doc} verb={verb} onConfirm={() => void write(doc)} onClose={() => setFrozen(undefined)} />
+      ) : null}
     </>
   )
 }
@@ -302,6 +320,7 @@ function planBlocker({ doc, current, error }: Review): string | undefined {
   const errors = parseValuesErrors(doc.plan)
   const refused = countBlockers(doc.plan)
   if (refused === 0) return doc.phase === 'PlanFailed' ? 'The plan is refused' : undefined
-  if (errors.length === refused) return errors.every((e) => e.message.startsWith('is required')) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
+  if (errors.length === refused)
+    return errors.every((e) => e.message.startsWith('is required')) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
   return `The plan is refused (${refused})`
 }

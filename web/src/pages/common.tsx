@@ -9,7 +9,21 @@ import { useDelayedFlag } from '../flow/watch'
 import { Badge, Button, Icon, Notice, useAnnounce, type Tone } from '../ui'
 
 /** Page title with a back link and actions. It receives focus on navigation. */
-export function PageHeader({ title, back, badge, children, sub, pageKey }: { title: string; back?: { to: Route; text: string }; badge?: ReactNode; children?: ReactNode; sub?: ReactNode; pageKey: string }) {
+export function PageHeader({
+  title,
+  back,
+  badge,
+  children,
+  sub,
+  pageKey,
+}: {
+  title: string
+  back?: { to: Route; text: string }
+  badge?: ReactNode
+  children?: ReactNode
+  sub?: ReactNode
+  pageKey: string
+}) {
   const heading = useRef<HTMLHeadingElement>(null)
   usePage(title, heading, pageKey)
   return (

@@ -36,7 +36,10 @@ export function Inputs({ doc: planned, stored, draft, previewSecrets, ...form }:
   const secrets = kept.doc?.secrets ?? previewSecrets ?? none
   // If services are unavailable, the form simply offers no binding.
   const services = useFetch(secret ? api.services : undefined).doc?.services
-  const bindable = useMemo(() => ({ addon: name, services: (services ?? []).filter((s) => s.status.binding && s.status.phase !== 'Deleting') }), [name, services])
+  const bindable = useMemo(
+    () => ({ addon: name, services: (services ?? []).filter((s) => s.status.binding && s.status.phase !== 'Deleting') }),
+    [name, services],
+  )
   return (
     <Bindable value={bindable}>
       {doc.lastAppliedChart ? null : <KeptSecretsNotice doc={doc} secrets={secrets} />}

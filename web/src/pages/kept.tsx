@@ -18,7 +18,12 @@ export default function KeptPage() {
   const kept = useFetch(useServices().api.kept)
   return (
     <>
-      <PageHeader title="Kept data" pageKey="kept" back={{ to: { page: 'list' }, text: 'Addons' }} sub="Volumes and secrets that removed addons left in the cluster." />
+      <PageHeader
+        title="Kept data"
+        pageKey="kept"
+        back={{ to: { page: 'list' }, text: 'Addons' }}
+        sub="Volumes and secrets that removed addons left in the cluster."
+      />
       <Loaded from={kept}>
         {({ objects }) =>
           objects.length === 0 ? (
@@ -29,8 +34,8 @@ export default function KeptPage() {
             <Card
               foot={
                 <p className="small soft">
-                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. To delete an object permanently, run <code>kubectl delete</code> in
-                  the platform’s namespace.
+                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. To delete an object permanently, run{' '}
+                  <code>kubectl delete</code> in the platform’s namespace.
                 </p>
               }
             >

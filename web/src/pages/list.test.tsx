@@ -17,10 +17,30 @@ const spoken = () => [...document.querySelectorAll('[aria-live="polite"]')].map(
 describe('addon list', () => {
   it('shows chart and address addons', async () => {
     instance.put('alpha')
-    instance.put('beta', { phase: 'Degraded', chart: { ref: 'oci://registry.example.org/charts/beta', version: '1.1.0' }, components: [{ name: 'beta-worker', kind: 'Deployment', ready: 0, desired: 2, reason: 'ImagePullBackOff: not found' }, { name: 'beta', kind: 'Deployment', ready: 1, desired: 1 }] })
+    instance.put('beta', {
+      phase: 'Degraded',
+      chart: { ref: 'oci://registry.example.org/charts/beta', version: '1.1.0' },
+      components: [
+        { name: 'beta-worker', kind: 'Deployment', ready: 0, desired: 2, reason: 'ImagePullBackOff: not found' },
+        { name: 'beta', kind: 'Deployment', ready: 1, desired: 1 },
+      ],
+    })
     instance.put('gamma', { registered: false, registrationError: 'the manifest names another service' })
     instance.addresses = [{ name: 'delta', address: 'http://delta', suspended: false, registered: true, components: [] }]
-    instance.audit = { entries: [{ id: 1, time: new Date(Date.now() - 120_000).toISOString(), subject: 's', client: 'c', user: 'ada', verb: 'installAddonChart', addon: 'alpha', outcome: 'done' }] }
+    instance.audit = {
+      entries: [
+        {
+          id: 1,
+          time: new Date(Date.now() - 120_000).toISOString(),
+          subject: 's',
+          client: 'c',
+          user: 'ada',
+          verb: 'installAddonChart',
+          addon: 'alpha',
+          outcome: 'done',
+        },
+      ],
+    }
     visit(instance, { page: 'list' })
     await waitForPage('Addons')
     await screen.findByRole('link', { name: 'alpha' })
@@ -35,7 +55,14 @@ describe('addon list', () => {
     expect(row('gamma').textContent).toContain('Not registered: the manifest names another service')
     expect(screen.getByText('By address')).toBeTruthy()
     // No polling.
-    expect(instance.requests.map((a) => `${a.method} ${a.path}`).sort()).toEqual(['GET /addon-charts', 'GET /addons/events', 'GET /audit', 'GET /me', 'GET /services', 'GET /template-instances'])
+    expect(instance.requests.map((a) => `${a.method} ${a.path}`).sort()).toEqual([
+      'GET /addon-charts',
+      'GET /addons/events',
+      'GET /audit',
+      'GET /me',
+      'GET /services',
+      'GET /template-instances',
+    ])
   })
 
   it('shows the last change without an audit entry', async () => {
@@ -92,7 +119,11 @@ describe('addon list', () => {
     const message = 'chart oci://registry.example.org/charts/beta 9.9.9 not found: check reference and version'
     instance.put('alpha')
     instance.put('beta', { phase: 'PlanFailed', suspended: true, message, components: [] })
-    instance.put('gamma', { phase: 'Degraded', message: 'Deployment/gamma: ImagePullBackOff', components: [{ name: 'gamma', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }] })
+    instance.put('gamma', {
+      phase: 'Degraded',
+      message: 'Deployment/gamma: ImagePullBackOff',
+      components: [{ name: 'gamma', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }],
+    })
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'beta' })
     expect(within(row('beta')).getByText(message).title).toBe(message)
@@ -129,11 +160,25 @@ describe('addon list', () => {
     const backedUp = (reason: string) => ({ phase: 'Ready', conditions: [{ type: 'BackedUp', status: 'False', reason, message: 'no backup since Monday' }] })
     const statuses = { main: backedUp('BackupOverdue'), fresh: backedUp('NoBackupYet'), stuck: { phase: 'Blocked' } }
     instance.always('GET /services', () => json({ services: Object.entries(statuses).map(([name, status]) => ({ kind: 'postgres', name, spec: {}, status })) }))
-    instance.always('GET /template-instances', () => json({ instances: [{ name: 'acme', phase: 'Failed' }, { name: 'fine', phase: 'Ready' }], failed: 3 }))
+    instance.always('GET /template-instances', () =>
+      json({
+        instances: [
+          { name: 'acme', phase: 'Failed' },
+          { name: 'fine', phase: 'Ready' },
+        ],
+        failed: 3,
+      }),
+    )
     visit(instance, { page: 'list' })
     const section = await screen.findByRole('region', { name: 'Needs attention' })
     const links = ['failed', 'Logs', 'held', 'paused', 'Logs', 'postgres/main', 'postgres/stuck', 'template/acme', '2 more template instances']
-    await waitFor(() => expect(within(section).getAllByRole('link').map((a) => a.textContent)).toEqual(links))
+    await waitFor(() =>
+      expect(
+        within(section)
+          .getAllByRole('link')
+          .map((a) => a.textContent),
+      ).toEqual(links),
+    )
     expect(row('held').textContent).toContain('2.0.0 is waiting for reviewit deletes data')
   })
 
@@ -230,7 +275,9 @@ describe('row actions', () => {
   const actions = async (name: string) => {
     fireEvent.click(await screen.findByRole('button', { name: `Actions for ${name}` }))
     const menu = document.getElementById(screen.getByRole('button', { name: `Actions for ${name}` }).getAttribute('aria-controls') ?? '')
-    return within(menu as HTMLElement).getAllByRole('listitem').map((a) => a.textContent)
+    return within(menu as HTMLElement)
+      .getAllByRole('listitem')
+      .map((a) => a.textContent)
   }
 
   it('depend on the addon’s state', async () => {
@@ -304,7 +351,14 @@ it('shows an offline banner', async () => {
 })
 
 it('renders chart text without markup', async () => {
-  instance.always('GET /addons/events', () => new Response(`event: addons\ndata: ${JSON.stringify({ addons: [{ name: 'a', title: '<img src=x onerror=alert(1)>', chart: { ref: 'oci://r/a' }, suspended: false, registered: true, phase: 'Ready', components: [] }] })}\n\n`, { headers: { 'Content-Type': 'text/event-stream' } }))
+  instance.always(
+    'GET /addons/events',
+    () =>
+      new Response(
+        `event: addons\ndata: ${JSON.stringify({ addons: [{ name: 'a', title: '<img src=x onerror=alert(1)>', chart: { ref: 'oci://r/a' }, suspended: false, registered: true, phase: 'Ready', components: [] }] })}\n\n`,
+        { headers: { 'Content-Type': 'text/event-stream' } },
+      ),
+  )
   instance.always('GET /addons', () => json({ addons: [] }))
   visit(instance, { page: 'list' })
   await screen.findByText('<img src=x onerror=alert(1)>')

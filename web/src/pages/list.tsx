@@ -100,7 +100,16 @@ export function ListPage({ availability }: { availability: Availability | undefi
             Search addons
           </label>
           <Icon name="search" />
-          <input id={search} type="search" className="control" placeholder="Search by name, chart, address or reason" value={query} onChange={(e) => setQuery(e.target.value)} autoComplete="off" spellCheck={false} />
+          <input
+            id={search}
+            type="search"
+            className="control"
+            placeholder="Search by name, chart, address or reason"
+            value={query}
+            onChange={(e) => setQuery(e.target.value)}
+            autoComplete="off"
+            spellCheck={false}
+          />
         </div>
         <div className="show">
           <Select label={<span className="sr-only">Show</span>} value={show} onChange={(e) => setShow(parseFilter(e.target.value))}>
@@ -191,7 +200,9 @@ function parseFilter(text: string | null): Filter {
 }
 
 function matches(a: Addon, query: string): boolean {
-  const text = `${a.name} ${a.title ?? ''} ${a.chart?.ref ?? ''} ${a.chart?.version ?? ''} ${a.address ?? ''} ${reasonsOf(a).map((r) => r.text).join(' ')}`.toLowerCase()
+  const text = `${a.name} ${a.title ?? ''} ${a.chart?.ref ?? ''} ${a.chart?.version ?? ''} ${a.address ?? ''} ${reasonsOf(a)
+    .map((r) => r.text)
+    .join(' ')}`.toLowerCase()
   return query
     .toLowerCase()
     .split(/\s+/)
@@ -205,7 +216,9 @@ function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | '
   return [
     ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
     // Skip a reason that the message already includes. While Installing, it is progress unless the component is failing.
-    ...(unhealthy?.reason && !message.includes(unhealthy.reason) ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' && !unhealthy.failing ? ('soft' as const) : ('warn-text' as const) }] : []),
+    ...(unhealthy?.reason && !message.includes(unhealthy.reason)
+      ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' && !unhealthy.failing ? ('soft' as const) : ('warn-text' as const) }]
+      : []),
     ...(a.registrationError ? [{ text: `Not registered: ${a.registrationError}`, look: 'bad-text' as const }] : []),
   ]
 }
@@ -271,7 +284,9 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
           </Link>
         ) : null}
       </div>
-      <div className="cell-update small">{addon.update ? <UpdateStatus name={addon.name} update={addon.update} /> : <span className="faint wide-only">–</span>}</div>
+      <div className="cell-update small">
+        {addon.update ? <UpdateStatus name={addon.name} update={addon.update} /> : <span className="faint wide-only">–</span>}
+      </div>
       <div className="cell-last small">{change ? <LastChangeCell change={change} /> : <span className="faint wide-only">–</span>}</div>
       {isAdmin ? <RowActions addon={addon} /> : null}
     </li>

@@ -6,7 +6,13 @@ import { click, visit, waitForPage } from '../testing/visit'
 
 let instance: FakeServer
 
-const line = (text: string, fraction = '1'): LogLine => ({ time: `2026-01-02T03:04:05.${fraction}Z`, workload: 'crash', pod: 'crash-1', container: 'app', text })
+const line = (text: string, fraction = '1'): LogLine => ({
+  time: `2026-01-02T03:04:05.${fraction}Z`,
+  workload: 'crash',
+  pod: 'crash-1',
+  container: 'app',
+  text,
+})
 const queries = (path: string) => instance.requests.filter((r) => r.path === `/addon-charts/crash/${path}`).map((r) => r.query)
 const crashing = { name: 'crash', kind: 'Deployment', ready: 0, desired: 1, reason: 'CrashLoopBackOff: container app exited', failing: true }
 
@@ -45,12 +51,16 @@ describe('logs', () => {
 
   it('follows across a reconnect without repeating lines', async () => {
     const stream = (...events: [string, unknown][]) =>
-      new Response(events.map(([kind, data]) => `event: ${kind}\ndata: ${JSON.stringify(data)}\n\n`).join(''), { headers: { 'Content-Type': 'text/event-stream' } })
+      new Response(events.map(([kind, data]) => `event: ${kind}\ndata: ${JSON.stringify(data)}\n\n`).join(''), {
+        headers: { 'Content-Type': 'text/event-stream' },
+      })
     instance.once('GET /addon-charts/crash/logs', () => json({ lines: [] }))
     visit(instance, { page: 'logs', name: 'crash', workload: 'migrate' })
     await screen.findByText('No log lines found')
     instance.once('GET /addon-charts/crash/logs/events', () => stream(['logs', { lines: [line('one')] }], ['end', { reason: 'shutdown' }]))
-    instance.once('GET /addon-charts/crash/logs/events', () => stream(['logs', { lines: [line('one'), line('two', '100000001')] }], ['end', { reason: 'finished' }]))
+    instance.once('GET /addon-charts/crash/logs/events', () =>
+      stream(['logs', { lines: [line('one'), line('two', '100000001')] }], ['end', { reason: 'finished' }]),
+    )
     fireEvent.click(screen.getByLabelText('Follow'))
     await screen.findByText('The Job has finished', {}, { timeout: 30_000 })
     expect(screen.getAllByText(/^(one|two)$/).map((e) => e.textContent)).toEqual(['one', 'two'])
@@ -63,7 +73,10 @@ describe('restart and rerun', () => {
     visit(instance, { page: 'addon', name: 'crash' })
     await waitForPage('crash')
     expect((await screen.findByText(crashing.reason)).className).toContain('warn-text')
-    for (const [verb, target] of [['Restart', 'crash'], ['Rerun', 'migrate']] as const) {
+    for (const [verb, target] of [
+      ['Restart', 'crash'],
+      ['Rerun', 'migrate'],
+    ] as const) {
       await click(`${verb} ${target}`)
       fireEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: verb }))
       await screen.findAllByText(`${verb} of ${target} requested`)

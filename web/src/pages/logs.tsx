@@ -30,7 +30,12 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
   }
   return (
     <>
-      <PageHeader title={`Logs of ${workload || name}`} pageKey={`logs/${name}`} back={{ to: { page: 'addon', name }, text: name }} sub="Logs are not redacted, and reading them is audited.">
+      <PageHeader
+        title={`Logs of ${workload || name}`}
+        pageKey={`logs/${name}`}
+        back={{ to: { page: 'addon', name }, text: name }}
+        sub="Logs are not redacted, and reading them is audited."
+      >
         <Button icon="again" onClick={refresh}>
           Refresh
         </Button>
@@ -59,7 +64,11 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
         <Checkbox label="Previous run" checked={mode === 'previous'} onChange={(e) => setMode(e.target.checked ? 'previous' : 'current')} />
       </div>
       {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
-      {lines ? <LogLines lines={lines} empty={mode === 'follow' ? 'Waiting for new lines' : 'No log lines found'} /> : error ? null : <Skeleton label="Loading logs" lines={8} />}
+      {lines ? (
+        <LogLines lines={lines} empty={mode === 'follow' ? 'Waiting for new lines' : 'No log lines found'} />
+      ) : error ? null : (
+        <Skeleton label="Loading logs" lines={8} />
+      )}
       {notes.length > 0 ? (
         <Notice live>
           {notes.map((note) => (

@@ -1,6 +1,18 @@
 import type { ObjectDiff, Plan } from '../api/types'
 import { countBlockers } from '../flow/plan-errors'
-import { checksumField, countByOp, deletesData, effectsOf, nameOf, otherEffects, planRows, shortField, sortObjects, summarizeKinds, type Row } from '../flow/plan-rows'
+import {
+  checksumField,
+  countByOp,
+  deletesData,
+  effectsOf,
+  nameOf,
+  otherEffects,
+  planRows,
+  shortField,
+  sortObjects,
+  summarizeKinds,
+  type Row,
+} from '../flow/plan-rows'
 import { Card, count } from '../ui'
 import { sanitize } from '../ui/text'
 import { FieldDiffs } from './diff'
@@ -18,8 +30,14 @@ export function ChangesCard({ plan, diff }: { plan: Plan; diff: ObjectDiff[] }) 
   if (rows.length === 0 && effects.length === 0) return null
   const n = countByOp(rows)
   const changed = rows.filter((r) => r.op !== 'keep')
-  const shown = sortObjects(changed.filter((r) => !deletesData(plan, r.object)), (r) => r.object)
-  const kept = sortObjects(rows.filter((r) => r.op === 'keep'), (r) => r.object)
+  const shown = sortObjects(
+    changed.filter((r) => !deletesData(plan, r.object)),
+    (r) => r.object,
+  )
+  const kept = sortObjects(
+    rows.filter((r) => r.op === 'keep'),
+    (r) => r.object,
+  )
   const counts = Object.entries({ ...n, refused: countBlockers(plan) }).flatMap(([op, many]) => (many > 0 ? [`${many} ${op}`] : []))
   // Deletions and rejections come first and are never collapsed.
   const critical = shown.filter((r) => r.op === 'delete' || r.op === 'refused')
@@ -65,7 +83,12 @@ function Objects({ label, rows, plan, diff }: { label: string; rows: Row[]; plan
   return (
     <ul className="changes" aria-label={label}>
       {rows.map((row) => (
-        <Change key={`${row.op} ${nameOf(row.object)}`} row={row} plan={plan} diff={diff.find((o) => o.action === 'update' && nameOf(o) === nameOf(row.object))} />
+        <Change
+          key={`${row.op} ${nameOf(row.object)}`}
+          row={row}
+          plan={plan}
+          diff={diff.find((o) => o.action === 'update' && nameOf(o) === nameOf(row.object))}
+        />
       ))}
     </ul>
   )

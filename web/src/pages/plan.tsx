@@ -76,7 +76,10 @@ function ObjectList({ label, objects }: { label: string; objects: ObjectRef[] })
 function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
   const errors = parseValuesErrors(plan)
   const violations = plan.violations ?? []
-  const findings = matchFindings(violations, (plan.findings ?? []).filter((f) => f.level === 'refuse'))
+  const findings = matchFindings(
+    violations,
+    (plan.findings ?? []).filter((f) => f.level === 'refuse'),
+  )
   if (countBlockers(plan) === 0) {
     return doc.phase === 'PlanFailed' || doc.phase === 'Failed' ? (
       <Notice kind="bad" title={`The plan is ${doc.phase === 'Failed' ? 'not applied' : 'refused'}`}>

@@ -44,7 +44,17 @@ export default function RemovePage({ name }: { name: string }) {
   )
 }
 
-function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart; planned: boolean; onRequested: (text: string | undefined) => void; onChanged: () => void }) {
+function RemoveChart({
+  doc,
+  planned,
+  onRequested,
+  onChanged,
+}: {
+  doc: AddonChart
+  planned: boolean
+  onRequested: (text: string | undefined) => void
+  onChanged: () => void
+}) {
   const { api, flash } = useServices()
   const { go } = useRouter()
   const isCurrentPage = useIsCurrentPage()
@@ -118,9 +128,22 @@ function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart
           title={`${planned ? 'Cancelling' : 'Removing'} ${[name, doc.deployedVersion ?? doc.chart.version ?? ''].join(' ').trim()} deletes`}
           foot={
             <div className="stack">
-              {data ? <TextInput id="remove-name" label={`This permanently deletes data. Type "${name}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} error={invalid || undefined} /> : null}
+              {data ? (
+                <TextInput
+                  id="remove-name"
+                  label={`This permanently deletes data. Type "${name}" to confirm`}
+                  value={typed}
+                  onChange={(e) => setTyped(e.target.value)}
+                  error={invalid || undefined}
+                />
+              ) : null}
               <div className="row">
-                <Button type="submit" variant="danger" disabledReason={deleting || sending ? 'The addon is being removed' : data && typed.trim() !== name ? 'Type the name to confirm' : undefined} showReason={data}>
+                <Button
+                  type="submit"
+                  variant="danger"
+                  disabledReason={deleting || sending ? 'The addon is being removed' : data && typed.trim() !== name ? 'Type the name to confirm' : undefined}
+                  showReason={data}
+                >
                   {planned ? `Cancel ${name}` : `Remove ${name}`}
                 </Button>
                 <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
@@ -131,10 +154,23 @@ function RemoveChart({ doc, planned, onRequested, onChanged }: { doc: AddonChart
           <div className="stack">
             <Deletions removal={removal} impact={impact} keepData={keepData} keepValues={keepValues} />
             {impact.losesVolumes || impact.keepData ? (
-              <Checkbox id="remove-keep-data" label="Keep data" help="Keep the PVCs and values. A later install with the same name takes them back" checked={keepData} onChange={(e) => setDataChecked(e.target.checked)} />
+              <Checkbox
+                id="remove-keep-data"
+                label="Keep data"
+                help="Keep the PVCs and values. A later install with the same name takes them back"
+                checked={keepData}
+                onChange={(e) => setDataChecked(e.target.checked)}
+              />
             ) : null}
             {keepValues || impact.losesKeys || impact.secretInputs.length + impact.generatedValues.length > 0 ? (
-              <Checkbox id="remove-keep" label="Keep values" help="Keep secrets and generated values for a later install with the same name" checked={keepValues} disabled={keepData} onChange={(e) => setValuesChecked(e.target.checked)} />
+              <Checkbox
+                id="remove-keep"
+                label="Keep values"
+                help="Keep secrets and generated values for a later install with the same name"
+                checked={keepValues}
+                disabled={keepData}
+                onChange={(e) => setValuesChecked(e.target.checked)}
+              />
             ) : null}
           </div>
         </Card>
@@ -155,8 +191,12 @@ function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal
             <span className="mono">{pvc}</span>: its data may be deleted
           </li>
         ))}
-        {removal.incomplete && impact.losesVolumes && !keepData ? <li className="bad-text">Any other objects of this addon, including PVCs. It has no usable plan, so this list may be incomplete.</li> : null}
-        {!keepValues && impact.losesKeys ? <li className="bad-text">{generated ? `Generated values: ${generated}` : 'Any generated values'} (data encrypted with them becomes unreadable)</li> : null}
+        {removal.incomplete && impact.losesVolumes && !keepData ? (
+          <li className="bad-text">Any other objects of this addon, including PVCs. It has no usable plan, so this list may be incomplete.</li>
+        ) : null}
+        {!keepValues && impact.losesKeys ? (
+          <li className="bad-text">{generated ? `Generated values: ${generated}` : 'Any generated values'} (data encrypted with them becomes unreadable)</li>
+        ) : null}
         {!keepValues && !impact.losesKeys && generated ? <li>Generated values: {generated} (never used)</li> : null}
         {!keepValues && impact.secretInputs.length > 0 ? <li>Secret inputs: {impact.secretInputs.join(', ')}</li> : null}
         {removal.objects.map((o) => (

@@ -52,7 +52,13 @@ export function RestartButton(props: Props) {
     })
   return (
     <>
-      <Button small={workload !== undefined} aria-label={`${verb} ${target}`} disabledReason={blockedReason(props)} showReason={workload !== undefined} onClick={() => setConfirming(true)}>
+      <Button
+        small={workload !== undefined}
+        aria-label={`${verb} ${target}`}
+        disabledReason={blockedReason(props)}
+        showReason={workload !== undefined}
+        onClick={() => setConfirming(true)}
+      >
         {verb}
       </Button>
       {confirming ? (
@@ -68,7 +74,11 @@ export function RestartButton(props: Props) {
             </>
           }
         >
-          <p>{job ? 'The Job runs again. Its previous run is deleted, together with its logs.' : 'The pods are replaced with a rolling update, unless the chart sets another strategy. Their logs are deleted with them.'}</p>
+          <p>
+            {job
+              ? 'The Job runs again. Its previous run is deleted, together with its logs.'
+              : 'The pods are replaced with a rolling update, unless the chart sets another strategy. Their logs are deleted with them.'}
+          </p>
           {error ? <ErrorNotice error={error} /> : null}
         </Dialog>
       ) : null}

@@ -13,12 +13,20 @@ beforeEach(() => {
 })
 
 const revision = (number: number, more: Partial<Install> = {}): Install => ({
-  revision: number, chart: { ref: 'oci://registry.example.org/charts/example', version: `1.${number}.0` }, values: {}, secretRefs: {}, installedAt: '2026-01-02T00:00:00Z', ready: true, ...more,
+  revision: number,
+  chart: { ref: 'oci://registry.example.org/charts/example', version: `1.${number}.0` },
+  values: {},
+  secretRefs: {},
+  installedAt: '2026-01-02T00:00:00Z',
+  ready: true,
+  ...more,
 })
 
 it('shows what each revision changed, and a rollback that would change nothing', async () => {
   instance.put('example')
-  instance.always('GET /addon-charts/example/history', () => Response.json({ installs: [revision(2, { changes: ['values: level'], changedBy: 'ada' }), revision(1)] }))
+  instance.always('GET /addon-charts/example/history', () =>
+    Response.json({ installs: [revision(2, { changes: ['values: level'], changedBy: 'ada' }), revision(1)] }),
+  )
   instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: {}, unchanged: true, notes: ['ConfigMap/old no longer exists'] }))
   visit(instance, { page: 'addon', name: 'example' })
   await screen.findByText('values: level; by ada')
@@ -45,7 +53,14 @@ it('lets the server choose the revision to roll back to', async () => {
 })
 
 it('requests an atomic install', async () => {
-  instance.put('example', { suspended: true, phase: 'Planned', pending, features: ['atomic'], planDigest: 'sha256:1', plan: { chart: { name: 'example', version: '1.3.0' } } })
+  instance.put('example', {
+    suspended: true,
+    phase: 'Planned',
+    pending,
+    features: ['atomic'],
+    planDigest: 'sha256:1',
+    plan: { chart: { name: 'example', version: '1.3.0' } },
+  })
   visit(instance, { page: 'plan', name: 'example' })
   fireEvent.click(await screen.findByRole('checkbox', { name: 'Roll back if it fails' }))
   await click('Apply changes')
@@ -54,7 +69,9 @@ it('requests an atomic install', async () => {
 })
 
 it('reports an automatic rollback with its reason', async () => {
-  instance.put('example', { atomic: { state: 'RolledBack', generation: 3, revision: 4, deadline: '2026-01-02T00:00:00Z', reason: 'failed: Job migrate failed' } })
+  instance.put('example', {
+    atomic: { state: 'RolledBack', generation: 3, revision: 4, deadline: '2026-01-02T00:00:00Z', reason: 'failed: Job migrate failed' },
+  })
   visit(instance, { page: 'addon', name: 'example' })
   await screen.findByText('The install failed and was rolled back to revision 4')
   expect(screen.getByText('example failed: Job migrate failed')).toBeTruthy()

@@ -32,7 +32,13 @@ export function Revisions({ doc }: { doc: AddonChart }) {
             <div className="row spread">
               <Summary revision={revision} deployed={i === 0} />
               {i === 0 || !isAdmin ? null : (
-                <Button small aria-label={`Roll back to ${label(revision)}`} disabledReason={doc.deleting ? 'The addon is being removed' : busy} showReason={false} onClick={() => rollBack(revision.revision)}>
+                <Button
+                  small
+                  aria-label={`Roll back to ${label(revision)}`}
+                  disabledReason={doc.deleting ? 'The addon is being removed' : busy}
+                  showReason={false}
+                  onClick={() => rollBack(revision.revision)}
+                >
                   Roll back
                 </Button>
               )}
@@ -44,7 +50,8 @@ export function Revisions({ doc }: { doc: AddonChart }) {
   )
 }
 
-const label = ({ chartVersion, chart, revision }: Install) => sanitize(chartVersion || chart.version || 'Archive URL') + (revision ? ` (revision ${revision})` : '')
+const label = ({ chartVersion, chart, revision }: Install) =>
+  sanitize(chartVersion || chart.version || 'Archive URL') + (revision ? ` (revision ${revision})` : '')
 
 function Summary({ revision, deployed }: { revision: Install; deployed: boolean }) {
   const details = [...(revision.changes ?? []), ...(revision.changedBy ? [`by ${revision.changedBy}`] : [])]
@@ -66,7 +73,9 @@ export function AtomicNotice({ doc: { name, atomic } }: { doc: AddonChart }) {
     const undo = atomic.revision ? `rolls back to revision ${atomic.revision}` : 'removes it'
     return (
       <Notice title={atomic.note ? 'This install cannot be undone automatically' : `If ${name} does not become healthy, the server ${undo}`}>
-        <p className="soft">{atomic.note ? sanitize(atomic.note) : `The deadline is ${new Date(atomic.deadline).toLocaleTimeString()}. You can close this page.`}</p>
+        <p className="soft">
+          {atomic.note ? sanitize(atomic.note) : `The deadline is ${new Date(atomic.deadline).toLocaleTimeString()}. You can close this page.`}
+        </p>
       </Notice>
     )
   }

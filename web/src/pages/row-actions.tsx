@@ -11,7 +11,8 @@ function entriesOf(addon: Addon, lifecycle: ReturnType<typeof useLifecycle>): En
   const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Entry => ({ text, to: { page, name } })
   const setup = addon.registered ? [link('Setup', 'setup')] : []
   if (!chart) return [...setup, link('Remove', 'remove')]
-  if (suspended && !chart.lastApplied) return [link('Review plan', 'plan'), link('Change chart or version', 'upgrade'), link('Edit values', 'values'), link('Cancel install', 'remove')]
+  if (suspended && !chart.lastApplied)
+    return [link('Review plan', 'plan'), link('Change chart or version', 'upgrade'), link('Edit values', 'values'), link('Cancel install', 'remove')]
   return [
     ...(addon.pending ? [link('Review plan', 'plan')] : []),
     link('Upgrade', 'upgrade'),
@@ -63,7 +64,14 @@ export function RowActions({ addon }: { addon: Addon }) {
   }
   return (
     <div className="cell-actions" ref={box}>
-      <button ref={button} type="button" className="button quiet small" aria-expanded={open !== undefined} aria-controls={open ? list : undefined} onClick={press}>
+      <button
+        ref={button}
+        type="button"
+        className="button quiet small"
+        aria-expanded={open !== undefined}
+        aria-controls={open ? list : undefined}
+        onClick={press}
+      >
         <span aria-hidden="true">Actions</span>
         <span className="sr-only">Actions for {name}</span>
         <Icon name="down" />

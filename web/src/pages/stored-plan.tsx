@@ -9,7 +9,12 @@ export default function StoredPlanPage({ name }: { name: string }) {
   const { doc, error, gone, refresh } = useAddon(name)
   return (
     <>
-      <PageHeader title={`Plan for ${name}`} pageKey={`plan/${name}`} back={{ to: { page: 'addon', name }, text: name }} badge={doc && <PhaseBadge addon={doc} />} />
+      <PageHeader
+        title={`Plan for ${name}`}
+        pageKey={`plan/${name}`}
+        back={{ to: { page: 'addon', name }, text: name }}
+        badge={doc && <PhaseBadge addon={doc} />}
+      />
       {gone ? <Notice kind="warn" live title={`Addon ${name} not found`} /> : error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc?.pending ? <PendingNotice doc={doc} /> : null}
       {doc ? <PlanView doc={doc} diff={[]} /> : gone || error ? null : <Skeleton label="Loading the plan" />}

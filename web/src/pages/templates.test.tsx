@@ -12,9 +12,24 @@ beforeEach(fakeClock)
 beforeEach(() => {
   server = new FakeServer()
   const outputs = [{ name: 'synced', object: 'acme/app', value: 'False' }]
-  server.always('GET /template-instances/root', () => json({ name: 'root', namespace: 'zaentrum', template: 'parent', phase: 'Failed', message: 'forbidden', objects: 1000, heldDeletions: 12, dataDeletions: 3, dataToDelete: ['Namespace/acme'], outputs }))
+  server.always('GET /template-instances/root', () =>
+    json({
+      name: 'root',
+      namespace: 'zaentrum',
+      template: 'parent',
+      phase: 'Failed',
+      message: 'forbidden',
+      objects: 1000,
+      heldDeletions: 12,
+      dataDeletions: 3,
+      dataToDelete: ['Namespace/acme'],
+      outputs,
+    }),
+  )
   const pending = { dataDeletions: 1, dataToDelete: ['PersistentVolumeClaim/acme/db'], deleteAfter: '2030-01-01T00:00:00Z' }
-  server.always('GET /template-instances/homes', () => json({ name: 'homes', namespace: 'zaentrum', template: 'homes', phase: 'Ready', objects: 2, outputs: [], ...pending }))
+  server.always('GET /template-instances/homes', () =>
+    json({ name: 'homes', namespace: 'zaentrum', template: 'homes', phase: 'Ready', objects: 2, outputs: [], ...pending }),
+  )
   server.always('GET /template-instances', ({ query }) => {
     const params = new URLSearchParams(query)
     const found = children.filter((c) => c.name.includes(params.get('q') ?? ''))

@@ -27,7 +27,12 @@ function InstancePage({ name }: { name: string }) {
   const instance = useFetch(useCallback((signal: AbortSignal) => api.templateInstance(name, signal), [api, name]))
   return (
     <>
-      <PageHeader title={name} pageKey={`templates/${name}`} back={{ to: { page: 'templates' }, text: 'Template instances' }} badge={instance.doc && <InstanceState instance={instance.doc} />} />
+      <PageHeader
+        title={name}
+        pageKey={`templates/${name}`}
+        back={{ to: { page: 'templates' }, text: 'Template instances' }}
+        badge={instance.doc && <InstanceState instance={instance.doc} />}
+      />
       <Loaded from={instance}>
         {(doc) => (
           <>
@@ -95,7 +100,12 @@ function Outputs({ doc }: { doc: TemplateInstance }) {
   if (doc.outputs.length === 0 && !doc.outputsOmitted) return null
   return (
     <Card title="Outputs" foot={doc.outputsOmitted ? `${count(doc.outputsOmitted, 'more value')} did not fit in the status` : undefined}>
-      <Table label="Outputs" rows={doc.outputs} rowKey={(o) => `${o.name} ${o.object}`} columns={{ Output: (o) => o.name, Object: (o) => o.object, Value: (o) => sanitize(o.value) }} />
+      <Table
+        label="Outputs"
+        rows={doc.outputs}
+        rowKey={(o) => `${o.name} ${o.object}`}
+        columns={{ Output: (o) => o.name, Object: (o) => o.object, Value: (o) => sanitize(o.value) }}
+      />
     </Card>
   )
 }
@@ -115,13 +125,25 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
   const q = useDebounced(typed)
   const [expanded, setExpanded] = useState({ q, limit: pageSize })
   const limit = expanded.q === q ? expanded.limit : pageSize
-  const list = useFetch(useCallback((signal: AbortSignal) => api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal), [api, q, limit, parent]))
+  const list = useFetch(
+    useCallback((signal: AbortSignal) => api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal), [api, q, limit, parent]),
+  )
   return (
     <Loaded from={list}>
       {({ instances, matched, failed }) => (
-        <Card title={title} aside={<Refresh onClick={list.reload} />} foot={instances.length < matched && <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>}>
+        <Card
+          title={title}
+          aside={<Refresh onClick={list.reload} />}
+          foot={instances.length < matched && <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>}
+        >
           <div className="stack">
-            <TextInput type="search" label="Search" placeholder="Name, template, state, message or output" value={typed} onChange={(e) => setTyped(e.target.value)} />
+            <TextInput
+              type="search"
+              label="Search"
+              placeholder="Name, template, state, message or output"
+              value={typed}
+              onChange={(e) => setTyped(e.target.value)}
+            />
             <p role="status" className="small soft">
               {matched === 0 ? 'No instances found' : `Showing ${instances.length} of ${count(matched, 'instance')}, ${failed} failed`}
             </p>

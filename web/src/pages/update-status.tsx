@@ -6,7 +6,12 @@ import { Button, count } from '../ui'
 import { sanitize } from '../ui/text'
 import { useLifecycle } from './lifecycle'
 
-const states: Record<string, string> = { Available: 'available', Scheduled: 'scheduled', Installing: 'is being installed', NeedsReview: 'is waiting for review' }
+const states: Record<string, string> = {
+  Available: 'available',
+  Scheduled: 'scheduled',
+  Installing: 'is being installed',
+  NeedsReview: 'is waiting for review',
+}
 
 /** Shows a newer version and what happens to it, with a button that opens its plan. */
 export function UpdateStatus({ name, update: { version, state, message } }: { name: string; update: Update }) {
@@ -21,7 +26,13 @@ export function UpdateStatus({ name, update: { version, state, message } }: { na
         </span>
       ) : null}
       {isAdmin && state !== 'Installing' ? (
-        <Button small aria-label={`Review upgrade of ${name} to ${version}`} disabledReason={disabledReason} showReason={false} onClick={() => upgrade(version)}>
+        <Button
+          small
+          aria-label={`Review upgrade of ${name} to ${version}`}
+          disabledReason={disabledReason}
+          showReason={false}
+          onClick={() => upgrade(version)}
+        >
           Review upgrade
         </Button>
       ) : null}

@@ -20,7 +20,11 @@ export default function UpgradePage({ name }: { name: string }) {
         pageKey={`upgrade/${name}`}
         back={{ to: { page: 'addon', name }, text: name }}
         badge={<StreamStatus stream={stream} onRefresh={refresh} />}
-        sub={doc && !doc.lastAppliedChart ? 'You will review a plan before anything is installed.' : 'The deployed version keeps running until you review and install the plan.'}
+        sub={
+          doc && !doc.lastAppliedChart
+            ? 'You will review a plan before anything is installed.'
+            : 'The deployed version keeps running until you review and install the plan.'
+        }
       />
       {gone ? <Notice kind="warn" live title={`Addon ${name} not found`} /> : null}
       {error && !gone ? <ErrorNotice error={error} onRetry={refresh} /> : null}
@@ -107,7 +111,18 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
               <dt>Chart</dt>
               <dd className="mono small">{redactReference(doc.chart.ref)}</dd>
             </dl>
-            <TextInput id="up-version" label="Version" help={defaultsToLatest ? 'A version or a range such as ^1.2. Leave empty for the latest stable version.' : `Leave empty to pull ${doc.chart.version ?? 'the same URL'} again`} value={version} onChange={(e) => setVersion(e.target.value)} error={invalid.version} />
+            <TextInput
+              id="up-version"
+              label="Version"
+              help={
+                defaultsToLatest
+                  ? 'A version or a range such as ^1.2. Leave empty for the latest stable version.'
+                  : `Leave empty to pull ${doc.chart.version ?? 'the same URL'} again`
+              }
+              value={version}
+              onChange={(e) => setVersion(e.target.value)}
+              error={invalid.version}
+            />
             {ref === doc.chart.ref ? (
               <NewerVersions key={`${ref} ${doc.chart.version ?? ''}`} name={name} desired={doc.chart} chosen={version.trim()} onChoose={setVersion} />
             ) : null}
@@ -116,10 +131,24 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
                 This is a downgrade: {targetVersion} is older than the deployed version, {applied.version}, and may not be able to read its data.
               </p>
             ) : null}
-            <TextInput id="up-digest" label="Digest" help="Optional sha256:… digest to verify the chart archive. Changing the version clears the previous digest." value={digest} onChange={(e) => setDigest(e.target.value)} error={invalid.digest} />
+            <TextInput
+              id="up-digest"
+              label="Digest"
+              help="Optional sha256:… digest to verify the chart archive. Changing the version clears the previous digest."
+              value={digest}
+              onChange={(e) => setDigest(e.target.value)}
+              error={invalid.digest}
+            />
             <details>
               <summary>Use a different chart</summary>
-              <TextInput id="up-ref" label="Chart" help="oci://registry/path/chart or the https:// URL of a chart archive" value={shown} onChange={(e) => setRef(e.target.value)} error={invalid.ref} />
+              <TextInput
+                id="up-ref"
+                label="Chart"
+                help="oci://registry/path/chart or the https:// URL of a chart archive"
+                value={shown}
+                onChange={(e) => setRef(e.target.value)}
+                error={invalid.ref}
+              />
             </details>
           </div>
         </Card>
@@ -143,7 +172,13 @@ function NewerVersions({ name, desired, chosen, onChoose }: { name: string; desi
           ? ['None', `No versions newer than ${desired.version ?? 'this one'}`]
           : [`${count(newer.length, 'version')} available`, `Versions newer than ${desired.version ?? 'this one'}`]
   return (
-    <Select label="Newer versions" help={help} disabled={newer.length === 0} value={newer.includes(chosen) ? chosen : ''} onChange={(e) => onChoose(e.target.value)}>
+    <Select
+      label="Newer versions"
+      help={help}
+      disabled={newer.length === 0}
+      value={newer.includes(chosen) ? chosen : ''}
+      onChange={(e) => onChoose(e.target.value)}
+    >
       <option value="">{text}</option>
       {newer.map((v) => (
         <option key={v}>{v}</option>

@@ -1,5 +1,18 @@
 import { parse } from '../api/json'
-import type { Addon, AddonChart, Audit, Availability, Catalog, CreateRequest, ObjectDiff, PatchRequest, Plan, PreviewRequest, SecretRef, Update } from '../api/types'
+import type {
+  Addon,
+  AddonChart,
+  Audit,
+  Availability,
+  Catalog,
+  CreateRequest,
+  ObjectDiff,
+  PatchRequest,
+  Plan,
+  PreviewRequest,
+  SecretRef,
+  Update,
+} from '../api/types'
 
 export interface RecordedRequest {
   method: string
@@ -111,20 +124,18 @@ export class FakeServer {
   }
 
   list(): { addons: Addon[] } {
-    const charts = [...this.charts.values()].map(
-      (d): Addon => ({
-        name: d.name,
-        chart: { ...d.chart, ...(d.lastAppliedChart ? { lastApplied: d.lastAppliedChart } : {}) },
-        phase: d.phase,
-        ...(d.message ? { message: d.message } : {}),
-        suspended: d.suspended,
-        pending: d.pending,
-        update: this.updates.get(d.name),
-        registered: d.registered,
-        ...(d.registrationError ? { registrationError: d.registrationError } : {}),
-        components: d.components,
-      }),
-    )
+    const charts = [...this.charts.values()].map((d): Addon => ({
+      name: d.name,
+      chart: { ...d.chart, ...(d.lastAppliedChart ? { lastApplied: d.lastAppliedChart } : {}) },
+      phase: d.phase,
+      ...(d.message ? { message: d.message } : {}),
+      suspended: d.suspended,
+      pending: d.pending,
+      update: this.updates.get(d.name),
+      registered: d.registered,
+      ...(d.registrationError ? { registrationError: d.registrationError } : {}),
+      components: d.components,
+    }))
     return { addons: [...charts, ...this.addresses].sort((a, b) => a.name.localeCompare(b.name)) }
   }
 
@@ -182,7 +193,11 @@ export class FakeServer {
       case 'GET /audit':
         return json(this.audit)
       case 'GET /apps':
-        return json({ apps: [...this.charts.values()].filter((d) => d.registered).map((d) => ({ key: d.name, addon: d.name, proxyKey: d.name, baseUrl: `/apps/${d.name}/`, title: d.name })) })
+        return json({
+          apps: [...this.charts.values()]
+            .filter((d) => d.registered)
+            .map((d) => ({ key: d.name, addon: d.name, proxyKey: d.name, baseUrl: `/apps/${d.name}/`, title: d.name })),
+        })
       case 'POST /addon-charts':
         return this.create(request.body as CreateRequest)
       case 'POST /addon-previews':
@@ -213,7 +228,15 @@ export class FakeServer {
         const generatedValues = (doc.plan?.inputs ?? []).filter((i) => i.state === 'generated').map((i) => i.path)
         const losesKeys = doc.lastAppliedChart !== undefined && generatedValues.length > 0
         const impact = { keepData: false, losesVolumes: pvcs.length > 0, losesKeys, secretInputs: doc.secretKeys, generatedValues, keptSecrets: [] }
-        return json({ name, generation: doc.generation, objects: objects.filter((o) => !pvcs.includes(o)), pvcs: pvcs.map((o) => o.name), valuesSecrets: [], rows: [], impact })
+        return json({
+          name,
+          generation: doc.generation,
+          objects: objects.filter((o) => !pvcs.includes(o)),
+          pvcs: pvcs.map((o) => o.name),
+          valuesSecrets: [],
+          rows: [],
+          impact,
+        })
       }
       case 'POST discard':
         return this.install({ ...doc, chart: doc.lastAppliedChart ?? doc.chart, values: {} }, request.body as { generation?: number })
@@ -228,7 +251,8 @@ export class FakeServer {
       case 'DELETE ': {
         const query = new URLSearchParams(request.query)
         const generation = query.get('generation')
-        if (generation !== null && Number(generation) !== doc.generation) return problem(409, 'conflict', `addon ${name} is of generation ${doc.generation}, not ${generation}`)
+        if (generation !== null && Number(generation) !== doc.generation)
+          return problem(409, 'conflict', `addon ${name} is of generation ${doc.generation}, not ${generation}`)
         setTimeout(() => this.drop(name), 0)
         return json({ name, resource: true, keptValues: query.get('keepValues') === 'true', removed: [] })
       }
@@ -336,5 +360,8 @@ export function json(doc: unknown, headers: Record<string, string> = {}, status 
 }
 
 export function problem(status: number, code: string, detail: string, more: Record<string, unknown> = {}): Response {
-  return new Response(JSON.stringify({ type: 'about:blank', title: code, status, code, detail, ...more }), { status, headers: { 'Content-Type': 'application/problem+json' } })
+  return new Response(JSON.stringify({ type: 'about:blank', title: code, status, code, detail, ...more }), {
+    status,
+    headers: { 'Content-Type': 'application/problem+json' },
+  })
 }

@@ -24,7 +24,14 @@ export function Button({ variant = 'plain', small, icon, disabledReason, showRea
   const classes = ['button', variant, small ? 'small' : '', className ?? ''].filter(Boolean).join(' ')
   return (
     <>
-      <button type="button" {...rest} className={classes} onClick={press} aria-disabled={disabledReason ? true : undefined} aria-describedby={disabledReason ? why : rest['aria-describedby']}>
+      <button
+        type="button"
+        {...rest}
+        className={classes}
+        onClick={press}
+        aria-disabled={disabledReason ? true : undefined}
+        aria-describedby={disabledReason ? why : rest['aria-describedby']}
+      >
         {icon ? <Icon name={icon} /> : null}
         {children}
       </button>

@@ -12,8 +12,17 @@ let server: FakeServer
 beforeEach(fakeClock)
 beforeEach(() => {
   server = new FakeServer()
-  server.catalog = { charts: [notes], matched: 1, sources: [{ name: 'main', url: '', charts: 1 }, { name: 'other', url: '', charts: 0, error: 'connection refused' }] }
-  server.always('GET /addon-catalog/chart', () => json({ ...notes, versions: ['2.0.0', '1.0.0'], inputs: [], signature: { verified: false, enforced: true, message: 'no signature' } }))
+  server.catalog = {
+    charts: [notes],
+    matched: 1,
+    sources: [
+      { name: 'main', url: '', charts: 1 },
+      { name: 'other', url: '', charts: 0, error: 'connection refused' },
+    ],
+  }
+  server.always('GET /addon-catalog/chart', () =>
+    json({ ...notes, versions: ['2.0.0', '1.0.0'], inputs: [], signature: { verified: false, enforced: true, message: 'no signature' } }),
+  )
 })
 
 it('installs the chosen version from a repository while another source is down', async () => {

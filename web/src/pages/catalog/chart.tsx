@@ -19,7 +19,12 @@ export default function CatalogChartPage({ source, name }: { source: string; nam
   const { api } = useServices()
   const [draft] = useDraft()
   const [version, setVersion] = useState(draft?.patch.version ?? '')
-  const chart = useFetch(useCallback((signal: AbortSignal) => api.catalogChart({ name: `${source}/${name}`, ...(version ? { version } : {}) }, signal), [api, source, name, version]))
+  const chart = useFetch(
+    useCallback(
+      (signal: AbortSignal) => api.catalogChart({ name: `${source}/${name}`, ...(version ? { version } : {}) }, signal),
+      [api, source, name, version],
+    ),
+  )
   return (
     <>
       <PageHeader
@@ -71,7 +76,13 @@ function InstallForm({ chart, version, onVersion }: { chart: CatalogChart; versi
               <option key={v}>{v}</option>
             ))}
           </Select>
-          <TextInput label="Name" help="Must match the service name in the addon’s manifest" value={name} onChange={(e) => setName(e.target.value)} error={invalid} />
+          <TextInput
+            label="Name"
+            help="Must match the service name in the addon’s manifest"
+            value={name}
+            onChange={(e) => setName(e.target.value)}
+            error={invalid}
+          />
           <dl className="facts small">
             <dt>Source</dt>
             <dd>{chart.source}</dd>
@@ -95,7 +106,9 @@ function Description({ chart: { version, readme, releaseNotes, inputs } }: { cha
   return (
     <div className="stack wide">
       <Card title="README">
-        <Suspense fallback={<Skeleton label="Loading the README" />}>{readme ? <Markdown text={readme} /> : <p className="soft">This chart has no README.</p>}</Suspense>
+        <Suspense fallback={<Skeleton label="Loading the README" />}>
+          {readme ? <Markdown text={readme} /> : <p className="soft">This chart has no README.</p>}
+        </Suspense>
       </Card>
       {releaseNotes?.length ? (
         <Card title={`Changes in ${version}`}>

@@ -20,7 +20,11 @@ export function LastBackup({ service }: { service: Service }) {
   const { isAdmin } = useServices()
   const { backup } = service.status
   if (!backup) return <span className="faint">{isAdmin && hasBackupsOff(service) ? 'Off' : '–'}</span>
-  return <span className={backupProblem(service) ? 'bad-text' : undefined}>{backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}</span>
+  return (
+    <span className={backupProblem(service) ? 'bad-text' : undefined}>
+      {backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}
+    </span>
+  )
 }
 
 const shownRuns = 10
@@ -37,7 +41,9 @@ export function BackupsCard({ service }: { service: Service }) {
   const backUp = () => run(api.requestBackup(kind, name), () => flash({ kind: 'good', text: `A backup of ${serviceId(service)} was requested` }))
   const columns = {
     Started: (b: ServiceBackupRun) => <Ago at={b.startedAt} now={now} />,
-    State: (b: ServiceBackupRun) => <span className={b.phase === 'Failed' ? 'bad-text' : undefined}>{sanitize([b.phase, b.message].filter(Boolean).join(': '))}</span>,
+    State: (b: ServiceBackupRun) => (
+      <span className={b.phase === 'Failed' ? 'bad-text' : undefined}>{sanitize([b.phase, b.message].filter(Boolean).join(': '))}</span>
+    ),
     Name: (b: ServiceBackupRun) => <span className="mono">{b.name}</span>,
   }
   const button = (

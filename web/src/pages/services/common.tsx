@@ -15,7 +15,11 @@ export function ServicePhase({ service }: { service: Service }) {
 
 /** Lists the facts that have a value, by label. */
 export function Facts({ facts }: { facts: Record<string, ReactNode> }) {
-  return <dl className="facts">{Object.entries(facts).flatMap(([label, value]) => (value ? [<dt key={label}>{label}</dt>, <dd key={`${label} value`}>{value}</dd>] : []))}</dl>
+  return (
+    <dl className="facts">
+      {Object.entries(facts).flatMap(([label, value]) => (value ? [<dt key={label}>{label}</dt>, <dd key={`${label} value`}>{value}</dd>] : []))}
+    </dl>
+  )
 }
 
 /** Links to consumers such as addon/notes or gateway/llm. */

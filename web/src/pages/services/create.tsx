@@ -39,7 +39,14 @@ function Form({ services, onSubmit }: { services: Service[]; onSubmit: (request:
   )
   const { kind = 'postgres', name = '' } = draft
   const fields = specFields({ kind, services, archives: Object.fromEntries(archives) }, draft)
-  return <SpecForm fields={[...identity, ...fields]} draft={draft} onChange={setDraft} onSubmit={() => onSubmit({ kind, name: name.trim(), spec: specOf(fields, draft) })} />
+  return (
+    <SpecForm
+      fields={[...identity, ...fields]}
+      draft={draft}
+      onChange={setDraft}
+      onSubmit={() => onSubmit({ kind, name: name.trim(), spec: specOf(fields, draft) })}
+    />
+  )
 }
 
 function Review({ request, onClose }: { request: CreateServiceRequest; onClose: () => void }) {

@@ -70,7 +70,9 @@ function Details({ service }: { service: Service }) {
     Provenance: status.datastore?.provenance,
     Version: status.datastore?.version,
     'Chart version': status.datastore?.chartVersion,
-    ...(mode === 'managed' ? { Instances: spec.managed?.instances, Storage: status.datastore?.storage?.size ?? spec.managed?.storage, 'Deletion policy': spec.deletionPolicy } : {}),
+    ...(mode === 'managed'
+      ? { Instances: spec.managed?.instances, Storage: status.datastore?.storage?.size ?? spec.managed?.storage, 'Deletion policy': spec.deletionPolicy }
+      : {}),
     'Deletion protection': spec.deletionProtection ? 'On' : undefined,
     Backups: isAdmin && hasBackupsOff(service) ? 'Off' : undefined,
     'Restored from': status.restore && [status.restore.archive, status.restore.time].filter(Boolean).join(' at '),

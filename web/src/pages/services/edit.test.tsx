@@ -17,7 +17,10 @@ function open(page: 'service' | 'edit-service', kind: string, spec: Service['spe
   server.always(`GET /services/${kind}/main`, () => json(service))
   server.always('GET /services', () => json({ services: [service] }))
   server.always('GET /backups', () => json({ archives: [] }))
-  server.always('PATCH', () => refusal ?? json({ service, plan: { steps: [], deletesData: false }, fields: [{ path: 'managed.storage', from: '1Gi', to: '2Gi' }], confirm: 'c1' }))
+  server.always(
+    'PATCH',
+    () => refusal ?? json({ service, plan: { steps: [], deletesData: false }, fields: [{ path: 'managed.storage', from: '1Gi', to: '2Gi' }], confirm: 'c1' }),
+  )
   visit(server, { page, kind, name: 'main' })
 }
 
@@ -25,15 +28,51 @@ const backup = { destination: 's3://b', secretName: 's3', schedule: '0 3 * * *',
 const external = { mode: 'external', external: { secretName: 'db' } }
 
 it.each<[string, string, Service['spec'], Record<string, string>, unknown]>([
-  ['only the changed fields', 'postgres', { managed: { instances: 2, storage: '1Gi' }, backup }, { Storage: '2Gi', Version: '17.6' }, { managed: { storage: '2Gi', version: '17.6' } }],
-  ['an emptied field', 'postgres', { managed: { instances: 2 }, deletionProtection: true }, { Instances: '', 'Deletion protection': '' }, { managed: { instances: null }, deletionProtection: false }],
-  ['new backups', 'postgres', {}, { Backups: 'on', 'Backup destination': 's3://b', 'S3 Secret': 's3' }, { backup: { destination: 's3://b', secretName: 's3' } }],
+  [
+    'only the changed fields',
+    'postgres',
+    { managed: { instances: 2, storage: '1Gi' }, backup },
+    { Storage: '2Gi', Version: '17.6' },
+    { managed: { storage: '2Gi', version: '17.6' } },
+  ],
+  [
+    'an emptied field',
+    'postgres',
+    { managed: { instances: 2 }, deletionProtection: true },
+    { Instances: '', 'Deletion protection': '' },
+    { managed: { instances: null }, deletionProtection: false },
+  ],
+  [
+    'new backups',
+    'postgres',
+    {},
+    { Backups: 'on', 'Backup destination': 's3://b', 'S3 Secret': 's3' },
+    { backup: { destination: 's3://b', secretName: 's3' } },
+  ],
   ['no backups', 'postgres', { backup }, { 'Backup retention': '8w', Backups: '' }, { backup: null }],
   ['a move that copies by default', 'postgres', { backup }, { Storage: '9Gi', Mode: 'external', 'Secret name': 'db' }, { ...external, copyData: true }],
-  ['a move without a copy', 'postgres', { ...external, copyData: true }, { 'Secret name': 'other', 'Existing data': '' }, { external: { secretName: 'other' }, copyData: false }],
-  ['a move of another kind', 'redis', {}, { Mode: 'external', 'Secret name': 'db', 'When the datastore is no longer needed': 'Retain' }, { ...external, deletionPolicy: 'Retain' }],
+  [
+    'a move without a copy',
+    'postgres',
+    { ...external, copyData: true },
+    { 'Secret name': 'other', 'Existing data': '' },
+    { external: { secretName: 'other' }, copyData: false },
+  ],
+  [
+    'a move of another kind',
+    'redis',
+    {},
+    { Mode: 'external', 'Secret name': 'db', 'When the datastore is no longer needed': 'Retain' },
+    { ...external, deletionPolicy: 'Retain' },
+  ],
   ['a single Redis', 'redis', { type: 'replication', managed: { instances: 3 } }, { Type: 'standalone' }, { type: 'standalone', managed: { instances: null } }],
-  ['a removed reference', 'chatui', { gatewayRef: { name: 'llm' }, meilisearchRef: { name: 'search' } }, { 'Meilisearch service': '' }, { meilisearchRef: null }],
+  [
+    'a removed reference',
+    'chatui',
+    { gatewayRef: { name: 'llm' }, meilisearchRef: { name: 'search' } },
+    { 'Meilisearch service': '' },
+    { meilisearchRef: null },
+  ],
 ])('plans and then sends %s', async (_, kind, stored, edits, spec) => {
   open('edit-service', kind, stored)
   await screen.findByText('No changes yet')

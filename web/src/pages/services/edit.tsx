@@ -17,7 +17,12 @@ export default function EditServicePage({ kind, name }: ServiceRef) {
   const loaded = useFetch(useCallback((signal: AbortSignal) => Promise.all([api.service(kind, name, signal), api.services(signal)]), [api, kind, name]))
   return (
     <>
-      <PageHeader title={`Edit ${id}`} pageKey={`edit-service/${id}`} back={{ to: { page: 'service', kind, name }, text: id }} sub="You will review a plan before anything changes." />
+      <PageHeader
+        title={`Edit ${id}`}
+        pageKey={`edit-service/${id}`}
+        back={{ to: { page: 'service', kind, name }, text: id }}
+        sub="You will review a plan before anything changes."
+      />
       <Loaded from={loaded}>{([current, { services }]) => <Form current={current} services={services} />}</Loaded>
     </>
   )
@@ -33,7 +38,13 @@ function Form({ current, services }: { current: Service; services: Service[] }) 
   useUnloadWarning(changed)
   return (
     <>
-      <SpecForm fields={fields} draft={draft} disabledReason={changed ? undefined : 'No changes yet'} onChange={setDraft} onSubmit={() => setReviewing(patch)} />
+      <SpecForm
+        fields={fields}
+        draft={draft}
+        disabledReason={changed ? undefined : 'No changes yet'}
+        onChange={setDraft}
+        onSubmit={() => setReviewing(patch)}
+      />
       {reviewing ? <PatchDialog action="update" service={current} spec={reviewing} onClose={() => setReviewing(undefined)} /> : null}
     </>
   )

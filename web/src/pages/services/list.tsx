@@ -28,14 +28,28 @@ export default function ServiceListPage() {
   return (
     <>
       <PageHeader title="Services" pageKey="services">
-        {isAdmin ? (<Button variant="primary" icon="plus" disabledReason={list.error?.code === 'unavailable' ? list.error.message : undefined} showReason={false} onClick={() => go({ page: 'create-service' })}>
-          Create
-        </Button>) : null}
+        {isAdmin ? (
+          <Button
+            variant="primary"
+            icon="plus"
+            disabledReason={list.error?.code === 'unavailable' ? list.error.message : undefined}
+            showReason={false}
+            onClick={() => go({ page: 'create-service' })}
+          >
+            Create
+          </Button>
+        ) : null}
       </PageHeader>
       <Loaded from={list}>
         {({ services }) => (
           <>
-            <Card>{services.length > 0 ? <Table label="Services" rows={services} rowKey={serviceId} columns={columns} /> : <p className="soft">No services yet. Create a database, then bind an addon to it.</p>}</Card>
+            <Card>
+              {services.length > 0 ? (
+                <Table label="Services" rows={services} rowKey={serviceId} columns={columns} />
+              ) : (
+                <p className="soft">No services yet. Create a database, then bind an addon to it.</p>
+              )}
+            </Card>
             <Capabilities />
           </>
         )}
@@ -48,7 +62,15 @@ function Capabilities() {
   const list = usePolled(useServices().api.capabilities)
   return (
     <Card title="Capabilities">
-      <Loaded from={list}>{({ capabilities }) => (capabilities.length > 0 ? <CapabilityTable capabilities={capabilities} /> : <p className="soft">None found. Check that the services controller is running.</p>)}</Loaded>
+      <Loaded from={list}>
+        {({ capabilities }) =>
+          capabilities.length > 0 ? (
+            <CapabilityTable capabilities={capabilities} />
+          ) : (
+            <p className="soft">None found. Check that the services controller is running.</p>
+          )
+        }
+      </Loaded>
     </Card>
   )
 }

@@ -67,7 +67,12 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
         Cancel
       </Button>
       {doc && !planned.error && !isRefused(doc.plan) ? (
-        <Button variant={action === 'delete' || doc.plan.deletesData ? 'danger' : 'primary'} disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy} showReason={false} onClick={() => void apply(doc)}>
+        <Button
+          variant={action === 'delete' || doc.plan.deletesData ? 'danger' : 'primary'}
+          disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy}
+          showReason={false}
+          onClick={() => void apply(doc)}
+        >
           {button}
         </Button>
       ) : null}
@@ -77,7 +82,9 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
     <Dialog title={`${title} ${id}`} foot={foot} onClose={() => (sending ? undefined : onClose())}>
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={planned}>{({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}</Loaded>
-      {doc?.plan.deletesData && !isRefused(doc.plan) ? <TextInput label={`This permanently deletes data. Type "${id}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} /> : null}
+      {doc?.plan.deletesData && !isRefused(doc.plan) ? (
+        <TextInput label={`This permanently deletes data. Type "${id}" to confirm`} value={typed} onChange={(e) => setTyped(e.target.value)} />
+      ) : null}
     </Dialog>
   )
 }
@@ -133,7 +140,11 @@ function Steps({ plan, fields }: Pick<ServiceChange, 'plan' | 'fields'>) {
         </Notice>
       ))}
       {fields.length > 0 ? <FieldDiffs label="Changed settings" fields={fields.map((f) => ({ path: f.path, old: f.from, new: f.to }))} /> : null}
-      {plan.steps.length > 0 ? <Table label="Plan" rows={plan.steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} /> : <p className="soft">No object changes</p>}
+      {plan.steps.length > 0 ? (
+        <Table label="Plan" rows={plan.steps} rowKey={(s) => `${s.action} ${s.kind}/${s.name}`} columns={columns} />
+      ) : (
+        <p className="soft">No object changes</p>
+      )}
     </>
   )
 }

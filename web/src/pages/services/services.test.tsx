@@ -5,9 +5,22 @@ import { fakeClock } from '../../testing/clock'
 import { FakeServer, json, problem } from '../../testing/fake-server'
 import { fill, visit, waitForPage } from '../../testing/visit'
 
-const main: Service = { kind: 'postgres', name: 'main', generation: 1, spec: {}, status: { phase: 'Ready', binding: { name: 'main-postgres-connection' }, usedBy: ['addon/notes'] } }
+const main: Service = {
+  kind: 'postgres',
+  name: 'main',
+  generation: 1,
+  spec: {},
+  status: { phase: 'Ready', binding: { name: 'main-postgres-connection' }, usedBy: ['addon/notes'] },
+}
 const cache: Service = { kind: 'redis', name: 'cache', generation: 1, spec: {}, status: { phase: 'Progressing' } }
-const operator: CapabilityStatus = { name: 'cloudnative-pg', provenance: 'adopted', installedChartVersion: '0.28.0', bundledChartVersion: '0.29.0', ready: true, consumers: 2 }
+const operator: CapabilityStatus = {
+  name: 'cloudnative-pg',
+  provenance: 'adopted',
+  installedChartVersion: '0.28.0',
+  bundledChartVersion: '0.29.0',
+  ready: true,
+  consumers: 2,
+}
 const destructive: ServicePlan = { data: ['Cluster/main'], deletesData: true, steps: [{ action: 'delete', kind: 'Cluster', name: 'main', deletesData: true }] }
 
 let server: FakeServer
@@ -91,7 +104,9 @@ describe('services', () => {
   })
 
   it('shows a failed connection, and does not offer to delete protected data', async () => {
-    const conditions = [{ type: 'Connected', status: 'False', reason: 'Unreachable', message: 'connection refused', lastTransitionTime: '2026-01-01T00:00:00Z' }]
+    const conditions = [
+      { type: 'Connected', status: 'False', reason: 'Unreachable', message: 'connection refused', lastTransitionTime: '2026-01-01T00:00:00Z' },
+    ]
     shown = { ...main, spec: { deletionProtection: true }, status: { phase: 'Ready', conditions } }
     server.always('DELETE', planned({ ...destructive, protected: true }, 'c1'))
     visit(server, { page: 'service', kind: 'postgres', name: 'main' })
@@ -102,7 +117,11 @@ describe('services', () => {
   })
 
   it('binds and unbinds an input from the install form', async () => {
-    server.put('notes', { suspended: true, phase: 'Planned', inputs: [{ path: 'dsn', type: 'string', secret: true, required: true, requiredInGroup: true, order: 0 }] })
+    server.put('notes', {
+      suspended: true,
+      phase: 'Planned',
+      inputs: [{ path: 'dsn', type: 'string', secret: true, required: true, requiredInGroup: true, order: 0 }],
+    })
     visit(server, { page: 'plan', name: 'notes' })
     await press(/Bind to service/)
     expect(screen.queryByText('redis/cache')).toBeNull() // it has no connection yet

@@ -1,7 +1,14 @@
 import type { Service, Values } from '../../api/types'
 import { getIn, isObject, setIn } from '../../form/tree'
 
-export const kinds = { postgres: 'PostgreSQL', clickhouse: 'ClickHouse', redis: 'Redis', meilisearch: 'Meilisearch', gateway: 'LLM gateway (LiteLLM)', chatui: 'Chat UI (LibreChat)' }
+export const kinds = {
+  postgres: 'PostgreSQL',
+  clickhouse: 'ClickHouse',
+  redis: 'Redis',
+  meilisearch: 'Meilisearch',
+  gateway: 'LLM gateway (LiteLLM)',
+  chatui: 'Chat UI (LibreChat)',
+}
 
 export interface SpecField {
   /** A dotted path in the spec. */
@@ -24,16 +31,39 @@ export interface SpecField {
 /** The text of each field, by path. */
 export type Draft = Record<string, string>
 
-const mode = { path: 'mode', label: 'Mode', options: { managed: 'Managed: zae runs the datastore', adopt: 'Adopt: use one in this namespace', external: 'External: connect to one elsewhere' } }
+const mode = {
+  path: 'mode',
+  label: 'Mode',
+  options: { managed: 'Managed: zae runs the datastore', adopt: 'Adopt: use one in this namespace', external: 'External: connect to one elsewhere' },
+}
 const redisType = { path: 'type', label: 'Type', options: { standalone: 'Standalone', replication: 'Replication' } }
-const adopt = { path: 'adopt.name', label: 'Existing datastore', help: 'The name of the resource, or of the Helm release for Meilisearch. It is never modified.', required: true }
-const external = { path: 'external.secretName', label: 'Secret name', help: 'An existing Secret in this namespace, with the connection URI in the key uri', required: true }
+const adopt = {
+  path: 'adopt.name',
+  label: 'Existing datastore',
+  help: 'The name of the resource, or of the Helm release for Meilisearch. It is never modified.',
+  required: true,
+}
+const external = {
+  path: 'external.secretName',
+  label: 'Secret name',
+  help: 'An existing Secret in this namespace, with the connection URI in the key uri',
+  required: true,
+}
 const instances = { path: 'managed.instances', label: 'Instances', help: 'Default: 1, or 2 for Redis replication', numeric: true }
 const storage = { path: 'managed.storage', label: 'Storage', help: 'Volume size per instance. Default: 1Gi' }
 const storageClass = { path: 'managed.storageClass', label: 'Storage class', help: "Default: the cluster's default class" }
 const version = { path: 'managed.version', label: 'Version', help: 'Leave empty for the default. A running service keeps its version until you change it.' }
-const policy = { path: 'deletionPolicy', label: 'When the datastore is no longer needed', options: { Delete: 'Delete its data', Retain: 'Keep it running, unmanaged' } }
-const protection = { path: 'deletionProtection', label: 'Deletion protection', flag: true, options: { '': 'Off', on: 'On: refuse changes that delete its data' } }
+const policy = {
+  path: 'deletionPolicy',
+  label: 'When the datastore is no longer needed',
+  options: { Delete: 'Delete its data', Retain: 'Keep it running, unmanaged' },
+}
+const protection = {
+  path: 'deletionProtection',
+  label: 'Deletion protection',
+  flag: true,
+  options: { '': 'Off', on: 'On: refuse changes that delete its data' },
+}
 
 const backups = { path: 'backup', label: 'Backups', section: true, options: { '': 'Off', on: 'On: back up to S3 on a schedule' } }
 const backupSettings = [
@@ -44,7 +74,12 @@ const backupSettings = [
   { path: 'backup.retention', label: 'Backup retention', help: 'Days, weeks or months, such as 8w. Default: 30d' },
 ]
 const restoreTime = { path: 'restore.time', label: 'Point in time', help: 'Such as 2026-01-31T14:00:00Z. Leave empty for the latest state.' }
-const copyData = { path: 'copyData', label: 'Existing data', flag: true, options: { on: 'Copy it; the bound addons are stopped meanwhile', '': 'Do not copy it' } }
+const copyData = {
+  path: 'copyData',
+  label: 'Existing data',
+  flag: true,
+  options: { on: 'Copy it; the bound addons are stopped meanwhile', '': 'Do not copy it' },
+}
 
 /** What a form's fields depend on, besides its own text. */
 export interface FormContext {
@@ -63,7 +98,13 @@ export function specFields({ kind, services, current, archives = {} }: FormConte
     const path = `${to}Ref.name`
     const names = [...services.filter((s) => s.kind === to).map((s) => s.name), draft[path] ?? ''].filter(Boolean)
     const empty = required ? (names.length > 0 ? 'Select a service' : 'Create one first') : 'None'
-    return { path, removes: `${to}Ref`, label: `${kinds[to]} service`, required, options: { '': empty, ...Object.fromEntries(names.map((name) => [name, name])) } }
+    return {
+      path,
+      removes: `${to}Ref`,
+      label: `${kinds[to]} service`,
+      required,
+      options: { '': empty, ...Object.fromEntries(names.map((name) => [name, name])) },
+    }
   }
   if (kind === 'gateway') return [reference('postgres', true), policy]
   if (kind === 'chatui') return [reference('gateway', true), reference('meilisearch', false), policy, protection]

@@ -40,7 +40,17 @@ export function SpecForm({ fields, draft, disabledReason, onChange, onSubmit }: 
 function Control({ field, value, onChange }: { field: SpecField; value: string | undefined; onChange: (text: string) => void }) {
   const { label, help, required, numeric, placeholder, options } = field
   if (!options) {
-    return <TextInput label={label} help={help} required={required} placeholder={placeholder} type={numeric ? 'number' : 'text'} value={value ?? ''} onChange={(e) => onChange(e.target.value)} />
+    return (
+      <TextInput
+        label={label}
+        help={help}
+        required={required}
+        placeholder={placeholder}
+        type={numeric ? 'number' : 'text'}
+        value={value ?? ''}
+        onChange={(e) => onChange(e.target.value)}
+      />
+    )
   }
   return (
     <Select label={label} required={required} value={value ?? Object.keys(options)[0]} onChange={(e) => onChange(e.target.value)}>
