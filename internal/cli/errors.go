@@ -179,6 +179,9 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 		if _, ok := bad.GetFlag().Value.(*guard.AllowList); ok {
 			return fault.New(fault.Usage, "--allow-rule must be one of %s", strings.Join(guard.AllowableIDs(), ", ")).WithCause(err)
 		}
+		if cause, ok := errors.AsType[*fault.Fault](bad); ok && bad.GetFlag().Value.Type() == "func" {
+			return fault.New(fault.Usage, "--%s: %s", bad.GetFlag().Name, cause).WithCause(err)
+		}
 		return fault.New(fault.Usage, "--%s must be %s", bad.GetFlag().Name, expected(bad.GetFlag())).WithCause(err)
 	}
 	var missing *pflag.ValueRequiredError

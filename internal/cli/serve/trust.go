@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/trust"
 )
 
@@ -13,10 +14,12 @@ import (
 func registerTrustPolicy(flags *pflag.FlagSet, policy **trust.Policy) {
 	flags.Func("trust-policy", "verify chart signatures with the policy in `FILE`", func(path string) error {
 		data, err := os.ReadFile(path)
-		if err != nil {
-			return err
+		if err == nil {
+			*policy, err = trust.Parse(data)
 		}
-		*policy, err = trust.Parse(data)
-		return err
+		if err != nil {
+			return fault.New(fault.Usage, "%s", err)
+		}
+		return nil
 	})
 }
