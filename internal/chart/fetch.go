@@ -310,7 +310,7 @@ func (f *Fetcher) fetch(ctx context.Context, req request) (*Archive, outcome, er
 				return a, stale, nil
 			}
 		}
-		return nil, failed, fl
+		return nil, failed, f.withAvailableVersions(ctx, req, known, fl)
 	}
 	if req.digest != "" && !g.record.matches(req.digest) {
 		return nil, failed, digestMismatch(req, g.record)

@@ -110,7 +110,7 @@ func (s *signatureSearch) besideArchive(ctx context.Context) bool {
 		return false
 	}
 	get.Header.Set("User-Agent", userAgent)
-	resp, err := s.f.transport.client.Do(get)
+	resp, err := s.f.get(get)
 	if s.failed(err) {
 		return false
 	}
