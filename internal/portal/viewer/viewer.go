@@ -66,7 +66,7 @@ func each[T any](list []T, redact func(T) T) []T {
 }
 
 func addon(doc apitype.AddonChart) apitype.AddonChart {
-	doc.Values = map[string]any{}
+	doc.Values, doc.ValuesHidden = map[string]any{}, true
 	doc.Chart.Ref, doc.LastAppliedChart = cluster.RedactRef(doc.Chart.Ref), appliedChart(doc.LastAppliedChart)
 	doc.Inputs = each(doc.Inputs, func(in apitype.Input) apitype.Input {
 		in.ChartValue = nil
