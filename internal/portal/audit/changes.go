@@ -34,9 +34,6 @@ func (entry *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, secrets []string) {
 	entry.changes.Changed = truncatePaths(slices.Compact(changed))
 }
 
-// SetDeleted records that the addon is being deleted, and whether its values are kept.
-func (entry *Entry) SetDeleted(kept bool) { entry.SetKept(kept, false) }
-
 // SetKept records what outlives a deleted addon.
 func (entry *Entry) SetKept(values, data bool) {
 	if values || data {
