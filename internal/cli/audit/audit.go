@@ -34,9 +34,11 @@ func New(a *cmdutil.App) *cobra.Command {
 		Use:   "audit [NAME]",
 		Short: "show who changed what",
 		Long: `Show the server's audit log, newest first: every write, including refused ones and those that the
-server made by itself, and every read of logs. With NAME, show only that addon, even if it was removed.
+server made by itself, and every read of logs. With NAME, show only that addon, even if it was
+removed.
 
-Entries name the inputs that changed, never their values. Changes made with kubectl are not included.`,
+Entries name the inputs that changed, never their values. Changes made with kubectl are not
+included.`,
 		Example: `  zae audit
   zae audit example --since 24h
   zae audit --limit 0 -o json`,
