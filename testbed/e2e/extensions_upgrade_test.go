@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,7 +11,10 @@ import (
 func TestUpgradeFromRelease_Extensions(t *testing.T) {
 	slow(t)
 	h := newUpgradeHarness(t, latestRelease)
-	services := h.startServices()
+	h.must(h.UpgradeManifests(h.ctx))
+	h.use(zae)
+	h.startServices() // only to install the operator's CRDs
+	h.use(h.released)
 	templates := h.startController(&templatesLock, h.StartTemplates)
 	h.installArgoCRDs()
 	h.apply(`---
@@ -44,14 +46,11 @@ func TestUpgradeFromRelease_Extensions(t *testing.T) {
 	before, project := snapshot(), h.kubectl("get", "appproject/early", "-o", "jsonpath={.metadata.uid}")
 
 	t.Log("upgrade zae")
-	h.must(h.UpgradeManifests(h.ctx))
 	h.use(zae)
-	h.must(errors.Join(services.Stop(), templates.Stop()))
-	newServices, err := h.StartServices(h.ctx)
-	h.must(err)
+	h.must(templates.Stop())
 	newTemplates, err := h.StartTemplates(h.ctx)
 	h.must(err)
-	*services, *templates = *newServices, *newTemplates
+	*templates = *newTemplates
 
 	t.Log("until the new tenant chart is published, tenants keep their access")
 	h.checkOutput(h.extension("install", "vault"), "zae extension push vault "+registry)
