@@ -96,7 +96,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	if !r.storeValues(ctx, a, &status, objects) {
 		result.deferredFor = r.maxRetryDelay
 	}
-	result.truncated = limitStatus(&status)
+	result.truncated = shrinkStatus(&status, statusRoom(a))
 	forgetDigests(status.History)
 	r.format.Normalize(&status)
 
