@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -46,8 +45,8 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	}
 	archive := candidates[0]
 	text, _ := restore["time"].(string)
-	if at, err := time.Parse(time.RFC3339, text); err == nil && byService {
-		i := slices.IndexFunc(candidates, func(a services.PostgresArchive) bool { return !at.Before(a.Status.FirstRecoverableAt.Time) })
+	if at, err := parseTime(text); err == nil && byService {
+		i := slices.IndexFunc(candidates, func(a services.PostgresArchive) bool { return !at.Before(a.Status.FirstRecoverableAt) })
 		if i < 0 {
 			i = len(candidates) - 1 // the plan names its first recoverable time
 		}
@@ -78,7 +77,7 @@ func withDefaults(fields map[string]any, defaults map[string]string) map[string]
 
 // AddBackups adds the effects of a change to a PostgreSQL service on its backups. It returns an error if the change
 // cannot work. archives are newest first.
-func (p *Plan) AddBackups(current, desired *services.Service, archives []services.PostgresArchive, now time.Time) error {
+func (p *Plan) AddBackups(current, desired *services.Service, archives []services.PostgresArchive, now metav1.Time) error {
 	for _, data := range p.Data {
 		p.addLastBackup(current, strings.TrimPrefix(data, KindCluster+"/"), archives, now)
 	}
@@ -98,7 +97,7 @@ func (p *Plan) warnBackups(format string, args ...any) {
 }
 
 // addLastBackup states what can be restored after a Cluster is deleted.
-func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []services.PostgresArchive, now time.Time) {
+func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []services.PostgresArchive, now metav1.Time) {
 	i := slices.IndexFunc(archives, func(a services.PostgresArchive) bool {
 		// An older archive belongs to an earlier service of the same name.
 		current := !a.CreationTimestamp.Before(&s.CreationTimestamp)
@@ -111,24 +110,24 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 	archive := archives[i]
 	last := archive.Status.LastSuccessfulAt.Time
 	p.Steps = append(p.Steps, Step{Action: Keep, Kind: KindArchive, Name: archive.Name, Detail: fmt.Sprintf(
-		"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(last), archive.Spec.Destination)})
+		"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(metav1.NewTime(last)), archive.Spec.Destination)})
 	if c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp); archive.Status.ClosedAt != nil {
-		p.warnBackups("writes since %s are not backed up", formatTime(archive.Status.ClosedAt.Time))
+		p.warnBackups("writes since %s are not backed up", formatTime(*archive.Status.ClosedAt))
 	} else if c != nil && c.Status != metav1.ConditionTrue && c.Reason != services.ReasonNoBackupYet {
 		p.warnBackups("recent writes may not be backed up: %s", c.Message)
 	}
 }
 
-func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchive, now time.Time) error {
+func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchive, now metav1.Time) error {
 	restore := s.Spec.Restore
 	if s.Mode() != services.ModeManaged {
 		return fault.New(fault.Invalid, "a restore needs mode managed")
 	}
-	at, err := time.Parse(time.RFC3339, restore.Time)
+	at, err := parseTime(restore.Time)
 	if err != nil && restore.Time != "" {
 		return fault.New(fault.Invalid, "restore.time must be in RFC 3339 format, such as %s", formatTime(now))
 	}
-	if at.After(now) {
+	if at.After(now.Time) {
 		return fault.New(fault.Invalid, "restore.time is in the future").WithHint("omit it to restore the latest state")
 	}
 	created := slices.IndexFunc(p.Steps, func(s Step) bool { return s.Action == Create && s.Kind == KindCluster })
@@ -149,7 +148,7 @@ func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchi
 }
 
 // checkArchive checks a restore from a known archive. at is zero for the latest state.
-func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchive, at time.Time, all []services.PostgresArchive) error {
+func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchive, at metav1.Time, all []services.PostgresArchive) error {
 	first, closed := archive.Status.FirstRecoverableAt, archive.Status.ClosedAt
 	want, _, _ := strings.Cut(archive.Spec.Version, ".")
 	got, _, _ := strings.Cut(cmp.Or(s.Spec.Managed, &services.Managed{}).Version, ".")
@@ -158,10 +157,10 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 		return fault.New(fault.Invalid, "archive %s has no completed backup", archive.Name).WithHint(listBackupsHint)
 	case want != "" && got != want:
 		return fault.New(fault.Invalid, "archive %s needs PostgreSQL %s", archive.Name, want).WithHint("omit the version, and change it after the restore")
-	case !at.IsZero() && at.Before(first.Time):
-		return fault.New(fault.Invalid, "archive %s starts at %s", archive.Name, formatTime(first.Time)).WithHint("choose a later time")
+	case !at.IsZero() && at.Before(first):
+		return fault.New(fault.Invalid, "archive %s starts at %s", archive.Name, formatTime(*first)).WithHint("choose a later time")
 	case closed != nil && at.After(closed.Time):
-		return fault.New(fault.Invalid, "archive %s ends at %s", archive.Name, formatTime(closed.Time)).WithHint("omit the time to restore its latest state")
+		return fault.New(fault.Invalid, "archive %s ends at %s", archive.Name, formatTime(*closed)).WithHint("omit the time to restore its latest state")
 	case closed == nil:
 		p.warnBackups("writes of the last five minutes may not be archived yet; to include them, first run zae service backup postgres/%s --wait", archive.Spec.Service)
 	}
@@ -169,12 +168,12 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 		return a.Spec.Service == archive.Spec.Service && a.Name != archive.Name && a.Status.LastSuccessfulAt != nil
 	}) {
 		p.warnBackups("postgres/%s has several archives, and this one was last backed up at %s; %s",
-			archive.Spec.Service, formatTime(archive.Status.LastSuccessfulAt.Time), listBackupsHint)
+			archive.Spec.Service, formatTime(*archive.Status.LastSuccessfulAt), listBackupsHint)
 	}
 	return nil
 }
 
-func (p *Plan) addBackupSettings(current, desired *services.Service, now time.Time) error {
+func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.Time) error {
 	from, to := cmp.Or(current, &services.Service{}).Spec.Backup, desired.Spec.Backup
 	if equality.Semantic.DeepEqual(from, to) {
 		return nil
@@ -209,4 +208,12 @@ func retentionDays(b *services.Backup) int {
 	return n * map[rune]int{'d': 1, 'w': 7, 'm': 31}[unit]
 }
 
-func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+const rfc3339 = "2006-01-02T15:04:05Z07:00"
+
+func formatTime(t metav1.Time) string { return t.UTC().Format(rfc3339) }
+
+// parseTime parses an RFC 3339 time.
+func parseTime(text string) (t metav1.Time, err error) {
+	err = t.UnmarshalText([]byte(text))
+	return t, err
+}

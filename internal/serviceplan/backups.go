@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/robfig/cron"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 )
@@ -58,12 +58,12 @@ func UsedCapabilities(s *services.Service) []string {
 func OperatorSchedule(b *services.Backup) string { return "0 " + b.Schedule }
 
 // NextBackup returns the first scheduled time after a given one. It uses the same parser as CloudNativePG.
-func NextBackup(b *services.Backup, after time.Time) (time.Time, error) {
+func NextBackup(b *services.Backup, after metav1.Time) (metav1.Time, error) {
 	schedule, err := cron.Parse(OperatorSchedule(b))
 	if err != nil {
-		return time.Time{}, fmt.Errorf("invalid backup schedule: %w", err)
+		return metav1.Time{}, fmt.Errorf("invalid backup schedule: %w", err)
 	}
-	next := schedule.Next(after.UTC())
+	next := metav1.NewTime(schedule.Next(after.UTC()))
 	if next.IsZero() {
 		return next, errors.New("invalid backup schedule: it matches no date")
 	}

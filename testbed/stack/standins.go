@@ -1,10 +1,13 @@
 package stack
 
 import (
+	"bytes"
 	"context"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"zaentrum.io/zae/testbed"
@@ -38,6 +41,14 @@ func (s *Stack) pushStandIns(ctx context.Context) (string, error) {
 	data, err := os.ReadFile(catalog)
 	if err != nil {
 		return "", err
+	}
+	// A release without backups refuses a catalog that lists their plugin.
+	help, err := exec.CommandContext(ctx, s.options.Zae, "service", "--help").Output()
+	if err != nil {
+		return "", err
+	}
+	if !bytes.Contains(help, []byte("backups")) {
+		data = regexp.MustCompile(`  - id: plugin-barman-cloud\n.*\n`).ReplaceAll(data, nil)
 	}
 	return catalog, os.WriteFile(catalog, []byte(strings.ReplaceAll(string(data), "REGISTRY", s.Bed.Registry)), 0o600)
 }

@@ -70,7 +70,8 @@ type ServiceStatus struct {
 	Restore *RestoreStatus `json:"restore,omitempty"`
 	// Copy is set while a migration copies data, and after the copy has failed.
 	Copy *CopyStatus `json:"copy,omitempty"`
-	// PasswordRevision is the last spec.passwordRevision whose password was published.
+	// PasswordRevision is the last spec.passwordRevision that the controller has handled. The condition
+	// PasswordRotated has the result.
 	PasswordRevision int64 `json:"passwordRevision,omitempty"`
 
 	// +listType=map

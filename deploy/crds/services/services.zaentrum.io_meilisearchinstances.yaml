@@ -632,8 +632,9 @@ spec:
                 format: int64
                 type: integer
               passwordRevision:
-                description: PasswordRevision is the last spec.passwordRevision whose
-                  password was published.
+                description: |-
+                  PasswordRevision is the last spec.passwordRevision that the controller has handled. The condition
+                  PasswordRotated has the result.
                 format: int64
                 type: integer
               phase:

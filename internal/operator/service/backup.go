@@ -76,9 +76,9 @@ func (p *pass) backUp(ctx context.Context, cluster *unstructured.Unstructured, n
 	archive, recordErr := p.recordArchive(ctx, cluster, name)
 	if recordErr == nil {
 		status.RecoveryWindow = archive.Status.RecoveryWindow
-		due, invalid := serviceplan.NextBackup(p.svc.Spec.Backup, cmp.Or(status.LastSuccessfulAt, &archive.CreationTimestamp).Time)
+		due, invalid := serviceplan.NextBackup(p.svc.Spec.Backup, *cmp.Or(status.LastSuccessfulAt, &archive.CreationTimestamp))
 		if status.DueAt = nil; invalid == nil {
-			status.DueAt = &metav1.Time{Time: due}
+			status.DueAt = &due
 		} else {
 			err = blocked("Rejected", "%v", invalid)
 		}

@@ -29,7 +29,7 @@ func (p *pass) chooseArchive(ctx context.Context, cluster string, live *unstruct
 	if current := archiveOf(live); strings.HasSuffix(current, suffix) {
 		return current, nil
 	}
-	if _, err := serviceplan.NextBackup(b, p.Now()); err != nil {
+	if _, err := serviceplan.NextBackup(b, p.svc.CreationTimestamp); err != nil {
 		return "", blocked("Rejected", "%v", err)
 	}
 	// Without credentials, WAL would pile up on the volume.

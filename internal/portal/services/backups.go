@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -116,5 +117,5 @@ func (h *Handlers) planBackups(ctx context.Context, plan *serviceplan.Plan, curr
 			return err
 		}
 	}
-	return plan.AddBackups(current, desired, archives, h.Now())
+	return plan.AddBackups(current, desired, archives, metav1.NewTime(h.Now()))
 }
