@@ -171,6 +171,7 @@ test: need need-browser lint page-check testbed $(ZAE_HELM) $(call releases,$(RE
 	ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(RACE_FAST)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 	$(E2E)
+	@[ -n "$${ZAE_UPSTREAM_CRDS:-}" ] || echo "NOTE: services and extensions were tested against schemaless CRDs; see ZAE_UPSTREAM_CRDS in docs/testing.md"
 
 .PHONY: test-all
 test-all: export ZAE_TEST_ALL := 1

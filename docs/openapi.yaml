@@ -2965,8 +2965,8 @@ components:
         observedGeneration:
           type: integer
         passwordRevision:
-          description: PasswordRevision is the last spec.passwordRevision whose password
-            was published.
+          description: PasswordRevision is the last spec.passwordRevision that the
+            controller has handled. The condition PasswordRotated has the result.
           type: integer
         phase:
           type: string

@@ -15,8 +15,8 @@ tenantChart:
   # Required. The repository that holds the tenant chart, such as oci://registry.example.org/charts.
   registry: ""
   name: vault-tenant
-  # Leave empty: the tenant chart always has this chart's version.
-  version: ""
+  # Deprecated: the tenant chart always has this chart's version.
+  version: 0.1.0
   releaseName: vault
 
 # Settings for every tenant: kubernetes, sso, eso and tokenTTL. See zae extension values vault --tenant.

@@ -39,8 +39,9 @@ accessControl: "{}"
 serviceAccounts: []
 deployments: []
 bootstrap:
-  version: 0.2.0
-  connection: {address: "https://vault.example.org"}
+  version: 0.1.0
+  address: https://vault.example.org
+  connection: {}
   caCert: ""
   annotationPrefix: vault.stakater.com
   configNamespace: zae-vault

@@ -1,8 +1,10 @@
 {{/* The settings that the parent and the tenant chart share. */}}
 {{- define "vault.settings" -}}
 version: {{ .Chart.Version | quote }}
+{{- $address := .Values.vault.address | required "vault.address is required" | trimSuffix "/" }}
+address: {{ quote $address }}
 connection:
-  address: {{ .Values.vault.address | required "vault.address is required" | trimSuffix "/" | quote }}
+  address: {{ quote $address }}
   {{- if .Values.vault.caCert }}
   tLSConfig: {tlsSecret: {name: zae-vault-ca}}
   {{- end }}

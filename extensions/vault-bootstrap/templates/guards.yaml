@@ -5,7 +5,7 @@
 {{-     fail (printf "tenantValues.%s is unknown; use kubernetes, sso, eso or tokenTTL" $key) }}
 {{-   end }}
 {{- end }}
-{{- /* 0.1.0 was the default, so copies of values.yaml and helm upgrade --reuse-values still set it. */}}
+{{- /* 0.1.0 is the default, and means this chart's version. */}}
 {{- if not (has .Values.tenantChart.version (list "" "0.1.0" .Chart.Version)) }}
 {{-   fail (printf "tenantChart.version must be empty or %s, the version of this chart, got %s" .Chart.Version .Values.tenantChart.version) }}
 {{- end }}

@@ -30,7 +30,7 @@ metadata:
   name: vault-config-{{ .name }}
   namespace: {{ quote .namespace }}
 data:
-  VAULT_ADDR: {{ quote $values.bootstrap.connection.address }}
+  VAULT_ADDR: {{ quote $values.bootstrap.address }}
   {{- with $values.bootstrap.caCert }}
   VAULT_CACERT_BYTES: {{ quote . }}
   {{- end }}

@@ -43,7 +43,7 @@ metadata:
 spec:
   provider:
     vault:
-      server: {{ quote $values.bootstrap.connection.address }}
+      server: {{ quote $values.bootstrap.address }}
       namespace: {{ empty .suffix | ternary $values.tenant $values.bootstrap.sharedNamespace | quote }}
       path: kv
       version: v2

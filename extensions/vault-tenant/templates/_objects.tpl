@@ -8,7 +8,7 @@ metadata:
   name: {{ index . 2 | quote }}
   namespace: {{ quote $bootstrap.configNamespace }}
 spec:
-  connection: {{ toJson $bootstrap.connection }}
+  connection: {{ merge (dict "address" $bootstrap.address) $bootstrap.connection | toJson }}
   authentication: {{ merge (dict "targetNamespace" (index . 1)) $bootstrap.authentication | toJson }}
 {{- end }}
 

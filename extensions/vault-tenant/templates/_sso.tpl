@@ -1,7 +1,7 @@
 {{/* OpenID Connect login for the Tenant's members. Argument: values. */}}
 {{- define "vault.sso" }}
 {{- $name := print .tenant ".sso" }}
-{{- $callbacks := list (print .bootstrap.connection.address "/ui/vault/auth/sso/oidc/oidc/callback") "http://localhost:8250/oidc/callback" }}
+{{- $callbacks := list (print .bootstrap.address "/ui/vault/auth/sso/oidc/oidc/callback") "http://localhost:8250/oidc/callback" }}
 {{- include "vault.object" (list . .tenant $name "AuthEngineMount") }}
   type: oidc
   path: sso

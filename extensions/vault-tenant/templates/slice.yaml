@@ -1,4 +1,4 @@
-{{- if ne .Values.bootstrap.version .Chart.Version }}
+{{- if not (has .Values.bootstrap.version (list "0.1.0" .Chart.Version)) }}
 {{-   fail (printf "the tenant chart has version %s, but the bootstrap chart has %s" .Chart.Version .Values.bootstrap.version) }}
 {{- end }}
 {{- $accounts := dict }}
