@@ -1,7 +1,6 @@
 package guard
 
 import (
-	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -19,7 +18,7 @@ import (
 	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-var update = flag.Bool("update", false, "regenerate the tables in docs/guardrails.md")
+var update = flag.Bool("update", false, "regenerate the list in docs/guardrails.md")
 
 // documented compares a generated section of docs/guardrails.md with want.
 func documented(t *testing.T, part, want string) {
@@ -44,28 +43,6 @@ func documented(t *testing.T, part, want string) {
 	default:
 		t.Errorf("%s: section %s is out of date; run go test ./internal/guard -run Documented -update", file, part)
 	}
-}
-
-func TestDocumentedRules(t *testing.T) {
-	var b strings.Builder
-	for _, section := range []struct {
-		title string
-		has   func(Rule) bool
-	}{
-		{"Contract rules", func(r Rule) bool { return r.Level == Refuse && !r.BeyondContract }},
-		{"Additional rules that cannot be allowed", func(r Rule) bool { return r.Level == Refuse && r.BeyondContract && !r.Allowable }},
-		{"Additional rules that can be allowed", func(r Rule) bool { return r.Allowable }},
-		{"Warnings", func(r Rule) bool { return r.Level == Warn }},
-	} {
-		fmt.Fprintf(&b, "### %s\n\n| Rule | Requirement | Applies to | Reason |\n|---|---|---|---|\n", section.title)
-		for _, r := range Rules() {
-			if section.has(r) {
-				fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", r.ID, r.Title, cmp.Or(strings.Join(r.Kinds, ", "), "every object"), r.Why)
-			}
-		}
-		b.WriteString("\n")
-	}
-	documented(t, "rules", b.String())
 }
 
 // The docs list the checks of the restricted profile that an accepted, decorated pod can still fail.

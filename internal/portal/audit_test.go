@@ -63,7 +63,7 @@ func TestAudit_CoversEveryWrite(t *testing.T) {
 		}
 		addon, resource := "missing", ""
 		if !strings.Contains(path, "/addon") {
-			addon, resource = "", strings.TrimSuffix(strings.TrimPrefix(path, "/api/portal/"), "/claim")
+			addon, resource = "", strings.NewReplacer("/api/portal/", "", "/claim", "", "/backups", "").Replace(path)
 		}
 		if strings.Contains(path, "missing") && (e.Addon != addon || e.Resource != resource) {
 			t.Errorf("%s %s is about addon %q, resource %q", method, path, e.Addon, e.Resource)
@@ -131,6 +131,9 @@ func TestAudit_LifecycleOmitsValues(t *testing.T) {
 		entry("patchAddonChart", "done", "", 202, first, second, "a.key", "b.url", "empty", "list", "new", "worker.replicas"),
 		entry("createAddonChart", "done", "", 202, nil, first, "a.key", "b.url", "empty", "list", "worker.level", "worker.replicas"),
 	}
+	want[0].Summary, want[3].Summary = "values kept", "version 1.3.0"
+	want[4].Summary = "version 1.2.0 to 1.3.0; changed: a.key, b.url, empty, list, new, worker.replicas"
+	want[5].Summary = "chart " + exampleRef + " 1.2.0; changed: a.key, b.url, empty, list, worker.level, worker.replicas"
 	if diff := cmp.Diff(want, got.Entries, cmpopts.IgnoreFields(apitype.AuditEntry{}, "ID", "Time", "Trace")); diff != "" {
 		t.Error(diff)
 	}

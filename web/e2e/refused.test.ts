@@ -201,7 +201,7 @@ test('fits a phone in dark mode with reduced motion', async () => {
   await v.signIn()
   await waitVisible(v.row('example'))
   await v.checkPage()
-  await v.row('example').getByRole('button').tap()
+  await v.row('example').getByRole('button', { name: 'Actions for example' }).tap()
   await v.link('Edit values').tap()
   await waitVisible(v.heading('Values for example'))
   await (await v.input('worker.replicas')).fill('2')

@@ -105,6 +105,11 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	for _, t := range []*string{&p.Chart.Name, &p.Chart.Version, &p.Chart.AppVersion, &p.Chart.Description} {
 		*t = truncate(redact.Printable(*t), maxChartText)
 	}
+	if signature := p.Chart.Signature; signature != nil {
+		for _, t := range []*string{&signature.Signer, &signature.Issuer, &signature.Message} {
+			*t = truncate(redact.Printable(*t), maxChartText)
+		}
+	}
 	annotations := make(map[string]string, len(p.Chart.Annotations))
 	for k, v := range p.Chart.Annotations {
 		annotations[truncate(redact.Printable(k), maxChartText)] = truncate(redact.Printable(v), maxChartText)
