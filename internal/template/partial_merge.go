@@ -39,7 +39,7 @@ func (m *merger) merge(path string, live, want any) any {
 	if live == nil || value.Equals(value.NewValueInterface(live), value.NewValueInterface(want)) { // 1 equals 1.0
 		return want
 	}
-	if rival := m.rivals[path]; rival != "" || !(m.adopt || m.before.Has(path)) {
+	if rival := m.rivals[path]; rival != "" || (!m.adopt && !m.before.Has(path)) {
 		m.result.Conflicts, m.result.Rival = append(m.result.Conflicts, path), cmp.Or(m.result.Rival, rival)
 		return live
 	}

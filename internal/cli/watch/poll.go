@@ -17,7 +17,7 @@ func Poll[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, get
 		for {
 			got, err := get(ctx)
 			if ctx.Err() != nil {
-				return nil
+				return nil //nolint:nilerr // follow reports why ctx is done
 			}
 			switch {
 			case err == nil:

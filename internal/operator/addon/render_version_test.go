@@ -14,7 +14,7 @@ func TestLegacyRevision_RunsUntilItChanges(t *testing.T) {
 	h.pushChartWithSchema("web", "1.0.0", `{"$schema":"https://json-schema.org/draft/2020-12/schema","dependentRequired":{"user":["group"]}}`, "")
 	a := h.addon("web", "web", "1.0.0")
 	a.Spec.Values = rawValues(`{"user":"u","group":"g"}`)
-	a = h.create(a, v1alpha1.PhaseReady)
+	h.create(a, v1alpha1.PhaseReady)
 
 	// An earlier release read the schema as draft-07, so it deployed these values.
 	h.stop()

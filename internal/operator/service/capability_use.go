@@ -67,7 +67,8 @@ func (p *pass) awaitCapability(ctx context.Context, id string, states *[]service
 		all = append(all, p.observeCapability(s))
 	}
 	status = status.For(p.svc.Namespace)
-	*states = append(all, p.observeCapability(status))
+	all = append(all, p.observeCapability(status))
+	*states = all
 	for _, s := range *states {
 		if !status.Ready && needsUser(s.Reason) {
 			return status, blocked(s.Reason, "%s: %s", s.Name, s.Message)

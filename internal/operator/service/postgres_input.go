@@ -71,7 +71,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 // appliedImage reports whether zae has set the Cluster's image.
 func appliedImage(cluster *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(cluster.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool {
-		return f.Manager == LeaderElectionID && f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.Raw, []byte(`"f:imageName"`))
+		return f.Manager == LeaderElectionID && f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.GetRawBytes(), []byte(`"f:imageName"`))
 	})
 }
 

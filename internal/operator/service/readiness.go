@@ -47,7 +47,7 @@ func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string)
 	}
 	for _, step := range steps {
 		if d.notReady != nil {
-			return nil
+			return nil //nolint:nilerr // notReady is a result, which the caller reports
 		}
 		if err := step(ctx); err != nil {
 			return err

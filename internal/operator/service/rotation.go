@@ -38,7 +38,7 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 		status.PasswordRevision = p.svc.Spec.PasswordRevision
 		return nil
 	case !started && d.notReady != nil:
-		return nil
+		return nil //nolint:nilerr // the rotation starts once the datastore is ready
 	}
 	secret, refusal, err := p.passwordSecret(ctx, c, d)
 	if err != nil {

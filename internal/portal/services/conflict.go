@@ -30,5 +30,5 @@ func (h *Handlers) checkNameFree(ctx context.Context, current, desired *services
 		return nil
 	}
 	return fault.New(fault.NameTaken, "%s exists and does not belong to service %s", primary, desired.Ref()).
-		WithHint("use it with --adopt " + primary.Name + ", or choose another name")
+		WithHint("use it with --adopt %s, or choose another name", primary.Name)
 }
