@@ -43,7 +43,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	}
 	archive := archiveOf(cluster)
 	if serviceplan.BacksUp(p.svc) && archive != "" {
-		if err := p.backUp(ctx, cluster, archive, result == nil); err != nil {
+		if err := p.backUp(ctx, cluster, archive, result == nil && !serviceplan.Restoring(p.svc)); err != nil {
 			return err
 		}
 	}

@@ -114,9 +114,11 @@ func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
 	})
 	plugins, _ := d.field("spec.plugins").([]any)
 	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == barmanSidecar })
-	if hasSidecar {
-		outdated = outdated || (len(plugins) == 0 && d.field("spec.replica") == nil)
-	} else {
+	switch {
+	case d.stringField("spec.bootstrap.recovery.source") == restoreSource:
+	case hasSidecar:
+		outdated = outdated || (len(plugins) == 0 && d.field("spec.replica") == nil) || trustsRestoreSource(pod, d.Name)
+	default:
 		outdated = outdated || archiveOf(d.object) != ""
 	}
 	return ready && !outdated && pod.DeletionTimestamp == nil

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -49,8 +50,9 @@ func (p *pass) followRestore(ctx context.Context, cluster *unstructured.Unstruct
 	if result == nil {
 		status.CompletedAt = &metav1.Time{Time: p.Now()}
 		p.event(corev1.EventTypeNormal, "Restored", "", "Restored from archive "+status.Archive)
-		p.requeueWithin(batchDelay) // to remove the archive from the Cluster's spec
-		return nil
+		p.requeueWithin(batchDelay)
+		// The next pass removes the archive from the Cluster's spec, which can restart PostgreSQL.
+		return waiting("Restoring", "restored from archive %s; detaching the database from it", status.Archive)
 	}
 	if spec := p.svc.Spec.Restore; spec != nil {
 		store, err := p.objectStoreSpec(ctx, spec.ObjectStorage) // without a retention policy, so it deletes nothing
@@ -76,4 +78,15 @@ func (p *pass) followRestore(ctx context.Context, cluster *unstructured.Unstruct
 		return waiting("Restoring", "retrying the restore from archive %s after a failure: %s", status.Archive, cause)
 	}
 	return blocked("RestoreFailed", "cannot restore from archive %s: %s; to start over, delete this service and create it again", status.Archive, cause)
+}
+
+// trustsRestoreSource reports whether a pod mounts the CA of the archive that its Cluster was restored from.
+// CloudNativePG replaces such a pod once the Cluster no longer names that archive.
+func trustsRestoreSource(pod *corev1.Pod, cluster string) bool {
+	ofSource := func(item corev1.KeyToPath) bool { return strings.HasPrefix(item.Path, restoreStoreName(cluster)+"/") }
+	return slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool {
+		return volume.Projected != nil && slices.ContainsFunc(volume.Projected.Sources, func(source corev1.VolumeProjection) bool {
+			return source.Secret != nil && slices.ContainsFunc(source.Secret.Items, ofSource)
+		})
+	})
 }
