@@ -165,11 +165,13 @@ func (s *databaseSubject) migrate() {
 
 func (s *databaseSubject) useExternal(sameServer bool) {
 	// The controller on the simulated testbed neither resolves nor contacts these hosts.
-	address := "db.invalid/app"
+	// Each address is unique, or a pod from an earlier migration would already have the new connection.
+	secret := s.newName()
+	address := "db.invalid/" + secret
 	if s.sameServer = sameServer; sameServer {
 		address = strings.ReplaceAll(oneOf(s.random, "N-rw/app", "N-rw,N-ro/app", "db.invalid:5432,N-rw:5432/app", "db.invalid/app?host=N-rw"), "N", s.datastore)
 	}
-	s.spec.managed, s.spec.external = "", s.newName()
+	s.spec.managed, s.spec.external = "", secret
 	s.kubectl("create", "secret", "generic", s.spec.external, "--from-literal=uri=postgresql://app:not-a-real-password@"+address)
 }
 
