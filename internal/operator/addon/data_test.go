@@ -361,6 +361,20 @@ func TestKeepData_NamesTheDeployedSecret(t *testing.T) {
 	}
 }
 
+func TestKeepData_HealthyRolloutConfirmsClaim(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	claim := h.installStateful()
+	h.rollout("db", 1, 0)
+	claim.Annotations[v1alpha1.AnnotationKept] = "true"
+	h.waitFor("the addon to be unhealthy", func() bool { return h.getAddon("db").Status.Phase != v1alpha1.PhaseReady })
+	h.must(h.Update(t.Context(), claim))
+	h.setDBValues(`{"unused":true}`)
+	h.waitReconciled("db")
+	h.rollout("db", 1, 1)
+	h.waitFor("the PVC to be confirmed", func() bool { return h.claim("db-old").Annotations[v1alpha1.AnnotationKept] == "" })
+}
+
 // Earlier versions put an owner reference on PVCs, and no finalizer on the addon.
 func TestClaimOwnerReference_IsMigratedWhileSuspended(t *testing.T) {
 	t.Parallel()
