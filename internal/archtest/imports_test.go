@@ -24,10 +24,11 @@ var layers = [][]string{
 	{"internal/telemetry"},
 	{"internal/engine", "internal/capability", "internal/template", "internal/connection"},
 	{"internal/worker", "internal/helmrelease", "extensions", "deploy"},
-	{"internal/chart", "internal/render", "internal/apply", "internal/lenient", "internal/client", "internal/session", "internal/store", "internal/image"},
+	{"internal/chart", "internal/render", "internal/apply", "internal/lenient", "internal/informer", "internal/fence", "internal/client", "internal/session", "internal/store", "internal/image"},
 	{"internal/apitype", "internal/trust"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan"},
-	{"hack/epoch", "internal/fault", "internal/manifest", "internal/trace", "internal/lazy", "internal/lastwrite", "internal/atomicfile", "api"},
+	{"hack/epoch", "internal/fault", "internal/redact", "internal/manifest", "internal/trace", "internal/lazy", "internal/async", "internal/lastwrite", "internal/atomicfile", "api"},
+	{"internal/display"},
 	{"web", "docs", "examples", "internal/scaffold"}, // embedded files
 }
 
@@ -43,7 +44,7 @@ var exempt = []string{
 // pure lists the packages that do no I/O.
 var pure = []string{
 	"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan",
-	"internal/fault", "internal/manifest", "api",
+	"internal/fault", "internal/manifest", "internal/redact", "internal/display", "api",
 }
 
 // impure lists the imports that pure packages must not have.
