@@ -18,12 +18,12 @@ import (
 	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-var update = flag.Bool("update", false, "regenerate the list in docs/guardrails.md")
+var update = flag.Bool("update", false, "regenerate the list in docs/rules.md")
 
-// documented compares a generated section of docs/guardrails.md with want.
+// documented compares a generated section of docs/rules.md with want.
 func documented(t *testing.T, part, want string) {
 	t.Helper()
-	const file = "../../docs/guardrails.md"
+	const file = "../../docs/rules.md"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
