@@ -18,20 +18,22 @@ const (
 	kubectlProcesses = 4
 )
 
-// commands returns one Helm command per addon, or kubectl commands that divide the addons between them.
-func (t *trial) commands(ctx context.Context, action, version string) ([]*exec.Cmd, error) {
-	var commands []*exec.Cmd
-	add := func(stdin, program string, args ...string) {
+// job is a sequence of commands.
+type job []*exec.Cmd
+
+// jobs returns one Helm command per addon, or kubectl commands that divide the addons between them.
+func (t *trial) jobs(ctx context.Context, action, version string) (jobs []job, _ error) {
+	command := func(stdin, program string, args ...string) *exec.Cmd {
 		cmd := exec.CommandContext(ctx, program, append(args, "-f", "-", "--kubeconfig", t.kubeconfig, "-n", bench.Namespace)...)
 		cmd.Env, cmd.Stdin = []string{"HOME=" + t.bed.Dir}, strings.NewReader(stdin)
-		commands = append(commands, cmd)
+		return cmd
 	}
 	if t.tool == "helm" {
 		values, err := json.Marshal(bench.Values())
 		for i := range t.addons {
-			add(string(values), t.helm, action, bench.Name(i), bench.Ref(t.bed, i), "--version", version, "--plain-http", "--wait")
+			jobs = append(jobs, job{command(string(values), t.helm, action, bench.Name(i), bench.Ref(t.bed, i), "--version", version, "--plain-http", "--wait")})
 		}
-		return commands, err
+		return jobs, err
 	}
 	parts := make([]strings.Builder, min(kubectlProcesses, t.addons))
 	for i := range t.addons {
@@ -42,9 +44,13 @@ func (t *trial) commands(ctx context.Context, action, version string) ([]*exec.C
 		parts[i%len(parts)].WriteString(text)
 	}
 	for i := range parts {
-		add(parts[i].String(), t.kubectl, "apply", "--server-side")
+		var commands job
+		if t.tool == "dry-run" {
+			commands = append(commands, command(parts[i].String(), t.kubectl, "apply", "--server-side", "--dry-run=server"))
+		}
+		jobs = append(jobs, append(commands, command(parts[i].String(), t.kubectl, "apply", "--server-side")))
 	}
-	return commands, nil
+	return jobs, nil
 }
 
 func (t *trial) manifests(i int, version string) (string, error) {
@@ -54,19 +60,21 @@ func (t *trial) manifests(i int, version string) (string, error) {
 	return bench.Rendered(i, version)
 }
 
-func (t *trial) execute(commands []*exec.Cmd) error {
+func (t *trial) execute(jobs []job) error {
 	var running sync.WaitGroup
 	slots := make(chan struct{}, helmProcesses)
-	errs := make([]error, len(commands))
-	for i, cmd := range commands {
+	errs := make([]error, len(jobs))
+	for i, commands := range jobs {
 		slots <- struct{}{}
 		running.Go(func() {
 			defer func() { <-slots }()
-			if out, err := cmd.CombinedOutput(); err != nil {
-				errs[i] = fmt.Errorf("%s: %w\n%s", cmd, err, out)
-				return
+			for _, cmd := range commands {
+				if out, err := cmd.CombinedOutput(); err != nil {
+					errs[i] = fmt.Errorf("%s: %w\n%s", cmd, err, out)
+					return
+				}
+				t.commandCPU.Add(int64(cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()))
 			}
-			t.commandCPU.Add(int64(cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()))
 		})
 	}
 	running.Wait()

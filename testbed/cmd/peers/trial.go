@@ -100,7 +100,7 @@ func (t *trial) measure(ctx context.Context, action string, generation int64) (r
 	if err := bench.PushCharts(ctx, t.bed, t.addons, version); err != nil {
 		return r, err
 	}
-	commands, err := t.commands(ctx, action, version)
+	jobs, err := t.jobs(ctx, action, version)
 	if err != nil {
 		return r, err
 	}
@@ -109,7 +109,7 @@ func (t *trial) measure(ctx context.Context, action string, generation int64) (r
 		return r, err
 	}
 	start := time.Now()
-	if err := t.execute(commands); err != nil {
+	if err := t.execute(jobs); err != nil {
 		return r, err
 	}
 	if err := t.waitReady(ctx, generation); err != nil {
