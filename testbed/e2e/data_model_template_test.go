@@ -87,6 +87,8 @@ func (s *instanceSubject) operations(stopped bool) []operation {
 	}
 	return slices.Concat(common,
 		[]operation{{"wipe the status", 1, s.wipeStatus}},
+		// A running controller would restore the status first.
+		when(stopped, operation{"wipe the status and delete", 5, func() { s.wipeStatus(); s.kubectlDelete() }}),
 		when(weight(s.entries) < 8, operation{"add", 5, func() { s.add(2 + s.random.IntN(10)); s.reapply() }}),
 		when(len(s.entries) > 0,
 			operation{"remove some", 7, func() { s.remove(min(len(s.entries), 1+s.random.IntN(7))); s.reapply() }},
@@ -189,9 +191,6 @@ func (s *instanceSubject) wipeStatus() {
 }
 
 func (s *instanceSubject) kubectlDelete() {
-	if !s.braked && s.chance(40) {
-		s.wipeStatus()
-	}
 	cascade, all := s.cascade(), slices.Concat(s.entries, s.dropped)
 	s.entries, s.dropped, s.braked, s.deleting = nil, nil, false, true
 	for _, e := range all {
