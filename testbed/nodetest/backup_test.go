@@ -68,7 +68,6 @@ func TestBackup(t *testing.T) {
 	atPoint := insert("books", 2001, 3000)
 	point := now("books")
 	atEnd := insert("books", 3001, 4000) // only in the current WAL file
-	afterLastWrite := now("books")
 	oldArchive := h.get("postgresclusters/books", ".status.backup.archive")
 	run(0, "service status postgres/books", "last backup 20")
 	run(0, "service delete postgres/books --yes --wait --timeout 4m", "keep PostgresArchive/"+oldArchive+" last backup")
@@ -94,8 +93,9 @@ func TestBackup(t *testing.T) {
 		h.Errorf("the new service writes to the old archive %s", archive)
 	}
 
-	// PostgreSQL cannot restore to a time that no transaction follows.
-	run(1, "service create postgres/late --restore "+oldArchive+" --restore-time "+afterLastWrite+" --yes --wait --timeout 3m", "no transaction after the requested time")
+	// PostgreSQL cannot restore to a time that no transaction follows. Autovacuum can commit one until the shutdown.
+	afterShutdown := h.get("postgresarchives/"+oldArchive, ".status.closedAt")
+	run(1, "service create postgres/late --restore "+oldArchive+" --restore-time "+afterShutdown+" --yes --wait --timeout 3m", "no transaction after the requested time")
 	run(0, "service delete postgres/late --yes --wait")
 
 	output.WriteString(h.kubectl("logs", "-n", "zae-services", "deploy/zae-services"))
