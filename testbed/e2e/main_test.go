@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -73,13 +74,13 @@ func run(m *testing.M) int {
 }
 
 // allTiers reports whether this is "make test-all" or "make chaos".
-func allTiers() bool { return os.Getenv("ZAE_TEST_ALL") != "" || chaos() }
+func allTiers() bool { return tier.All() || chaos() }
 
 // slow skips a test in "make test".
 func slow(t *testing.T) {
 	t.Helper()
-	if !allTiers() {
-		t.Skip("slow: run make test-all, or set ZAE_TEST_ALL=1")
+	if !chaos() {
+		tier.Slow(t)
 	}
 }
 

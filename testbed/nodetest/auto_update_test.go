@@ -5,11 +5,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 // publishRelease pushes a version of the chart journal, which serves the files of a PVC.
@@ -63,9 +64,7 @@ func (h *harness) wantJournal(version string) {
 }
 
 func TestAutoUpdate_ThreeReleasesWithTwoReplicas(t *testing.T) {
-	if os.Getenv("ZAE_TEST_ALL") == "" {
-		t.Skip("slow: set ZAE_TEST_ALL=1")
-	}
+	tier.Slow(t)
 	h := newNamespace(t, "auto-update")
 	h.installReplicatedAPI("--set", "catalog.updateInterval=2s,catalog.sources[0].name=main,catalog.sources[0].url=oci://"+h.Registry+"/charts/journal")
 	h.publishRelease("1.0.0", "{fault: none, claim: first}")

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 // The credentials of the test's S3 server.
@@ -26,11 +27,8 @@ const (
 // needBarmanCloud returns the directory with the plugin's static binary, manager, and its Helm chart, chart.
 func needBarmanCloud(t *testing.T) string {
 	needNode(t)
-	dir := filepath.Join(os.Getenv("ZAE_TEST_PROGRAMS"), "plugin-barman-cloud")
-	if _, err := os.Stat(filepath.Join(dir, "manager")); err != nil || os.Getenv("ZAE_TEST_ALL") == "" {
-		t.Skip("needs ZAE_TEST_ALL=1, and the Barman Cloud plugin's manager and chart in $ZAE_TEST_PROGRAMS/plugin-barman-cloud")
-	}
-	return dir
+	tier.Slow(t)
+	return filepath.Dir(tier.Program(t, "plugin-barman-cloud/manager"))
 }
 
 // pushBarmanCloud replaces the stand-in for the plugin with the real one. cert-manager remains a stand-in, so the test

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 // realDatastores is a second document for the catalog. cert-manager is a stand-in, so the operator has no webhook. The
@@ -36,13 +37,7 @@ var chartVersion = regexp.MustCompile(`(?m)^version: (\S+)`)
 // Every Redis tag has the same server.
 func newDatastoreNode(t *testing.T) *harness {
 	t.Helper()
-	dir := os.Getenv("ZAE_TEST_PROGRAMS")
-	program := func(name string) string {
-		if _, err := os.Stat(filepath.Join(dir, name)); dir == "" || err != nil {
-			t.Skipf("needs %s in the directory ZAE_TEST_PROGRAMS", name)
-		}
-		return filepath.Join(dir, name)
-	}
+	program := func(name string) string { return tier.Program(t, name) }
 	operatorPath, server, cli, search := program("redis-operator"), program("redis-server"), program("redis-cli"), program("meilisearch")
 	charts := []string{program("charts/redis-operator"), program("charts/meilisearch")}
 	h := newNode(t)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 // writerTemplate inserts numbered rows, each through a new connection, and records the acknowledged ones on a PVC. It
@@ -179,9 +181,7 @@ func TestServiceCopy(t *testing.T) {
 // TestServiceCopy_Killed is not parallel, because it kills the services controller.
 func TestServiceCopy_Killed(t *testing.T) {
 	needNode(t)
-	if os.Getenv("ZAE_TEST_ALL") == "" {
-		t.Skip("slow: set ZAE_TEST_ALL=1")
-	}
+	tier.Slow(t)
 	r, err := shared()
 	w := wrap(t, r, err).newWriter("journal")
 	var hit []string
