@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/informer"
 )
 
 // customResources summarizes the objects that would be left without a controller by an uninstall.
@@ -40,7 +41,7 @@ func (m *Manager) findCustomResources(ctx context.Context, d *Descriptor, crds [
 		if resource.Version == "" || !apihelpers.IsCRDConditionTrue(crd, apiextensionsv1.Established) {
 			continue
 		}
-		err := eachItem(ctx, m.metadataListWatch(resource, "").ListWithContext, func(o metav1.Object) {
+		err := eachItem(ctx, informer.Select(m.metadata.Resource(resource), "", "").ListWithContext, func(o metav1.Object) {
 			// A dependent such as a CertificateRequest is either counted through its owner or about to be garbage
 			// collected.
 			owner := metav1.GetControllerOfNoCopy(o)

@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/informer"
 )
 
 // maxOperations limits concurrent Helm operations, and with them memory use. The limit applies separately to
@@ -53,8 +54,8 @@ type Manager struct {
 	*cluster
 
 	opts          Options
-	informers     map[string]cache.SharedIndexInformer // by kind
-	capabilities  map[string]*releaseState             // by ID
+	informers     map[string]*informer.Informer[*trigger] // by kind
+	capabilities  map[string]*releaseState                // by ID
 	workloadSlots chan struct{}
 	synced        chan struct{}
 	jobs          chan func(context.Context)
@@ -78,7 +79,7 @@ func NewManager(opts Options) (*Manager, error) {
 	m := &Manager{
 		cluster:       c,
 		opts:          opts,
-		informers:     map[string]cache.SharedIndexInformer{},
+		informers:     map[string]*informer.Informer[*trigger]{},
 		capabilities:  map[string]*releaseState{},
 		releases:      map[types.NamespacedName]*releaseState{},
 		workloadSlots: make(chan struct{}, maxOperations),
@@ -92,7 +93,8 @@ func NewManager(opts Options) (*Manager, error) {
 		state := &releaseState{capability: d.ID, helm: c.helm, slots: slots, notify: func() { m.notify(related) }}
 		m.capabilities[d.ID], m.releases[d.Release] = state, state
 	}
-	return m, m.addInformers()
+	m.addInformers()
+	return m, nil
 }
 
 // Start runs the watches and background operations until ctx is canceled. Only the leader may call it.
@@ -100,12 +102,12 @@ func (m *Manager) Start(ctx context.Context) error {
 	var running sync.WaitGroup
 	defer running.Wait()
 	defer close(m.stopped)
-	synced := make([]cache.InformerSynced, 0, len(m.informers))
-	for _, informer := range m.informers {
-		running.Go(func() { informer.RunWithContext(ctx) })
-		synced = append(synced, informer.HasSynced)
+	var synced []cache.DoneChecker
+	for _, i := range m.informers {
+		running.Go(func() { i.Run(ctx) })
+		synced = append(synced, i.HasSyncedChecker())
 	}
-	if cache.WaitForCacheSync(ctx.Done(), synced...) {
+	if cache.WaitFor(ctx, "", synced...) {
 		close(m.synced)
 	}
 	for {

@@ -1,14 +1,15 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
-	"maps"
 	"net"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -17,34 +18,37 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	discovery "k8s.io/client-go/kubernetes/typed/discovery/v1"
 	"k8s.io/client-go/rest"
+
+	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/informer"
 )
 
-// APIServerGuard tracks the Kubernetes API server's addresses, from which charts must not be fetched (contract §3): the
+// APIServerGuard tracks the Kubernetes API server's addresses, from which charts must not be fetched: the
 // configured host, the Service IP and its endpoints. It is safe for concurrent use.
 type APIServerGuard struct {
 	config *rest.Config
 	hosts  []string
 	log    *slog.Logger
 
-	byHost        map[string][]netip.Addr // last successful DNS results
-	endpointAddrs []netip.Addr
-	lastError     string // last logged reason for failing to read the endpoints
+	lastError string // last logged reason for failing to read the endpoints
 
-	denied atomic.Pointer[map[netip.Addr]bool]
+	mu        sync.Mutex
+	addresses map[string][]netip.Addr // the last successful result for each host and for endpointsSource
 }
 
-const guardTimeout = 10 * time.Second // per refresh
+const guardTimeout = 10 * time.Second // per lookup
 
 // NewAPIServerGuard returns a guard with the current addresses. serviceHost is KUBERNETES_SERVICE_HOST, or empty
 // outside a cluster. Lookup failures are not fatal.
 func NewAPIServerGuard(ctx context.Context, config *rest.Config, serviceHost string, log *slog.Logger) *APIServerGuard {
-	g := &APIServerGuard{config: config, log: log, byHost: map[string][]netip.Addr{}}
+	g := &APIServerGuard{config: config, log: log, addresses: map[string][]netip.Addr{}}
 	for _, host := range []string{serviceHost, hostOf(config.Host)} {
 		if host != "" {
 			g.hosts = append(g.hosts, host)
 		}
 	}
-	g.refresh(ctx, true)
+	g.resolveHosts(ctx)
+	g.readEndpoints(ctx)
 	return g
 }
 
@@ -61,7 +65,22 @@ func hostOf(address string) string {
 
 // Deny reports whether addr belongs to the API server, with a description for error messages.
 func (g *APIServerGuard) Deny(addr netip.Addr) (string, bool) {
-	return "the cluster's API server", (*g.denied.Load())[addr.Unmap()]
+	const description = "the cluster's API server"
+	addr = addr.Unmap()
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for _, addrs := range g.addresses {
+		if slices.ContainsFunc(addrs, func(known netip.Addr) bool { return known.Unmap() == addr }) {
+			return description, !addr.IsLoopback() // the fetcher has its own policy for loopback addresses
+		}
+	}
+	return description, false
+}
+
+func (g *APIServerGuard) set(source string, addrs []netip.Addr) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.addresses[source] = addrs
 }
 
 // maxBackoffTicks caps the backoff after failing to read the endpoints.
@@ -70,109 +89,69 @@ const maxBackoffTicks = 12
 // Run keeps the addresses current until ctx is canceled. It resolves the hosts on every tick and watches the endpoints,
 // falling back to polling with backoff. It must not be called concurrently.
 func (g *APIServerGuard) Run(ctx context.Context, every time.Duration) {
-	ticker := time.NewTicker(every)
-	defer ticker.Stop()
-	var events <-chan watch.Event // nil while there is no watch
-	var stop func()
-	received := false // the current watch has delivered an event
-	pause, left := 0, 0
-	restart := func() { events, stop = g.watch(ctx); received = false }
-	restart()
-	defer func() { stop() }()
-	for {
-		select {
-		case e, open := <-events:
-			if slice, ok := e.Object.(*discoveryv1.EndpointSlice); ok && open && e.Type != watch.Deleted {
-				g.endpointAddrs, g.lastError, received = addressesOf(slice), "", true
-				g.publish()
-				continue
+	pause := every
+	endpoints := informer.New(informer.WatchOnly(g.watchEndpoints), informer.Options[*discoveryv1.EndpointSlice]{
+		Name: "endpointslices", Quiet: true,
+		OnChange: func(_, slice *discoveryv1.EndpointSlice) {
+			if slice != nil {
+				g.set(endpointsSource, addressesOf(slice))
 			}
-			stop()
-			events, stop = nil, func() {}
-			if !open && received { // normal watch timeout; failures are retried on a later tick
-				restart()
+		},
+		OnState: func(ctx context.Context, err error) {
+			if err == nil || (async.Sleep(ctx, pause) && g.readEndpoints(ctx)) {
+				pause, g.lastError = every, ""
+			} else {
+				pause = min(2*pause, maxBackoffTicks*every)
 			}
-		case <-ticker.C:
-			if left--; events == nil && left < 0 {
-				restart()
-			}
-			known := g.refresh(ctx, events == nil && left < 0)
-			switch {
-			case events != nil || known:
-				pause, left = 0, 0
-			case left < 0:
-				pause = min(max(1, 2*pause), maxBackoffTicks)
-				left = pause
-			}
-		case <-ctx.Done():
-			return
-		}
+		},
+	})
+	var running sync.WaitGroup
+	defer running.Wait()
+	running.Go(func() { endpoints.Run(ctx) })
+	for async.Sleep(ctx, every) {
+		g.resolveHosts(ctx)
 	}
 }
 
-// watch returns a nil channel if the endpoints cannot be watched.
-func (g *APIServerGuard) watch(ctx context.Context) (<-chan watch.Event, func()) {
-	nothing := func() {}
+const (
+	apiServerEndpoints = "kubernetes" // the EndpointSlice in the default namespace
+	endpointsSource    = ""           // no host has this name
+)
+
+func (g *APIServerGuard) watchEndpoints(ctx context.Context) (watch.Interface, error) {
 	client, err := discovery.NewForConfig(g.config)
 	if err != nil {
-		return nil, nothing
+		return nil, err
 	}
-	watching, err := client.EndpointSlices(metav1.NamespaceDefault).Watch(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + apiServerEndpoints})
-	if err != nil {
-		return nil, nothing
-	}
-	return watching.ResultChan(), watching.Stop
+	return client.EndpointSlices(metav1.NamespaceDefault).Watch(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + apiServerEndpoints})
 }
 
-const apiServerEndpoints = "kubernetes" // the EndpointSlice in the default namespace
-
-// refresh resolves the hosts, optionally reads the endpoints, and reports whether it read them. A failed lookup keeps
-// the previous addresses.
-func (g *APIServerGuard) refresh(ctx context.Context, endpoints bool) (known bool) {
+// resolveHosts keeps the previous addresses of a host whose lookup fails.
+func (g *APIServerGuard) resolveHosts(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, guardTimeout)
 	defer cancel()
 	for _, host := range g.hosts {
 		if addrs, err := net.DefaultResolver.LookupNetIP(ctx, "ip", host); err == nil {
-			g.byHost[host] = addrs
+			g.set(host, addrs)
 		}
 	}
-	if endpoints {
-		if addrs, err := g.endpoints(ctx); err == nil {
-			g.endpointAddrs, g.lastError, known = addrs, "", true
-		} else if ctx.Err() == nil {
-			g.logOnce(err)
-		}
-	}
-	g.publish()
-	return known
 }
 
-// publish makes the current addresses visible to Deny.
-func (g *APIServerGuard) publish() {
-	denied := map[netip.Addr]bool{}
-	for _, addrs := range g.byHost {
-		for _, addr := range addrs {
-			denied[addr.Unmap()] = true
-		}
-	}
-	for _, addr := range g.endpointAddrs {
-		denied[addr] = true
-	}
-	// The fetcher has its own policy for loopback addresses.
-	maps.DeleteFunc(denied, func(addr netip.Addr, _ bool) bool { return addr.IsLoopback() })
-	g.denied.Store(&denied)
-}
-
-func (g *APIServerGuard) endpoints(ctx context.Context) ([]netip.Addr, error) {
+// readEndpoints reports whether it succeeded. A failure keeps the previous addresses.
+func (g *APIServerGuard) readEndpoints(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, guardTimeout)
+	defer cancel()
+	var slice *discoveryv1.EndpointSlice
 	client, err := discovery.NewForConfig(g.config)
-	if err != nil {
-		return nil, err
+	if err == nil {
+		slice, err = client.EndpointSlices(metav1.NamespaceDefault).Get(ctx, apiServerEndpoints, metav1.GetOptions{})
 	}
-	slice, err := client.EndpointSlices(metav1.NamespaceDefault).Get(ctx, apiServerEndpoints, metav1.GetOptions{})
-	if err != nil {
-		return nil, err
+	if err == nil {
+		g.set(endpointsSource, addressesOf(slice))
+	} else if ctx.Err() == nil {
+		g.logOnce(err)
 	}
-	return addressesOf(slice), nil
+	return err == nil
 }
 
 func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
@@ -180,7 +159,7 @@ func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
 	for _, endpoint := range slice.Endpoints {
 		for _, text := range endpoint.Addresses {
 			if addr, err := netip.ParseAddr(text); err == nil { // the API server only registers IP addresses
-				addrs = append(addrs, addr.Unmap())
+				addrs = append(addrs, addr)
 			}
 		}
 	}
@@ -189,10 +168,7 @@ func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
 
 // logOnce logs a failure to read the endpoints, unless the reason is unchanged.
 func (g *APIServerGuard) logOnce(err error) {
-	reason := string(apierrors.ReasonForError(err))
-	if reason == "" {
-		reason = "no response"
-	}
+	reason := cmp.Or(string(apierrors.ReasonForError(err)), "no response")
 	if reason == g.lastError {
 		return
 	}

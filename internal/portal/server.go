@@ -130,16 +130,13 @@ func (s *Server) Run(ctx context.Context) error {
 		s.events.Run(ctx, nil)
 		return nil
 	}
-	watch, err := s.cluster.NewWatch(s.events.Handler())
-	if err != nil {
-		return err
-	}
+	watch := s.cluster.NewWatch(s.events.AddonChanged)
 	var group sync.WaitGroup
 	defer group.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // also stops the goroutines if registration fails
 	group.Go(func() { s.events.Run(ctx, watch) })
-	group.Go(func() { watch.Start(ctx) })
+	group.Go(func() { watch.Run(ctx) })
 	group.Go(func() { s.addons.RunAtomic(ctx, watch, s.audit) })
 	preview := &previews.Handlers{Cluster: s.cluster, Addons: s.addons}
 	group.Go(func() { s.addons.RunUpdates(ctx, watch, preview.Create, s.audit, s.metrics) })

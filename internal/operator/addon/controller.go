@@ -38,7 +38,7 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 )
 
-// kinds are the kinds that a chart may render, all of which are watched (contract §3).
+// kinds are the kinds that a chart may render, all of which are watched.
 var kinds = []schema.GroupVersionKind{
 	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
 	secretKind,
@@ -153,7 +153,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if r.addons, err = s.Cache.GetInformer(ctx, &v1alpha1.ZaentrumAddon{}); err != nil {
 		return nil, err
 	}
-	if r.namespace, err = newNamespaceWatch(mgr, s.Namespace); err != nil {
+	if r.namespace, err = watchNamespace(mgr, s.Namespace); err != nil {
 		return nil, err
 	}
 	if r.policies, err = vpn.New(mgr, s.Namespace); err != nil {
@@ -170,7 +170,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	wait = func() {
 		waitPreviews()
 		fetcher.drain()
-		pods.wait()
+		pods.running.Wait()
 	}
 	return wait, errors.Join(
 		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(addonByLabel)), pods),

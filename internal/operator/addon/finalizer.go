@@ -34,7 +34,7 @@ func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	hasData = hasData || slices.ContainsFunc(desired.IDs(), manifest.ID.IsDataKind)
 	// The data finalizer stays once it is set, because the cache may not show a new PVC yet.
 	hasData = hasData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
-	active := !r.namespace.terminating()
+	active := !r.cachedNamespaceTerminating(a.Namespace)
 	patched := a.DeepCopy()
 	setFinalizer(patched, v1alpha1.FinalizerData, active && hasData)
 	setFinalizer(patched, v1alpha1.FinalizerValues, active && a.KeepsValues())

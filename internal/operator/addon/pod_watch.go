@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -8,10 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/watch"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -20,20 +18,22 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/operator"
 )
 
 // podWatch caches addon pods and enqueues an addon when a pod's diagnosis changes. It is separate from the manager's
 // cache because permission to watch pods is optional: without it, health comes from Deployments and Jobs alone.
 type podWatch struct {
-	client corev1client.PodsGetter
-	shard  *operator.Shard
+	pods    *informer.Informer[*corev1.Pod]
+	rbac    *operator.RBAC
+	deleted deletedPods
 
-	informer atomic.Pointer[toolscache.SharedIndexInformer] // nil while pods cannot be watched
-	synced   chan struct{}                                  // closed after the first sync or denial
-	syncOnce sync.Once
-	running  sync.WaitGroup
-	deleted  deletedPods
+	queue   queue         // set by Start
+	usable  atomic.Bool   // false while pods cannot be watched
+	settled chan struct{} // closed after the first sync or denial
+	running sync.WaitGroup
 }
 
 const podWatchRetry = 5 * time.Second
@@ -46,36 +46,23 @@ func newPodWatch(s *operator.Shard) (*podWatch, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &podWatch{client: c, shard: s, synced: make(chan struct{})}, nil
+	w := &podWatch{rbac: s.RBAC, settled: make(chan struct{})}
+	w.pods = informer.New(informer.Select(c.Pods(s.Namespace), v1alpha1.LabelAddon, ""), informer.Options[*corev1.Pod]{
+		Name:      "pods",
+		Indexers:  toolscache.Indexers{indexAddon: func(p any) ([]string, error) { return []string{addonOf(p.(*corev1.Pod)).String()}, nil }},
+		Transform: func(p any) (any, error) { return health.SlimPod(p.(*corev1.Pod)), nil },
+		OnChange:  w.changed,
+		OnState:   w.setState,
+	})
+	return w, nil
 }
 
 // list returns an addon's cached pods, and deleted ones that explain a failure. Callers must not modify them.
 func (w *podWatch) list(namespace, addon string) []*corev1.Pod {
-	informer := w.informer.Load()
-	if informer == nil {
+	if !w.usable.Load() {
 		return nil
 	}
-	items, err := (*informer).GetIndexer().ByIndex(indexPodAddon, namespace+"/"+addon)
-	if err != nil {
-		return nil // only fails for an unknown index
-	}
-	pods := w.deleted.list(namespace, addon)
-	for _, item := range items {
-		if p, ok := item.(*corev1.Pod); ok {
-			pods = append(pods, p)
-		}
-	}
-	return pods
-}
-
-const indexPodAddon = "addon"
-
-func podAddon(item any) ([]string, error) {
-	p, ok := item.(*corev1.Pod)
-	if !ok {
-		return nil, nil
-	}
-	return []string{p.Namespace + "/" + p.Labels[v1alpha1.LabelAddon]}, nil
+	return append(w.deleted.list(namespace, addon), w.pods.ByIndex(indexAddon, namespace+"/"+addon)...)
 }
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -84,141 +71,46 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 func (w *podWatch) String() string { return "pods" }
 
 func (w *podWatch) Start(ctx context.Context, q queue) error {
-	w.running.Go(func() { w.run(ctx, q) })
+	w.queue = q
+	w.running.Go(func() { w.pods.Run(ctx) })
 	return nil
 }
 
 // WaitForSync delays the controller's start until the pods are cached or the watch is denied.
 func (w *podWatch) WaitForSync(ctx context.Context) error {
 	select {
-	case <-w.synced:
+	case <-w.settled:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 }
 
-func (w *podWatch) wait() { w.running.Wait() }
-
-func (w *podWatch) run(ctx context.Context, q queue) {
-	ticker := time.NewTicker(podWatchRetry)
-	defer ticker.Stop()
-	for {
-		w.watch(ctx, q)
-		if ctx.Err() == nil {
-			w.disable(q)
+// setState hides the cached pods during a denial. Other failures keep them in use.
+func (w *podWatch) setState(ctx context.Context, err error) {
+	denied := apierrors.IsForbidden(err)
+	if err != nil && !denied {
+		return
+	}
+	if w.usable.Swap(!denied) == denied {
+		for _, p := range w.pods.List() { // earlier reconciles saw the other state
+			w.changed(nil, p)
 		}
-		// Wait until the operator's RBAC check finds that the permission has been granted.
-		for again := false; !again; {
-			select {
-			case <-ticker.C:
-				again = !w.shard.RBAC.Denies("pods")
-			case <-ctx.Done():
-				return
-			}
-		}
+	}
+	if !async.IsClosed(w.settled) {
+		close(w.settled)
+	}
+	// Send no request until the operator's RBAC check finds that the permission has been granted.
+	for denied && async.Sleep(ctx, podWatchRetry) {
+		denied = w.rbac.Denies("pods")
 	}
 }
 
-// watch runs an informer until ctx is canceled or the watch is denied.
-func (w *podWatch) watch(ctx context.Context, q queue) {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	informer := toolscache.NewSharedIndexInformerWithOptions(w.listWatch(), &corev1.Pod{}, toolscache.SharedIndexInformerOptions{
-		Indexers: toolscache.Indexers{indexPodAddon: podAddon},
-	})
-	// These only fail on a running informer.
-	_ = informer.SetTransform(slim)
-	_ = informer.SetWatchErrorHandlerWithContext(func(ctx context.Context, r *toolscache.Reflector, err error) {
-		switch {
-		case apierrors.IsForbidden(err):
-			stop()
-		case ctx.Err() == nil:
-			toolscache.DefaultWatchErrorHandler(ctx, r, err)
-		}
-	})
-	_, _ = informer.AddEventHandler(w.handler(q))
-	var running sync.WaitGroup
-	running.Go(func() { informer.RunWithContext(ctx) })
-	if toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
-		w.informer.Store(&informer)
-		enqueueAll(q, informer) // earlier reconciles could not see the pods
-		w.syncOnce.Do(func() { close(w.synced) })
+func (w *podWatch) changed(before, after *corev1.Pod) {
+	if after == nil {
+		w.deleted.add(before)
 	}
-	running.Wait()
-}
-
-// disable drops the cached pods after a denial.
-func (w *podWatch) disable(q queue) {
-	if before := w.informer.Swap(nil); before != nil {
-		enqueueAll(q, *before)
+	if health.PodChanged(before, after) {
+		w.queue.Add(reconcile.Request{NamespacedName: addonOf(cmp.Or(after, before))})
 	}
-	w.syncOnce.Do(func() { close(w.synced) })
-}
-
-func (w *podWatch) listWatch() toolscache.ListerWatcher {
-	pods := w.client.Pods(w.shard.Namespace)
-	only := func(o metav1.ListOptions) metav1.ListOptions {
-		o.LabelSelector = v1alpha1.LabelAddon
-		return o
-	}
-	return toolscache.ToListWatcherWithWatchListSemantics(&toolscache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			return pods.List(ctx, only(o))
-		},
-		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-			return pods.Watch(ctx, only(o))
-		},
-	}, w.client)
-}
-
-// slim drops unused fields before a pod is cached.
-func slim(item any) (any, error) {
-	if p, ok := item.(*corev1.Pod); ok {
-		return health.SlimPod(p), nil
-	}
-	return item, nil
-}
-
-func (w *podWatch) handler(q queue) toolscache.ResourceEventHandler {
-	pod := func(item any) *corev1.Pod {
-		if last, ok := item.(toolscache.DeletedFinalStateUnknown); ok {
-			item = last.Obj
-		}
-		p, _ := item.(*corev1.Pod)
-		return p
-	}
-	changed := func(before, after *corev1.Pod) {
-		if !health.PodChanged(before, after) {
-			return
-		}
-		if after != nil {
-			enqueue(q, after)
-		} else {
-			enqueue(q, before)
-		}
-	}
-	return toolscache.ResourceEventHandlerFuncs{
-		AddFunc:    func(item any) { changed(nil, pod(item)) },
-		UpdateFunc: func(before, after any) { changed(pod(before), pod(after)) },
-		DeleteFunc: func(item any) {
-			if p := pod(item); p != nil {
-				w.deleted.add(p)
-				changed(p, nil)
-			}
-		},
-	}
-}
-
-// enqueueAll enqueues every addon with a pod that affects its health.
-func enqueueAll(q queue, informer toolscache.SharedIndexInformer) {
-	for _, item := range informer.GetStore().List() {
-		if p, ok := item.(*corev1.Pod); ok && health.PodChanged(p, nil) {
-			enqueue(q, p)
-		}
-	}
-}
-
-func enqueue(q queue, p *corev1.Pod) {
-	q.Add(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: p.Namespace, Name: p.Labels[v1alpha1.LabelAddon]}})
 }

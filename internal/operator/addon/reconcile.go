@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -21,6 +22,7 @@ import (
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
@@ -35,7 +37,7 @@ type reconciler struct {
 	client    client.Client // reads from the cache
 	live      client.Reader // reads from the API server
 	addons    cache.Informer
-	namespace *namespaceWatch
+	namespace *informer.Informer[*corev1.Namespace] // nil if cluster-wide
 	policies  *vpn.Policies
 	format    statuspatch.Format
 	charts    Fetcher

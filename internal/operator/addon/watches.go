@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -12,20 +13,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
 func (r *reconciler) register(b *builder.Builder, pods *podWatch) error {
 	b = b.For(&v1alpha1.ZaentrumAddon{}, builder.WithPredicates(onUpdate(specOrMetadataChanged), r.markQueued())).
-		Watches(&v1alpha1.Zaentrum{}, handler.EnqueueRequestsFromMapFunc(r.addonsOfPlatform),
+		Watches(&v1alpha1.Zaentrum{}, handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(pods)
 	for _, gvk := range kinds {
 		b = b.Watches(object(gvk), handler.EnqueueRequestsFromMapFunc(addonByLabel))
 	}
 	if r.namespace != nil {
-		b = b.WatchesRawSource(r.namespace.source())
+		b = b.WatchesRawSource(&source.Informer{
+			Informer: r.namespace, Handler: handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),
+			Predicates: []predicate.Predicate{predicate.ResourceVersionChangedPredicate{}},
+		})
 	}
 	return b.Complete(r)
 }
@@ -70,16 +75,21 @@ func restorableSourcesChanged(before, after *v1alpha1.ZaentrumAddon) bool {
 }
 
 func addonByLabel(_ context.Context, o client.Object) []reconcile.Request {
-	name := o.GetLabels()[v1alpha1.LabelAddon]
-	if name == "" {
-		return nil
+	if addon := addonOf(o); addon.Name != "" {
+		return []reconcile.Request{{NamespacedName: addon}}
 	}
-	return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: o.GetNamespace(), Name: name}}}
+	return nil
 }
 
-func (r *reconciler) addonsOfPlatform(ctx context.Context, o client.Object) []reconcile.Request {
+// addonOf returns the addon that an object's label names.
+func addonOf(o client.Object) types.NamespacedName {
+	return types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[v1alpha1.LabelAddon]}
+}
+
+// addonsInNamespace returns the addons in the namespace of o, or in o if it is a Namespace.
+func (r *reconciler) addonsInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	var list v1alpha1.ZaentrumAddonList
-	if err := r.client.List(ctx, &list, client.InNamespace(o.GetNamespace())); err != nil {
+	if err := r.client.List(ctx, &list, client.InNamespace(cmp.Or(o.GetNamespace(), o.GetName()))); err != nil {
 		return nil // the next resync catches up
 	}
 	requests := make([]reconcile.Request, 0, len(list.Items))

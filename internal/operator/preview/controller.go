@@ -11,18 +11,17 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	toolscache "k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/lenient"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
@@ -39,7 +38,7 @@ type Planner func(ctx context.Context, c client.Client, p *v1alpha1.ZaentrumAddo
 type reconciler struct {
 	shard    *operator.Shard
 	live     client.Client
-	previews toolscache.Indexer
+	previews *informer.Informer[*v1alpha1.ZaentrumAddonPreview]
 	plan     Planner
 	now      func() time.Time
 	log      *slog.Logger
@@ -49,39 +48,24 @@ type reconciler struct {
 // most one render worker.
 func Setup(s *operator.Shard, o operator.Options, plan Planner) error {
 	mgr := s.Manager
-	informer := newInformer(s.Live, s.Namespace)
-	r := &reconciler{shard: s, live: s.Live, previews: informer.GetIndexer(), plan: plan, now: o.Now, log: o.Log}
-	return errors.Join(
-		mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
-			informer.RunWithContext(ctx)
-			return nil
-		})),
-		ctrl.NewControllerManagedBy(mgr).Named("previews").WithOptions(controller.Options{MaxConcurrentReconciles: 1}).
-			WatchesRawSource(&source.Informer{Informer: informer, Handler: &handler.EnqueueRequestForObject{}}).Complete(r),
-	)
-}
-
-// newInformer returns an informer that, unlike the manager's, does not block startup until it has synced. Without the
-// CRD or permissions it retries with backoff, so previews start to work without a restart.
-func newInformer(c client.WithWatch, namespace string) toolscache.SharedIndexInformer {
-	informer := toolscache.NewSharedIndexInformer(lenient.ListWatch(c, namespace, &v1alpha1.ZaentrumAddonPreviewList{}),
-		&v1alpha1.ZaentrumAddonPreview{}, 0, toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc})
-	// This only fails on a running informer.
-	_ = informer.SetWatchErrorHandlerWithContext(func(ctx context.Context, r *toolscache.Reflector, err error) {
-		if ctx.Err() == nil && !apierrors.IsForbidden(err) && !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err) {
-			toolscache.DefaultWatchErrorHandler(ctx, r, err)
-		}
+	// Unlike the manager's cache, this does not block startup if the CRD or a permission is missing.
+	previews := informer.New(lenient.ListWatch(s.Live, s.Namespace, &v1alpha1.ZaentrumAddonPreviewList{}), informer.Options[*v1alpha1.ZaentrumAddonPreview]{
+		Name: "zaentrumaddonpreviews", Indexers: toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc},
 	})
-	return informer
+	r := &reconciler{shard: s, live: s.Live, previews: previews, plan: plan, now: o.Now, log: o.Log}
+	return errors.Join(
+		mgr.Add(previews),
+		ctrl.NewControllerManagedBy(mgr).Named("previews").WithOptions(controller.Options{MaxConcurrentReconciles: 1}).
+			WatchesRawSource(&source.Informer{Informer: previews, Handler: &handler.EnqueueRequestForObject{}}).Complete(r),
+	)
 }
 
 // Reconcile computes a preview's status once, and deletes the preview when it expires.
 func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	cached, exists, err := r.previews.GetByKey(req.String())
-	if !exists {
-		return ctrl.Result{}, err
+	p := r.previews.Get(req.Namespace, req.Name).DeepCopy()
+	if p == nil {
+		return ctrl.Result{}, nil
 	}
-	p := cached.(*v1alpha1.ZaentrumAddonPreview).DeepCopy()
 	remaining := p.Expiry().Sub(r.now())
 	if remaining <= 0 {
 		err := r.deleteSecret(ctx, p)
@@ -149,9 +133,7 @@ func failed(message string) v1alpha1.PreviewStatus {
 
 // countOlder counts the unexpired previews that precede p in its namespace.
 func (r *reconciler) countOlder(p *v1alpha1.ZaentrumAddonPreview) (n int) {
-	all, _ := r.previews.ByIndex(toolscache.NamespaceIndex, p.Namespace) // the index exists
-	for _, item := range all {
-		other := item.(*v1alpha1.ZaentrumAddonPreview)
+	for _, other := range r.previews.ByIndex(toolscache.NamespaceIndex, p.Namespace) {
 		if other.Expiry().After(r.now()) && cmp.Or(other.Expiry().Compare(p.Expiry().Time), cmp.Compare(other.Name, p.Name)) < 0 {
 			n++
 		}

@@ -10,13 +10,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/metadata"
-	"k8s.io/client-go/metadata/metadatainformer"
-	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -51,26 +50,12 @@ func metadataOnly(apiVersion, kind string) client.Object {
 	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: apiVersion, Kind: kind}}
 }
 
-// changeHandler receives informer events. before is nil for a creation, and after is nil for a deletion.
-type changeHandler func(before, after client.Object)
-
-func (h changeHandler) OnAdd(o any, _ bool) { h(nil, o.(client.Object)) }
-
-func (h changeHandler) OnUpdate(before, after any) { h(before.(client.Object), after.(client.Object)) }
-
-func (h changeHandler) OnDelete(o any) {
-	if tombstone, ok := o.(toolscache.DeletedFinalStateUnknown); ok {
-		o = tombstone.Obj
-	}
-	if before, ok := o.(client.Object); ok {
-		h(before, nil)
-	}
-}
+type changeHandler = informer.Handler[client.Object]
 
 func (r *reconciler) handle(ctx context.Context, o client.Object, h changeHandler) error {
-	informer, err := r.shard.Cache.GetInformer(ctx, o)
+	shared, err := r.shard.Cache.GetInformer(ctx, o)
 	if err == nil {
-		_, err = informer.AddEventHandler(h)
+		_, err = shared.AddEventHandler(h)
 	}
 	return err
 }
@@ -169,16 +154,15 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 			}
 			ctx, stop := context.WithCancel(ctx)
 			stops[kind] = stop
-			informer := metadatainformer.NewFilteredMetadataInformer(c, resource, metav1.NamespaceAll, 0, nil, nil).Informer()
-			// These calls only fail on an informer that has been started.
-			_ = informer.SetTransform(compact)
-			_, _ = informer.AddEventHandler(r.dependencyChanged(kind))
-			running.Go(func() { informer.RunWithContext(ctx) })
-			running.Go(func() {
-				if toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) {
-					r.tracker.notifyKind(kind) // covers deletions from before the watch began
-				}
+			upstream := informer.New(informer.Select(c.Resource(resource), "", ""), informer.Options[client.Object]{
+				Name: kind, Transform: compact, OnChange: r.dependencyChanged(kind),
+				OnState: func(_ context.Context, err error) {
+					if err == nil {
+						r.tracker.notifyKind(kind) // covers deletions from before the watch began
+					}
+				},
 			})
+			running.Go(func() { upstream.Run(ctx) })
 		}
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/template"
 )
@@ -37,7 +38,7 @@ type pull struct {
 func (c *sharedCharts) FetchFromRepository(ctx context.Context, repository, name, version, digest string) (*chart.Archive, error) {
 	key := [4]string{repository, name, version, digest}
 	c.mu.Lock()
-	maps.DeleteFunc(c.pulls, func(_ [4]string, p *pull) bool { return isClosed(p.done) && time.Now().After(p.expires) })
+	maps.DeleteFunc(c.pulls, func(_ [4]string, p *pull) bool { return async.IsClosed(p.done) && time.Now().After(p.expires) })
 	p := c.pulls[key]
 	if p == nil {
 		p = &pull{started: time.Now(), done: make(chan struct{})}
@@ -58,7 +59,7 @@ func (c *sharedCharts) FetchFromRepository(ctx context.Context, repository, name
 	case <-ctx.Done():
 	case <-time.After(time.Until(p.started.Add(pullWait))):
 	}
-	if !isClosed(p.done) {
+	if !async.IsClosed(p.done) {
 		return nil, waitingError("waiting for the registry of chart " + name)
 	}
 	return p.archive, p.err

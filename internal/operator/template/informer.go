@@ -3,23 +3,22 @@ package template
 import (
 	"context"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/fields"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/dynamic"
 	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -35,14 +34,15 @@ func (s scope) id() manifest.ID {
 	return manifest.ID{APIVersion: s.kind.GroupVersion().String(), Kind: s.kind.Kind}
 }
 
-// informer caches one scope. It stops at the first error, so that a cache that may be stale is never read.
-type informer struct {
-	store            toolscache.Indexer
-	stop             context.CancelFunc
-	started          time.Time
-	synced           <-chan struct{}
-	watching, failed chan struct{}
-	err              error // set before failed is closed
+type objectCache = informer.Informer[*unstructured.Unstructured]
+
+// scopeCache caches one scope. It stops at the first error, so that a cache that may be stale is never read.
+type scopeCache struct {
+	objects *objectCache
+	stop    context.CancelFunc
+	started time.Time
+	settled chan struct{} // closed once the cache is current or has failed
+	err     atomic.Pointer[error]
 }
 
 const (
@@ -59,100 +59,48 @@ func (s scope) labelIndex(o any) (entries []string, _ error) {
 	return entries, nil
 }
 
-func (s scope) restrict(o metav1.ListOptions) metav1.ListOptions {
-	if s.owned {
-		o.LabelSelector = v1alpha1.LabelOwner
-	}
-	if s.name != "" {
-		o.FieldSelector = fields.OneTermEqualSelector("metadata.name", s.name).String()
-	}
-	if o.ResourceVersion == "0" { // would allow an arbitrarily stale list
-		o.ResourceVersion = ""
-	}
-	return o
-}
-
-func (w *watches) start(s scope, resource dynamic.ResourceInterface) *informer {
+func (w *watches) start(s scope, resource dynamic.ResourceInterface) *scopeCache {
 	ctx, stop := context.WithCancel(w.base)
-	i := &informer{stop: stop, started: time.Now(), watching: make(chan struct{}), failed: make(chan struct{})}
-	watching := sync.OnceFunc(func() { close(i.watching) })
-	shared := toolscache.NewSharedIndexInformer(&toolscache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			return resource.List(ctx, s.restrict(o))
-		},
-		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-			events, err := resource.Watch(ctx, s.restrict(o))
-			if err == nil {
-				watching()
-			}
-			return events, err
-		},
-	}, &unstructured.Unstructured{}, 0, toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc, indexLabel: s.labelIndex})
-	i.store, i.synced = shared.GetIndexer(), shared.HasSyncedChecker().Done()
-
+	c := &scopeCache{stop: stop, started: time.Now(), settled: make(chan struct{})}
+	var labelSelector, fieldSelector string
 	transform := cache.TransformStripManagedFields()
 	if s.owned {
-		transform = apply.Compact("/") // no name has this prefix, so every Secret is reduced to digests
+		labelSelector, transform = v1alpha1.LabelOwner, apply.Compact("/") // no name has this prefix, so every Secret is reduced to digests
 	}
-	// These calls fail only on an informer that has been started.
-	_ = shared.SetTransform(transform)
-	_ = shared.SetWatchErrorHandler(func(_ *toolscache.Reflector, err error) {
-		if ctx.Err() != nil || apierrors.IsResourceExpired(err) {
-			return
-		}
-		i.err = w.listError(s.kind, err)
-		close(i.failed)
-		stop()
-		if isClosed(i.watching) {
-			w.notify(s, nil, nil)
-		}
-	})
-	_, _ = shared.AddEventHandler(toolscache.ResourceEventHandlerDetailedFuncs{
-		AddFunc: func(o any, initial bool) {
-			if !initial {
-				w.notify(s, nil, eventObject(o))
+	if s.name != "" {
+		fieldSelector = fields.OneTermEqualSelector("metadata.name", s.name).String()
+	}
+	c.objects = informer.New(informer.Select(resource, labelSelector, fieldSelector), informer.Options[*unstructured.Unstructured]{
+		Name: s.kind.Kind, Transform: transform, SkipInitial: true, Quiet: true,
+		Indexers: toolscache.Indexers{toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc, indexLabel: s.labelIndex},
+		OnChange: func(before, after *unstructured.Unstructured) { w.notify(s, before, after) },
+		OnState: func(_ context.Context, err error) {
+			if err != nil {
+				c.err.Store(new(w.listError(s.kind, err)))
+				stop()
+			}
+			wasCurrent := async.IsClosed(c.settled)
+			if !wasCurrent {
+				close(c.settled)
+			}
+			if wasCurrent || time.Since(c.started) >= syncWait { // otherwise the subscribers are still in wait
+				w.notify(s, nil, nil)
 			}
 		},
-		UpdateFunc: func(before, after any) { w.notify(s, eventObject(before), eventObject(after)) },
-		DeleteFunc: func(o any) { w.notify(s, eventObject(o), nil) },
 	})
-	w.running.Go(func() { shared.RunWithContext(ctx) })
-	return i
+	w.running.Go(func() { c.objects.Run(ctx) })
+	return c
 }
 
-func eventObject(o any) *unstructured.Unstructured {
-	if tombstone, ok := o.(toolscache.DeletedFinalStateUnknown); ok {
-		o = tombstone.Obj
-	}
-	u, _ := o.(*unstructured.Unstructured)
-	return u
-}
-
-// wait returns nil once the cache is complete and receiving updates.
-func (i *informer) wait(ctx context.Context, kind string) error {
-	ctx, cancel := context.WithDeadline(ctx, i.started.Add(syncWait))
-	defer cancel()
-	for _, step := range []<-chan struct{}{i.synced, i.watching} {
-		select {
-		case <-step:
-		case <-i.failed:
-		case <-ctx.Done():
-		}
-		if isClosed(i.failed) {
-			return i.err
-		}
-		if !isClosed(step) {
-			return waitingError("waiting for the " + kind + " cache to sync")
-		}
-	}
-	return nil
-}
-
-func isClosed(c <-chan struct{}) bool {
+// wait returns nil once the cache is complete and receiving updates. If it gives up, the subscribers are woken later.
+func (c *scopeCache) wait(ctx context.Context, kind string) error {
 	select {
-	case <-c:
-		return true
-	default:
-		return false
+	case <-c.settled:
+	case <-ctx.Done():
+	case <-time.After(time.Until(c.started.Add(syncWait))):
 	}
+	if !async.IsClosed(c.settled) {
+		return waitingError("waiting for the " + kind + " cache to sync")
+	}
+	return ptr.Deref(c.err.Load(), nil)
 }

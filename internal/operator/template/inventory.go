@@ -140,11 +140,10 @@ func (p *pass) listOwned(ctx context.Context, s scope, owner types.UID, watchSta
 	if err != nil {
 		return nil, err
 	}
-	items, err := store.ByIndex(indexLabel, v1alpha1.LabelOwner+"="+uid)
-	for _, o := range items {
-		out = append(out, *o.(*unstructured.Unstructured))
+	for _, u := range store.ByIndex(indexLabel, v1alpha1.LabelOwner+"="+uid) {
+		out = append(out, *u)
 	}
-	return out, err
+	return out, nil
 }
 
 func (p *pass) listLive(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {

@@ -75,13 +75,12 @@ func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
 			return err
 		}
 		for _, id := range ids {
-			if item, found, _ := store.GetByKey(id.Key()); found && id.GVK() == s.kind { // cannot fail
-				p.partial.live[id] = manifest.Object{Tree: item.(*unstructured.Unstructured).Object}
+			if u := store.Get(id.Namespace, id.Name); u != nil && id.GVK() == s.kind {
+				p.partial.live[id] = manifest.Object{Tree: u.Object}
 			}
 		}
-		marked, _ := store.ByIndex(indexLabel, label+"=true") // the index exists
-		for _, item := range marked {
-			o := manifest.Object{Tree: item.(*unstructured.Unstructured).Object}
+		for _, u := range store.ByIndex(indexLabel, label+"=true") {
+			o := manifest.Object{Tree: u.Object}
 			if id := o.QualifiedID().Unversioned(); !seen.Has(id) {
 				seen.Insert(id)
 				p.partial.obsolete = append(p.partial.obsolete, o)

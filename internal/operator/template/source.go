@@ -33,11 +33,11 @@ func (c cachedSource) Get(ctx context.Context, kind schema.GroupVersionKind, nam
 	if err != nil {
 		return nil, err
 	}
-	o, found, _ := store.GetByKey(toolscache.NewObjectName(namespace, name).String()) // cannot fail
-	if !found {
+	o := store.Get(namespace, name)
+	if o == nil {
 		return nil, apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, name)
 	}
-	return o.(*unstructured.Unstructured), nil
+	return o, nil
 }
 
 func (c cachedSource) List(ctx context.Context, kind schema.GroupVersionKind, namespace string, selector labels.Selector) ([]*unstructured.Unstructured, error) {
@@ -48,19 +48,14 @@ func (c cachedSource) List(ctx context.Context, kind schema.GroupVersionKind, na
 	if err != nil {
 		return nil, err
 	}
-	items, err := candidates(store, kind, namespace, selector)
-	var out []*unstructured.Unstructured
-	for _, o := range items {
-		if u := o.(*unstructured.Unstructured); selector.Empty() || matches(u.GetLabels()) {
-			out = append(out, u)
-		}
-	}
-	return out, err
+	return slices.DeleteFunc(candidates(store, kind, namespace, selector), func(u *unstructured.Unstructured) bool {
+		return !selector.Empty() && !matches(u.GetLabels())
+	}), nil
 }
 
 // candidates returns the cached objects that may match. It uses an index where it can, so that the cost per tenant does
 // not grow with the cluster.
-func candidates(store toolscache.Indexer, kind schema.GroupVersionKind, namespace string, selector labels.Selector) ([]any, error) {
+func candidates(store *objectCache, kind schema.GroupVersionKind, namespace string, selector labels.Selector) []*unstructured.Unstructured {
 	if namespace != "" {
 		return store.ByIndex(toolscache.NamespaceIndex, namespace)
 	}
@@ -70,12 +65,12 @@ func candidates(store toolscache.Indexer, kind schema.GroupVersionKind, namespac
 			return store.ByIndex(indexLabel, r.Key()+"="+value)
 		}
 	}
-	return store.List(), nil
+	return store.List()
 }
 
 // store returns a cache that covers s. It prefers the cluster-wide one, which all instances share, except for Secrets
 // and for reads within a template namespace.
-func (c cachedSource) store(ctx context.Context, s scope, affects filter) (toolscache.Indexer, error) {
+func (c cachedSource) store(ctx context.Context, s scope, affects filter) (*objectCache, error) {
 	if s.kind == secretKind {
 		if s.name == "" {
 			return nil, errors.New("a Secret can only be read by name")

@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
-	toolscache "k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
@@ -36,7 +35,7 @@ type watches struct {
 }
 
 type sharedWatch struct {
-	informer    *informer
+	cache       *scopeCache
 	subscribers map[*subscriber][]filter
 }
 
@@ -126,12 +125,12 @@ func (w *watches) newSubscriber(wake func()) *subscriber {
 const restartDelay = time.Second
 
 // read returns the cache of a scope. It subscribes first, so that no event is missed.
-func (sub *subscriber) read(ctx context.Context, s scope, affects filter) (toolscache.Indexer, error) {
-	i, err := sub.subscribe(s, affects)
+func (sub *subscriber) read(ctx context.Context, s scope, affects filter) (*objectCache, error) {
+	c, err := sub.subscribe(s, affects)
 	if err != nil {
 		return nil, err
 	}
-	return i.store, i.wait(ctx, s.kind.Kind)
+	return c.objects, c.wait(ctx, s.kind.Kind)
 }
 
 // prefetch starts the informers of scopes that are about to be read, so that they sync concurrently.
@@ -141,7 +140,7 @@ func (sub *subscriber) prefetch(scopes ...scope) {
 	}
 }
 
-func (sub *subscriber) subscribe(s scope, affects filter) (*informer, error) {
+func (sub *subscriber) subscribe(s scope, affects filter) (*scopeCache, error) {
 	w := sub.watches
 	mapping, err := w.mapping(s.kind.GroupKind(), s.kind.Version)
 	if err != nil {
@@ -153,15 +152,15 @@ func (sub *subscriber) subscribe(s scope, affects filter) (*informer, error) {
 		shared = &sharedWatch{subscribers: map[*subscriber][]filter{}}
 		w.scopes[s] = shared
 	}
-	i := shared.informer
-	if i == nil || isClosed(i.failed) && time.Since(i.started) > restartDelay {
-		i = w.start(s, w.client.Resource(mapping.Resource).Namespace(s.namespace))
-		shared.informer = i
+	c := shared.cache
+	if c == nil || (c.err.Load() != nil && time.Since(c.started) > restartDelay) {
+		c = w.start(s, w.client.Resource(mapping.Resource).Namespace(s.namespace))
+		shared.cache = c
 	}
 	shared.subscribers[sub] = append(shared.subscribers[sub], affects)
 	w.mu.Unlock()
 	sub.current[s] = append(sub.current[s], affects)
-	return i, nil
+	return c, nil
 }
 
 // commit unsubscribes from everything that was not read since the last commit.
@@ -176,7 +175,7 @@ func (sub *subscriber) commit() {
 	for s := range sub.previous {
 		shared := w.scopes[s]
 		if delete(shared.subscribers, sub); len(shared.subscribers) == 0 {
-			shared.informer.stop()
+			shared.cache.stop()
 			delete(w.scopes, s)
 		}
 	}

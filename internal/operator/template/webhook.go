@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -22,6 +21,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -73,12 +73,7 @@ func (*webhookServer) NeedLeaderElection() bool { return false }
 // Start keeps the certificate and the configuration up to date until ctx is canceled.
 func (w *webhookServer) Start(ctx context.Context) error {
 	changed := make(chan struct{}, 1)
-	sub := w.watches.newSubscriber(func() {
-		select {
-		case changed <- struct{}{}:
-		default:
-		}
-	})
+	sub := w.watches.newSubscriber(func() { async.Signal(changed) })
 	for elected := w.shard.Manager.Elected(); ctx.Err() == nil; {
 		leader := w.shard.IsLeader()
 		err := w.refresh(ctx, sub, leader)
@@ -193,5 +188,5 @@ func readInstalled(ctx context.Context, sub *subscriber, s scope, into client.Ob
 	if len(items) == 0 {
 		return fmt.Errorf("%s %q not found; run zae install --set templates.enabled=true, or apply deploy/templates.yaml", s.kind.Kind, s.name)
 	}
-	return runtime.DefaultUnstructuredConverter.FromUnstructured(items[0].(*unstructured.Unstructured).Object, into)
+	return runtime.DefaultUnstructuredConverter.FromUnstructured(items[0].Object, into)
 }

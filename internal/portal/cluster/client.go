@@ -101,14 +101,14 @@ func (c *Client) Delete(ctx context.Context, r *Resource) error {
 // queries the Kubernetes API server.
 func (c *Client) List(ctx context.Context) ([]*v1alpha1.ZaentrumAddon, error) {
 	w := c.watch.Load()
-	if w == nil || !w.current() {
+	if w == nil || !w.Current() {
 		return c.ListLive(ctx)
 	}
 	// Read the version first, so that the cached objects below are at least this new.
 	synced := w.GetStore().LastStoreSyncResourceVersion()
 	pending := c.writes.Pending(func(name string, last lastwrite.Write) bool {
-		cached, err := w.Get(name)
-		return err == nil && last.ReachedBy(synced) && (cached == nil || !last.AheadOf(cached))
+		cached := w.Get(name)
+		return last.ReachedBy(synced) && (cached == nil || !last.AheadOf(cached))
 	})
 	out := slices.DeleteFunc(w.List(), func(a *v1alpha1.ZaentrumAddon) bool { return slices.Contains(pending, a.Name) })
 	for _, name := range pending {

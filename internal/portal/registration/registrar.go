@@ -14,11 +14,12 @@ import (
 	"sync"
 	"time"
 
-	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/store/appmanifest"
@@ -71,22 +72,17 @@ type snapshot struct {
 	refreshAt time.Time
 }
 
-func newRegistrar(s *Service, informer *cluster.Watch, isLeader func() bool) *registrar {
-	r := &registrar{svc: s, informer: informer, isLeader: isLeader, registered: map[string]snapshot{}, revisions: map[string]string{}}
+func newRegistrar(s *Service, watch *cluster.Watch, isLeader func() bool) *registrar {
+	r := &registrar{svc: s, informer: watch, isLeader: isLeader, registered: map[string]snapshot{}, revisions: map[string]string{}}
 	r.queue = workqueue.NewTypedDelayingQueue[string]()
 	r.backoff = workqueue.NewTypedItemExponentialFailureRateLimiter[string](s.RetryInterval, maxRetryInterval)
 	return r
 }
 
 func (r *registrar) run(ctx context.Context) error {
-	enqueue := func(object any) {
-		if name, err := cache.DeletionHandlingObjectToName(object); err == nil {
-			r.queue.Add(name.Name)
-		}
-	}
-	handler, err := r.informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
-		AddFunc: enqueue, DeleteFunc: enqueue, UpdateFunc: func(_, desired any) { enqueue(desired) },
-	})
+	handler, err := r.informer.AddEventHandler(informer.Handler[*v1alpha1.ZaentrumAddon](func(before, after *v1alpha1.ZaentrumAddon) {
+		r.queue.Add(cmp.Or(after, before).Name)
+	}))
 	if err != nil {
 		return fmt.Errorf("watch addons: %w", err)
 	}
@@ -95,10 +91,9 @@ func (r *registrar) run(ctx context.Context) error {
 	defer group.Wait()
 	defer r.queue.ShutDown()
 	// Until the cache has synced, a missing addon does not mean a deleted one.
-	if !cache.WaitForCacheSync(ctx.Done(), r.informer.HasSynced) {
+	if !r.informer.WaitForSync(ctx) {
 		return nil
 	}
-	r.informer.MarkSynced()
 	for range workers {
 		group.Go(func() {
 			for r.processNext(ctx) {
@@ -106,9 +101,7 @@ func (r *registrar) run(ctx context.Context) error {
 		})
 	}
 	for pause := r.svc.RetryInterval; !r.enqueueKnown(ctx); pause = min(2*pause, maxRetryInterval) {
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
+		if !async.Sleep(ctx, pause) {
 			return nil
 		}
 	}
@@ -162,10 +155,8 @@ func (r *registrar) processNext(ctx context.Context) bool {
 
 // reconcile registers or unregisters one addon. It returns the requeue delay, or zero to wait for a change.
 func (r *registrar) reconcile(ctx context.Context, name string) (time.Duration, error) {
-	addon, err := r.informer.Get(name)
+	addon := r.informer.Get(name)
 	switch {
-	case err != nil:
-		return 0, err
 	case addon == nil:
 		return 0, r.unregister(ctx, name)
 	case addon.DeletionTimestamp != nil, addon.Status.Phase != v1alpha1.PhaseReady, !planIsDeployed(addon):
@@ -332,14 +323,10 @@ func traceAttrs(addon *v1alpha1.ZaentrumAddon) []any {
 
 // checkProxyKey rejects a proxy key that is the name of another chart addon, registered or not.
 func (r *registrar) checkProxyKey(addon, key string) error {
-	if key == "" || key == addon {
-		return nil
+	if key != "" && key != addon && r.informer.Get(key) != nil {
+		return fault.New(fault.NameTaken, "proxyKey %s belongs to %s", key, store.OwnedByChart)
 	}
-	other, err := r.informer.Get(key)
-	if err == nil && other != nil {
-		err = fault.New(fault.NameTaken, "proxyKey %s belongs to %s", key, store.OwnedByChart)
-	}
-	return err
+	return nil
 }
 
 // checkWorkload rejects a workload that belongs to the platform or another addon.

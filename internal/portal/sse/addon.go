@@ -1,6 +1,7 @@
 package sse
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -8,11 +9,11 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/resourceversion"
-	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/addons"
 	"zaentrum.io/zae/internal/portal/auth"
@@ -58,20 +59,6 @@ type state struct {
 	deleted bool
 }
 
-// handler feeds informer events to the streams.
-func (s *addonStreams) handler() cache.ResourceEventHandler {
-	return cache.ResourceEventHandlerFuncs{
-		AddFunc:    func(object any) { s.onEvent(object, false) },
-		UpdateFunc: func(_, object any) { s.onEvent(object, false) },
-		DeleteFunc: func(object any) {
-			if last, ok := object.(cache.DeletedFinalStateUnknown); ok {
-				object = last.Obj
-			}
-			s.onEvent(object, true)
-		},
-	}
-}
-
 // run publishes changes until ctx is done, then closes all streams.
 func (s *addonStreams) run(ctx context.Context, w *cluster.Watch) {
 	queue := workqueue.NewTyped[string]()
@@ -89,14 +76,8 @@ func (s *addonStreams) run(ctx context.Context, w *cluster.Watch) {
 			queue.Done(name)
 		}
 	})
-	tick := time.NewTicker(resyncInterval)
-	defer tick.Stop()
-	for ctx.Err() == nil {
-		select {
-		case <-ctx.Done():
-		case <-tick.C:
-			s.resync(ctx)
-		}
+	for async.Sleep(ctx, resyncInterval) {
+		s.resync(ctx)
 	}
 	s.mu.Lock()
 	s.informer, s.queue = nil, nil
@@ -119,15 +100,15 @@ func (s *addonStreams) enqueue(name string) {
 	}
 }
 
-func (s *addonStreams) onEvent(object any, deleted bool) {
-	s.hub.list.changed()
-	if addon, ok := object.(*v1alpha1.ZaentrumAddon); ok {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		if t := s.topics[addon.Name]; t != nil {
-			t.push(state{addon, deleted})
-			s.enqueue(addon.Name)
-		}
+// AddonChanged must be the handler of the watch that is passed to Run.
+func (h *Hub) AddonChanged(before, after *v1alpha1.ZaentrumAddon) {
+	h.list.changed()
+	s, addon := h.addon, cmp.Or(after, before)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if t := s.topics[addon.Name]; t != nil {
+		t.push(state{addon, after == nil})
+		s.enqueue(addon.Name)
 	}
 }
 
@@ -180,7 +161,7 @@ func (s *addonStreams) resync(ctx context.Context) {
 		if t.last != nil && registrationOf(name) != t.registration {
 			t.stale = true
 		}
-		if addon, err := s.informer.Get(name); err == nil && addon == nil {
+		if s.informer.Get(name) == nil {
 			t.absent++
 		} else {
 			t.absent = 0
@@ -325,7 +306,7 @@ func (s *addonStreams) waitForSync(ctx context.Context) bool {
 	s.mu.Lock()
 	informer := s.informer
 	s.mu.Unlock()
-	return informer != nil && cache.WaitForCacheSync(ctx.Done(), informer.HasSynced)
+	return informer != nil && informer.WaitForSync(ctx)
 }
 
 func (s *addonStreams) subscribe(from auth.Caller, live *v1alpha1.ZaentrumAddon, lastID string) (*Subscriber, error) {
@@ -347,7 +328,7 @@ func (s *addonStreams) subscribe(from auth.Caller, live *v1alpha1.ZaentrumAddon,
 	t.subscribers[r] = struct{}{}
 	t.push(state{addon: live})
 	// The informer may have delivered a newer state after live was read but before the topic existed.
-	if known, err := s.informer.Get(live.Name); err == nil && known != nil {
+	if known := s.informer.Get(live.Name); known != nil {
 		t.push(state{addon: known})
 	}
 	s.enqueue(live.Name)

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/cache"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -60,9 +59,6 @@ func NewHub(o Options) *Hub {
 	h.list = &listStreams{hub: h, dirty: make(chan struct{}, 1), subscribers: map[*Subscriber]struct{}{}}
 	return h
 }
-
-// Handler must be registered with the watch that is passed to Run.
-func (h *Hub) Handler() cache.ResourceEventHandler { return h.addon.handler() }
 
 // Run publishes events until ctx is done, then closes all streams. watch is nil outside a cluster.
 func (h *Hub) Run(ctx context.Context, watch *cluster.Watch) {
