@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
+
+	"zaentrum.io/zae/internal/fence"
 )
 
 // lease is a fake lock.
@@ -34,16 +36,15 @@ func (l *lease) Update(context.Context, resourcelock.LeaderElectionRecord) error
 func TestFence_OnlyLeaderWrites(t *testing.T) {
 	t.Parallel()
 	at := time.Now()
-	f := &fence{now: func() time.Time { return at }}
 	l := &lease{}
-	lock := &fencedLock{l, f}
+	lock := &fence.Lock{Interface: l, RenewDeadline: renewDeadline, Now: func() time.Time { return at }}
 	mine, released := resourcelock.LeaderElectionRecord{HolderIdentity: "me"}, resourcelock.LeaderElectionRecord{}
 	sent := 0
 	next := roundTripper(func(*http.Request) (*http.Response, error) {
 		sent++
 		return nil, errors.New("sent")
 	})
-	transport, events := f.wrap(next), f.wrapEvents(next)
+	transport, events := writeOnlyIf(lock.Held)(next), writeOnlyIf(lock.HeldOrReleased)(next)
 	expect := func(want bool, when string) {
 		t.Helper()
 		before := sent

@@ -64,8 +64,9 @@ func newShard(o Options, c Controller, namespace string) (*Shard, error) {
 			return nil, err
 		}
 		lock = s.election.lock
-		cluster.Wrap(s.election.fence.wrap)
-		eventConfig.Wrap(s.election.fence.wrapEvents)
+		cluster.Wrap(writeOnlyIf(s.election.lock.Held))
+		// Pending events are flushed after the Lease is released. If it was lost instead, they may be long out of date.
+		eventConfig.Wrap(writeOnlyIf(s.election.lock.HeldOrReleased))
 	}
 	if s.recorder, err = newEventRecorder(eventConfig, c.Name()); err != nil {
 		return nil, err

@@ -14,6 +14,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	coordinationv1client "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -61,8 +62,11 @@ func (b *fixture) newReplica(name, database string, adjust ...func(*portal.Optio
 	o := portal.Options{
 		Client: b.clientOver(r.transport), Namespace: b.namespace, Store: r.store, PublicOrigin: "https://media.example.org",
 		Resolve: map[string]string{"example": r.primary.address()}, RefreshInterval: 20 * time.Millisecond, RetryInterval: 20 * time.Millisecond,
-		Log:      slog.New(slog.NewTextHandler(r.log, nil)),
-		Election: &portal.Election{Identity: name, Lease: 15 * time.Second, Renew: 10 * time.Second, Retry: 100 * time.Millisecond},
+		Log: slog.New(slog.NewTextHandler(r.log, nil)),
+		Election: &portal.Election{
+			Leases:   coordinationv1client.NewForConfigOrDie(configOver(r.transport)),
+			Identity: name, Lease: 15 * time.Second, Renew: 10 * time.Second, Retry: 100 * time.Millisecond,
+		},
 	}
 	for _, f := range adjust {
 		f(&o)

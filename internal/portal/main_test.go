@@ -302,14 +302,18 @@ func (b *fixture) serve(adjust ...func(*portal.Options)) {
 // clientOver returns a client with the shipped Role's permissions that uses w.
 func (b *fixture) clientOver(w *testTransport) client.WithWatch {
 	b.t.Helper()
+	scheme, err := portal.Scheme()
+	b.must(err)
+	c, err := lenient.NewClient(configOver(w), client.Options{Scheme: scheme, Mapper: server.mapper})
+	b.must(err)
+	return c
+}
+
+func configOver(w *testTransport) *rest.Config {
 	config := rest.CopyConfig(server.limited)
 	config.QPS, config.Burst = 1000, 1000
 	config.Wrap(w.wrap)
-	scheme, err := portal.Scheme()
-	b.must(err)
-	c, err := lenient.NewClient(config, client.Options{Scheme: scheme, Mapper: server.mapper})
-	b.must(err)
-	return c
+	return config
 }
 
 // run calls Server.Run until the test ends or stop is called.

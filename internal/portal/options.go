@@ -136,8 +136,8 @@ func (o *Options) validate() error {
 	if o.UpdateInterval != 0 && o.UpdateInterval < minUpdateInterval {
 		return fmt.Errorf("portal: the update interval must be 0 or at least %s", minUpdateInterval)
 	}
-	if o.Election != nil && o.Election.Identity == "" {
-		return errors.New("portal: leader election requires an identity")
+	if o.Election != nil && (o.Election.Identity == "" || o.Election.Leases == nil) {
+		return errors.New("portal: leader election requires an identity and a client")
 	}
 	return nil
 }

@@ -21,6 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
+	coordinationv1client "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -179,8 +180,14 @@ func TestRole_NoAccessToSecretData(t *testing.T) {
 func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	t.Parallel()
 	app := newPrimary(t, `{"service":"example"}`)
-	b, _ := newLogsFixture(t, resolving(map[string]*primary{"example": app}), func(o *portal.Options) {
-		o.Election = &portal.Election{Identity: "one", Lease: time.Minute, Renew: 40 * time.Second, Retry: 100 * time.Millisecond}
+	var withLogs *portal.Options
+	b, _ := newLogsFixture(t, func(o *portal.Options) { withLogs = o })
+	b = b.replica(resolving(map[string]*primary{"example": app}), func(o *portal.Options) {
+		o.Pods = withLogs.Pods
+		o.Election = &portal.Election{
+			Leases:   coordinationv1client.NewForConfigOrDie(configOver(b.transport)),
+			Identity: "one", Lease: time.Minute, Renew: 40 * time.Second, Retry: 100 * time.Millisecond,
+		}
 	})
 	var mu sync.Mutex
 	used := map[string]bool{}

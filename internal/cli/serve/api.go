@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"golang.org/x/sync/errgroup"
+	coordinationv1client "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -88,6 +89,9 @@ cluster the server still starts, but chart addons are unavailable.`,
 				}
 				if elect {
 					o.Election = &portal.Election{Identity: replicaName()}
+					if o.Election.Leases, err = coordinationv1client.NewForConfig(portalConfig(config)); err != nil {
+						return err
+					}
 				}
 			}
 			stop := serveWhileMigrating(ctx, o.Log, listen, slowStartup)

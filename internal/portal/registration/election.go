@@ -3,22 +3,20 @@ package registration
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"sync"
+	"log/slog"
 	"time"
 
 	"github.com/go-logr/logr"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	coordinationv1client "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"k8s.io/client-go/tools/leaderelection"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/klog/v2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/fence"
 	"zaentrum.io/zae/internal/portal/cluster"
 )
 
@@ -27,6 +25,8 @@ const LeaseName = "zae-api"
 
 // Election configures leader election. All replicas serve requests, but only the leader registers addons.
 type Election struct {
+	// Leases is the client for the Lease.
+	Leases coordinationv1client.LeasesGetter
 	// Identity must be unique to this replica.
 	Identity string
 	// Lease, Renew and Retry are client-go's LeaseDuration, RenewDeadline and RetryPeriod. Defaults: 15s, 10s and 2s.
@@ -48,9 +48,13 @@ func (s *Service) Run(ctx context.Context, informer *cluster.Watch) error {
 		s.Metrics.Registering(true)
 		return newRegistrar(s, informer, func() bool { return true }).run(ctx)
 	}
-	lease := &leaseLock{svc: s, election: s.Election.withDefaults()}
+	election := s.Election.withDefaults()
+	lock := &fence.Lock{RenewDeadline: election.Renew, Now: s.Now, Interface: &loggingLock{log: s.Log, Interface: &resourcelock.LeaseLock{
+		LeaseMeta: metav1.ObjectMeta{Namespace: s.Cluster.Namespace, Name: LeaseName},
+		Client:    election.Leases, LockConfig: resourcelock.ResourceLockConfig{Identity: election.Identity},
+	}}}
 	for ctx.Err() == nil {
-		if err := s.runTerm(ctx, informer, lease); err != nil {
+		if err := s.runTerm(ctx, informer, election, lock); err != nil {
 			return err
 		}
 	}
@@ -58,10 +62,10 @@ func (s *Service) Run(ctx context.Context, informer *cluster.Watch) error {
 }
 
 // runTerm waits for leadership and registers addons until it is lost or ctx is done.
-func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, lease *leaseLock) error {
+func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election Election, lock *fence.Lock) error {
 	elected := make(chan context.Context, 1)
 	elector, err := leaderelection.NewLeaderElector(leaderelection.LeaderElectionConfig{
-		Name: LeaseName, Lock: lease, LeaseDuration: lease.election.Lease, RenewDeadline: lease.election.Renew, RetryPeriod: lease.election.Retry,
+		Name: LeaseName, Lock: lock, LeaseDuration: election.Lease, RenewDeadline: election.Renew, RetryPeriod: election.Retry,
 		// ReleaseOnCancel is not set, because it would release the lease before in-flight registrations have finished.
 		Callbacks: leaderelection.LeaderCallbacks{
 			OnStartedLeading: func(leading context.Context) { elected <- leading },
@@ -82,148 +86,77 @@ func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, lease *l
 	defer func() {
 		resign()
 		<-ended
-		lease.release(quiet)
+		release(quiet, lock)
 	}()
 	select {
 	case <-ctx.Done():
 		return nil
 	case leading := <-elected:
-		s.Log.Info("registering addons", "lease", LeaseName, "identity", lease.election.Identity)
+		s.Log.Info("registering addons", "lease", LeaseName, "identity", election.Identity)
 		s.Metrics.Registering(true)
 		defer func() {
 			s.Metrics.Registering(false)
-			s.Log.Info("stopped registering addons", "lease", LeaseName, "identity", lease.election.Identity)
+			s.Log.Info("stopped registering addons", "lease", LeaseName, "identity", election.Identity)
 		}()
 		both, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(leading, cancel)()
-		return newRegistrar(s, informer, lease.held).run(both)
+		return newRegistrar(s, informer, lock.Held).run(both)
 	}
-}
-
-// leaseLock implements resourcelock.Interface with the portal's own client.
-type leaseLock struct {
-	svc      *Service
-	election Election
-
-	mu      sync.Mutex
-	object  *coordinationv1.Lease
-	renewed time.Time // when the last renewal was sent; zero if the lease is not held
-	failing bool      // an error has been logged
-}
-
-// held reports whether the lease was renewed recently enough to be certain that this replica still holds it. It stops a
-// process that was paused past the deadline from writing alongside the new leader.
-func (l *leaseLock) held() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return !l.renewed.IsZero() && l.svc.Now().Sub(l.renewed) < l.election.Renew
-}
-
-func (l *leaseLock) Get(ctx context.Context) (*resourcelock.LeaderElectionRecord, []byte, error) {
-	object := &coordinationv1.Lease{}
-	if err := l.svc.Cluster.API.Get(ctx, client.ObjectKey{Namespace: l.svc.Cluster.Namespace, Name: LeaseName}, object); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil, nil, err // the elector creates it
-		}
-		return nil, nil, l.handleError(err)
-	}
-	l.observe(object)
-	record := resourcelock.LeaseSpecToLeaderElectionRecord(&object.Spec)
-	raw, err := json.Marshal(record)
-	return record, raw, err
-}
-
-func (l *leaseLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
-	sent := l.svc.Now()
-	object := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: l.svc.Cluster.Namespace, Name: LeaseName}, Spec: resourcelock.LeaderElectionRecordToLeaseSpec(&record),
-	}
-	if err := l.svc.Cluster.API.Create(ctx, object, cluster.FieldManager); err != nil {
-		return l.handleError(err)
-	}
-	l.observe(object)
-	l.renew(record, sent)
-	return nil
-}
-
-func (l *leaseLock) Update(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
-	sent := l.svc.Now()
-	l.mu.Lock()
-	object := l.object
-	l.mu.Unlock()
-	if object == nil {
-		return errors.New("the lease must be read before it is updated")
-	}
-	object = object.DeepCopy()
-	object.Spec = resourcelock.LeaderElectionRecordToLeaseSpec(&record)
-	// The resourceVersion ensures that only one of two racing candidates wins.
-	if err := l.svc.Cluster.API.Update(ctx, object, cluster.FieldManager); err != nil {
-		return l.handleError(err)
-	}
-	l.observe(object)
-	l.renew(record, sent)
-	return nil
 }
 
 // release gives up the lease so that another replica can take over at once. It rereads the lease, because a write that
 // is in flight or whose response was lost may have acquired it.
-func (l *leaseLock) release(ctx context.Context) {
-	l.mu.Lock()
-	l.renewed = time.Time{}
-	l.mu.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, l.election.Renew)
+func release(ctx context.Context, lock *fence.Lock) {
+	ctx, cancel := context.WithTimeout(ctx, lock.RenewDeadline)
 	defer cancel()
 	for {
-		record, _, err := l.Get(ctx)
-		if err != nil || record.HolderIdentity != l.election.Identity {
+		record, _, err := lock.Get(ctx)
+		if err != nil || record.HolderIdentity != lock.Identity() {
 			return // it will expire, or is not ours
 		}
-		now := metav1.NewTime(l.svc.Now())
-		err = l.Update(ctx, resourcelock.LeaderElectionRecord{
+		now := metav1.NewTime(lock.Now())
+		err = lock.Update(ctx, resourcelock.LeaderElectionRecord{
 			LeaderTransitions: record.LeaderTransitions, LeaseDurationSeconds: 1, RenewTime: now, AcquireTime: now,
 		})
-		if fault.CodeOf(err) != fault.Conflict {
+		if !apierrors.IsConflict(err) {
 			return // released, or it will expire
 		}
 	}
 }
 
-func (l *leaseLock) observe(object *coordinationv1.Lease) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.object = object
-	if l.failing {
-		l.failing = false
-		l.svc.Log.Info("lease access restored", "lease", LeaseName)
-	}
+// loggingLock logs the first error of an outage, and its end. Like client-go's lock, it is not safe for concurrent use.
+type loggingLock struct {
+	resourcelock.Interface
+	log     *slog.Logger
+	failing bool
 }
 
-func (l *leaseLock) renew(record resourcelock.LeaderElectionRecord, sent time.Time) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.renewed = sent; record.HolderIdentity != l.election.Identity {
-		l.renewed = time.Time{}
+func (l *loggingLock) Get(ctx context.Context) (*resourcelock.LeaderElectionRecord, []byte, error) {
+	record, raw, err := l.Interface.Get(ctx)
+	if apierrors.IsNotFound(err) {
+		return nil, nil, err // the elector creates it
 	}
+	return record, raw, l.observe(err)
 }
 
-// handleError logs the first error of an outage. Losing a race for the lease is not logged.
-func (l *leaseLock) handleError(err error) error {
-	failure := cluster.Fault(err, "acquire Lease "+LeaseName)
-	if fault.CodeOf(failure) == fault.Conflict || errors.Is(err, context.Canceled) {
-		return failure
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if !l.failing {
-		l.failing = true
-		l.svc.Log.Warn("cannot read or update the lease; addons may not be registered", "lease", LeaseName, "reason", failure.Error())
-	}
-	return failure
+func (l *loggingLock) Create(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	return l.observe(l.Interface.Create(ctx, record))
 }
 
-func (l *leaseLock) RecordEvent(string) {}
+func (l *loggingLock) Update(ctx context.Context, record resourcelock.LeaderElectionRecord) error {
+	return l.observe(l.Interface.Update(ctx, record))
+}
 
-func (l *leaseLock) Identity() string { return l.election.Identity }
-
-func (l *leaseLock) Describe() string { return l.svc.Cluster.Namespace + "/" + LeaseName }
+func (l *loggingLock) observe(err error) error {
+	lostRace := apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err)
+	if failing := err != nil; failing != l.failing && !lostRace && !errors.Is(err, context.Canceled) {
+		if l.failing = failing; failing {
+			reason := cluster.Fault(err, "acquire Lease "+LeaseName)
+			l.log.Warn("cannot read or update the lease; addons may not be registered", "lease", LeaseName, "reason", reason.Error())
+		} else {
+			l.log.Info("lease access restored", "lease", LeaseName)
+		}
+	}
+	return err
+}
