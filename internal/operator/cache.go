@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/async"
 )
 
 // Cache is a manager cache that does not block startup when RBAC keeps an informer from syncing, so that reconcilers
@@ -97,5 +98,5 @@ type nonBlockingRegistration struct {
 }
 
 func (r *nonBlockingRegistration) HasSynced() bool {
-	return isClosed(r.rbac.cacheDenied) || r.ResourceEventHandlerRegistration.HasSynced()
+	return async.IsClosed(r.rbac.cacheDenied) || r.ResourceEventHandlerRegistration.HasSynced()
 }

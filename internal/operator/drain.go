@@ -6,6 +6,8 @@ import (
 	"io"
 	"net/http"
 	"time"
+
+	"zaentrum.io/zae/internal/async"
 )
 
 // drainTimeout is how long shutdown waits for in-flight writes. It is well below the default pod grace period.
@@ -22,30 +24,25 @@ func drainWrites(within time.Duration) func(http.RoundTripper) http.RoundTripper
 				return next.RoundTrip(r)
 			}
 			ctx, cancel := context.WithCancel(context.WithoutCancel(parent))
-			go func() {
-				defer cancel()
-				select {
-				case <-ctx.Done():
-				case <-parent.Done():
-					if errors.Is(parent.Err(), context.Canceled) {
-						timer := time.NewTimer(within)
-						defer timer.Stop()
-						select {
-						case <-ctx.Done():
-						case <-timer.C:
-						}
-					}
+			stop := context.AfterFunc(parent, func() {
+				if errors.Is(parent.Err(), context.Canceled) {
+					async.Sleep(ctx, within)
 				}
-			}()
+				cancel()
+			})
+			done := func() {
+				stop()
+				cancel()
+			}
 			resp, err := next.RoundTrip(r.WithContext(ctx))
 			if err != nil {
-				cancel()
+				done()
 				if cause := parent.Err(); cause != nil {
 					err = cause // the error that the caller would otherwise have seen
 				}
 				return nil, err
 			}
-			resp.Body = &cancelOnClose{resp.Body, cancel}
+			resp.Body = &cancelOnClose{resp.Body, done}
 			return resp, nil
 		})
 	}

@@ -19,6 +19,7 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/async"
 )
 
 // RBAC tracks the permissions that a shard is missing, so that they are reported instead of silently retried. It
@@ -84,9 +85,7 @@ func (x *RBAC) run(ctx context.Context, c accessReviewer) {
 			}
 			continue
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
+		if async.Sleep(ctx, pause) {
 			x.review(ctx, c, missing)
 		}
 	}
@@ -133,10 +132,7 @@ func (x *RBAC) missingPermissions() []Permission {
 func (x *RBAC) recordDenial(right apply.Permission) {
 	right, n := x.lookup(right)
 	x.record(right, n, true)
-	select {
-	case x.wake <- struct{}{}:
-	default:
-	}
+	async.Signal(x.wake)
 }
 
 // Explain returns a user-facing message for a denied permission.
@@ -170,7 +166,7 @@ func (x *RBAC) record(right apply.Permission, n Permission, missing bool) {
 	case was:
 		delete(x.missing, right)
 	}
-	if missing && n.Cache && !isClosed(x.cacheDenied) {
+	if missing && n.Cache && !async.IsClosed(x.cacheDenied) {
 		close(x.cacheDenied)
 	}
 	switch {

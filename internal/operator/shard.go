@@ -18,6 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
+
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/lenient"
 )
 
@@ -115,16 +117,7 @@ func (s *Shard) newCache(cluster *rest.Config, o cache.Options) (cache.Cache, er
 func (s *Shard) Events() events.EventRecorder { return s.recorder }
 
 // IsLeader reports whether this replica has been elected.
-func (s *Shard) IsLeader() bool { return isClosed(s.Manager.Elected()) }
-
-func isClosed(c <-chan struct{}) bool {
-	select {
-	case <-c:
-		return true
-	default:
-		return false
-	}
-}
+func (s *Shard) IsLeader() bool { return async.IsClosed(s.Manager.Elected()) }
 
 func (s *Shard) run(ctx context.Context, c Controller) error {
 	ctx, stop := context.WithCancel(ctx)

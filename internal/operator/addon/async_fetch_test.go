@@ -50,7 +50,7 @@ func TestAsyncFetcher_ContinuesInBackground(t *testing.T) {
 			defer mu.Unlock()
 			return at
 		}, unwatched)
-		defer f.drain()
+		defer f.Wait()
 		defer cancel()
 		src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1"}
 		_, err := f.Fetch(t.Context(), src)
@@ -69,17 +69,25 @@ func TestAsyncFetcher_ContinuesInBackground(t *testing.T) {
 		if a, err := f.Fetch(t.Context(), src); err != nil || a.Digest != "x" || g.requested != 1 {
 			t.Errorf("%v, %v, asked %d times", a, err, g.requested)
 		}
-		if len(f.pending) != 0 {
-			t.Errorf("%d consumed results are still pending", len(f.pending))
+		// That result is consumed, so this starts a fetch whose result stays unclaimed.
+		g.gate = make(chan struct{})
+		if _, err := f.Fetch(t.Context(), src); !errors.As(err, &waiting) {
+			t.Errorf("got %v after the result was consumed, want a new pending fetch", err)
 		}
-		// An unclaimed result expires.
-		<-f.join(t.Context(), fetchKey{src: src}).done
+		close(g.gate)
+		synctest.Wait()
 		mu.Lock()
 		at = at.Add(2 * time.Minute)
 		mu.Unlock()
-		<-f.join(t.Context(), fetchKey{src: v1alpha1.ChartSource{Ref: "oci://registry.example.org/other", Version: "1"}}).done
-		if _, kept := f.pending[fetchKey{src: src}]; kept || len(f.pending) != 1 {
-			t.Errorf("%d are kept", len(f.pending))
+		// Any fetch drops it, which shows once the clock is set back.
+		if _, err := f.Fetch(t.Context(), v1alpha1.ChartSource{Ref: "oci://registry.example.org/other", Version: "1"}); err != nil {
+			t.Fatal(err)
+		}
+		mu.Lock()
+		at = time.Unix(0, 0)
+		mu.Unlock()
+		if _, err := f.Fetch(t.Context(), src); err != nil || g.requested != 4 {
+			t.Errorf("got %v and %d requests, want the expired result to be fetched again in a fourth", err, g.requested)
 		}
 	})
 }
@@ -98,7 +106,7 @@ func (b brokenFetcher) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*
 func TestAsyncFetcher_RecoversPanic(t *testing.T) {
 	t.Parallel()
 	f := newAsyncFetcher(t.Context(), brokenFetcher{}, time.Minute, time.Now, unwatched)
-	defer f.drain()
+	defer f.Wait()
 	src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1"}
 	_, err := f.Fetch(t.Context(), src)
 	p, ok := errors.AsType[*fault.Panic](err)

@@ -5,12 +5,21 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/manifest"
 )
+
+// listCached lists the objects of one kind that have an addon's label.
+func listCached(ctx context.Context, c client.Reader, addon types.NamespacedName, gvk schema.GroupVersionKind, opts ...client.ListOption) ([]unstructured.Unstructured, error) {
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+	err := c.List(ctx, list, append(opts, client.InNamespace(addon.Namespace), client.MatchingFields{indexAddon: addon.Name})...)
+	return list.Items, err
+}
 
 // cachedObjects lists the objects of the given kinds that have an addon's label, regardless of owner. They must not be
 // modified.
@@ -20,13 +29,11 @@ func cachedObjects(ctx context.Context, c client.Reader, addon types.NamespacedN
 		if !slices.Contains(kindNames, gvk.Kind) {
 			continue
 		}
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-		err := c.List(ctx, list, client.InNamespace(addon.Namespace), client.MatchingFields{indexAddon: addon.Name}, client.UnsafeDisableDeepCopy)
+		items, err := listCached(ctx, c, addon, gvk, client.UnsafeDisableDeepCopy)
 		if err != nil {
 			return nil, err
 		}
-		for _, item := range list.Items {
+		for _, item := range items {
 			objects = append(objects, manifest.Object{Tree: apply.Unpack(item.Object)})
 		}
 	}

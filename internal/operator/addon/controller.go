@@ -169,7 +169,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	}
 	wait = func() {
 		waitPreviews()
-		fetcher.drain()
+		fetcher.Wait()
 		pods.running.Wait()
 	}
 	return wait, errors.Join(

@@ -15,6 +15,7 @@ import (
 	marks "zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator"
 )
 
 // An addon's data has no owner reference, so no kind of garbage collection deletes it. Only pruning and deleteData do.
@@ -52,7 +53,7 @@ func (r *reconciler) removeDataOwnerReferences(ctx context.Context, a *v1alpha1.
 
 // markData sets the owner annotation of a data object and removes the addon's owner reference.
 func (r *reconciler) markData(ctx context.Context, a *v1alpha1.ZaentrumAddon, m *metav1.PartialObjectMetadata, mark string) error {
-	id, before := idOf(m), optimisticPatch(m)
+	id, before := idOf(m), operator.OptimisticPatch(m)
 	m.OwnerReferences = withoutOwner(m.OwnerReferences, a)
 	marks.MarkData(m, mark)
 	if err := r.client.Patch(ctx, m, before); client.IgnoreNotFound(err) != nil {

@@ -16,6 +16,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator"
 )
 
 // finalizerHandlesValues reports whether a finalizer, instead of garbage collection, deletes the addon's values Secrets.
@@ -36,8 +37,8 @@ func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	hasData = hasData || controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData)
 	active := !r.cachedNamespaceTerminating(a.Namespace)
 	patched := a.DeepCopy()
-	setFinalizer(patched, v1alpha1.FinalizerData, active && hasData)
-	setFinalizer(patched, v1alpha1.FinalizerValues, active && a.KeepsValues())
+	operator.SetFinalizer(patched, v1alpha1.FinalizerData, active && hasData)
+	operator.SetFinalizer(patched, v1alpha1.FinalizerValues, active && a.KeepsValues())
 	if slices.Equal(patched.Finalizers, a.Finalizers) {
 		return false, nil
 	}
@@ -51,7 +52,7 @@ func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAdd
 			return false, err
 		}
 	}
-	if err := r.client.Patch(ctx, patched, optimisticPatch(a)); err != nil {
+	if err := r.client.Patch(ctx, patched, operator.OptimisticPatch(a)); err != nil {
 		return false, fmt.Errorf("finalizer: %w", err)
 	}
 	a.ObjectMeta = patched.ObjectMeta
@@ -59,19 +60,11 @@ func (r *reconciler) syncFinalizers(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	return true, nil
 }
 
-func setFinalizer(a *v1alpha1.ZaentrumAddon, name string, present bool) {
-	if present {
-		controllerutil.AddFinalizer(a, name)
-	} else {
-		controllerutil.RemoveFinalizer(a, name)
-	}
-}
-
 // finalize keeps or deletes a deleted addon's data and values Secrets, and removes the finalizers.
 func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
 	released := a.DeepCopy()
-	setFinalizer(released, v1alpha1.FinalizerData, false)
-	setFinalizer(released, v1alpha1.FinalizerValues, false)
+	operator.SetFinalizer(released, v1alpha1.FinalizerData, false)
+	operator.SetFinalizer(released, v1alpha1.FinalizerValues, false)
 	if len(released.Finalizers) == len(a.Finalizers) {
 		return nil
 	}
@@ -84,7 +77,7 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 			return err
 		}
 	}
-	if err := r.client.Patch(ctx, released, optimisticPatch(a)); err != nil && !isStale(err) {
+	if err := r.client.Patch(ctx, released, operator.OptimisticPatch(a)); err != nil && !isStale(err) {
 		return fmt.Errorf("finalizer: %w", err)
 	}
 	return nil
@@ -145,7 +138,7 @@ func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.Zaentr
 		if done || !isValuesSecret(s, a.Name) || !references(a, s.Name) {
 			continue
 		}
-		before := optimisticPatch(s)
+		before := operator.OptimisticPatch(s)
 		s.OwnerReferences = withoutOwner(s.OwnerReferences, a)
 		if keep {
 			metav1.SetMetaDataLabel(&s.ObjectMeta, v1alpha1.LabelKeep, "true")

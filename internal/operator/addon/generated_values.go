@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -153,7 +154,7 @@ func storeError(name string, err error) error {
 }
 
 func (r *reconciler) extendGenerated(ctx context.Context, s *unstructured.Unstructured, data map[string][]byte) error {
-	before := optimisticPatch(s)
+	before := operator.OptimisticPatch(s)
 	s = s.DeepCopy()
 	for k, v := range data {
 		if err := unstructured.SetNestedField(s.Object, base64.StdEncoding.EncodeToString(v), "data", k); err != nil {

@@ -3,6 +3,7 @@ package addon
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -24,21 +25,10 @@ func metadata(gvk schema.GroupVersionKind) *metav1.PartialObjectMetadata {
 	return m
 }
 
-// optimisticPatch returns a merge patch from o's current state that conflicts if o has changed on the server.
-func optimisticPatch(o client.Object) client.Patch {
-	return client.MergeFromWithOptions(o.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
-}
-
 // metadataOf copies an object's metadata, so that it can be patched without transferring its data.
 func metadataOf(o *unstructured.Unstructured) *metav1.PartialObjectMetadata {
-	m := metadata(o.GroupVersionKind())
-	m.SetNamespace(o.GetNamespace())
-	m.SetName(o.GetName())
-	m.SetUID(o.GetUID())
-	m.SetResourceVersion(o.GetResourceVersion())
-	m.SetLabels(o.GetLabels())
-	m.SetAnnotations(o.GetAnnotations())
-	m.SetOwnerReferences(o.GetOwnerReferences())
+	m := meta.AsPartialObjectMetadata(o)
+	m.SetGroupVersionKind(o.GroupVersionKind())
 	return m
 }
 

@@ -36,14 +36,12 @@ type valuesObjectID struct {
 func (r *reconciler) valuesObjects(ctx context.Context, a *v1alpha1.ZaentrumAddon) (valuesObjects, error) {
 	all := valuesObjects{}
 	for _, kind := range []v1alpha1.ValuesSourceKind{v1alpha1.ValuesFromSecret, v1alpha1.ValuesFromConfigMap} {
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(string(kind) + "List"))
-		err := r.client.List(ctx, list, client.InNamespace(a.Namespace), client.MatchingFields{indexAddon: a.Name}, client.UnsafeDisableDeepCopy)
+		items, err := listCached(ctx, r.client, client.ObjectKeyFromObject(a), corev1.SchemeGroupVersion.WithKind(string(kind)), client.UnsafeDisableDeepCopy)
 		if err != nil {
 			return nil, err
 		}
-		for i := range list.Items {
-			if u := &list.Items[i]; strings.HasPrefix(u.GetName(), v1alpha1.ValuesObjectPrefix(a.Name)) {
+		for i := range items {
+			if u := &items[i]; strings.HasPrefix(u.GetName(), v1alpha1.ValuesObjectPrefix(a.Name)) {
 				all[valuesObjectID{kind, u.GetName()}] = u
 			}
 		}

@@ -101,7 +101,7 @@ func (c *secretCollector) orphan(ctx context.Context, req ctrl.Request, s *unstr
 		return nil
 	}
 	meta := metadataOf(s)
-	before := optimisticPatch(meta)
+	before := operator.OptimisticPatch(meta)
 	meta.SetOwnerReferences(others)
 	return ignoreStale(c.client.Patch(ctx, meta, before))
 }
@@ -180,7 +180,7 @@ func (c *secretCollector) trackUnreferenced(key types.NamespacedName, a *v1alpha
 // annotate sets the unreferenced-since annotation, or removes it if since is zero.
 func (c *secretCollector) annotate(ctx context.Context, s *unstructured.Unstructured, since time.Time) error {
 	m := metadataOf(s)
-	patch := optimisticPatch(m)
+	patch := operator.OptimisticPatch(m)
 	if since.IsZero() {
 		delete(m.Annotations, v1alpha1.AnnotationUnreferencedSince)
 	} else {

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator"
 )
 
 // stopManager is the field manager that scales a stopped addon.
@@ -108,7 +109,7 @@ func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, reques
 		if secret.Annotations[v1alpha1.AnnotationStopped] == request {
 			continue
 		}
-		before := optimisticPatch(secret)
+		before := operator.OptimisticPatch(secret)
 		secret.Annotations[v1alpha1.AnnotationStopped] = request
 		if err := r.client.Patch(ctx, secret, before); ignoreStale(err) != nil {
 			return nil, fmt.Errorf("acknowledge the stop on Secret %s: %w", secret.Name, err)
@@ -156,7 +157,7 @@ func (r *reconciler) editDeployments(ctx context.Context, a *v1alpha1.ZaentrumAd
 	}
 	for i := range list.Items {
 		d := &list.Items[i]
-		before := optimisticPatch(d)
+		before := operator.OptimisticPatch(d)
 		if !metav1.IsControlledBy(d, a) || !edit(d) {
 			continue
 		}

@@ -20,6 +20,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -210,7 +211,7 @@ func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumA
 			continue
 		}
 		meta := metadataOf(s)
-		before := optimisticPatch(meta)
+		before := operator.OptimisticPatch(meta)
 		if finalizerHandlesValues(a) {
 			meta.SetOwnerReferences(withoutOwner(meta.GetOwnerReferences(), a))
 		} else {
@@ -232,13 +233,8 @@ func isKept(o client.Object) bool { return o.GetLabels()[v1alpha1.LabelKeep] == 
 
 // valuesSecrets lists an addon's cached values Secrets, including generated and unreferenced ones.
 func valuesSecrets(ctx context.Context, c client.Reader, addon types.NamespacedName, opts ...client.ListOption) ([]unstructured.Unstructured, error) {
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("SecretList"))
-	opts = append(opts, client.InNamespace(addon.Namespace), client.MatchingFields{indexAddon: addon.Name})
-	if err := c.List(ctx, list, opts...); err != nil {
-		return nil, err
-	}
-	return slices.DeleteFunc(list.Items, func(u unstructured.Unstructured) bool { return !isValuesSecret(&u, addon.Name) }), nil
+	secrets, err := listCached(ctx, c, addon, secretKind, opts...)
+	return slices.DeleteFunc(secrets, func(u unstructured.Unstructured) bool { return !isValuesSecret(&u, addon.Name) }), err
 }
 
 // isValuesSecret distinguishes values Secrets from rendered ones, which cannot use the reserved prefix.

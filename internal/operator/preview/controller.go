@@ -145,5 +145,5 @@ func (r *reconciler) patchStatus(ctx context.Context, p *v1alpha1.ZaentrumAddonP
 	patched := p.DeepCopy()
 	patched.Status = status
 	patched.Status.ObservedGeneration = p.Generation
-	return r.live.Status().Patch(ctx, patched, client.MergeFromWithOptions(p, client.MergeFromWithOptimisticLock{}))
+	return r.live.Status().Patch(ctx, patched, operator.OptimisticPatch(p))
 }

@@ -76,9 +76,7 @@ func backupSpec(cluster string) tree {
 
 // newDependent builds an object that is garbage-collected with its owner.
 func newDependent(owner *unstructured.Unstructured, kind, name string, spec tree) *unstructured.Unstructured {
-	u := &unstructured.Unstructured{Object: tree{"spec": spec}}
-	u.SetGroupVersionKind(serviceplan.UpstreamResources[kind].GroupVersion().WithKind(kind))
-	u.SetName(name)
+	u := newUpstream(kind, name, spec)
 	u.SetOwnerReferences([]metav1.OwnerReference{{
 		APIVersion: owner.GetAPIVersion(), Kind: owner.GetKind(), Name: owner.GetName(), UID: owner.GetUID(), Controller: new(true),
 	}})

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/connection"
 )
 
@@ -108,10 +109,8 @@ func (m *monitor) run(ctx context.Context, k key, state *check, c connection.Con
 		} else {
 			retry = firstCheckRetry
 		}
-		select {
-		case <-ctx.Done():
+		if !async.Sleep(ctx, delay) {
 			return
-		case <-time.After(delay):
 		}
 	}
 }
@@ -122,13 +121,9 @@ func (m *monitor) ping(ctx context.Context, c connection.Connection, routed time
 		m.slots <- struct{}{}
 		err := m.dial.Ping(ctx, c)
 		<-m.slots
-		if !c.IsInCluster() || !connection.IsRefused(err) || time.Now().After(routed) {
+		unrouted := c.IsInCluster() && connection.IsRefused(err) && !time.Now().After(routed)
+		if !unrouted || !async.Sleep(ctx, routeRetry) {
 			return err
-		}
-		select {
-		case <-ctx.Done():
-			return err
-		case <-time.After(routeRetry):
 		}
 	}
 }

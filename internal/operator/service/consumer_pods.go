@@ -15,9 +15,8 @@ import (
 // activePods lists the pods that can still have a connection. That includes terminating pods, which a Deployment's
 // status does not count.
 func (p *pass) activePods(ctx context.Context, labels client.MatchingLabels) ([]corev1.Pod, error) {
-	var list corev1.PodList
-	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), labels)
-	return slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool {
+	pods, err := p.listPods(ctx, map[string]string(labels))
+	return slices.DeleteFunc(pods, func(pod corev1.Pod) bool {
 		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 	}), err
 }

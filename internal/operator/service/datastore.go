@@ -74,14 +74,9 @@ func secretValue(ctx context.Context, r reader, name, key string) (string, error
 
 // condition returns the status of a condition, or "", and whether it refers to an earlier generation.
 func (d *datastore) condition(name string) (status string, outdated bool) {
-	conditions, _ := d.field("status.conditions").([]any)
-	for _, c := range conditions {
-		if c, _ := c.(tree); c["type"] == name {
-			observed, ok := c["observedGeneration"].(int64)
-			return stringAt(c, "status"), ok && observed != d.object.GetGeneration()
-		}
-	}
-	return "", false
+	c := upstreamCondition(d.object, name)
+	observed, ok := c["observedGeneration"].(int64)
+	return stringAt(c, "status"), ok && observed != d.object.GetGeneration()
 }
 
 // checkReady returns an error unless the Ready condition is true and current. It omits the condition's message, in

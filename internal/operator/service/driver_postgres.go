@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
+// labelCluster is set on the pods of a CloudNativePG cluster and on the Services of its poolers.
 const labelCluster = "cnpg.io/cluster"
 
 var postgresDriver = driver{

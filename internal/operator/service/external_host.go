@@ -32,9 +32,6 @@ func (p *pass) checkExternalHosts(ctx context.Context, next connection.Connectio
 // serviceSuffixes are what the operators append to a datastore's name to name its Services.
 var serviceSuffixes = []string{"", "-rw", "-ro", "-r", "-any", "-master", "-replica", "-headless", "-additional", "-clickhouse-headless"}
 
-// cnpgClusterLabel is set on the pods of a CloudNativePG cluster and on the Services of its poolers.
-const cnpgClusterLabel = "cnpg.io/cluster"
-
 // servesHost reports whether host is a name or address of a Service that leads to a datastore.
 func servesHost(datastore, namespace, host string, all []corev1.Service) bool {
 	var names []string
@@ -42,7 +39,7 @@ func servesHost(datastore, namespace, host string, all []corev1.Service) bool {
 		names = append(names, datastore+suffix)
 	}
 	for _, s := range all {
-		if slices.Contains(names, s.Name) || s.Labels[cnpgClusterLabel] == datastore || s.Spec.Selector[cnpgClusterLabel] == datastore ||
+		if slices.Contains(names, s.Name) || s.Labels[labelCluster] == datastore || s.Spec.Selector[labelCluster] == datastore ||
 			resolvesTo(s.Spec.ExternalName, namespace, names) {
 			if hasAddress(&s, host) {
 				return true

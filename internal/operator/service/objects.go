@@ -154,11 +154,16 @@ func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, cha
 	return nil
 }
 
-// newResource builds an upstream resource.
+func newUpstream(kind, name string, spec tree) *unstructured.Unstructured {
+	u := &unstructured.Unstructured{Object: tree{"spec": spec}}
+	u.SetGroupVersionKind(serviceplan.UpstreamResources[kind].GroupVersion().WithKind(kind))
+	u.SetName(name)
+	return u
+}
+
+// newResource builds an upstream resource of the service.
 func (p *pass) newResource(o services.ObjectReference, in input) *unstructured.Unstructured {
-	u := &unstructured.Unstructured{Object: tree{"spec": p.driver.spec(in, o.Kind)}}
-	u.SetGroupVersionKind(serviceplan.UpstreamResources[o.Kind].GroupVersion().WithKind(o.Kind))
-	u.SetName(o.Name)
+	u := newUpstream(o.Kind, o.Name, p.driver.spec(in, o.Kind))
 	p.mark(u)
 	return u
 }

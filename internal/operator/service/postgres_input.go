@@ -77,9 +77,7 @@ func appliedImage(cluster *unstructured.Unstructured) bool {
 
 // defaultPostgresImage asks CloudNativePG for its default image, which an admin may have pointed to a mirror.
 func (p *pass) defaultPostgresImage(ctx context.Context, name string) (string, error) {
-	u := &unstructured.Unstructured{Object: tree{"spec": tree{"instances": int64(1), "storage": tree{"size": serviceplan.DefaultStorage}}}}
-	u.SetGroupVersionKind(serviceplan.UpstreamResources[serviceplan.KindCluster].GroupVersion().WithKind(serviceplan.KindCluster))
-	u.SetName(name)
+	u := newUpstream(serviceplan.KindCluster, name, tree{"instances": int64(1), "storage": tree{"size": serviceplan.DefaultStorage}})
 	u, err := p.resource(serviceplan.KindCluster).Create(ctx, u, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	if err != nil {
 		return "", fmt.Errorf("dry-run Cluster/%s: %w", name, err)

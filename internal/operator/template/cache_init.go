@@ -5,6 +5,8 @@ import (
 	"io"
 	"net/http"
 	"time"
+
+	"zaentrum.io/zae/internal/async"
 )
 
 // cacheInitRetries retries a request sooner than the API server asks while its watch cache for a kind initializes. That
@@ -32,10 +34,8 @@ func (t cacheInitRetries) RoundTrip(r *http.Request) (*http.Response, error) {
 			response.Body = io.NopCloser(bytes.NewReader(body))
 			return response, nil
 		}
-		select {
-		case <-r.Context().Done():
+		if !async.Sleep(r.Context(), delay) {
 			return nil, r.Context().Err()
-		case <-time.After(delay):
 		}
 	}
 }

@@ -2,12 +2,11 @@ package template
 
 import (
 	"context"
-	"maps"
-	"sync"
+	"errors"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -19,48 +18,20 @@ const (
 
 // sharedCharts lets all instances share one pull, and keeps a slow registry from blocking unrelated instances.
 type sharedCharts struct {
-	base    context.Context
+	operator.Fetches[[4]string]
 	fetcher template.Charts
-	running sync.WaitGroup
-
-	mu    sync.Mutex
-	pulls map[[4]string]*pull
 }
 
-type pull struct {
-	started time.Time
-	done    chan struct{} // closed once the fields below are set
-	archive *chart.Archive
-	err     error
-	expires time.Time
+func newSharedCharts(ctx context.Context, fetcher template.Charts) *sharedCharts {
+	return &sharedCharts{operator.Fetches[[4]string]{Context: ctx, MaxWait: pullWait, TTL: pullTTL, FailureTTL: failedPullTTL, Now: time.Now}, fetcher}
 }
 
 func (c *sharedCharts) FetchFromRepository(ctx context.Context, repository, name, version, digest string) (*chart.Archive, error) {
-	key := [4]string{repository, name, version, digest}
-	c.mu.Lock()
-	maps.DeleteFunc(c.pulls, func(_ [4]string, p *pull) bool { return async.IsClosed(p.done) && time.Now().After(p.expires) })
-	p := c.pulls[key]
-	if p == nil {
-		p = &pull{started: time.Now(), done: make(chan struct{})}
-		c.pulls[key] = p
-		c.running.Go(func() {
-			defer close(p.done)
-			ttl := pullTTL
-			if p.archive, p.err = c.fetcher.FetchFromRepository(c.base, repository, name, version, digest); p.err != nil {
-				ttl = failedPullTTL
-			}
-			p.expires = time.Now().Add(ttl)
-		})
-	}
-	c.mu.Unlock()
-
-	select {
-	case <-p.done:
-	case <-ctx.Done():
-	case <-time.After(time.Until(p.started.Add(pullWait))):
-	}
-	if !async.IsClosed(p.done) {
+	archive, err := c.Do(ctx, [4]string{repository, name, version, digest}, name, func(ctx context.Context) (*chart.Archive, error) {
+		return c.fetcher.FetchFromRepository(ctx, repository, name, version, digest)
+	})
+	if errors.Is(err, operator.ErrFetchPending) {
 		return nil, waitingError("waiting for the registry of chart " + name)
 	}
-	return p.archive, p.err
+	return archive, err
 }

@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/operator"
 )
 
 // maxCheckpointNamespaces keeps the checkpoint below the size limit for annotations. Only the status lists any further
@@ -39,7 +40,7 @@ func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
 	updated := p.instance.DeepCopy()
 	metav1.SetMetaDataAnnotation(&updated.ObjectMeta, v1alpha1.AnnotationCheckpoint, string(text))
 	controllerutil.AddFinalizer(updated, finalizerTeardown)
-	if err := p.client.Patch(ctx, updated, lockedPatch(p.instance)); err != nil {
+	if err := p.client.Patch(ctx, updated, operator.OptimisticPatch(p.instance)); err != nil {
 		return patchError(err, "the checkpoint")
 	}
 	p.instance, p.state.lastWrite = updated, lastwrite.Of(updated)

@@ -104,7 +104,7 @@ func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait 
 	if r.watches, err = newWatches(ctx, mgr); err != nil {
 		return nil, err
 	}
-	r.charts = &sharedCharts{base: ctx, fetcher: c.Renderer.Charts, pulls: map[[4]string]*pull{}}
+	r.charts = newSharedCharts(ctx, c.Renderer.Charts)
 	r.Renderer.Charts = r.charts
 	if c.Webhook != nil {
 		if r.webhook, err = newWebhookServer(r); err != nil {
@@ -114,7 +114,7 @@ func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait 
 	c.Telemetry.Watch(r.phases, r.watches.count)
 	return func() {
 		r.watches.running.Wait()
-		r.charts.running.Wait()
+		r.charts.Wait()
 	}, r.register(mgr)
 }
 

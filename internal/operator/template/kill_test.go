@@ -23,6 +23,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
@@ -151,7 +152,7 @@ func TestKills_LeaveNothingLostOrStuck(t *testing.T) {
 			if converged() {
 				change()
 			}
-			return isClosed(exited)
+			return async.IsClosed(exited)
 		})
 		f.equal(cmd.ProcessState, "signal: killed")
 		checkSecrets()

@@ -8,10 +8,10 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -113,19 +113,11 @@ func (r *reconciler) protectTemplate(ctx context.Context, req ctrl.Request) (ctr
 }
 
 func (r *reconciler) setFinalizer(ctx context.Context, o client.Object, name string, present bool) error {
-	if controllerutil.ContainsFinalizer(o, name) == present {
+	patch := operator.OptimisticPatch(o)
+	if !operator.SetFinalizer(o, name, present) {
 		return nil
-	}
-	patch := lockedPatch(o)
-	if present {
-		controllerutil.AddFinalizer(o, name)
-	} else {
-		controllerutil.RemoveFinalizer(o, name)
 	}
 	return patchError(r.client.Patch(ctx, o, patch), "the finalizers")
 }
 
-// lockedPatch returns a merge patch from the current state of o, with a resourceVersion precondition.
-func lockedPatch(o client.Object) client.Patch {
-	return client.MergeFromWithOptions(o.DeepCopyObject().(client.Object), client.MergeFromWithOptimisticLock{})
-}
+var lockedPatch = operator.OptimisticPatch

@@ -22,6 +22,7 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -113,7 +114,7 @@ func (w *webhookServer) refresh(ctx context.Context, sub *subscriber, leader boo
 		return err
 	}
 	if rotated != nil { // the Secret's watch event triggers loading the new certificate
-		patch := lockedPatch(&secret)
+		patch := operator.OptimisticPatch(&secret)
 		secret.Data = rotated
 		if err := w.client.Patch(ctx, &secret, patch); err != nil {
 			return patchError(err, "the webhook's certificate")
@@ -141,7 +142,7 @@ func (w *webhookServer) configure(ctx context.Context, sub *subscriber, bundle [
 	if equality.Semantic.DeepEqual(desired, config.Webhooks) {
 		return nil
 	}
-	patch := lockedPatch(&config)
+	patch := operator.OptimisticPatch(&config)
 	config.Webhooks = desired
 	return patchError(w.client.Patch(ctx, &config, patch), "the webhook configuration")
 }

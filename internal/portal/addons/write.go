@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
@@ -155,15 +156,10 @@ func (s *Service) handOver(ctx context.Context, r *cluster.Resource, declared []
 }
 
 func backoff(ctx context.Context, attempt int) error {
-	if attempt == 0 {
-		return ctx.Err()
+	if attempt > 0 {
+		async.Sleep(ctx, 20*time.Millisecond<<attempt)
 	}
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(20 * time.Millisecond << attempt):
-		return nil
-	}
+	return ctx.Err()
 }
 
 // prepare reads the addon and applies the mutation in memory. first is the UID from an earlier attempt, if any, and

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/portal/auth"
 )
 
@@ -26,12 +27,7 @@ type listStreams struct {
 }
 
 // changed marks the list as out of date. It never blocks.
-func (l *listStreams) changed() {
-	select {
-	case l.dirty <- struct{}{}:
-	default:
-	}
-}
+func (l *listStreams) changed() { async.Signal(l.dirty) }
 
 // run publishes the list until ctx is done, then closes all streams. It also polls, to see other replicas' writes.
 func (l *listStreams) run(ctx context.Context) {
@@ -46,12 +42,8 @@ func (l *listStreams) run(ctx context.Context) {
 		case <-l.dirty:
 		case <-resync.C:
 		}
-		if !l.send(ctx) {
-			continue
-		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(minListInterval):
+		if l.send(ctx) {
+			async.Sleep(ctx, minListInterval)
 		}
 	}
 	l.mu.Lock()
