@@ -1,0 +1,232 @@
+package e2e
+
+import (
+	"encoding/base64"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/testbed"
+)
+
+// guide is a page of the manual whose shell blocks run in order. Every command must succeed, and print what a console
+// block shows.
+type guide struct {
+	page string
+	// from and until limit the run to the text between two headings.
+	from, until string
+	// setup creates what the page assumes.
+	setup func(*shell)
+	// after runs once the first command that contains the key has succeeded. It checks what the page says about the
+	// command, or performs a step that the page leaves to the reader.
+	after steps
+}
+
+type steps map[string]func(s *shell, output string)
+
+func (g guide) name() string { return strings.TrimSuffix(strings.TrimPrefix(g.page, "docs/"), ".md") }
+
+func (g guide) run(s *shell) {
+	s.Helper()
+	text := readPage(s.T, g.page)
+	if g.from != "" {
+		_, text, _ = strings.Cut(text, g.from)
+	}
+	if g.until != "" {
+		text, _, _ = strings.Cut(text, g.until)
+	}
+	commands := guideCommands(text)
+	if len(commands) == 0 {
+		s.Fatalf("%s has no commands to run", g.page)
+	}
+	if g.setup != nil {
+		g.setup(s)
+	}
+	pending := maps.Clone(g.after)
+	for _, command := range commands {
+		output := s.run(strings.TrimSpace(command.text))
+		if line, missing := missingLine(output, command.output); missing {
+			s.Errorf("%s shows a line that the command did not print: %s", g.page, line)
+		}
+		for _, key := range slices.Sorted(maps.Keys(pending)) {
+			if strings.Contains(command.text, key) {
+				pending[key](s, output)
+				delete(pending, key)
+			}
+		}
+	}
+	for key := range pending {
+		s.Errorf("%s has no command that contains %q", g.page, key)
+	}
+}
+
+// prints checks that the command's output contains each text.
+func prints(texts ...string) func(*shell, string) {
+	return func(s *shell, output string) {
+		s.Helper()
+		for _, text := range texts {
+			if !strings.Contains(output, text) {
+				s.Errorf("the output lacks %q", text)
+			}
+		}
+	}
+}
+
+// leaves waits until a field of an object has a value. A deleted object has none.
+func leaves(object, path, want string) func(*shell, string) {
+	return func(s *shell, _ string) {
+		s.Helper()
+		s.eventually(object+" has "+path+" = "+want, func() bool {
+			got, err := s.Kubectl(s.ctx, "", append(strings.Fields("get --ignore-not-found "+object), "-o", "jsonpath={"+path+"}")...)
+			return err == nil && got == want
+		})
+	}
+}
+
+func deletes(object string) func(*shell, string) { return leaves(object, ".metadata.name", "") }
+
+func workers(replicas string) func(*shell, string) {
+	return leaves("deploy/example-worker", ".spec.replicas", replicas)
+}
+
+func deploys(version string) func(*shell, string) {
+	return leaves("zaddon/example", ".status.lastAppliedChart.version", version)
+}
+
+func installExample(s *shell) {
+	s.Helper()
+	s.zae(0, "addon", "add", s.ref("example"), "--version", "1.2.0", "--set-secret", "database.url=env:DATABASE_URL", "--yes", "--wait")
+}
+
+func installExampleWithToken(s *shell) {
+	s.Helper()
+	installExample(s)
+	s.env = append(s.env, "ZAE_TOKEN="+s.token("admin", "zae"))
+}
+
+const tryTheInstallation = "## Try the installation"
+
+var gettingStarted = guide{page: "docs/getting-started.md", until: tryTheInstallation, setup: installExample, after: steps{
+	"addon upgrade":            workers("3"),
+	"addon rollback":           workers("1"),
+	"kubectl delete configmap": leaves("configmap/example-settings", ".metadata.name", "example-settings"),
+	"addon add":                leaves("zaddon/hello", ".status.phase", "Ready"),
+	"addon remove":             deletes("deploy/hello"),
+}}
+
+// addonGuides each start with an operator, an API server and a signed-in admin.
+var addonGuides = []guide{
+	{page: "README.md", setup: func(s *shell) {
+		s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
+	}},
+	{page: "docs/addons.md", after: steps{
+		"addon add":       workers("2"),
+		"--version 1.3.0": deploys("1.3.0"),
+		"--plan-only":     workers("2"),
+		"addon install":   workers("3"),
+		"--kept":          prints("example-data"),
+	}},
+	{page: "docs/values.md", setup: func(s *shell) {
+		installExample(s)
+		s.apply(`{apiVersion: v1, kind: Secret, metadata: {name: kept, labels: {zaentrum.io/addon: example, zaentrum.io/keep: "true"}}}`)
+	}, after: steps{
+		"-f values.yaml":        workers("3"),
+		"kubectl delete secret": deletes("secret/kept"),
+	}},
+	{page: "docs/rollback.md", setup: installExample, after: steps{
+		"--atomic":                deploys("1.3.0"),
+		"addon diff":              prints("ConfigMap/example-legacy"),
+		"rollback example --wait": deploys("1.2.0"),
+		"--revision 2":            deploys("1.3.0"),
+	}},
+	{page: "docs/previews.md", setup: installExample, after: steps{"addon diff": workers("1")}},
+	{page: "docs/catalog.md", after: steps{
+		"addon outdated": prints("1.3.0"),
+		"upgrade --all":  deploys("1.3.0"),
+		"auto-update":    prints("^1.2"),
+	}},
+	{page: "docs/debugging.md", setup: installExample, after: steps{
+		"addon restart": func(s *shell, _ string) {
+			// The annotation further down needs a later time, in whole seconds.
+			s.eventually("a second has passed", func() bool {
+				return !strings.Contains(s.get("zaddon/example", ".metadata.annotations"), time.Now().UTC().Format("2006-01-02T15:04:05"))
+			})
+			leaves("deploy/example-worker", ".metadata.generation", "2")(s, "")
+		},
+		"kubectl annotate": leaves("deploy/example-worker", ".metadata.generation", "3"),
+	}},
+	{page: "docs/status.md", setup: installExample},
+	{page: "docs/gitops.md", setup: installExample, after: steps{
+		"addon export": func(s *shell, _ string) {
+			s.write("example.yaml", strings.Replace(s.read("example.yaml"), `database.url: ""`, "database.url: postgres://db/example", 1))
+		},
+		"kubectl wait": func(s *shell, _ string) {
+			s.waitField("secret/example-env", ".data.database-url", base64.StdEncoding.EncodeToString([]byte("postgres://db/example")))
+		},
+	}},
+	{page: "docs/restore.md", setup: func(s *shell) {
+		requiredEnv(s.T, "ZAE_HELM")
+		chart := filepath.Join(testbed.Root(), "examples/example/1.2.0")
+		s.run("helm install example " + chart + " -f " + chart + "/ci/values.yaml --set worker.replicas=2")
+	}, after: steps{
+		"helm get values": func(s *shell, _ string) {
+			// The keys are sorted: config and database are secret, and zaentrum belongs to the platform.
+			secrets, rest, _ := strings.Cut(s.read("values.yaml"), "worker:")
+			plain, _, _ := strings.Cut(rest, "zaentrum:")
+			s.write("secrets.yaml", secrets)
+			s.write("values.yaml", "worker:"+plain)
+		},
+		"addon adopt":    leaves("deploy/example-worker", ".metadata.ownerReferences[0].kind", "ZaentrumAddon"),
+		"kubectl delete": workers("2"),
+	}},
+	{page: "docs/scripting.md", setup: installExampleWithToken, after: steps{
+		"addon upgrade": func(s *shell, _ string) {
+			prints(`"phase": "Ready"`)(s, s.read("example.json"))
+			prints(`"event":"plan"`, `"outcome":"ready"`)(s, s.read("progress.jsonl"))
+		},
+	}},
+	{page: "docs/api.md", setup: installExampleWithToken, after: steps{"curl": prints(`"phase":"Ready"`, "planSummary")}},
+	{page: "docs/authoring.md", after: steps{"addon render": prints("kind: Deployment")}},
+	{page: "docs/registries.md"},
+	{page: "docs/sign-in.md", after: steps{"whoami": prints("zaentrum-admin")}},
+}
+
+func TestGuides_GettingStarted(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	gettingStarted.run(newShell(h))
+}
+
+func TestGuides_Addons(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	for _, g := range addonGuides {
+		t.Run(g.name(), func(t *testing.T) {
+			h := newHarnessWith(t, options{apiArgs: []string{"--catalog-source=example=oci://" + bed.Registry + "/charts/example"}})
+			h.login()
+			g.run(newShell(h))
+		})
+	}
+}
+
+// The command reference is generated, and the other exempt pages list the commands that run the tests and benchmarks.
+func TestGuides_CoverTheManual(t *testing.T) {
+	covered := []string{"docs/commands.md", "docs/testing.md", "docs/performance.md"}
+	for _, g := range slices.Concat(addonGuides, installationGuides) {
+		covered = append(covered, g.page)
+	}
+	pages, err := fs.Glob(os.DirFS(testbed.Root()), "docs/*.md")
+	if err != nil || len(pages) == 0 {
+		t.Fatalf("found %d pages: %v", len(pages), err)
+	}
+	for _, page := range pages {
+		if !slices.Contains(covered, page) && len(guideCommands(readPage(t, page))) > 0 {
+			t.Errorf("no test runs the commands of %s: add a guide, or put <!-- not run: REASON --> before each block", page)
+		}
+	}
+}
