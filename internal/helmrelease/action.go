@@ -55,7 +55,7 @@ func (c *Client) run(ctx context.Context, spec Spec, do func(*action.Configurati
 			}
 		}()
 		err := do(cfg)
-		done <- objects.hooks.explain(redact(errors.Join(err, objects.deleteErr), spec))
+		done <- objects.hooks.explain(redactError(errors.Join(err, objects.deleteErr), spec))
 	}()
 	select {
 	case err := <-done:

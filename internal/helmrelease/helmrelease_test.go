@@ -27,7 +27,7 @@ func TestRedact(t *testing.T) {
 		Release: types.NamespacedName{Namespace: "team", Name: "search"},
 		Values:  map[string]any{"fullnameOverride": "search", "env": []any{"hunter22", "hunter22-long"}},
 	}
-	got := redact(errors.New("search: hunter22-long\naHVudGVyMjI=: Invalid value: \"gene\\\"rated\""), spec)
+	got := redactError(errors.New("search: hunter22-long\naHVudGVyMjI=: Invalid value: \"gene\\\"rated\""), spec)
 	if want := "release team/search: search: [redacted] [redacted]: Invalid value: [redacted]"; got.Error() != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -38,7 +38,7 @@ func (s *sqlStore) classify(err error) error {
 	if _, ok := errors.AsType[*fault.Fault](err); ok || err == nil {
 		return err
 	}
-	dbErr := &driverError{text: s.scrub(describeError(err)), err: err}
+	dbErr := &driverError{text: s.secrets.Redact(describeError(err)), err: err}
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), pgconn.Timeout(err):
 		return fault.New(fault.Database, "the database timed out").WithCause(dbErr)
@@ -53,13 +53,6 @@ func (s *sqlStore) classify(err error) error {
 		return fault.New(fault.Database, "the database rejected the request").WithCause(dbErr)
 	}
 	return dbErr
-}
-
-func (s *sqlStore) scrub(text string) string {
-	for _, secret := range s.secrets {
-		text = strings.ReplaceAll(text, secret, "…")
-	}
-	return text
 }
 
 // describeError returns a one-line message. PostgreSQL's data and constraint errors quote values, so only their code is

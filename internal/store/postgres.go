@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"net/url"
 	"strconv"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/pressly/goose/v3/lock"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/redact"
 )
 
 const (
@@ -45,10 +45,8 @@ func openPostgres(address string) (*sqlStore, error) {
 	db.SetConnMaxIdleTime(5 * time.Minute)
 	db.SetConnMaxLifetime(time.Hour)
 	name := "postgres://" + net.JoinHostPort(config.Host, strconv.Itoa(int(config.Port))) + "/" + config.Database
-	secrets := []string{address}
-	if p := config.Password; p != "" {
-		secrets = append(secrets, p, url.QueryEscape(p), url.PathEscape(p))
-	}
+	secrets := redact.Redactor{Placeholder: "…", Short: true}
+	secrets.Add(append(redact.Encodings(config.Password), address)...)
 	return &sqlStore{db: db, name: name, secrets: secrets, dialect: dialect{
 		goose: goose.DialectPostgres,
 		lock: func() (lock.SessionLocker, error) {

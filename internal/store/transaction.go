@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"sync"
 	"time"
+
+	"zaentrum.io/zae/internal/redact"
 )
 
 // sqlStore implements Store with SQL that works on both SQLite and PostgreSQL.
@@ -13,8 +15,8 @@ type sqlStore struct {
 	db *sql.DB
 	// name identifies the database in errors.
 	name string
-	// secrets are scrubbed from errors.
-	secrets []string
+	// secrets are removed from errors.
+	secrets redact.Redactor
 	dialect dialect
 
 	mu        sync.Mutex

@@ -14,6 +14,7 @@ import (
 	kjson "sigs.k8s.io/json"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/redact"
 )
 
 // Source reads cluster state. Callers never modify the objects that it returns. A read that is forbidden, times out or
@@ -33,7 +34,8 @@ type Parameters struct {
 	Values map[string]any
 
 	sensitive   bool
-	secrets     []string // in every encoding, longest first
+	redactor    redact.Redactor
+	secrets     []string // in every encoding
 	plain       []string // the same, as they were read
 	secretNames []string // the parameters that hold them
 }
@@ -47,7 +49,7 @@ func Resolve(ctx context.Context, src Source, t *templates.Template, instance *t
 	if err != nil {
 		return nil, err
 	}
-	p := &Parameters{Values: make(map[string]any, len(declared))}
+	p := &Parameters{Values: make(map[string]any, len(declared)), redactor: redact.Redactor{Short: true}}
 	inherited := strings.Split(instance.Annotations[templates.AnnotationSensitiveParameters], ",")
 	r := resolver{src, instance.Namespace, p}
 	for _, param := range declared {

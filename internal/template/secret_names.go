@@ -10,6 +10,7 @@ import (
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 func identity(o manifest.Object) string { return o.ID().APIVersion + " " + o.QualifiedID().String() }
@@ -78,7 +79,7 @@ func (p *Parameters) holds(secret string) (found bool) {
 func (p *Parameters) mapSecrets(replace func(string) string) map[string]any {
 	out := maps.Clone(p.Values)
 	for _, name := range p.secretNames {
-		out[name] = mapStrings(p.Values[name], func(s string) string {
+		out[name] = values.MapStrings(p.Values[name], func(s string) string {
 			if data, err := base64.StdEncoding.DecodeString(s); err == nil && slices.Contains(p.plain, string(data)) { // a Secret's data
 				return base64.StdEncoding.EncodeToString([]byte(replace(string(data))))
 			}
@@ -86,26 +87,6 @@ func (p *Parameters) mapSecrets(replace func(string) string) map[string]any {
 		})
 	}
 	return out
-}
-
-func mapStrings(v any, replace func(string) string) any {
-	switch v := v.(type) {
-	case string:
-		return replace(v)
-	case map[string]any:
-		out := make(map[string]any, len(v))
-		for key, item := range v {
-			out[key] = mapStrings(item, replace)
-		}
-		return out
-	case []any:
-		out := make([]any, len(v))
-		for i, item := range v {
-			out[i] = mapStrings(item, replace)
-		}
-		return out
-	}
-	return v
 }
 
 // scramble replaces each ASCII letter and digit with the next one.

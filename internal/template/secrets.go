@@ -1,19 +1,15 @@
 package template
 
 import (
-	"cmp"
 	"encoding/base64"
-	"encoding/json"
-	"maps"
-	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -28,11 +24,7 @@ func (p *Parameters) Redact(text string) string {
 	if !p.Sensitive() {
 		return text
 	}
-	var pairs []string
-	for _, secret := range p.secrets {
-		pairs = append(pairs, secret, "[redacted]")
-	}
-	return strings.NewReplacer(pairs...).Replace(text)
+	return p.redactor.Redact(text)
 }
 
 // addSecret records a secret value. If it is a YAML or JSON document, its strings of at least minDistinct bytes are
@@ -42,34 +34,30 @@ func (p *Parameters) addSecret(v any) {
 	text := toText(v)
 	found := []string{text, strings.TrimSpace(text)}
 	docs, _ := manifest.Decode([]byte(text)) // most secrets are not documents
-	for _, s := range stringsIn(docs) {
+	for _, s := range values.Strings(docs) {
 		if len(s) >= minDistinct {
 			found = append(found, s)
 		}
 	}
 	for _, s := range found {
 		if s != "" {
-			p.plain, p.secrets = append(p.plain, s), append(p.secrets, encodings(s)...)
+			forms := encodings(s)
+			p.plain, p.secrets = append(p.plain, s), append(p.secrets, forms...)
+			p.redactor.Add(forms...)
 		}
 	}
-	slices.SortFunc(p.secrets, func(a, b string) int { return cmp.Or(len(b)-len(a), cmp.Compare(a, b)) })
-	p.secrets = slices.Compact(p.secrets)
 }
 
-// encodings returns the forms in which a secret is recognized.
+// encodings returns the forms in which a secret is recognized. Single lines are not, because a Secret often holds a
+// configuration file with ordinary lines.
 func encodings(s string) []string {
-	asJSON, _ := json.Marshal(s) // strings always encode
-	quoted := strconv.Quote(s)
-	return []string{
-		s, strings.ToLower(s), strings.ToUpper(s), url.QueryEscape(s),
-		base64.StdEncoding.EncodeToString([]byte(s)), string(asJSON[1 : len(asJSON)-1]), quoted[1 : len(quoted)-1],
-	}
+	return append(redact.Encodings(s), strings.ToLower(s), strings.ToUpper(s))
 }
 
 // addSecretData records every value of a Secret.
 func (p *Parameters) addSecretData(secret map[string]any) {
 	p.sensitive = true
-	for _, encoded := range stringsIn(secret["data"]) {
+	for _, encoded := range values.Strings(secret["data"]) {
 		data, _ := base64.StdEncoding.DecodeString(encoded) // the API server has validated it
 		p.addSecret(string(data))
 	}
@@ -87,7 +75,7 @@ func (p *Parameters) markSensitive(child manifest.Object) {
 	var names []string
 	for _, item := range params {
 		param, _ := item.(map[string]any)
-		texts := stringsIn([]any{param["value"], param["defaultValue"], toText(param["value"])})
+		texts := values.Strings([]any{param["value"], param["defaultValue"], toText(param["value"])})
 		if slices.ContainsFunc(texts, func(s string) bool { return p.reveals(s) || slices.Contains(p.secrets, s) }) {
 			names = append(names, toText(param["name"]))
 		}
@@ -99,21 +87,6 @@ func (p *Parameters) markSensitive(child manifest.Object) {
 		names = append(names, explicit)
 	}
 	values.Set(u.Object, []string{"metadata", "annotations", templates.AnnotationSensitiveParameters}, strings.Join(names, ","))
-}
-
-// stringsIn returns the string values in a tree, in any order.
-func stringsIn(v any) (found []string) {
-	switch v := v.(type) {
-	case string:
-		return []string{v}
-	case map[string]any:
-		return stringsIn(slices.Collect(maps.Values(v)))
-	case []any:
-		for _, item := range v {
-			found = append(found, stringsIn(item)...)
-		}
-	}
-	return found
 }
 
 // redactedError masks secrets in the message of an error. Callers can still unwrap the original error.

@@ -75,15 +75,23 @@ func Clone(v any) any {
 // CloneTree returns a deep copy of a tree. The result is never nil.
 func CloneTree(m map[string]any) map[string]any { return Overlay(nil, m) }
 
-// ReplaceStrings returns a deep copy of v in which strings are replaced according to the map.
-func ReplaceStrings(v any, other map[string]string) any {
+// MapStrings returns a deep copy of v with replace applied to every string value.
+func MapStrings(v any, replace func(string) string) any {
 	return MapScalars(v, func(scalar any) any {
 		if text, ok := scalar.(string); ok {
-			if replacement, ok := other[text]; ok {
-				return replacement
-			}
+			return replace(text)
 		}
 		return scalar
+	})
+}
+
+// ReplaceStrings returns a deep copy of v in which strings are replaced according to the map.
+func ReplaceStrings(v any, other map[string]string) any {
+	return MapStrings(v, func(text string) string {
+		if replacement, ok := other[text]; ok {
+			return replacement
+		}
+		return text
 	})
 }
 
@@ -104,4 +112,15 @@ func MapScalars(v any, replace func(any) any) any {
 		return out
 	}
 	return replace(v)
+}
+
+// Strings returns the string values in a tree, in any order.
+func Strings(tree any) (found []string) {
+	MapScalars(tree, func(scalar any) any {
+		if text, ok := scalar.(string); ok {
+			found = append(found, text)
+		}
+		return nil
+	})
+	return found
 }

@@ -20,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
@@ -162,6 +163,8 @@ type offlineChart struct {
 	request engine.Request
 	// placeholders are the values of generated inputs by path, set by check.
 	placeholders map[string]string
+	// derivedNumbers are the rendered integers that depend on a secret, set by check.
+	derivedNumbers []int64
 }
 
 func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, error) {
@@ -177,7 +180,7 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 		return nil, err
 	}
 	for _, secret := range env.values.Secrets {
-		env.a.Err.Redactor.AddEncodings(secret)
+		env.a.Err.Redactor.Add(ui.SecretForms(secret)...)
 	}
 	c.engine = &engine.Engine{Fetch: staticFetcher{found}, Worker: env.pool, AllowRules: env.flags.allow}
 	name := env.flags.name
@@ -255,7 +258,7 @@ func (c *offlineChart) placeholder(_ context.Context, wanted []inputs.Input) (ma
 			return nil, err
 		}
 		if in.Secret { // wherever the placeholder appears, the real secret would too
-			c.a.Err.Redactor.AddEncodings(text)
+			c.a.Err.Redactor.Add(ui.SecretForms(text)...)
 		}
 		out[in.Path] = text
 	}
@@ -266,27 +269,23 @@ func (c *offlineChart) placeholder(_ context.Context, wanted []inputs.Input) (ma
 // check runs the operator's checks that need no cluster.
 func (c *offlineChart) check(ctx context.Context) (*engine.Checked, error) {
 	checked, err := c.engine.Check(ctx, c.request)
-	if err == nil {
-		redactDerived(c.a.Err.Redactor, checked.Taint)
+	if err == nil && checked.Taint != nil {
+		redactDerived(c.a.Err.Redactor, checked.Taint.Strings)
+		c.derivedNumbers = checked.Taint.Numbers
 	}
 	return checked, err
 }
 
 // redactDerived registers the values that the chart derives from secrets for redaction.
-func redactDerived(r *ui.Redactor, d *worker.Taint) {
-	if d == nil {
-		return
-	}
-	for _, text := range d.Strings {
-		r.AddDerived(text)
-		r.AddDerived(ui.Printable(text))
+func redactDerived(r *ui.Redactor, derived []string) {
+	for _, text := range derived {
+		r.AddDerived(text, display.Printable(text))
 		for _, limit := range []int{maxShownName, maxShownKind} { // findings truncate names and kinds
 			if runes := []rune(text); len(runes) > limit {
 				r.AddDerived(string(runes[:limit]))
 			}
 		}
 	}
-	r.Numbers = append(r.Numbers, d.Numbers...)
 }
 
 const maxShownName, maxShownKind = 253, 63

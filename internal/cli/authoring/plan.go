@@ -94,7 +94,7 @@ func (c *offlineChart) plan(checked *engine.Checked) *v1alpha1.Plan {
 	p := checked.Plan(nil)
 	for i := range p.Workloads {
 		w := &p.Workloads[i]
-		w.Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(c.a.Out.Redactor.Numbers, int64(port)) })
+		w.Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(c.derivedNumbers, int64(port)) })
 	}
 	for _, w := range checked.Chart.SchemaWarnings {
 		p.Warnings = append(p.Warnings, "values.schema.json: "+w.String()+": "+w.Fix)

@@ -334,11 +334,11 @@ func (c *offlineChart) renderControl(ctx context.Context, others map[string]stri
 	if len(others) == 0 {
 		return nil, nil
 	}
-	t := &controlRender{redactor: new(ui.Redactor)}
+	t := &controlRender{redactor: ui.NewRedactor()}
 	secrets := c.secrets()
 	maps.Copy(secrets, others)
 	for _, text := range secrets {
-		t.redactor.AddEncodings(text)
+		t.redactor.Add(ui.SecretForms(text)...)
 	}
 	request := c.request
 	request.From, request.Verbatim = nil, verbatim

@@ -92,7 +92,7 @@ type App struct {
 // NewApp returns an App that must be closed.
 func NewApp(p Process, timing Timing) *App {
 	a := &App{Process: p, Timing: timing}
-	hidden := new(ui.Redactor)
+	hidden := ui.NewRedactor()
 	a.Out = &ui.Printer{Writer: p.Stdout, Redactor: hidden}
 	a.Err = &ui.Printer{Writer: p.Stderr, Redactor: hidden}
 	return a

@@ -121,9 +121,9 @@ func FuzzYAML(f *testing.F) {
 
 func TestRedactor_CoversEncodings(t *testing.T) {
 	t.Parallel()
-	p := &Printer{Redactor: new(Redactor)}
+	p := &Printer{Redactor: NewRedactor()}
 	for _, secret := range []string{"PG://us er:p\"w\nLine-Two", "line-two-longer", "abcd", "abcdefgh", "c4n4ry>>???"} {
-		p.Redactor.AddEncodings(secret)
+		p.Redactor.Add(SecretForms(secret)...)
 	}
 	for _, text := range []string{
 		"PG://us er:p\"w\nLine-Two", "UEc6Ly91cyBlcjpwIncKTGluZS1Ud28=", "PG%3A%2F%2Fus+er%3Ap%22w%0ALine-Two", "pg://us er:p\"w\nline-two",
@@ -132,5 +132,15 @@ func TestRedactor_CoversEncodings(t *testing.T) {
 		if got := p.Sanitize("<" + text + ">"); got != "<[secret]>" {
 			t.Errorf("%q: got %s", text, got)
 		}
+	}
+}
+
+func TestSecretForms_KeepUpperCaseWords(t *testing.T) {
+	t.Parallel()
+	r := NewRedactor()
+	r.Add(SecretForms("password")...)
+	r.Add(SecretForms("hunter-2")...)
+	if got, want := r.Redact("DB_PASSWORD password HUNTER-2"), "DB_PASSWORD [secret] [secret]"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

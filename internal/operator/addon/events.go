@@ -122,9 +122,9 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		return
 	}
 	redactor := known.redactor()
-	text := truncate(redactor.Redact(drift.Message(reports)), maxNote)
+	text := truncate(redactor.Line(drift.Message(reports)), maxNote)
 	var related runtime.Object
-	if id := reports[0].ID; len(reports) == 1 && redactor.Redact(id.Name) == id.Name {
+	if id := reports[0].ID; len(reports) == 1 && redactor.Line(id.Name) == id.Name {
 		o := metadata(id.GVK())
 		o.Namespace, o.Name = a.Namespace, id.Name
 		related = o

@@ -11,8 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/operator/addon/redact"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -32,13 +33,13 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 	if !unchanged && !isDeployed(history, a.Generation, o.applied) {
 		revision := v1alpha1.Installation{
 			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation,
-			ChangedBy: truncate(redact.Printable(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
+			ChangedBy: truncate(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
 		}
 		if !isLegacy(a, o.applied.Digest) {
 			revision.RenderVersion = renderVersion
 		}
 		if o.plan != nil {
-			revision.ChartVersion = truncate(redact.Printable(o.plan.Chart.Version), maxChartText)
+			revision.ChartVersion = truncate(display.Visible(o.plan.Chart.Version), maxChartText)
 		}
 		recordValues(&revision, a, o.plan)
 		history = slices.Insert(history, 0, revision)
@@ -195,23 +196,11 @@ func (s *secretSet) foundInValues(v *runtime.RawExtension) bool {
 	if json.Unmarshal(v.Raw, &tree) != nil {
 		return true
 	}
-	return s.foundIn(tree)
+	return slices.ContainsFunc(values.Strings(tree), s.foundIn)
 }
 
-func (s *secretSet) foundIn(v any) bool {
-	switch v := v.(type) {
-	case string:
-		return slices.ContainsFunc(s.values, func(secret string) bool {
-			return len(secret) >= minHistorySecretLength && strings.Contains(v, secret)
-		})
-	case []any:
-		return slices.ContainsFunc(v, s.foundIn)
-	case map[string]any:
-		for _, item := range v {
-			if s.foundIn(item) {
-				return true
-			}
-		}
-	}
-	return false
+func (s *secretSet) foundIn(text string) bool {
+	return slices.ContainsFunc(s.values, func(secret string) bool {
+		return len(secret) >= minHistorySecretLength && strings.Contains(text, secret)
+	})
 }

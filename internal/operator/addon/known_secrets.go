@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/operator/addon/redact"
+	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -118,4 +118,6 @@ func (s *secretSet) addValuesSecrets(ctx context.Context, c client.Reader, addon
 	return nil
 }
 
-func (s *secretSet) redactor() *redact.Redactor { return redact.New(s.values, s.derived, s.addonName) }
+func (s *secretSet) redactor() *redact.Redactor {
+	return redact.ForStatus(s.values, s.derived, s.addonName)
+}

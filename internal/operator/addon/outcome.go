@@ -10,8 +10,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/operator/addon/redact"
 )
 
 // Condition reasons.
@@ -212,7 +212,7 @@ func chartAt(a *v1alpha1.ZaentrumAddon, digest string) *v1alpha1.AppliedChart {
 func deployedChart(a *v1alpha1.ZaentrumAddon, facts v1alpha1.PlanChart) *v1alpha1.AppliedChart {
 	deployed := chartAt(a, facts.Digest)
 	if isArchiveURL(deployed.Ref) && deployed.Version != "" {
-		deployed.Version = truncate(redact.Printable(facts.Version), maxChartText)
+		deployed.Version = truncate(display.Visible(facts.Version), maxChartText)
 	}
 	return deployed
 }

@@ -126,7 +126,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			o.addWarning(v1alpha1.DiffWarningPrefix + "old values, because the deployed revision cannot be rendered with placeholder secrets")
 		}
 	}
-	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), func(text string) bool { return known.foundIn(text) }), nil
+	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), known.foundIn), nil
 }
 
 // renderDeployed renders the deployed revision with placeholder secrets, or returns nil if that fails. Values that the

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/operator/addon/redact"
+	"zaentrum.io/zae/internal/redact"
 )
 
 // notRedacted lists the status fields that are exempt from redaction, with the reason.
@@ -186,13 +186,13 @@ func TestRedact_Encodings(t *testing.T) {
 		"s3cret-And/\x07Quite=long",
 		"env[PPP" + value[:12] + "…]", strings.ToUpper(value[:9]) + "…", "a… " + value[:7] + "… and more…",
 	} {
-		got := r.Redact(text)
+		got := r.Line(text)
 		if !strings.Contains(got, redact.Placeholder) || strings.Contains(strings.ToLower(got), "s3cret") || strings.Contains(got, "8675309") {
 			t.Errorf("%q becomes %q", text, got)
 		}
 	}
 	for _, text := range []string{"example", "Deployment/example is waiting…", "port 5432", "s3c…", "nothing…", "…"} {
-		if got := r.Redact(text); got != text {
+		if got := r.Line(text); got != text {
 			t.Errorf("%q becomes %q", text, got)
 		}
 	}
