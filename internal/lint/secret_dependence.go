@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"zaentrum.io/zae/internal/lint/explore"
@@ -69,14 +68,13 @@ func (l *linter) compareSecretRenders(a, b manifest.Set, before, after map[strin
 			reported[f.Object+"\x00"+f.Path] = true // that finding already explains the difference
 		}
 	}
-	matches := counterparts(a, b)
-	l.compareStructure(a, b, matches, reported, index)
+	matches := l.compareStructure(a, b, reported, index)
 	for i, o := range a {
-		if matches[i] == nil || reported[o.ID().String()+"\x00"] {
+		if matches[i].Tree == nil || reported[o.ID().String()+"\x00"] {
 			continue
 		}
 		fields := map[string]string{}
-		for _, leaf := range leaves(*matches[i]) {
+		for _, leaf := range leaves(matches[i]) {
 			if !leaf.key {
 				fields[leaf.path] = leaf.text
 			}
@@ -95,58 +93,41 @@ func (l *linter) compareSecretRenders(a, b manifest.Set, before, after map[strin
 	}
 }
 
-// compareStructure reports objects, keys and list items whose existence depends on a secret.
-func (l *linter) compareStructure(a, b manifest.Set, matches []*manifest.Object, reported map[string]bool, index int) {
-	taken := map[string]bool{}
+// compareStructure reports objects, keys and list items whose existence depends on a secret. It returns the counterpart
+// of each object in a.
+func (l *linter) compareStructure(a, b manifest.Set, reported map[string]bool, index int) manifest.Set {
+	const conditional = "is rendered only for some values of a secret input"
+	c := manifest.Comparison{Join: source.FieldPath}
+	matches, onlyB := c.Pair(a, b)
 	for i, o := range a {
-		id := o.ID().String()
-		switch other := matches[i]; {
-		case reported[report.Sanitize(id)+"\x00"]:
-			if other != nil {
-				taken[other.ID().String()] = true
-			}
-		case other == nil:
-			l.addField("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", index)
+		prefix := report.Sanitize(o.ID().String()) + "\x00"
+		switch {
+		case reported[prefix]:
+		case matches[i].Tree == nil:
+			l.addField("secret-derived", o, "metadata.name", conditional, index)
 		default:
-			taken[other.ID().String()] = true
-			diffStructure(o.Tree, other.Tree, "", func(path string) {
-				if !reported[report.Sanitize(id)+"\x00"+report.Sanitize(path)] {
-					l.addField("secret-derived", o, path, "its entries depend on a secret input", index)
+			c.Walk(o.Tree, matches[i].Tree, func(f manifest.Field) bool {
+				if entriesDiffer(f) && !reported[prefix+report.Sanitize(f.Path)] {
+					l.addField("secret-derived", o, f.Path, "its entries depend on a secret input", index)
 				}
+				return true
 			})
 		}
 	}
-	for _, o := range b {
-		if !taken[o.ID().String()] {
-			l.addField("secret-derived", o, "metadata.name", "is rendered only for some values of a secret input", index)
-		}
+	for _, o := range onlyB {
+		l.addField("secret-derived", o, "metadata.name", conditional, index)
 	}
+	return matches
 }
 
-// diffStructure visits the maps whose keys differ and the lists whose lengths differ.
-func diffStructure(a, b any, path string, visit func(path string)) {
-	switch a := a.(type) {
-	case map[string]any:
-		other, ok := b.(map[string]any)
-		same := ok && len(a) == len(other)
-		for _, key := range slices.Sorted(maps.Keys(a)) {
-			item, found := other[key]
-			if same = same && found; !found {
-				continue
-			}
-			diffStructure(a[key], item, source.FieldPath(path, key), visit)
-		}
-		if !same {
-			visit(path)
-		}
-	case []any:
-		other, ok := b.([]any)
-		for i := range min(len(a), len(other)) {
-			diffStructure(a[i], other[i], path+"["+strconv.Itoa(i)+"]", visit)
-		}
-		if !ok || len(a) != len(other) {
-			visit(path)
-		}
+// entriesDiffer reports a map whose keys differ, or a list whose length differs.
+func entriesDiffer(f manifest.Field) bool {
+	switch f.Value.(type) {
+	case map[string]any, []any:
+		own, other := f.UnsharedKeys()
+		return !f.Missing && (!f.Same || len(own)+len(other) > 0)
+	default:
+		return false
 	}
 }
 
@@ -188,24 +169,4 @@ func embeddedSecret(text, other string, before, after map[string]string) string 
 		}
 	}
 	return ""
-}
-
-// counterparts returns, for each object of a, its match in b or nil. Renamed objects are matched by template and kind.
-func counterparts(a, b manifest.Set) []*manifest.Object {
-	out := make([]*manifest.Object, len(a))
-	left := map[string][]*manifest.Object{}
-	spot := func(o manifest.Object) string { return o.Source + "\x00" + o.ID().Kind }
-	for _, o := range b {
-		if _, same := a.Find(o.ID()); !same {
-			left[spot(o)] = append(left[spot(o)], &o)
-		}
-	}
-	for i, o := range a {
-		if other, ok := b.Find(o.ID()); ok {
-			out[i] = &other
-		} else if rest := left[spot(o)]; len(rest) > 0 {
-			out[i], left[spot(o)] = rest[0], rest[1:]
-		}
-	}
-	return out
 }

@@ -2,9 +2,7 @@ package render
 
 import (
 	"fmt"
-	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -56,7 +54,7 @@ func (d *differences) add(format string, args ...any) {
 
 func (d *differences) object(a, b manifest.Object) {
 	fields := &fields{}
-	fields.compare("", a.Tree, b.Tree)
+	manifest.Comparison{Join: fieldPath}.Walk(a.Tree, b.Tree, fields.visit)
 	for _, path := range fields.paths {
 		d.add("%s %s differs each time it is rendered (%s)", truncate(printable(a.ID().String())), path, truncate(printable(a.Source)))
 	}
@@ -84,6 +82,7 @@ type fields struct {
 }
 
 func (f *fields) add(path string) {
+	path = truncate(path)
 	switch {
 	case slices.Contains(f.paths, path): // truncated paths can repeat
 	case len(f.paths) < maxFields:
@@ -93,55 +92,23 @@ func (f *fields) add(path string) {
 	}
 }
 
-func (f *fields) compare(path string, a, b any) {
-	if f.more {
-		return
+func (f *fields) visit(field manifest.Field) bool {
+	if field.Missing || f.more { // a missing key was added with its map
+		return false
 	}
-	switch a := a.(type) {
-	case map[string]any:
-		if b, ok := b.(map[string]any); ok {
-			f.compareMaps(path, a, b)
-			return
-		}
-	case []any:
-		if b, ok := b.([]any); ok && len(a) == len(b) {
-			for i := range a {
-				f.compare(path+"["+strconv.Itoa(i)+"]", a[i], b[i])
-			}
-			return
-		}
-	default:
-		if a == b {
-			return
-		}
+	if !field.Same {
+		f.add(field.Path)
+		return false
 	}
-	f.add(truncate(path))
-}
-
-func (f *fields) compareMaps(path string, a, b map[string]any) {
-	var onlyA, onlyB []string
-	for _, key := range slices.Sorted(maps.Keys(a)) {
-		if _, ok := b[key]; !ok {
-			onlyA = append(onlyA, key)
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(b)) {
-		if _, ok := a[key]; !ok {
-			onlyB = append(onlyB, key)
-		}
-	}
+	onlyA, onlyB := field.UnsharedKeys()
 	if len(onlyA) > 0 && len(onlyB) > 0 { // a random key
-		f.add(truncate(strings.TrimPrefix(path+".", ".") + "*"))
-	} else {
-		for _, key := range append(onlyA, onlyB...) {
-			f.add(truncate(fieldPath(path, key)))
-		}
+		f.add(strings.TrimPrefix(field.Path+".", ".") + "*")
+		return true
 	}
-	for _, key := range slices.Sorted(maps.Keys(a)) {
-		if other, ok := b[key]; ok {
-			f.compare(fieldPath(path, key), a[key], other)
-		}
+	for _, key := range append(onlyA, onlyB...) {
+		f.add(fieldPath(field.Path, key))
 	}
+	return true
 }
 
 // fieldPath appends a key in the guardrails' notation: a.b for alphanumeric keys, a[x/y] for others.

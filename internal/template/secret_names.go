@@ -10,6 +10,7 @@ import (
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -89,15 +90,4 @@ func (p *Parameters) mapSecrets(replace func(string) string) map[string]any {
 	return out
 }
 
-// scramble replaces each ASCII letter and digit with the next one.
-func scramble(s string) string {
-	out := []byte(s)
-	for i, c := range out {
-		for _, class := range []string{"az", "AZ", "09"} {
-			if low, high := class[0], class[1]; low <= c && c <= high {
-				out[i] = low + (c-low+1)%(high-low+1)
-			}
-		}
-	}
-	return string(out)
-}
+func scramble(s string) string { return strings.Map(redact.Substitute, s) }

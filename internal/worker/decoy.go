@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 	"regexp"
 	"strings"
-	"unicode"
 
 	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/redact"
 )
 
 // structuralPatterns match the structural parts of a secret, which a decoy keeps: URL schemes and PEM markers.
@@ -60,7 +60,7 @@ func newDecoy(secret string) *decoy {
 func (l *decoy) changeable() []int {
 	var out []int
 	for i, r := range l.secret {
-		if !l.structural[i] && next(r) != r {
+		if !l.structural[i] && redact.Substitute(r) != r {
 			out = append(out, i)
 		}
 	}
@@ -78,7 +78,7 @@ func (l *decoy) text() string {
 	out := make([]rune, len(l.secret))
 	for i, r := range l.secret {
 		if out[i] = r; l.replaced[i] {
-			out[i] = next(r)
+			out[i] = redact.Substitute(r)
 		}
 	}
 	return string(out)
@@ -101,26 +101,4 @@ func (l *decoy) kept() []string {
 		from = i + 1
 	}
 	return out
-}
-
-// charClasses are the character classes. Hex digits have separate classes so that a hex string stays valid.
-var charClasses = []string{"abcdef", "ghijklmnopqrstuvwxyz", "ABCDEF", "GHIJKLMNOPQRSTUVWXYZ", "123456789"}
-
-// next returns the next character in r's class, or r if it is not a letter or digit.
-func next(r rune) rune {
-	if r == '0' {
-		return '1'
-	}
-	for _, class := range charClasses {
-		if at := strings.IndexRune(class, r); at >= 0 {
-			return rune(class[(at+1)%len(class)])
-		}
-	}
-	switch {
-	case r <= unicode.MaxASCII || !unicode.IsLetter(r):
-		return r
-	case r == 'ж':
-		return 'я'
-	}
-	return 'ж'
 }

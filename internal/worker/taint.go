@@ -1,7 +1,6 @@
 package worker
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -10,10 +9,10 @@ import (
 	"strings"
 	"sync"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 )
@@ -88,7 +87,7 @@ func (l *loaded) documentSecrets(j Job) map[string]string {
 				walk(fmt.Sprintf("%s[%d]", at, i), item)
 			}
 		case string:
-			if len(v) >= minFound && !seen[v] && !containsWord(source(), v) && len(newDecoy(v).changeable()) > 0 {
+			if len(v) >= redact.MinSecret && !seen[v] && !containsWord(source(), v) && len(newDecoy(v).changeable()) > 0 {
 				out[at], seen[v] = v, true
 			}
 		}
@@ -129,32 +128,23 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 			}
 		}
 	}
-	c.maskSecrets, c.maskDecoys = replacer(secrets), replacer(out.Decoys)
+	c.Comparison = manifest.Comparison{Mask: masker(secrets), MaskOther: masker(out.Decoys), AnyKind: true}
 	if len(out.Untraceable) > 0 {
-		for _, o := range set {
-			c.object(o, nil)
-		}
-	} else {
-		c.sets(set, other)
+		other = nil // so that everything counts as derived
+	}
+	counterparts, _ := c.Pair(set, other)
+	for i, o := range set {
+		c.object(o, counterparts[i].Tree)
 	}
 	out.Strings, out.Numbers = c.result()
 	return out
 }
 
-// minFound is the length of the shortest secret that plain redaction searches for.
-const minFound = 4
-
-// replacer masks secrets, longest first.
-func replacer(secrets map[string]string) *strings.Replacer {
-	texts := slices.Collect(maps.Values(secrets))
-	slices.SortFunc(texts, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) })
-	var pairs []string
-	for _, text := range texts {
-		if len(text) >= minFound {
-			pairs = append(pairs, text, "\x00")
-		}
-	}
-	return strings.NewReplacer(pairs...)
+// masker masks the secrets that plain redaction finds.
+func masker(secrets map[string]string) func(string) string {
+	r := redact.Redactor{Placeholder: "\x00"}
+	r.Add(slices.Collect(maps.Values(secrets))...)
+	return r.Redact
 }
 
 // sourceText returns the chart's templates, schema and default values as one string.
@@ -253,46 +243,12 @@ func (t *decoySearch) renders(ctx context.Context) bool {
 
 // taintDiff compares the real render with the decoy render.
 type taintDiff struct {
+	manifest.Comparison
 	sources string   // the chart's source
 	kept    []string // lowercased secret fragments that the decoys retain
 
-	maskSecrets, maskDecoys *strings.Replacer // mask the real secrets and the decoys
-
 	tainted, clean map[string]bool
 	numbers        map[int64]bool
-}
-
-func (c *taintDiff) sets(set, other manifest.Set) {
-	pairs := map[int]manifest.Object{}
-	taken := map[int]bool{}
-	for _, same := range []func(i, j int) bool{
-		func(i, j int) bool {
-			return c.maskSecrets.Replace(set[i].ID().String()) == c.maskDecoys.Replace(other[j].ID().String()) && set[i].Source == other[j].Source
-		},
-		func(i, j int) bool { return set[i].ID().Kind == other[j].ID().Kind && set[i].Source == other[j].Source },
-		func(i, j int) bool { return set[i].Source == other[j].Source },
-	} {
-		next := 0 // the sets are usually in the same order
-		for i := range set {
-			if _, done := pairs[i]; done {
-				continue
-			}
-			for n := range other {
-				j := (next + n) % len(other)
-				if !taken[j] && same(i, j) {
-					pairs[i], taken[j], next = other[j], true, j+1
-					break
-				}
-			}
-		}
-	}
-	for i := range set {
-		if o, ok := pairs[i]; ok {
-			c.object(set[i], o.Tree)
-		} else {
-			c.object(set[i], nil)
-		}
-	}
 }
 
 // object compares two objects. If other is nil, all of o counts as derived.
@@ -314,7 +270,7 @@ func (c *taintDiff) object(o manifest.Object, other map[string]any) {
 		c.taintAll(tree)
 		return
 	}
-	c.compare(tree, other)
+	c.Walk(tree, other, c.field)
 }
 
 // keysOf returns a map with the keys of tree and nil values.
@@ -326,53 +282,36 @@ func keysOf(tree map[string]any) map[string]any {
 	return out
 }
 
-func (c *taintDiff) compare(v, other any) {
-	switch v := v.(type) {
-	case map[string]any:
-		theirs, ok := other.(map[string]any)
-		if !ok {
-			c.taintAll(v)
-			return
-		}
-		byKey := make(map[string]any, len(theirs))
-		for k, item := range theirs {
-			byKey[c.maskDecoys.Replace(k)] = item
-		}
-		for k, item := range v {
-			if o, found := byKey[c.maskSecrets.Replace(k)]; found {
-				c.recordShared(k)
-				c.compare(item, o)
-			} else {
-				c.taintString(k)
-				c.taintAll(item)
-			}
-		}
-	case []any:
-		theirs, ok := other.([]any)
-		if !ok || len(theirs) != len(v) {
-			c.taintAll(v)
-			return
-		}
-		for i := range v {
-			c.compare(v[i], theirs[i])
-		}
+func (c *taintDiff) field(f manifest.Field) bool {
+	if f.Missing {
+		c.taintString(f.Key)
+		c.taintAll(f.Value)
+		return false
+	}
+	c.recordShared(f.Key)
+	switch v := f.Value.(type) {
 	case string:
-		if text, ok := other.(string); ok && c.maskSecrets.Replace(v) == c.maskDecoys.Replace(text) {
+		if f.Same {
 			c.recordShared(v)
 		} else {
 			c.tainted[v] = true
 		}
 	case int64:
-		if other != any(v) {
+		if !f.Same {
 			c.numbers[v] = true
 		}
+	default:
+		if !f.Same {
+			c.taintAll(v)
+		}
 	}
+	return f.Same
 }
 
 // recordShared records a string that both renders share. It still counts as derived if it contains a part of a secret
 // that the decoy left unchanged.
 func (c *taintDiff) recordShared(text string) {
-	lower := strings.ToLower(c.maskSecrets.Replace(text))
+	lower := strings.ToLower(c.Mask(text))
 	if slices.ContainsFunc(c.kept, func(part string) bool { return strings.Contains(lower, part) }) {
 		c.tainted[text] = true
 		return
@@ -410,18 +349,14 @@ func (c *taintDiff) taintString(text string) {
 
 // containsWord reports whether text is a whole word in source.
 func containsWord(source, text string) bool {
-	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
-	for rest := source; text != ""; {
-		_, after, found := strings.Cut(rest, text)
-		if !found {
+	for at := 0; text != ""; at += len(text) {
+		i := strings.Index(source[at:], text)
+		if i < 0 {
 			return false
 		}
-		last, _ := utf8.DecodeLastRuneInString(source[:len(source)-len(after)-len(text)])
-		first, _ := utf8.DecodeRuneInString(after)
-		if !letter(last) && !letter(first) {
-			return true
+		if at += i; redact.IsWord(source, at, at+len(text)) {
+			break
 		}
-		rest = after
 	}
 	return true
 }
@@ -431,7 +366,7 @@ func (c *taintDiff) result() (texts []string, numbers []int64) {
 	for text := range c.tainted {
 		if text != "" && !c.clean[text] && !slices.Contains(kinds, text) {
 			texts = append(texts, truncateTainted(text))
-			if shown := stripUnprintable(text); shown != text && shown != "" { // findings strip unprintable characters
+			if shown := display.Remove(text, display.IsInvisible); shown != text && shown != "" { // findings strip unprintable characters
 				texts = append(texts, truncateTainted(shown))
 			}
 		}
@@ -439,15 +374,6 @@ func (c *taintDiff) result() (texts []string, numbers []int64) {
 	slices.Sort(texts)
 	texts = slices.Compact(texts)
 	return texts[:min(len(texts), maxTainted)], slices.Sorted(maps.Keys(c.numbers))
-}
-
-func stripUnprintable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return -1
-		}
-		return r
-	}, text)
 }
 
 func truncateTainted(text string) string {

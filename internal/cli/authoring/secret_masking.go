@@ -60,60 +60,32 @@ func (m *masker) maskSet(set manifest.Set) {
 			m.maskData(o.Tree)
 		}
 	}
-	for i := range set {
-		if m.blind {
-			set[i].Tree = m.maskObject(set[i].Tree, true)
-		}
-		for _, t := range m.controls {
-			pair := m.pair(set, t)
-			other, found := pair[i]
-			if !found {
-				known := slices.ContainsFunc(t.set, func(o manifest.Object) bool { return o.ID().Kind == set[i].ID().Kind })
-				set[i].Tree = m.maskObject(set[i].Tree, known)
-				continue
-			}
-			set[i].Tree, _ = m.maskDiff(set[i].Tree, other.Tree, t).(map[string]any)
+	original := set.Clone() // masking can change the names by which objects are paired
+	if m.blind {
+		for _, o := range set {
+			m.maskObject(o.Tree, true)
 		}
 	}
-}
-
-// pair matches each object to its counterpart in a control render: by redacted identity, or else by kind and template.
-func (m *masker) pair(set manifest.Set, t *controlRender) map[int]manifest.Object {
-	out := map[int]manifest.Object{}
-	taken := map[int]bool{}
-	find := func(i int, same func(other manifest.Object) bool) {
-		if _, done := out[i]; done {
-			return
-		}
-		for j, other := range t.set {
-			if !taken[j] && same(other) {
-				out[i], taken[j] = other, true
-				return
+	for _, t := range m.controls {
+		c := manifest.Comparison{Mask: m.redactor.Redact, MaskOther: t.redactor.Redact}
+		counterparts, _ := c.Pair(original, t.set)
+		for i, o := range set {
+			if other := counterparts[i].Tree; other != nil {
+				c.Walk(o.Tree, other, m.maskField)
+			} else {
+				m.maskObject(o.Tree, slices.ContainsFunc(t.set, func(other manifest.Object) bool { return other.ID().Kind == o.ID().Kind }))
 			}
 		}
 	}
-	for i, o := range set {
-		find(i, func(other manifest.Object) bool {
-			return m.redactor.Redact(o.ID().String()) == t.redactor.Redact(other.ID().String())
-		})
-	}
-	for i, o := range set {
-		find(i, func(other manifest.Object) bool { return o.Source == other.Source && o.ID().Kind == other.ID().Kind })
-	}
-	return out
 }
 
 // maskObject masks a whole object, optionally keeping its kind and apiVersion.
-func (m *masker) maskObject(tree map[string]any, kind bool) map[string]any {
-	out := make(map[string]any, len(tree))
+func (m *masker) maskObject(tree map[string]any, keepKind bool) {
 	for k, v := range tree {
-		if kind && (k == "kind" || k == "apiVersion") {
-			out[k] = v
-			continue
+		if isKind := k == "kind" || k == "apiVersion"; !isKind || !keepKind {
+			tree[k] = m.derived(v)
 		}
-		out[k] = m.derived(v)
 	}
-	return out
 }
 
 // derived returns the placeholder for a value derived from a secret.
@@ -127,61 +99,20 @@ func (m *masker) derived(v any) string {
 	return ui.Redacted
 }
 
-// maskDiff masks the parts of v that differ from the control. Strings that differ only by the literal secret are left
-// to the redact method, which keeps the surrounding text.
-func (m *masker) maskDiff(v, other any, t *controlRender) any {
-	switch v := v.(type) {
-	case map[string]any:
-		control, ok := other.(map[string]any)
-		if !ok {
-			return m.derived(v)
-		}
-		return m.maskMapDiff(v, control, t)
-	case []any:
-		control, ok := other.([]any)
-		if !ok || len(control) != len(v) {
-			return m.derived(v)
-		}
-		for i := range v {
-			v[i] = m.maskDiff(v[i], control[i], t)
-		}
-		return v
-	case string:
-		text, ok := other.(string)
-		if v == mask || v == ui.Redacted || ok && m.redactor.Redact(v) == t.redactor.Redact(text) {
-			return v
-		}
-		return m.derived(v)
+// maskField masks a field that differs from the control. Strings that differ only by the literal secret are left to the
+// redact method, which keeps the surrounding text.
+func (m *masker) maskField(f manifest.Field) bool {
+	switch {
+	case f.Missing:
+		delete(f.Map, f.Key)
+		putUnique(f.Map, ui.Redacted, m.derived(f.Value))
+	case f.Same:
+	case f.Key == v1alpha1.AnnotationValuesChecksum:
+		f.Set(mask) // it hashes secret inputs; not counted in m.elsewhere, since the operator adds it
 	default:
-		switch other.(type) {
-		case map[string]any, []any:
-			return m.derived(v)
-		}
-		if v == other {
-			return v
-		}
-		return m.derived(v)
+		f.Set(m.derived(f.Value))
 	}
-}
-
-func (m *masker) maskMapDiff(v, control map[string]any, t *controlRender) map[string]any {
-	byKey := make(map[string]any, len(control))
-	for k, item := range control {
-		byKey[t.redactor.Redact(k)] = item
-	}
-	out := make(map[string]any, len(v))
-	for _, k := range slices.Sorted(maps.Keys(v)) {
-		other, found := byKey[m.redactor.Redact(k)]
-		switch {
-		case !found:
-			putUnique(out, ui.Redacted, m.derived(v[k]))
-		case k == v1alpha1.AnnotationValuesChecksum && v[k] != other:
-			out[k] = mask // it hashes secret inputs; not counted in m.elsewhere, since the operator adds it
-		default:
-			out[k] = m.maskDiff(v[k], other, t)
-		}
-	}
-	return out
+	return f.Same
 }
 
 // putUnique adds an entry, numbering keys that collide after redaction.
