@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
 )
 
@@ -106,7 +107,7 @@ func (d *differ) keyed(path, list string, a, b []any) bool {
 }
 
 func (d *differ) add(path string) {
-	d.paths = append(d.paths, truncatePath(path))
+	d.paths = append(d.paths, display.Truncate(path, maxPath))
 }
 
 // mergeKeys maps keyed lists to their key fields.

@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -135,17 +136,10 @@ func pathOf(p fieldpath.Path) string {
 		case e.Index != nil:
 			path, list = fmt.Sprintf("%s[%d]", path, *e.Index), ""
 		default:
-			return truncatePath(path)
+			return display.Truncate(path, maxPath)
 		}
 	}
-	return truncatePath(path)
-}
-
-func truncatePath(path string) string {
-	if len(path) > maxPath {
-		return strings.ToValidUTF8(path[:maxPath], "") + "…"
-	}
-	return path
+	return display.Truncate(path, maxPath)
 }
 
 // isDrift reports whether a step only restores an existing object to what was last applied.

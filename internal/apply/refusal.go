@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
 	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/manifest"
@@ -49,10 +50,7 @@ func (r Refusal) String() string {
 	case r.Reason == ReasonMissingPermission:
 		return r.ID.String() + ": " + r.Hint
 	}
-	paths := strings.Join(r.Paths[:min(len(r.Paths), maxPaths)], ", ")
-	if more := len(r.Paths) - maxPaths; more > 0 {
-		paths += fmt.Sprintf(" and %d more", more)
-	}
+	paths := display.JoinFirst(r.Paths, maxPaths)
 	text := "not accepted by the cluster"
 	if r.Immutable {
 		text = "cannot be changed on the existing object"

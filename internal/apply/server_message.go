@@ -3,12 +3,12 @@ package apply
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/kubernetes/scheme"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -28,11 +28,7 @@ func ServerMessage(err error) string {
 	if !errors.As(err, &status) {
 		return ""
 	}
-	message := messagePrefix().ReplaceAllString(strings.Join(strings.Fields(status.Status().Message), " "), "")
-	if len(message) > maxServerMessage {
-		return strings.ToValidUTF8(message[:maxServerMessage], "") + "…"
-	}
-	return message
+	return display.Truncate(messagePrefix().ReplaceAllString(display.OneLine(status.Status().Message), ""), maxServerMessage)
 }
 
 // addMalformed adds the fields that our copy of the schema does not find: unknown fields of a custom kind, and values

@@ -10,11 +10,11 @@ import (
 	"io"
 	"path"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -186,14 +186,4 @@ func corruptArchive(at string) *fault.Fault {
 }
 
 // printable truncates and escapes an untrusted name for display.
-func printable(name string) string {
-	const most = 120
-	if len(name) > most {
-		name = name[:most] + "…"
-	}
-	q := strconv.Quote(name)
-	if q == `"`+name+`"` {
-		return name
-	}
-	return q
-}
+func printable(name string) string { return display.Name(display.Truncate(name, 120)) }

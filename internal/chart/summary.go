@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -55,12 +56,7 @@ func (m Metadata) shortened() Metadata {
 }
 
 // shorten returns text on one line, cut to about limit bytes.
-func shorten(text string, limit int) string {
-	if text = strings.Join(strings.Fields(text), " "); len(text) <= limit {
-		return text
-	}
-	return strings.ToValidUTF8(text[:limit], "") + "…"
-}
+func shorten(text string, limit int) string { return display.Truncate(display.OneLine(text), limit) }
 
 // Summary describes a chart to a user who considers installing it.
 type Summary struct {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 )
@@ -46,9 +47,9 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 	}
 	code := codeOf(p.Code, res.StatusCode)
 	text := firstNonBlank(p.Detail, p.Note, p.Message, p.Error, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
-	f := fault.New(code, "%s", truncate(text))
+	f := fault.New(code, "%s", display.Truncate(text, maxText))
 	if p.Hint != "" {
-		f = f.WithHint("%s", truncate(p.Hint))
+		f = f.WithHint("%s", display.Truncate(p.Hint, maxText))
 	}
 	if traceID().MatchString(p.Trace) {
 		f = f.WithTrace(p.Trace)
@@ -68,7 +69,7 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 	if errors.As(err, &ue) { // its message repeats the method and URL
 		why = ue.Err
 	}
-	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, truncate(why.Error())).WithCause(err)
+	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, display.Truncate(why.Error(), maxText)).WithCause(err)
 }
 
 func (c *Client) unreachable(format string, args ...any) *fault.Fault {
@@ -125,14 +126,7 @@ func describeMediaType(kind string) string {
 	if kind == "" {
 		return "an unknown content type"
 	}
-	return truncate(kind)
-}
-
-func truncate(s string) string {
-	if len(s) <= maxText {
-		return s
-	}
-	return strings.ToValidUTF8(s[:maxText], "") + "…"
+	return display.Truncate(kind, maxText)
 }
 
 func firstNonBlank(texts ...string) string {

@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -160,7 +161,7 @@ func (s *schema) suggestField(key string) string {
 	}
 	best, nearest := "", 1+max(1, min(3, len(key)/3))
 	for _, name := range slices.Sorted(maps.Keys(s.fields)) {
-		switch d := editDistance(strings.ToLower(key), strings.ToLower(name)); {
+		switch d := display.Distance(strings.ToLower(key), strings.ToLower(name)); {
 		case d < nearest:
 			best, nearest = name, d
 		case d == nearest:
@@ -171,31 +172,6 @@ func (s *schema) suggestField(key string) string {
 		return ""
 	}
 	return ": did you mean " + best + "?"
-}
-
-// editDistance returns the edit distance, counting a swap of adjacent letters as one edit.
-func editDistance(a, b string) int {
-	rows := make([][]int, len(a)+1)
-	for i := range rows {
-		rows[i] = make([]int, len(b)+1)
-		rows[i][0] = i
-	}
-	for j := range len(b) + 1 {
-		rows[0][j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		for j := 1; j <= len(b); j++ {
-			change := 1
-			if a[i-1] == b[j-1] {
-				change = 0
-			}
-			rows[i][j] = min(rows[i-1][j]+1, rows[i][j-1]+1, rows[i-1][j-1]+change)
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				rows[i][j] = min(rows[i][j], rows[i-2][j-2]+1)
-			}
-		}
-	}
-	return rows[len(a)][len(b)]
 }
 
 // schemaBuilder derives schemas from the JSON tags of Go types.

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
+
+	"zaentrum.io/zae/internal/display"
 )
 
 // value is a path in an object and the data at that path. raw is nil for a missing field, so rules can chain lookups
@@ -112,20 +113,7 @@ const (
 
 // sanitize removes unprintable characters and truncates s to limit characters.
 func sanitize(s string, limit int) string {
-	var b strings.Builder
-	n := 0
-	for _, r := range s {
-		if !unicode.IsPrint(r) {
-			continue
-		}
-		if n == limit {
-			b.WriteRune('…')
-			break
-		}
-		b.WriteRune(r)
-		n++
-	}
-	return b.String()
+	return display.TruncateRunes(display.Remove(s, display.IsInvisible), limit)
 }
 
 // scalarText returns a string that identifies a scalar's type and value; ok is false for other values.

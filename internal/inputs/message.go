@@ -10,6 +10,8 @@ import (
 	"unicode"
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
+
+	"zaentrum.io/zae/internal/display"
 )
 
 // explainValues converts a validation error to messages.
@@ -313,16 +315,6 @@ func displayKey(key string) string { return clip(key, maxShownKey) }
 func displayPath(place string) string { return clip(place, maxShownPlace) }
 
 func clip(text string, limit int) string {
-	text = text[:min(len(text), 64*limit)] // limit the work on huge input
-	text = strings.ToValidUTF8(text, "�")
-	text = strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) || unicode.Is(unicode.Cf, r) || r == '\u2028' || r == '\u2029' {
-			return -1
-		}
-		return r
-	}, text)
-	if runes := []rune(text); len(runes) > limit {
-		return string(runes[:limit-1]) + "…"
-	}
-	return text
+	text = strings.ToValidUTF8(text[:min(len(text), 64*limit)], "�") // limit the work on huge input
+	return display.FitRunes(display.Remove(text, func(r rune) bool { return display.IsControl(r) || unicode.Is(unicode.Cf, r) }), limit)
 }

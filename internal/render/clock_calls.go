@@ -10,6 +10,7 @@ import (
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
+	"zaentrum.io/zae/internal/display"
 	layers "zaentrum.io/zae/internal/values"
 )
 
@@ -33,7 +34,7 @@ func TimeDependent(in Input) []string {
 		if len(out) == maxDifferences {
 			return append(out, "more templates read the clock")
 		}
-		out = append(out, fmt.Sprintf("%s:%d: the template calls %s, so its output changes over time", printable(r.file), r.line, r.function))
+		out = append(out, fmt.Sprintf("%s:%d: the template calls %s, so its output changes over time", display.Name(r.file), r.line, r.function))
 	}
 	return out
 }

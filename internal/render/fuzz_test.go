@@ -4,6 +4,8 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/internal/display"
 )
 
 // costly lists functions that can exhaust time or memory, which only a worker limits.
@@ -75,7 +77,7 @@ func assertLocation(t *testing.T, e string, names []string) {
 	}
 	rest = strings.TrimPrefix(strings.TrimPrefix(rest, " at "), " in ")
 	for _, name := range names {
-		position, ok := strings.CutPrefix(rest, printable(name))
+		position, ok := strings.CutPrefix(rest, display.Name(name))
 		if ok && len(position) <= len(":1234567:1234567") && strings.Trim(position, ":0123456789") == "" {
 			return
 		}

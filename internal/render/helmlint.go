@@ -11,6 +11,7 @@ import (
 	"helm.sh/helm/v3/pkg/lint/support"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -128,7 +129,7 @@ func helmFinding(root string, m support.Message) (HelmFinding, bool) {
 	if m.Path == root {
 		f.File = "Chart.yaml"
 	}
-	f.File = printable(strings.TrimSuffix(f.File, "/"))
+	f.File = display.Name(strings.TrimSuffix(f.File, "/"))
 	for _, w := range helmMessages {
 		part, inside := strings.CutPrefix(w.theirs, "…")
 		if strings.HasPrefix(text, part) || inside && strings.Contains(text, part) {

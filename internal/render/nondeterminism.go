@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -56,10 +56,10 @@ func (d *differences) object(a, b manifest.Object) {
 	fields := &fields{}
 	manifest.Comparison{Join: fieldPath}.Walk(a.Tree, b.Tree, fields.visit)
 	for _, path := range fields.paths {
-		d.add("%s %s differs each time it is rendered (%s)", truncate(printable(a.ID().String())), path, truncate(printable(a.Source)))
+		d.add("%s %s differs each time it is rendered (%s)", shown(a.ID().String()), path, shown(a.Source))
 	}
 	if fields.more {
-		d.add("%s: more fields differ each time it is rendered (%s)", truncate(printable(a.ID().String())), truncate(printable(a.Source)))
+		d.add("%s: more fields differ each time it is rendered (%s)", shown(a.ID().String()), shown(a.Source))
 	}
 }
 
@@ -68,9 +68,9 @@ func (d *differences) object(a, b manifest.Object) {
 func (d *differences) unmatched(only, others manifest.Set) {
 	for _, o := range only {
 		if slices.ContainsFunc(others, func(p manifest.Object) bool { return p.Source == o.Source && p.ID().Kind == o.ID().Kind }) {
-			d.add("%s: the name of an object differs each time it is rendered (%s)", truncate(printable(o.ID().Kind)), truncate(printable(o.Source)))
+			d.add("%s: the name of an object differs each time it is rendered (%s)", shown(o.ID().Kind), shown(o.Source))
 		} else {
-			d.add("%s is rendered only sometimes (%s)", truncate(printable(o.ID().String())), truncate(printable(o.Source)))
+			d.add("%s is rendered only sometimes (%s)", shown(o.ID().String()), shown(o.Source))
 		}
 	}
 }
@@ -82,7 +82,7 @@ type fields struct {
 }
 
 func (f *fields) add(path string) {
-	path = truncate(path)
+	path = display.TruncateRunes(path, maxShown)
 	switch {
 	case slices.Contains(f.paths, path): // truncated paths can repeat
 	case len(f.paths) < maxFields:
@@ -118,7 +118,7 @@ func fieldPath(path, key string) string {
 	}) < 0
 	switch {
 	case !plain:
-		return path + "[" + printable(key) + "]"
+		return path + "[" + display.Name(key) + "]"
 	case path == "":
 		return key
 	default:
@@ -126,9 +126,5 @@ func fieldPath(path, key string) string {
 	}
 }
 
-func truncate(text string) string {
-	if utf8.RuneCountInString(text) <= maxShown {
-		return text
-	}
-	return string([]rune(text)[:maxShown]) + "…"
-}
+// shown quotes and shortens a name for a message.
+func shown(name string) string { return display.TruncateRunes(display.Name(name), maxShown) }

@@ -54,7 +54,7 @@ func normalize(o manifest.Object) (warnings []string) {
 				return false
 			}
 			warnings = append(warnings, fmt.Sprintf("%s: env %s is set more than once; the last value is used",
-				truncate(printable(o.ID().String())), truncate(printable(name))))
+				shown(o.ID().String()), shown(name)))
 			return true
 		})
 	}

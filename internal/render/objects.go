@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -31,12 +32,12 @@ func decodeObjects(ctx context.Context, in Input, files map[string]string) (mani
 		source := strings.TrimPrefix(name, in.Chart.Helm().Name()+"/")
 		docs, err := manifest.DecodeRendered(files[name])
 		if err != nil {
-			errs = append(errs, printable(source)+": "+describeYAMLError(err, in))
+			errs = append(errs, display.Name(source)+": "+describeYAMLError(err, in))
 			continue
 		}
 		for _, doc := range docs {
 			if set, err = appendObjects(set, source, doc); err != nil {
-				errs = append(errs, printable(source)+": "+err.Error())
+				errs = append(errs, display.Name(source)+": "+err.Error())
 				break
 			}
 		}
@@ -57,7 +58,7 @@ func describeYAMLError(err error, in Input) string {
 	}
 	message := d.Message
 	if d.Key != "" && (in.Verbatim || isTemplateKey(in, d.Key) || hasKey(in.Chart.Defaults, d.Key) || hasKey(in.PlainValues, d.Key)) {
-		message = strings.Replace(message, "key", fmt.Sprintf("key %q", truncate(d.Key)), 1)
+		message = strings.Replace(message, "key", fmt.Sprintf("key %q", display.TruncateRunes(d.Key, maxShown)), 1)
 	}
 	return fmt.Sprintf("line %d of its output: %s", d.Line, message)
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
+
+	"zaentrum.io/zae/internal/display"
 )
 
 // renderedErrors identifies Helm functions that return their error message instead of failing. The message then ends
@@ -36,7 +38,7 @@ func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[
 				break
 			}
 			checked, reported[name] = true, true
-			out = append(out, printable(strings.TrimPrefix(name, h.Name()+"/"))+": an error of "+e.functions+
+			out = append(out, display.Name(strings.TrimPrefix(name, h.Name()+"/"))+": an error of "+e.functions+
 				" was rendered in place of a value: check the format of its input")
 		}
 	}

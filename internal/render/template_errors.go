@@ -2,11 +2,11 @@ package render
 
 import (
 	"errors"
-	"strconv"
 	"strings"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
 )
 
@@ -32,14 +32,11 @@ func verbatimError(err error, h *helmchart.Chart) string {
 }
 
 func withMessage(location, message string) string {
-	message = strings.Join(strings.Fields(message), " ")
+	message = display.OneLine(message)
 	if message == "" {
 		return location
 	}
-	if len(message) > maxMessage {
-		message = strings.ToValidUTF8(message[:maxMessage], "") + "…"
-	}
-	return location + ": " + message
+	return location + ": " + display.Truncate(message, maxMessage)
 }
 
 // splitError splits an engine error into location and message.
@@ -68,18 +65,10 @@ func splitError(err error, h *helmchart.Chart) (location, message string) {
 		switch {
 		case name == "":
 		case pos == "":
-			return "template error in " + printable(name), message
+			return "template error in " + display.Name(name), message
 		default:
-			return "template error at " + printable(name) + pos, message
+			return "template error at " + display.Name(name) + pos, message
 		}
 	}
 	return "template error", text
-}
-
-// printable quotes a name that is unsafe for a terminal.
-func printable(name string) string {
-	if q := strconv.Quote(name); q != `"`+name+`"` {
-		return q
-	}
-	return name
 }

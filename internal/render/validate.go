@@ -6,6 +6,7 @@ import (
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/inputs"
 	layers "zaentrum.io/zae/internal/values"
 )
@@ -37,7 +38,7 @@ func validateSubcharts(parse func([]byte) (*inputs.Schema, error), h *helmchart.
 		}
 		schema, err := parse(sub.Schema)
 		if err != nil {
-			found = append(found, printable(strings.TrimPrefix(sub.ChartFullPath(), prefix))+"/"+err.Error())
+			found = append(found, display.Name(strings.TrimPrefix(sub.ChartFullPath(), prefix))+"/"+err.Error())
 		}
 		found = append(found, schema.ValidateAt(at+sub.Name(), tree)...)
 		found = append(found, validateSubcharts(parse, sub, tree, prefix, at+sub.Name()+".")...)

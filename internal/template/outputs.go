@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -59,11 +60,7 @@ func outputText(found []any, params *Parameters) string {
 	for i, v := range found {
 		texts[i] = toText(v)
 	}
-	text := params.Redact(strings.Join(texts, " "))
-	if len(text) > maxOutputValue {
-		return strings.ToValidUTF8(text[:maxOutputValue], "") + "…"
-	}
-	return text
+	return display.Truncate(params.Redact(strings.Join(texts, " ")), maxOutputValue)
 }
 
 // outputPath validates an output and parses its path.

@@ -2,10 +2,9 @@ package trust
 
 import (
 	"errors"
-	"strings"
-	"unicode"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/display"
 )
 
 // Format is the encoding of a signature.
@@ -59,14 +58,5 @@ const maxDisplayed = 300 // characters
 
 // displayable shortens text from a signature, and replaces its control characters.
 func displayable(text string) string {
-	runes := []rune(strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return ' '
-	}, text))
-	if len(runes) > maxDisplayed {
-		return string(runes[:maxDisplayed]) + "…"
-	}
-	return string(runes)
+	return display.TruncateRunes(display.Replace(text, display.IsInvisible, ' '), maxDisplayed)
 }

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/manifest"
@@ -128,7 +129,7 @@ const (
 func (l *loaded) describe() *Chart {
 	c := l.chart
 	out := &Chart{Facts: truncateMetadata(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
-	out.KubeVersion = truncate(c.Helm().Metadata.KubeVersion)
+	out.KubeVersion = display.Truncate(c.Helm().Metadata.KubeVersion, maxText)
 	out.ValuesOutline = values.Outline(l.defaults())
 	out.CRDs = out.CRDs[:min(len(out.CRDs), maxListed)]
 	if len(l.schemaText) <= inputs.MaxSchemaBytes {
@@ -154,23 +155,16 @@ const (
 
 func truncateMetadata(f v1alpha1.PlanChart) v1alpha1.PlanChart {
 	for _, t := range []*string{&f.Name, &f.Version, &f.AppVersion, &f.Description} {
-		*t = truncate(*t)
+		*t = display.Truncate(*t, maxText)
 	}
 	kept := make(map[string]string, min(len(f.Annotations), maxListed))
 	for _, key := range slices.Sorted(maps.Keys(f.Annotations)) {
 		if ours := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"); ours || len(kept) < maxListed && len(key) <= maxText {
-			kept[key] = truncate(f.Annotations[key])
+			kept[key] = display.Truncate(f.Annotations[key], maxText)
 		}
 	}
 	f.Annotations = kept
 	return f
-}
-
-func truncate(text string) string {
-	if len(text) <= maxText {
-		return text
-	}
-	return strings.ToValidUTF8(text[:maxText], "") + "…"
 }
 
 // weight estimates the size in bytes.

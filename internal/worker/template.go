@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/render"
@@ -62,7 +63,7 @@ func (s *server) renderTemplate(q *request, l *loaded) *response {
 		err = fmt.Errorf("the template renders %d objects, the limit is %d", len(set), j.MaxObjects)
 	}
 	if err != nil {
-		return &response{Result: &Result{ValuesErrors: []string{truncate(err.Error())}}}
+		return &response{Result: &Result{ValuesErrors: []string{display.Truncate(err.Error(), maxText)}}}
 	}
 	return &response{Result: &Result{Objects: set}}
 }

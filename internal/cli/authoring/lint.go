@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/report"
@@ -257,12 +258,7 @@ func sanitizeReport(text string, f cmdutil.Format) string {
 	if f == "json" || f == "sarif" {
 		return ui.EscapeControls(text)
 	}
-	return strings.Map(func(r rune) rune {
-		if r != '\n' && ui.IsControl(r) {
-			return -1
-		}
-		return r
-	}, text)
+	return display.Remove(text, func(r rune) bool { return r != '\n' && display.IsControl(r) })
 }
 
 func printTextReports(a *cmdutil.App, reports []*report.Report) {

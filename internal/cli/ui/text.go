@@ -5,36 +5,18 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/display"
 )
 
-// Printable removes control characters, and turns line breaks and tabs into spaces.
-func Printable(s string) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r == '\n' || r == '\t' || r == '\r' || r == '\u2028' || r == '\u2029':
-			return ' '
-		case IsControl(r):
-			return -1
-		default:
-			return r
-		}
-	}, s)
-}
+// Printable turns line breaks and tabs into spaces, and removes other control characters.
+func Printable(text string) string { return display.Printable(text) }
 
 // IsControl reports whether r is a control character, line separator or bidirectional mark.
-func IsControl(r rune) bool {
-	switch {
-	case unicode.IsControl(r), r == '\u2028', r == '\u2029', r == '\u061c', r == '\u200e', r == '\u200f', r == '\ufeff':
-		return true
-	default:
-		return r >= '\u202a' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069'
-	}
-}
+func IsControl(r rune) bool { return display.IsControl(r) }
 
 // EscapeControls escapes as \uXXXX the control characters that JSON allows unescaped.
 func EscapeControls(text string) string {
@@ -50,12 +32,7 @@ func EscapeControls(text string) string {
 }
 
 // Count formats n with a singular or plural noun.
-func Count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
+func Count(n int, noun string) string { return display.Count(n, noun) }
 
 // ShortDigest abbreviates a digest for display.
 func ShortDigest(digest string) string {

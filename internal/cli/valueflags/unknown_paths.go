@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
@@ -251,7 +252,7 @@ func NearPath(path string, known []string) string {
 	}
 	found := ""
 	for _, k := range known {
-		if ui.Distance(strings.ToLower(last(path)), strings.ToLower(last(k))) > maxTypos {
+		if display.Distance(strings.ToLower(last(path)), strings.ToLower(last(k))) > maxTypos {
 			continue
 		}
 		if found != "" {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
@@ -46,6 +47,9 @@ func (f Finding) Key() string {
 	return strings.Join([]string{f.Rule, f.File, f.Object, f.Path, f.Message}, "\x00")
 }
 
+// maxListed limits the names in a message.
+const maxListed = 4
+
 // Text formats the finding as one line, without its position.
 func (f Finding) Text() string {
 	text := f.Message
@@ -63,17 +67,9 @@ func (f Finding) Text() string {
 		for _, other := range f.Similar {
 			names = append(names, cmp.Or(strings.TrimSpace(other.Object+" "+other.Path), other.Location()))
 		}
-		text += "; also " + abbreviate(names)
+		text += "; also " + display.JoinFirst(names, maxListed)
 	}
 	return text
-}
-
-func abbreviate(items []string) string {
-	const shown = 4
-	if len(items) <= shown {
-		return strings.Join(items, ", ")
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(items[:shown], ", "), len(items)-shown)
 }
 
 // Group folds four or more findings that differ only in the object, field or line that they refer to into the first of
@@ -103,7 +99,7 @@ func Group(findings []Finding) []Finding {
 
 // trigger describes the inputs that cause the finding.
 func (f Finding) trigger() string {
-	text := "with " + abbreviate(f.With)
+	text := "with " + display.JoinFirst(f.With, maxListed)
 	if f.First {
 		text = "first " + text
 	}
@@ -147,14 +143,5 @@ const maxText = 400
 
 // Sanitize replaces control characters with spaces and truncates long text.
 func Sanitize(text string) string {
-	text = strings.Map(func(r rune) rune {
-		if r < ' ' || r == 0x7f || r >= 0x80 && r < 0xa0 || r >= 0x202a && r <= 0x202e || r >= 0x2066 && r <= 0x2069 || r == 0x2028 || r == 0x2029 {
-			return ' '
-		}
-		return r
-	}, text)
-	if runes := []rune(text); len(runes) > maxText {
-		return string(runes[:maxText]) + "…"
-	}
-	return text
+	return display.TruncateRunes(display.Replace(text, display.IsControl, ' '), maxText)
 }

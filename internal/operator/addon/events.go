@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/drift"
 	"zaentrum.io/zae/internal/telemetry"
@@ -28,7 +29,7 @@ const (
 const maxNote = 1024
 
 func (r *reconciler) recordEvent(a *v1alpha1.ZaentrumAddon, related runtime.Object, eventType, reason, note string) {
-	r.shard.Events().Eventf(a, related, eventType, reason, "Reconcile", "%s", truncate(note, maxNote))
+	r.shard.Events().Eventf(a, related, eventType, reason, "Reconcile", "%s", display.Fit(note, maxNote))
 }
 
 // warnOnce logs a problem and records an event, unless it is the one reported last. message must be redacted.
@@ -97,7 +98,7 @@ func (r *reconciler) recordRepublished(ctx context.Context, a *v1alpha1.Zaentrum
 	if republishedWarning(before.Plan, m.newDigest) != "" {
 		return // reported before a restart
 	}
-	text := truncate(m.message(a), maxNote)
+	text := display.Fit(m.message(a), maxNote)
 	r.recordEvent(a, nil, corev1.EventTypeWarning, reasonContentChanged, text)
 	r.logAddon(ctx, a, slog.LevelWarn, "content changed", slog.String("reason", text))
 }
@@ -122,7 +123,7 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		return
 	}
 	redactor := known.redactor()
-	text := truncate(redactor.Line(drift.Message(reports)), maxNote)
+	text := display.Fit(redactor.Line(drift.Message(reports)), maxNote)
 	var related runtime.Object
 	if id := reports[0].ID; len(reports) == 1 && redactor.Line(id.Name) == id.Name {
 		o := metadata(id.GVK())

@@ -33,13 +33,13 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 	if !unchanged && !isDeployed(history, a.Generation, o.applied) {
 		revision := v1alpha1.Installation{
 			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation,
-			ChangedBy: truncate(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
+			ChangedBy: display.Fit(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
 		}
 		if !isLegacy(a, o.applied.Digest) {
 			revision.RenderVersion = renderVersion
 		}
 		if o.plan != nil {
-			revision.ChartVersion = truncate(display.Visible(o.plan.Chart.Version), maxChartText)
+			revision.ChartVersion = display.Fit(display.Visible(o.plan.Chart.Version), maxChartText)
 		}
 		recordValues(&revision, a, o.plan)
 		history = slices.Insert(history, 0, revision)

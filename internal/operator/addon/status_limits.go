@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
 )
 
@@ -107,7 +108,7 @@ func truncateStatus(s *v1alpha1.ZaentrumAddonStatus, full v1alpha1.ZaentrumAddon
 	}
 	if len(without) > 0 {
 		note := " (plan truncated; omitted: " + strings.Join(without, ", ") + ")"
-		s.Message = truncate(s.Message, maxMessage-len(note)) + note
+		s.Message = display.Fit(s.Message, maxMessage-len(note)) + note
 	}
 }
 
@@ -116,7 +117,7 @@ func truncateStatus(s *v1alpha1.ZaentrumAddonStatus, full v1alpha1.ZaentrumAddon
 func truncateJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
 	jobs = slices.Clone(jobs)
 	for i := range jobs {
-		jobs[i].Reason = truncate(jobs[i].Reason, max(limit, 16))
+		jobs[i].Reason = display.Fit(jobs[i].Reason, max(limit, 16))
 	}
 	return jobs
 }
@@ -175,12 +176,4 @@ func size(s *v1alpha1.ZaentrumAddonStatus) int {
 		return 0
 	}
 	return len(b)
-}
-
-// truncate shortens s to at most limit bytes, ending with an ellipsis.
-func truncate(s string, limit int) string {
-	if len(s) <= limit {
-		return s
-	}
-	return strings.ToValidUTF8(s[:limit-len("…")], "") + "…"
 }

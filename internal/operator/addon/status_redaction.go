@@ -21,7 +21,7 @@ const (
 // word is the secret.
 func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	r := s.redactor()
-	text := func(t *string) { *t = truncate(r.Line(*t), maxMessage) }
+	text := func(t *string) { *t = display.Fit(r.Line(*t), maxMessage) }
 	kind := func(t *string) {
 		if !slices.ContainsFunc(kinds, func(known schema.GroupVersionKind) bool { return known.Kind == *t }) {
 			text(t)
@@ -103,21 +103,21 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		kind(&c.Kind)
 	}
 	for _, t := range []*string{&p.Chart.Name, &p.Chart.Version, &p.Chart.AppVersion, &p.Chart.Description} {
-		*t = truncate(display.Visible(*t), maxChartText)
+		*t = display.Fit(display.Visible(*t), maxChartText)
 	}
 	if signature := p.Chart.Signature; signature != nil {
 		for _, t := range []*string{&signature.Signer, &signature.Issuer, &signature.Message} {
-			*t = truncate(display.Visible(*t), maxChartText)
+			*t = display.Fit(display.Visible(*t), maxChartText)
 		}
 	}
 	annotations := make(map[string]string, len(p.Chart.Annotations))
 	for k, v := range p.Chart.Annotations {
-		annotations[truncate(display.Visible(k), maxChartText)] = truncate(display.Visible(v), maxChartText)
+		annotations[display.Fit(display.Visible(k), maxChartText)] = display.Fit(display.Visible(v), maxChartText)
 	}
 	p.Chart.Annotations = annotations
 	for i := range p.Inputs {
 		in := &p.Inputs[i]
-		in.Path = truncate(display.Visible(in.Path), maxChartText)
+		in.Path = display.Fit(display.Visible(in.Path), maxChartText)
 		if r.Line(in.ChartValue) != display.Visible(in.ChartValue) {
 			in.ChartValue = "" // a partly redacted default would look like a different value
 		}

@@ -16,6 +16,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -62,9 +63,9 @@ func (r *reconciler) claim(ctx context.Context, c *services.Capability) error {
 	if err := r.live.Update(ctx, c); err != nil {
 		return err
 	}
-	c.Status.Claim = &services.ClaimResult{Request: truncate(request)}
+	c.Status.Claim = &services.ClaimResult{Request: display.Truncate(request, maxMessage)}
 	if err := r.installer.Claim(ctx, c.Name); err != nil {
-		c.Status.Claim.Error = truncate(err.Error())
+		c.Status.Claim.Error = display.Truncate(err.Error(), maxMessage)
 	}
 	return nil
 }
@@ -117,7 +118,7 @@ func (r *reconciler) capabilityState(s capability.Status, previous services.Capa
 	state := services.CapabilityState{
 		Name: s.Name, Provenance: string(s.Provenance), ReleaseName: s.ReleaseName, ReleaseNamespace: s.ReleaseNamespace,
 		BundledChartVersion: s.BundledChartVersion, InstalledChartVersion: s.InstalledChartVersion,
-		Controller: (*services.Controller)(s.Controller), Ready: s.Ready, Reason: s.Reason, Message: truncate(s.Message),
+		Controller: (*services.Controller)(s.Controller), Ready: s.Ready, Reason: s.Reason, Message: display.Truncate(s.Message, maxMessage),
 		LastTransitionTime: previous.LastTransitionTime,
 	}
 	if state.Ready != previous.Ready || state.Provenance != previous.Provenance {

@@ -14,6 +14,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -235,7 +236,7 @@ func (p *pass) copyInProgress(format string, args ...any) error {
 
 // failCopy gives up a copy, which starts the addons with the old connection. It always returns an error.
 func (p *pass) failCopy(ctx context.Context, format string, args ...any) error {
-	p.svc.Status.Copy.Message = truncate(fmt.Sprintf(format, args...))
+	p.svc.Status.Copy.Message = display.Truncate(fmt.Sprintf(format, args...), maxMessage)
 	if err := p.setCopyPhase(ctx, services.CopyFailed); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/telemetry"
 )
@@ -30,7 +31,7 @@ func (r *reconciler) recordEvent(kind string, o metav1.Object, eventType, reason
 		APIVersion: services.GroupVersion.String(), Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName(),
 		UID: o.GetUID(), ResourceVersion: o.GetResourceVersion(),
 	}
-	r.shard.Events().Eventf(regarding, nil, eventType, reason, strings.TrimSpace("Reconcile "+subject), "%s", truncate(message))
+	r.shard.Events().Eventf(regarding, nil, eventType, reason, strings.TrimSpace("Reconcile "+subject), "%s", display.Truncate(message, maxMessage))
 	r.metrics.CountEvent(reason)
 	log := r.Log.Info
 	if eventType == corev1.EventTypeWarning {

@@ -15,6 +15,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/display"
 )
 
 // maxMessage keeps messages within the limit of an event's note.
@@ -66,16 +67,9 @@ func classify(err error) *pendingError {
 	return e
 }
 
-func truncate(message string) string {
-	if len(message) <= maxMessage {
-		return message
-	}
-	return strings.ToValidUTF8(message[:maxMessage], "") + "…"
-}
-
 // setCondition sets a condition and reports whether its reason changed.
 func setCondition(conditions *[]metav1.Condition, generation int64, name string, value bool, reason, message string) bool {
-	c := metav1.Condition{Type: name, Status: metav1.ConditionFalse, Reason: reason, Message: truncate(message), ObservedGeneration: generation}
+	c := metav1.Condition{Type: name, Status: metav1.ConditionFalse, Reason: reason, Message: display.Truncate(message, maxMessage), ObservedGeneration: generation}
 	if value {
 		c.Status = metav1.ConditionTrue
 	}
@@ -140,7 +134,7 @@ func (p *pass) report(ctx context.Context, result error) error {
 		return p.save(ctx)
 	}
 	e := classify(result)
-	status.Message = truncate(e.message)
+	status.Message = display.Truncate(e.message, maxMessage)
 	switch {
 	case p.svc.DeletionTimestamp != nil:
 		status.Phase = services.PhaseDeleting

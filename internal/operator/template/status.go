@@ -14,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
@@ -190,11 +191,7 @@ func (p *pass) event(kind, reason, message string) {
 
 // redact removes secrets from a string that leaves the controller, and limits its length.
 func (p *pass) redact(s string) string {
-	s = p.parameters.Redact(s)
-	if len(s) > maxMessage {
-		return strings.ToValidUTF8(s[:maxMessage], "") + "…"
-	}
-	return s
+	return display.Truncate(p.parameters.Redact(s), maxMessage)
 }
 
 func first[S ~[]E, E any](items S, n int) S { return items[:min(len(items), n)] }

@@ -4,13 +4,13 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
-	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -66,8 +66,8 @@ func checkInstallable(a *v1alpha1.ZaentrumAddon) error {
 	}
 	if status.Plan.Blocked() {
 		return fault.New(fault.PlanBlocked, "the plan of addon %s has %s and %s", a.Name,
-			plural(len(status.Plan.Violations), "violation", "violations"),
-			plural(len(status.Plan.ValuesErrors), "values error", "values errors")).
+			display.Count(len(status.Plan.Violations), "violation"),
+			display.Count(len(status.Plan.ValuesErrors), "values error")).
 			WithHint("run zae addon status %s for details", a.Name)
 	}
 	condition := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionPlanned)
@@ -81,13 +81,6 @@ func checkInstallable(a *v1alpha1.ZaentrumAddon) error {
 			WithHint("retry in a moment; if this persists, upgrade the operator and its CRDs")
 	}
 	return nil
-}
-
-func plural(n int, item, many string) string {
-	if n == 1 {
-		return "1 " + item
-	}
-	return fmt.Sprintf("%d %s", n, many)
 }
 
 // planETag identifies an addon's UID, generation and plan, so that an install can require the plan the user reviewed.

@@ -5,26 +5,16 @@ import (
 	"errors"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 	"unicode/utf8"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
 // Sanitize truncates untrusted text and replaces control characters, so that it can be echoed.
 func Sanitize(s string) string {
-	const most = 200
-	s = strings.Map(func(r rune) rune {
-		if r < ' ' || r == 0x7f || r == utf8.RuneError {
-			return '?'
-		}
-		return r
-	}, s)
-	if len(s) > most {
-		s = strings.ToValidUTF8(s[:most], "") + "…"
-	}
-	return s
+	return display.Truncate(display.Replace(s, func(r rune) bool { return display.IsControl(r) || r == utf8.RuneError }, '?'), 200)
 }
 
 // Error is a fault with extra response headers or, if Status is set, a different HTTP status.

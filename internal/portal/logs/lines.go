@@ -8,7 +8,6 @@ import (
 	"io"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
 	corev1 "k8s.io/api/core/v1"
@@ -16,6 +15,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/display"
 )
 
 // errNoTimestamp means that the kubelet sent an error message in place of a log, which it does with status 200.
@@ -66,12 +66,8 @@ func scanLines(from io.Reader, emit func(at time.Time, text string)) error {
 
 // printable removes escape sequences, invalid UTF-8, and all control characters except tabs.
 func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if r != '\t' && unicode.In(r, unicode.Cc, unicode.Bidi_Control, unicode.Zl, unicode.Zp) {
-			return -1
-		}
-		return r
-	}, strings.ToValidUTF8(ansi.Strip(strings.ToValidUTF8(text, "\uFFFD")), "\uFFFD"))
+	text = strings.ToValidUTF8(ansi.Strip(strings.ToValidUTF8(text, "\uFFFD")), "\uFFFD")
+	return display.Remove(text, func(r rune) bool { return r != '\t' && display.IsControl(r) })
 }
 
 func encodedSize(line apitype.LogLine) int {

@@ -15,6 +15,7 @@ import (
 
 	kjson "sigs.k8s.io/json"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -219,12 +220,7 @@ func (m *Manifest) stripControlChars() {
 		}
 	}
 	for _, t := range texts {
-		*t = strings.Map(func(r rune) rune {
-			if unprintable(r) {
-				return -1
-			}
-			return r
-		}, *t)
+		*t = display.Remove(*t, display.IsControl)
 	}
 }
 

@@ -5,11 +5,11 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
 )
 
@@ -187,17 +187,8 @@ func IsKey(s string) bool { return keyPattern().MatchString(s) }
 
 // PlainText reduces untrusted text to one line of at most limit characters, without control or bidi characters.
 func PlainText(s string, limit int) string {
-	var out []rune
-	for _, r := range strings.Join(strings.Fields(s), " ") {
-		if unprintable(r) || r == utf8.RuneError {
-			continue
-		}
-		if len(out) == limit {
-			return string(append(out[:limit-1], '…'))
-		}
-		out = append(out, r)
-	}
-	return string(out)
+	s = display.Remove(display.OneLine(s), func(r rune) bool { return display.IsControl(r) || r == utf8.RuneError })
+	return display.FitRunes(s, limit)
 }
 
 // IsLabel reports whether s is a DNS-1123 label.
@@ -285,10 +276,4 @@ func urlProblem(raw string) string {
 		return "must not contain credentials"
 	}
 	return ""
-}
-
-// unprintable matches control characters, line and paragraph separators, and bidi marks.
-func unprintable(r rune) bool {
-	return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' || r == '\u061c' || r == '\u200e' || r == '\u200f' ||
-		r >= '\u202a' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069'
 }
