@@ -173,7 +173,7 @@ func (r *reconciler) checkContention(ctx context.Context, a *v1alpha1.ZaentrumAd
 	}
 	if err := r.state(a).contention.Check(live, a.Generation, r.now()); err != nil {
 		// Also record an event, because the other controller overwrites the status.
-		r.warnOnce(ctx, a, v1alpha1.ReasonControllerConflict, known.redactor().Redact(err.Error()))
+		r.warnOnce(ctx, a, v1alpha1.ReasonControllerConflict, known.redactor().Line(err.Error()))
 		return &preconditionError{v1alpha1.ReasonControllerConflict, err}
 	}
 	return nil
