@@ -68,7 +68,9 @@ func parseConfig(text []byte) (c config) {
 		c.invalid = append(c.invalid, report.Finding{Rule: "ignore-invalid", File: ConfigFile, Line: n.Line, Column: n.Column, Message: message, Fix: fix})
 	}
 	var doc yaml.Node
-	if err := yaml.Unmarshal(text, &doc); err != nil {
+	if converted, err := values.ToYAML(text); err != nil {
+		bad(&yaml.Node{Line: 1, Column: 1}, "", "%s", err)
+	} else if yaml.Unmarshal(converted, &doc) != nil {
 		bad(&yaml.Node{Line: source.BrokenLine(string(text)), Column: 1}, "", "the file is not valid YAML")
 	}
 	if len(doc.Content) == 0 {

@@ -33,7 +33,7 @@ func (p *Parameters) addSecret(v any) {
 	p.sensitive = true
 	text := toText(v)
 	found := []string{text, strings.TrimSpace(text)}
-	docs, _ := manifest.Decode([]byte(text)) // most secrets are not documents
+	docs, _ := values.Documents([]byte(text)) // most secrets are not documents
 	for _, s := range values.Strings(docs) {
 		if len(s) >= minDistinct {
 			found = append(found, s)

@@ -11,7 +11,8 @@ import (
 	"strings"
 
 	"github.com/ProtonMail/go-crypto/openpgp"
-	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // Use is what a chart is fetched for.
@@ -61,14 +62,26 @@ type Rule struct {
 	keyring  openpgp.EntityList
 }
 
+var errNoRules = errors.New("the trust policy has no rules")
+
 // Parse reads a policy in YAML. It rejects unknown fields, so that a typo cannot weaken the policy.
 func Parse(data []byte) (*Policy, error) {
+	docs, err := values.Documents(data)
+	if err != nil {
+		return nil, fmt.Errorf("invalid trust policy: %w", err)
+	}
+	switch {
+	case len(docs) == 0:
+		return nil, errNoRules
+	case len(docs) > 1:
+		return nil, fmt.Errorf("invalid trust policy: found %d documents; list all rules in one", len(docs))
+	}
 	var file policyFile
-	if err := yaml.UnmarshalStrict(data, &file); err != nil {
+	if err := values.Into(docs[0], &file); err != nil {
 		return nil, fmt.Errorf("invalid trust policy: %s", strings.TrimPrefix(innermost(err).Error(), "json: "))
 	}
 	if len(file.Rules) == 0 {
-		return nil, errors.New("the trust policy has no rules")
+		return nil, errNoRules
 	}
 	p := &Policy{}
 	for i, spec := range file.Rules {

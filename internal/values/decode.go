@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+	kyaml "sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
@@ -38,6 +39,26 @@ func Documents(data []byte) ([]any, error) {
 		return nil, fault.New(fault.Malformed, "%s%s%s", err, syntaxCause(data), pasteError(data)).WithCause(err)
 	}
 	return docs, nil
+}
+
+// DecodeJSON parses one JSON value, with the types that Normalize returns.
+func DecodeJSON(data []byte) (any, error) {
+	dec := json.NewDecoder(bytes.NewReader(data))
+	dec.UseNumber()
+	var v any
+	if dec.Decode(&v) != nil { // the error may quote a value
+		return nil, fault.New(fault.Malformed, "not valid JSON")
+	}
+	return Normalize(v)
+}
+
+// Into converts a document to a struct. Unknown fields and wrong types are errors.
+func Into(document, into any) error {
+	data, err := json.Marshal(document)
+	if err != nil {
+		return err
+	}
+	return kyaml.UnmarshalStrict(data, into) // unlike JSON, it accepts a number for a string
 }
 
 func decode(data []byte, multiple bool) (map[string]any, error) {

@@ -188,13 +188,7 @@ func ParseValue(text string) (any, error) {
 	if !json.Valid([]byte(text)) || strings.TrimSpace(text) != text {
 		return text, nil
 	}
-	dec := json.NewDecoder(strings.NewReader(text))
-	dec.UseNumber()
-	var v any
-	if err := dec.Decode(&v); err != nil {
-		return nil, err
-	}
-	return values.Normalize(v)
+	return values.DecodeJSON([]byte(text))
 }
 
 // Constraints lists an input's type, followed by its allowed values and range.

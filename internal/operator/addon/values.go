@@ -1,10 +1,8 @@
 package addon
 
 import (
-	"bytes"
 	"context"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -29,14 +27,11 @@ func plainValues(a *v1alpha1.ZaentrumAddon) (map[string]any, error) {
 	if a.Spec.Values == nil || len(a.Spec.Values.Raw) == 0 {
 		return nil, nil
 	}
-	decoder := json.NewDecoder(bytes.NewReader(a.Spec.Values.Raw))
-	decoder.UseNumber()
-	var raw map[string]any
-	if decoder.Decode(&raw) != nil {
+	decoded, err := values.DecodeJSON(a.Spec.Values.Raw)
+	tree, isObject := decoded.(map[string]any)
+	if decoded != nil && !isObject {
 		return nil, errors.New("not a JSON object")
 	}
-	normalized, err := values.Normalize(raw)
-	tree, _ := normalized.(map[string]any)
 	return tree, err
 }
 
