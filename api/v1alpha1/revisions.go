@@ -36,7 +36,7 @@ func (a *ZaentrumAddon) ChangedBy() string {
 // SameArchive reports whether two charts have the same reference and digest, and the same version unless the reference
 // is the URL of an archive.
 func (c AppliedChart) SameArchive(other AppliedChart) bool {
-	return c.Ref == other.Ref && c.Digest == other.Digest && (c.Version == other.Version || strings.HasPrefix(c.Ref, "https://"))
+	return SameRef(c.Ref, other.Ref) && c.Digest == other.Digest && (c.Version == other.Version || strings.HasPrefix(c.Ref, "https://"))
 }
 
 // ValuesDigest identifies plain values, regardless of their formatting.
@@ -110,7 +110,7 @@ func (a *ZaentrumAddon) DeployedSpec() (ZaentrumAddonSpec, bool) {
 	}
 	// Without a digest, the operator applies the content that was last planned for this version.
 	r := a.Status.Reviewed
-	republished := r != nil && r.Ref == spec.Chart.Ref && r.Version == spec.Chart.Version && r.Digest != spec.Chart.Digest
+	republished := r != nil && SameRef(r.Ref, spec.Chart.Ref) && r.Version == spec.Chart.Version && r.Digest != spec.Chart.Digest
 	if !deployed.DigestPinned && !republished {
 		spec.Chart.Digest = ""
 	}

@@ -175,7 +175,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	return wait, errors.Join(
 		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(addonByLabel)), pods),
 		collector.register(c.newBuilder(mgr, "values-secrets", 1)),
-		mgr.Add(&prefetcher{cache: s.Cache, charts: c.Fetcher, elected: mgr.Elected(), every: c.Resync}),
+		mgr.Add(&prefetcher{cache: s.Cache, live: s.Live, charts: c.Fetcher, elected: mgr.Elected(), every: c.Resync}),
 	)
 }
 

@@ -26,7 +26,10 @@ func newResolvedChart(digest, stale string, signature *v1alpha1.ChartSignature) 
 
 // resolveChart looks up the digest of the addon's chart without reading the archive.
 func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon) (resolvedChart, error) {
-	src := a.Spec.Chart
+	src, err := r.chartSource(ctx, a)
+	if err != nil {
+		return resolvedChart{}, err
+	}
 	archive, err := r.charts.Resolve(ctx, src)
 	if fault.CodeOf(err) == fault.ChartMissing && !a.Spec.Suspend && src.Digest == "" && specIsDeployed(a) {
 		// Retention policies, expired URLs and firewalls also cause 403 and 404, so keep maintaining a deployed addon.
@@ -153,13 +156,13 @@ func deployedDigests(a *v1alpha1.ZaentrumAddon) (digests []string) {
 }
 
 func matchesSpec(a *v1alpha1.ZaentrumAddon, c *v1alpha1.AppliedChart) bool {
-	return c != nil && c.Ref == a.Spec.Chart.Ref && c.Version == a.Spec.Chart.Version
+	return c != nil && v1alpha1.SameRef(c.Ref, a.Spec.Chart.Ref) && c.Version == a.Spec.Chart.Version
 }
 
 // specIsDeployed reports whether the spec selects the deployed chart. The version does not select an https archive.
 func specIsDeployed(a *v1alpha1.ZaentrumAddon) bool {
 	deployed := a.Status.LastAppliedChart
-	return matchesSpec(a, deployed) || (deployed != nil && deployed.Ref == a.Spec.Chart.Ref && isArchiveURL(deployed.Ref))
+	return matchesSpec(a, deployed) || (deployed != nil && v1alpha1.SameRef(deployed.Ref, a.Spec.Chart.Ref) && isArchiveURL(deployed.Ref))
 }
 
 // republished describes a chart whose content changed under the same reference and version.

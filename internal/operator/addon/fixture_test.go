@@ -153,6 +153,7 @@ type fixture struct {
 	registryHost   string              // the registry, or a proxy in front of it
 	rules          []rbacv1.PolicyRule // currently granted to the service account
 	account        string              // namespace of the service account, once bound
+	links          map[string]string   // versions of the chart "linked" by URL, served by fakeLinks
 	stop           func()
 }
 
@@ -241,7 +242,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 		Trust: h.trust,
 	})
 	h.must(err)
-	counted := &counting{Worker: renderPool, Fetcher: fetcher}
+	counted := &counting{Worker: renderPool, Fetcher: fakeLinks{fetcher, h}}
 	h.counting = counted
 	logger := telemetry.NewLog(h.log, false)
 	var tracing *telemetry.Tracing

@@ -13,6 +13,7 @@ import (
 // prefetcher fills a standby replica's chart cache, so that it can take over during a registry outage.
 type prefetcher struct {
 	cache   *operator.Cache
+	live    client.Reader
 	charts  Fetcher
 	elected <-chan struct{}
 	every   time.Duration
@@ -51,11 +52,19 @@ func (s *prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedCha
 			continue
 		}
 		if !previous[*deployed] {
-			if _, err := s.charts.Fetch(ctx, v1alpha1.ChartSource{Ref: deployed.Ref, Version: deployed.Version, Digest: deployed.Digest}); err != nil {
+			if s.fetchDeployed(ctx, &list.Items[i]) != nil {
 				continue // the leader reports fetch errors
 			}
 		}
 		cached[*deployed] = true
 	}
 	return cached
+}
+
+func (s *prefetcher) fetchDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	src, err := withQuery(v1alpha1.ChartSource(*a.Status.LastAppliedChart), func() (map[string]string, error) { return readChartURLs(ctx, s.live, a) })
+	if err == nil {
+		_, err = s.charts.Fetch(ctx, src)
+	}
+	return err
 }

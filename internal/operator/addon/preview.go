@@ -87,6 +87,9 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	}
 	status := computeStatus(a, o, summarizeSecrets(secrets, a.Name), metav1.NewTime(r.now()))
 	known.redactStatus(&status)
+	for _, c := range status.Charts() {
+		c.Ref = v1alpha1.HideQuery(c.Ref)
+	}
 	limitStatus(&status)
 	if o.waiting != "" {
 		return out, &engine.Waiting{Reason: status.Message, After: max(o.retryAfter, operator.CacheRetry)}

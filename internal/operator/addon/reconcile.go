@@ -218,12 +218,16 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return engine.Request{}, err
 	}
+	src, err := r.chartSource(ctx, a)
+	if err != nil {
+		return engine.Request{}, err
+	}
 	spec, err := plainValues(a)
 	if err != nil {
 		from.refuse("values: %v", err)
 	}
 	return engine.Request{
-		Name: a.Name, Namespace: a.Namespace, Chart: a.Spec.Chart, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
+		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
 		Deployed:       deployedDigests(a),

@@ -28,6 +28,8 @@ type addonState struct {
 	drift      drift.Tracker
 	derived    derivedValues
 	contention contention.Detector
+	// chartURLs is the content of the chart URL Secret, or nil if it has not been read.
+	chartURLs map[string]string
 	// policyVersion is the resource version of the VPN policy, or "" if there is none.
 	policyVersion string
 	// lookedUpGenerated is set after the first lookup of the generated values.

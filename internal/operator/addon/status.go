@@ -93,7 +93,8 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	}
 	known.redactStatus(&status)
 	var result patchResult
-	if !r.storeValues(ctx, a, &status, objects) {
+	urlsStored := r.storeChartURLs(ctx, a, &status)
+	if !r.storeValues(ctx, a, &status, objects) || !urlsStored {
 		result.deferredFor = r.maxRetryDelay
 	}
 	result.truncated = shrinkStatus(&status, statusRoom(a))

@@ -36,7 +36,17 @@ func recordedOrigins(a *v1alpha1.ZaentrumAddon) map[string]origin {
 
 // originOf returns where the other versions of the addon's chart are listed.
 func originOf(a *v1alpha1.ZaentrumAddon) origin {
-	return cmp.Or(recordedOrigins(a)[a.Spec.Chart.Ref], origin{Chart: a.Spec.Chart.Ref})
+	return cmp.Or(recordedOrigin(a, a.Spec.Chart.Ref), origin{Chart: a.Spec.Chart.Ref})
+}
+
+// recordedOrigin returns the origin of a reference, whose query may be hidden, or the zero value.
+func recordedOrigin(a *v1alpha1.ZaentrumAddon, ref string) origin {
+	for known, from := range recordedOrigins(a) {
+		if v1alpha1.SameRef(known, ref) {
+			return from
+		}
+	}
+	return origin{}
 }
 
 // record notes that the archive at ref came from o.
@@ -46,8 +56,8 @@ func (o origin) record(r *cluster.Resource, ref string) {
 	}
 	all := recordedOrigins(&r.Addon)
 	maps.DeleteFunc(all, func(known string, _ origin) bool {
-		return known != r.Addon.Spec.Chart.Ref &&
-			!slices.ContainsFunc(r.Addon.Status.History, func(i v1alpha1.Installation) bool { return i.Chart.Ref == known })
+		return !v1alpha1.SameRef(known, r.Addon.Spec.Chart.Ref) &&
+			!slices.ContainsFunc(r.Addon.Status.History, func(i v1alpha1.Installation) bool { return v1alpha1.SameRef(i.Chart.Ref, known) })
 	})
 	all[ref] = o
 	encoded, _ := json.Marshal(all) // cannot fail

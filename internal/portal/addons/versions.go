@@ -39,7 +39,7 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 	}
 	out.Chart = cluster.APIChart(r.Addon.Spec.Chart)
 	from := originOf(&r.Addon)
-	if deployed := r.Addon.Status.LastAppliedChart; deployed != nil && (deployed.Ref == out.Chart.Ref || recordedOrigins(&r.Addon)[deployed.Ref] == from) {
+	if deployed := r.Addon.Status.LastAppliedChart; deployed != nil && (deployed.Ref == out.Chart.Ref || recordedOrigin(&r.Addon, deployed.Ref) == from) {
 		out.Running = deployed.Version
 	}
 	ref, err := chart.ParseReference(out.Chart.Ref)

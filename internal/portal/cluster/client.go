@@ -131,6 +131,7 @@ func (c *Client) ListLive(ctx context.Context) ([]*v1alpha1.ZaentrumAddon, error
 	out := make([]*v1alpha1.ZaentrumAddon, len(all.Items))
 	for i := range all.Items {
 		out[i] = &all.Items[i]
+		matchSpecRef(out[i])
 	}
 	return out, nil
 }

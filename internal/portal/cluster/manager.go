@@ -70,5 +70,6 @@ func stripUnusedFields(object any) (any, error) {
 	if a.Annotations[corev1.LastAppliedConfigAnnotation] != "" {
 		a.Annotations[corev1.LastAppliedConfigAnnotation] = "{}"
 	}
+	matchSpecRef(a)
 	return a, nil
 }

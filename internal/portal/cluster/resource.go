@@ -46,7 +46,18 @@ func (r *Resource) Decode() error {
 	if err := lenient.DecodeAddon(raw, &r.Addon); err != nil {
 		return fault.New(fault.Cluster, "cannot decode %s as a ZaentrumAddon", r.Object.GetName()).WithCause(err)
 	}
+	matchSpecRef(&r.Addon)
 	return nil
+}
+
+// matchSpecRef spells the status's references to the spec's chart as the spec does, so that clients can compare them
+// although the status hides URL queries.
+func matchSpecRef(a *v1alpha1.ZaentrumAddon) {
+	for _, c := range a.Status.Charts() {
+		if c.Ref != a.Spec.Chart.Ref && v1alpha1.SameRef(c.Ref, a.Spec.Chart.Ref) {
+			c.Ref = a.Spec.Chart.Ref
+		}
+	}
 }
 
 // SetSpec copies the fields of spec that differ from Addon into Object, and reports whether there were any.
