@@ -122,7 +122,7 @@ var jsonString = lazy.Regexp(`"(?:[^"\\]|\\.)*"`)
 // redactJSON redacts this command's secrets in case the server echoes one. All other bytes are preserved.
 func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
 	hidden := a.Out.Redactor.WithoutDerived()
-	if len(hidden.Secrets) == 0 {
+	if hidden.Empty() {
 		return raw
 	}
 	return jsonString().ReplaceAllFunc(raw, func(literal []byte) []byte {
