@@ -6,10 +6,10 @@ const (
 	KindZaentrum      = "Zaentrum"
 )
 
-// FieldManager is the server-side apply field manager of every object an addon owns (contract §1).
+// FieldManager is the server-side apply field manager of every object an addon owns.
 const FieldManager = "zaentrum-addon"
 
-// Labels the operator sets on every object it applies (contract §3).
+// Labels the operator sets on every object it applies.
 const (
 	// LabelAddon names the addon that an object, pod or values object belongs to.
 	LabelAddon = "zaentrum.io/addon"
@@ -79,7 +79,7 @@ const (
 	AdoptHelmPrefix = "helm:"
 )
 
-// Annotations in Chart.yaml (contract §1).
+// Annotations in Chart.yaml.
 const (
 	ChartAnnotationAddon       = "zaentrum.io/addon"
 	ChartAnnotationPrimary     = "zaentrum.io/primary"
@@ -88,7 +88,7 @@ const (
 	ChartAnnotationIcon        = "zaentrum.io/icon"
 )
 
-// FinalizerValues is the finalizer that lets values Secrets outlive their addon (contract §2).
+// FinalizerValues is the finalizer that lets values Secrets outlive their addon.
 const FinalizerValues = "zaentrum.io/addon-values"
 
 // FinalizerData is the finalizer of an addon with PVCs. The operator deletes or keeps them before it removes it.
@@ -99,7 +99,7 @@ const (
 	ReservedPrefix = "zaentrum-addon-"
 	// PlatformKey is the top-level values key that only the operator sets.
 	PlatformKey = "zaentrum"
-	// MaxNameLength is the maximum length of an addon name (contract §1).
+	// MaxNameLength is the maximum length of an addon name.
 	MaxNameLength = 40
 )
 

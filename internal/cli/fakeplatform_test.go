@@ -16,7 +16,7 @@ import (
 type jsonObject = map[string]any
 
 // fakePlatform is a fake of the platform's own portal-api, written from its documentation and never compared with the
-// real server. It serves only the contract's calls, in the platform's shapes, and shares no types with zae. It has no
+// real server. It serves only the documented calls, in the platform's shapes, and shares no types with zae. It has no
 // event streams, ETags, preconditions or idempotency keys.
 type fakePlatform struct {
 	mu        sync.Mutex
@@ -26,7 +26,7 @@ type fakePlatform struct {
 	// canned holds responses that scripts set, by path.
 	canned map[string]http.HandlerFunc
 	writes []string
-	// strays are the writes and fields outside the contract, which the real server might ignore.
+	// strays are the writes and fields outside the platform's API, which the real server might ignore.
 	strays []string
 }
 

@@ -15,7 +15,7 @@ import (
 
 const platformKey = "platform"
 
-// TestFakePlatform runs scripts against fakePlatform. Any write or field outside the contract fails the test.
+// TestFakePlatform runs scripts against fakePlatform. Any undocumented write or field fails the test.
 func TestFakePlatform(t *testing.T) {
 	t.Parallel()
 	params := scripts(t)
@@ -28,7 +28,7 @@ func TestFakePlatform(t *testing.T) {
 		e.Defer(func() {
 			srv.Close()
 			if len(p.strays) > 0 {
-				t.Errorf("sent outside the contract: %q", p.strays)
+				t.Errorf("sent outside the platform's API: %q", p.strays)
 			}
 		})
 		e.Values[platformKey] = p

@@ -4,7 +4,7 @@
 // distinguish a rejection from an unknown outcome. The client retries a write only if its response was lost, using the
 // same idempotency key. It never follows redirects or includes the token in an error.
 //
-// It also works with the platform's own portal-api: see platform.go, contract.go and normalize.go.
+// It also works with the platform's own portal-api: see platform.go, platform_calls.go and normalize.go.
 package client
 
 import (
@@ -142,7 +142,7 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 		got, err = decodeResponse[T](c, r, raw)
 	}
 	if err != nil {
-		if r.contractCall() == "" && fault.CodeOf(err) != fault.Unauthenticated && header != nil && c.IsPlatform(ctx) {
+		if r.platformCall() == "" && fault.CodeOf(err) != fault.Unauthenticated && header != nil && c.IsPlatform(ctx) {
 			return nil, c.unsupportedCall(r)
 		}
 		return nil, err

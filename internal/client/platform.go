@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
-// The implementations of the API. The platform's own portal-api serves only the addon contract, and has its own
+// The implementations of the API. The platform's own portal-api serves only platformCalls, and has its own
 // response shapes. zae with --compat=platform is still serverZae.
 const (
 	serverUnknown int32 = iota

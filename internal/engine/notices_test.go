@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/guard"
 )
 
-// Like the contract's chart, the examples use image tags and write to the media PVC. Nothing else may warn.
+// Like the platform's example chart, the examples use image tags and write to the media PVC. Nothing else may warn.
 func TestCheck_ExampleNotices(t *testing.T) {
 	for dir, want := range map[string][]string{
 		exampleDir:                     {"media-writable", "pinned-digest", "pinned-digest", "pinned-digest"},

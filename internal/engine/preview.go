@@ -40,7 +40,7 @@ func (p *Previewed) Blocked() bool { return p.Checked.Blocked() || p.Refused() }
 // Refused reports whether the cluster rejected an object in the dry run.
 func (p *Previewed) Refused() bool { return p.Changeset != nil && len(p.Changeset.Refused) > 0 }
 
-// Decoration returns the labels and annotations that mark an addon's objects (contract §3).
+// Decoration returns the labels and annotations that mark an addon's objects.
 func Decoration(owner apply.Owner, partOf, checksum string) decorate.Options {
 	return decorate.Options{
 		Owner: owner,

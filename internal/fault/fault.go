@@ -60,8 +60,8 @@ const (
 
 // Meaning says how a code is reported.
 type Meaning struct {
-	Exit  int    // exit status of zae (decisions §7)
-	HTTP  int    // HTTP status of portal-api (decisions §6)
+	Exit  int    // exit status of zae
+	HTTP  int    // HTTP status of portal-api
 	Title string // RFC 9457 title
 	Retry bool   // whether the same call may succeed later
 }

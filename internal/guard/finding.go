@@ -20,9 +20,9 @@ type Rule struct {
 	Title string   `json:"title"` // the requirement in a few words
 	Level Level    `json:"level"`
 	Kinds []string `json:"kinds,omitempty"` // empty means every kind
-	// BeyondContract marks a rule that zae adds to the addon contract.
-	BeyondContract bool `json:"ours,omitempty"`
-	// Allowable marks a rule that an AllowList can downgrade. Contract rules, Pod Security baseline rules and
+	// ZaeOnly marks a rule that the platform's own operator does not have.
+	ZaeOnly bool `json:"ours,omitempty"`
+	// Allowable marks a rule that an AllowList can downgrade. The platform's rules, Pod Security baseline rules and
 	// rules that the other checks depend on are never allowable.
 	Allowable bool `json:"allowable,omitempty"`
 	// Notice marks a warning for the admin who reviews the plan rather than for the chart's author.

@@ -52,7 +52,7 @@ func TestRules_AreWellFormed(t *testing.T) {
 	}
 }
 
-func TestRules_CoverContract(t *testing.T) {
+func TestRules_CoverPlatformRules(t *testing.T) {
 	t.Parallel()
 	for row, ids := range map[string]string{
 		"Chart":                  "chart-api-version chart-type chart-addon chart-primary no-crds",

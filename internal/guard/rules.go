@@ -48,7 +48,7 @@ func Rules() []Rule {
 			Fix: "Render only ServiceAccount, Secret, ConfigMap, PersistentVolumeClaim and Service (v1), Deployment (apps/v1) and Job (batch/v1). The addon's UI is reached through the portal proxy.",
 		},
 		{
-			ID: "valid-name", Title: "fixed, valid object names", Level: Refuse, BeyondContract: true, object: validName,
+			ID: "valid-name", Title: "fixed, valid object names", Level: Refuse, ZaeOnly: true, object: validName,
 			Why: "The operator tracks objects by name, and the API server rejects invalid names.",
 			Fix: "Use lowercase letters, digits and - (at most 63 characters for a workload), and remove generateName.",
 		},
@@ -68,7 +68,7 @@ func Rules() []Rule {
 			Fix: "Use a different prefix.",
 		},
 		{
-			ID: "others-name", Title: "no well-known names", Level: Refuse, BeyondContract: true, Allowable: true, object: noWellKnownName,
+			ID: "others-name", Title: "no well-known names", Level: Refuse, ZaeOnly: true, Allowable: true, object: noWellKnownName,
 			Kinds: []string{kindServiceAccount, kindSecret, kindConfigMap, kindClaim, kindService},
 			Why:   "Kubernetes, Helm and the platform look up certain names and labels and trust the objects they find.",
 			Fix:   "Name the object after the addon, and remove labels that identify a Helm release record.",
@@ -79,12 +79,12 @@ func Rules() []Rule {
 			Fix: "Remove metadata.ownerReferences.",
 		},
 		{
-			ID: "no-finalizers", Title: "no finalizers", Level: Refuse, BeyondContract: true, Allowable: true, object: noFinalizers,
+			ID: "no-finalizers", Title: "no finalizers", Level: Refuse, ZaeOnly: true, Allowable: true, object: noFinalizers,
 			Why: "A finalizer that no controller removes blocks deletion of the object and of the namespace.",
 			Fix: "Remove metadata.finalizers from objects and pod templates. A PVC may keep kubernetes.io/pvc-protection.",
 		},
 		{
-			ID: "no-other-controllers", Title: "no triggers for other controllers", Level: Refuse, BeyondContract: true, Allowable: true, object: noControllerTriggers,
+			ID: "no-other-controllers", Title: "no triggers for other controllers", Level: Refuse, ZaeOnly: true, Allowable: true, object: noControllerTriggers,
 			Why: "Sidecar injectors, replicators and storage drivers act on annotations and labels after the guardrails have run, with permissions the addon does not have.",
 			Fix: "Remove the annotation or label. Opting out of injection with \"false\" or \"disabled\" is allowed.",
 		},
@@ -94,38 +94,38 @@ func Rules() []Rule {
 			Fix: "Remove the annotation. To mount the pod's own token, set automountServiceAccountToken: true.",
 		},
 		{
-			ID: "no-server-metadata", Title: "no server-managed metadata", Level: Refuse, BeyondContract: true, object: noServerMetadata,
+			ID: "no-server-metadata", Title: "no server-managed metadata", Level: Refuse, ZaeOnly: true, object: noServerMetadata,
 			Why: "uid, resourceVersion, managedFields and the deletion fields describe a live object and cannot be applied.",
 			Fix: "Remove them from metadata; they usually come from an exported object.",
 		},
 		{
-			ID: "wrong-type", Title: "fields have the correct type", Level: Refuse, BeyondContract: true, object: wrongType,
+			ID: "wrong-type", Title: "fields have the correct type", Level: Refuse, ZaeOnly: true, object: wrongType,
 			Why: "A value of the wrong type cannot be checked, and the API server rejects or misreads it.",
 			Fix: "Quote strings that look like numbers or booleans, including labels and annotations. On the command line, use --set-string. Do not quote numbers and booleans.",
 		},
 		{
-			ID: "unknown-field", Title: "no unknown fields", Level: Refuse, BeyondContract: true, object: unknownField,
+			ID: "unknown-field", Title: "no unknown fields", Level: Refuse, ZaeOnly: true, object: unknownField,
 			Why: "The guardrails cannot check an unknown field, and a misspelled field has no effect.",
 			Fix: "Correct the field name, or remove the field if it is newer than this version of zae.",
 		},
 		{
-			ID: "unique-list-entry", Title: "no duplicate list entries", Level: Refuse, BeyondContract: true, object: uniqueListEntry,
+			ID: "unique-list-entry", Title: "no duplicate list entries", Level: Refuse, ZaeOnly: true, object: uniqueListEntry,
 			Kinds: []string{kindServiceAccount, kindService, kindDeployment, kindJob},
 			Why:   "Server-side apply identifies ports, volumes and similar entries by key and rejects duplicates.",
 			Fix:   "Render each entry once.",
 		},
 		{
-			ID: "valid-object", Title: "objects pass API validation", Level: Refuse, BeyondContract: true, Allowable: true, object: validObject,
+			ID: "valid-object", Title: "objects pass API validation", Level: Refuse, ZaeOnly: true, Allowable: true, object: validObject,
 			Why: "The API server rejects an object with a missing field, an invalid value or conflicting fields.",
 			Fix: "Correct the reported field.",
 		},
 		{
-			ID: "server-set-field", Title: "no server-populated fields", Level: Warn, BeyondContract: true, object: serverSetField,
+			ID: "server-set-field", Title: "no server-populated fields", Level: Warn, ZaeOnly: true, object: serverSetField,
 			Why: "The API server overwrites or ignores these fields.",
 			Fix: "Remove status, generation, creationTimestamp and selfLink; they usually come from an exported object.",
 		},
 		{
-			ID: "reserved-label", Title: "no operator-managed labels or annotations", Level: Warn, BeyondContract: true, object: reservedLabel,
+			ID: "reserved-label", Title: "no operator-managed labels or annotations", Level: Warn, ZaeOnly: true, object: reservedLabel,
 			Why: "The operator overwrites zaentrum.io/ labels and its own annotations.",
 			Fix: "Remove them from the templates.",
 		},
@@ -135,12 +135,12 @@ func Rules() []Rule {
 			Fix: `Label the pod template with zaentrum.io/vpn: "true", in quotes, and set spec.vpn on the Zaentrum resource. If the VPN is optional, render the label only when .Values.zaentrum.vpn.proxy is set.`,
 		},
 		{
-			ID: "delete-hook", Title: "no delete or rollback hooks", Level: Warn, BeyondContract: true, object: deleteHook,
+			ID: "delete-hook", Title: "no delete or rollback hooks", Level: Warn, ZaeOnly: true, object: deleteHook,
 			Why: "Hooks are applied as ordinary objects, so a cleanup Job runs at install instead of at removal.",
 			Fix: "Remove the hook, or disable it in the chart's values.",
 		},
 		{
-			ID: "resource-policy-keep", Title: "no reliance on helm.sh/resource-policy", Level: Warn, BeyondContract: true, object: resourcePolicyKeep,
+			ID: "resource-policy-keep", Title: "no reliance on helm.sh/resource-policy", Level: Warn, ZaeOnly: true, object: resourcePolicyKeep,
 			Why: "The annotation is ignored: the object is deleted when the addon is removed or the chart stops rendering it.",
 			Fix: "Remove the annotation. To keep a volume's data, use a StorageClass with reclaimPolicy: Retain.",
 		},
@@ -162,7 +162,7 @@ func Rules() []Rule {
 			Fix: "Remove externalIPs, externalName, loadBalancerIP, loadBalancerSourceRanges and loadBalancerClass.",
 		},
 		{
-			ID: "no-cluster-address", Title: "no fixed cluster IP", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: services, object: noClusterAddress,
+			ID: "no-cluster-address", Title: "no fixed cluster IP", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: services, object: noClusterAddress,
 			Why: "A fixed IP may already be allocated, or may receive traffic meant for a deleted Service.",
 			Fix: "Remove clusterIP and clusterIPs, or set clusterIP: None for a headless Service.",
 		},
@@ -172,7 +172,7 @@ func Rules() []Rule {
 			Fix: "Add TCP port 80 to the Service named by zaentrum.io/primary, with any targetPort.",
 		},
 		{
-			ID: "service-selects-own-pods", Title: "Services select the chart's pods", Level: Warn, BeyondContract: true, Kinds: services, object: serviceSelectsOwnPods,
+			ID: "service-selects-own-pods", Title: "Services select the chart's pods", Level: Warn, ZaeOnly: true, Kinds: services, object: serviceSelectsOwnPods,
 			Why: "A Service that selects none of the chart's pods has no endpoints or routes to unrelated pods.",
 			Fix: "Use the labels of the pod template as the selector.",
 		},
@@ -182,12 +182,12 @@ func Rules() []Rule {
 			Fix: "Remove volumeName, dataSource and dataSourceRef. Omit storageClassName to use the default class; an empty string binds an existing volume.",
 		},
 		{
-			ID: "claim-selector", Title: "no PVC selector", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: claims, object: claimSelector,
+			ID: "claim-selector", Title: "no PVC selector", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: claims, object: claimSelector,
 			Why: "A selector binds the PVC to an existing volume, which may hold another workload's data.",
 			Fix: "Remove the selector so that a new volume is provisioned.",
 		},
 		{
-			ID: "service-account-secrets", Title: "ServiceAccounts reference only the chart's Secrets", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: []string{kindServiceAccount}, object: serviceAccountSecrets,
+			ID: "service-account-secrets", Title: "ServiceAccounts reference only the chart's Secrets", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: []string{kindServiceAccount}, object: serviceAccountSecrets,
 			Why: "Pods can pull images with any Secret that their ServiceAccount references.",
 			Fix: "Reference only Secrets that the chart renders or that zaentrum.imagePullSecrets lists.",
 		},
@@ -219,7 +219,7 @@ func Rules() []Rule {
 			Fix: "Remove nodeName and select nodes by purpose, with a label such as example.org/gpu.",
 		},
 		{
-			ID: "no-hostname-selector", Title: "no node selection by host name", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: noHostnameSelector,
+			ID: "no-hostname-selector", Title: "no node selection by host name", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: noHostnameSelector,
 			Why: "A pod that selects a node by name can place itself next to the control plane or a database.",
 			Fix: "Select nodes by purpose, with a label such as example.org/gpu, instead of kubernetes.io/hostname or metadata.name.",
 		},
@@ -229,27 +229,27 @@ func Rules() []Rule {
 			Fix: "Remove the nodeSelector, affinity or toleration for control-plane nodes.",
 		},
 		{
-			ID: "own-namespace-affinity", Title: "no cross-namespace pod affinity", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: ownNamespaceAffinity,
+			ID: "own-namespace-affinity", Title: "no cross-namespace pod affinity", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: ownNamespaceAffinity,
 			Why: "Affinity can place a pod next to control-plane pods, and anti-affinity can keep pods of other namespaces off a node.",
 			Fix: "Remove namespaces and namespaceSelector; the term then applies to the addon's namespace.",
 		},
 		{
-			ID: "own-anti-affinity", Title: "required anti-affinity selects the addon's pods", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: ownAntiAffinity,
+			ID: "own-anti-affinity", Title: "required anti-affinity selects the addon's pods", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: ownAntiAffinity,
 			Why: "Required anti-affinity is symmetric: matching pods cannot be scheduled on nodes or in zones where the addon runs.",
 			Fix: "Select a label unique to the addon, such as app: <addon>, or use preferred anti-affinity.",
 		},
 		{
-			ID: "no-subdomain", Title: "no pod subdomain", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: noSubdomain,
+			ID: "no-subdomain", Title: "no pod subdomain", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: noSubdomain,
 			Why: "With a headless Service, subdomain creates DNS names that can shadow names such as postgres.database for every pod in the namespace.",
 			Fix: "Remove subdomain and reach the pods through a Service. hostname is allowed.",
 		},
 		{
-			ID: "no-job-selector", Title: "no manual Job selector", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: []string{kindJob}, object: noJobSelector,
+			ID: "no-job-selector", Title: "no manual Job selector", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: []string{kindJob}, object: noJobSelector,
 			Why: "A Job with a manual selector can adopt and delete unrelated pods.",
 			Fix: "Remove selector and manualSelector; Kubernetes generates the selector.",
 		},
 		{
-			ID: "ends-in-time", Title: "pods terminate within 24 hours", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: limitGracePeriod,
+			ID: "ends-in-time", Title: "pods terminate within 24 hours", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: limitGracePeriod,
 			Why: "During its grace period a pod blocks node drains and keeps running, even after the addon is removed.",
 			Fix: "Set terminationGracePeriodSeconds and lifecycle sleeps to at most 86400.",
 		},
@@ -264,19 +264,19 @@ func Rules() []Rule {
 			Fix: "Remove priorityClassName and priority.",
 		},
 		{
-			ID: "no-scheduling-group", Title: "no scheduling group", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: noSchedulingGroup,
+			ID: "no-scheduling-group", Title: "no scheduling group", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: noSchedulingGroup,
 			Why: "An addon cannot create a scheduling group, so it would join another workload's.",
 			Fix: "Remove schedulingGroup.",
 		},
 		{
-			ID: "no-device-claims", Title: "no resource claims", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: noDeviceClaims,
+			ID: "no-device-claims", Title: "no resource claims", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: noDeviceClaims,
 			Why: "An addon cannot create a ResourceClaim or its template, so it would use another workload's.",
 			Fix: "Remove resourceClaims and request devices with resources.limits.",
 		},
 
 		// Pods: security context.
 		{
-			ID: "no-ephemeral-containers", Title: "no ephemeral containers", Level: Refuse, BeyondContract: true, Kinds: pods, object: noEphemeralContainers,
+			ID: "no-ephemeral-containers", Title: "no ephemeral containers", Level: Refuse, ZaeOnly: true, Kinds: pods, object: noEphemeralContainers,
 			Why: "Ephemeral containers are for debugging running pods and are invalid in a pod template.",
 			Fix: "Remove ephemeralContainers, or use a regular container.",
 		},
@@ -326,7 +326,7 @@ func Rules() []Rule {
 			Fix: "Remove the profile or its annotation, or use RuntimeDefault.",
 		},
 		{
-			ID: "no-unconfined-seccomp", Title: "seccomp is not disabled", Level: Refuse, BeyondContract: true, Kinds: pods, object: noUnconfinedSeccomp,
+			ID: "no-unconfined-seccomp", Title: "seccomp is not disabled", Level: Refuse, ZaeOnly: true, Kinds: pods, object: noUnconfinedSeccomp,
 			Why: "An unconfined container can make any system call.",
 			Fix: "Remove the profile or its annotation, or use RuntimeDefault.",
 		},
@@ -336,12 +336,12 @@ func Rules() []Rule {
 			Fix: "Remove windowsOptions.hostProcess.",
 		},
 		{
-			ID: "linux-pods", Title: "only Linux pods", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, object: linuxPods,
+			ID: "linux-pods", Title: "only Linux pods", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, object: linuxPods,
 			Why: "The guardrails and the operator's security defaults protect only Linux nodes.",
 			Fix: "Set os.name to linux or omit os. Remove windowsOptions and node selectors for other operating systems.",
 		},
 		{
-			ID: "no-probe-host", Title: "no host in probes or lifecycle hooks", Level: Refuse, BeyondContract: true, Kinds: pods, object: noProbeHost,
+			ID: "no-probe-host", Title: "no host in probes or lifecycle hooks", Level: Refuse, ZaeOnly: true, Kinds: pods, object: noProbeHost,
 			Why: "The kubelet sends these requests, so they can reach addresses that the pod cannot.",
 			Fix: "Remove host from httpGet and tcpSocket; set a Host header with httpHeaders.",
 		},
@@ -358,7 +358,7 @@ func Rules() []Rule {
 			Fix: "Use configMap, secret, emptyDir, projected (of configMap, secret, downwardAPI, serviceAccountToken and clusterTrustBundle), downwardAPI or persistentVolumeClaim.",
 		},
 		{
-			ID: "one-volume-source", Title: "one source per volume", Level: Refuse, BeyondContract: true, Kinds: pods, object: oneVolumeSource,
+			ID: "one-volume-source", Title: "one source per volume", Level: Refuse, ZaeOnly: true, Kinds: pods, object: oneVolumeSource,
 			Why: "The API server rejects a volume with more than one source.",
 			Fix: "Use separate volumes, or combine the sources in a projected volume.",
 		},
@@ -383,91 +383,91 @@ func Rules() []Rule {
 			Fix: "Render the ServiceAccount, or omit serviceAccountName.",
 		},
 		{
-			ID: "pull-secret-in-pod", Title: "pods do not read pull secrets", Level: Warn, BeyondContract: true, Kinds: pods, object: pullSecretInPod,
+			ID: "pull-secret-in-pod", Title: "pods do not read pull secrets", Level: Warn, ZaeOnly: true, Kinds: pods, object: pullSecretInPod,
 			Why: "A pod that reads the platform's registry credentials can leak them.",
 			Fix: "Use zaentrum.imagePullSecrets only in imagePullSecrets.",
 		},
 
 		// Notices for the admin who reviews the plan.
 		{
-			ID: "pinned-digest", Title: "images are pinned by digest", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: pinnedDigest,
+			ID: "pinned-digest", Title: "images are pinned by digest", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: pinnedDigest,
 			Why: "A tag can move at any time, so new pods may run an unreviewed image. A missing tag means latest.",
 			Fix: "Append the digest (@sha256:…) to the image's version tag.",
 		},
 		{
-			ID: "service-account-token", Title: "no service account token", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: serviceAccountToken,
+			ID: "service-account-token", Title: "no service account token", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: serviceAccountToken,
 			Why: "The token lets the pod call the Kubernetes API with its ServiceAccount's permissions.",
 			Fix: "Omit automountServiceAccountToken and projected tokens unless the addon calls the API.",
 		},
 		{
-			ID: "host-aliases", Title: "no host aliases", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: hostAliases,
+			ID: "host-aliases", Title: "no host aliases", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: hostAliases,
 			Why: "Host aliases override DNS inside the pod.",
 			Fix: "Use hostAliases only to map the OIDC issuer's host name to zaentrum.issuerHostAliasIP.",
 		},
 		{
-			ID: "media-writable", Title: "media is mounted read-only", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: mediaWritable,
+			ID: "media-writable", Title: "media is mounted read-only", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: mediaWritable,
 			Why: "The addon can change and delete the platform's media.",
 			Fix: "Mount it with readOnly: true unless the addon writes files for ingest.",
 		},
 		{
-			ID: "platform-secret", Title: "no platform credentials", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: platformSecret,
+			ID: "platform-secret", Title: "no platform credentials", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: platformSecret,
 			Why: "The addon can read and write events with the platform's identity.",
 			Fix: "Mount zaentrum.events.tlsSecret only where events are used.",
 		},
 		{
-			ID: "workload-identity", Title: "no cloud workload identity", Level: Warn, BeyondContract: true, Notice: true, Kinds: []string{kindServiceAccount, kindDeployment, kindJob}, object: workloadIdentity,
+			ID: "workload-identity", Title: "no cloud workload identity", Level: Warn, ZaeOnly: true, Notice: true, Kinds: []string{kindServiceAccount, kindDeployment, kindJob}, object: workloadIdentity,
 			Why: "The cloud provider grants the pods permissions that are not visible in the cluster.",
 			Fix: "Remove annotations and labels such as eks.amazonaws.com, iam.gke.io and azure.workload.identity.",
 		},
 		{
-			ID: "runtime-class", Title: "default container runtime", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: runtimeClass,
+			ID: "runtime-class", Title: "default container runtime", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: runtimeClass,
 			Why: "Another runtime may isolate pods differently, and pods do not start if the RuntimeClass is missing.",
 			Fix: "Remove runtimeClassName.",
 		},
 		{
-			ID: "scheduler-name", Title: "default scheduler", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: schedulerName,
+			ID: "scheduler-name", Title: "default scheduler", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: schedulerName,
 			Why: "Another scheduler may ignore placement rules, and pods stay Pending if it is not installed.",
 			Fix: "Remove schedulerName.",
 		},
 		{
-			ID: "root-group", Title: "no root group", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: rootGroup,
+			ID: "root-group", Title: "no root group", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: rootGroup,
 			Why: "Files owned by root are often accessible to group 0.",
 			Fix: "Use non-zero IDs for runAsGroup, fsGroup and supplementalGroups, or omit them.",
 		},
 		{
-			ID: "resource-requests", Title: "containers set resource requests", Level: Warn, BeyondContract: true, Notice: true, Kinds: pods, object: resourceRequests,
+			ID: "resource-requests", Title: "containers set resource requests", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: resourceRequests,
 			Why: "A pod without requests can be scheduled on a full node and is evicted first under memory pressure.",
 			Fix: "Set resources.requests for cpu and memory.",
 		},
 		{
-			ID: "primary-readiness", Title: "primary has a readiness probe", Level: Warn, BeyondContract: true, Notice: true, Kinds: []string{kindDeployment}, object: primaryReadiness,
+			ID: "primary-readiness", Title: "primary has a readiness probe", Level: Warn, ZaeOnly: true, Notice: true, Kinds: []string{kindDeployment}, object: primaryReadiness,
 			Why: "Without a probe, the addon is reported Ready and registered before it can serve requests.",
 			Fix: "Add a readinessProbe to the container.",
 		},
 		{
-			ID: "primary-reachable", Title: "primary Service routes to pods", Level: Warn, BeyondContract: true, Notice: true, Kinds: services, object: primaryReachable,
+			ID: "primary-reachable", Title: "primary Service routes to pods", Level: Warn, ZaeOnly: true, Notice: true, Kinds: services, object: primaryReachable,
 			Why: "A headless Service does not map port 80 to the target port, and a Service without a selector has no endpoints.",
 			Fix: "Omit clusterIP, and set a selector that matches the addon's pods.",
 		},
 
 		// Rules that need the cluster's state.
 		{
-			ID: "no-foreign-traffic", Title: "pods do not match other Services", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, neighbors: noForeignTraffic,
+			ID: "no-foreign-traffic", Title: "pods do not match other Services", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, neighbors: noForeignTraffic,
 			Why: "Pods that match the selector of an unrelated Service receive part of its traffic.",
 			Fix: "Use pod labels unique to the addon, such as app: <addon>.",
 		},
 		{
-			ID: "no-foreign-pods", Title: "Services do not select other workloads", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: services, neighbors: noForeignPods,
+			ID: "no-foreign-pods", Title: "Services do not select other workloads", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: services, neighbors: noForeignPods,
 			Why: "Traffic sent to the addon would reach another workload's pods.",
 			Fix: "Add a label unique to the addon's pods to the selector.",
 		},
 		{
-			ID: "no-foreign-repelled", Title: "anti-affinity does not match other workloads", Level: Refuse, BeyondContract: true, Allowable: true, Kinds: pods, neighbors: noForeignAntiAffinity,
+			ID: "no-foreign-repelled", Title: "anti-affinity does not match other workloads", Level: Refuse, ZaeOnly: true, Allowable: true, Kinds: pods, neighbors: noForeignAntiAffinity,
 			Why: "Required anti-affinity is symmetric: matching pods cannot be scheduled on nodes or in zones where the addon runs.",
 			Fix: "Select a label unique to the addon, such as app: <addon>, or use preferred anti-affinity.",
 		},
 		{
-			ID: "no-awaited-name", Title: "no names that other workloads reference", Level: Refuse, BeyondContract: true, Allowable: true, neighbors: noReferencedName,
+			ID: "no-awaited-name", Title: "no names that other workloads reference", Level: Refuse, ZaeOnly: true, Allowable: true, neighbors: noReferencedName,
 			Kinds: []string{kindServiceAccount, kindSecret, kindConfigMap, kindClaim},
 			Why:   "Another Deployment or Job references a missing object with this name and would start using the chart's.",
 			Fix:   "Rename the object in the chart.",

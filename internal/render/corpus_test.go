@@ -94,8 +94,8 @@ func compareWithHelm(t *testing.T, dir, valuesFile string) {
 	facts := guard.ChartFacts{APIVersion: c.APIVersion, Type: c.Type, Annotations: c.Facts().Annotations, CRDs: c.CRDs}
 	for _, f := range guard.Refused(guard.Check(guard.Facts{Addon: in.Name, Namespace: in.Namespace, Chart: facts, Objects: set})) {
 		rules[f.Rule] = true
-		if r, _ := guard.RuleByID(f.Rule); r.BeyondContract {
-			t.Log("beyond the contract:", f.Rule, f)
+		if r, _ := guard.RuleByID(f.Rule); r.ZaeOnly {
+			t.Log("only in zae:", f.Rule, f)
 		}
 	}
 	t.Logf("objects=%d normalized=%t random=%t refused=%v", len(set), !maps.Equal(before, want), !maps.Equal(got, again), slices.Sorted(maps.Keys(rules)))

@@ -1,5 +1,5 @@
-// Package decorate adds labels, annotations and pod defaults to an addon's rendered objects, as section 3 of the
-// addon contract specifies.
+// Package decorate adds labels, annotations and pod defaults to an addon's rendered objects, as the platform's own
+// operator does.
 package decorate
 
 import (

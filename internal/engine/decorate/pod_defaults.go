@@ -7,7 +7,7 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 )
 
-// podDefaults fills in the contract's security defaults and removes duplicate list items, which server-side apply
+// podDefaults fills in the platform's security defaults and removes duplicate list items, which server-side apply
 // rejects. Defaults go on the pod where possible, so that the chart can override them at either level.
 func podDefaults(spec map[string]any) {
 	setDefault(spec, "automountServiceAccountToken", false)

@@ -32,7 +32,7 @@ type workload struct {
 func newObjectIndex(set manifest.Set, platform map[string]any) *objectIndex {
 	r := &objectIndex{keys: map[string]map[string]bool{}, secrets: map[string]node{}, claims: map[string]node{}, fromPlatform: map[string]bool{}}
 	if name := (node{raw: platform}).at("events", "tlsSecret").text(); name != "" {
-		keys := map[string]bool{"user.crt": true, "user.key": true, "ca.crt": true} // fixed by the addon contract
+		keys := map[string]bool{"user.crt": true, "user.key": true, "ca.crt": true} // fixed by the platform
 		r.keys["Secret/"+name], r.fromPlatform["Secret/"+name] = keys, true
 	}
 	for _, o := range set {

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// maxInputPath is the addon contract's limit on the length of an input path.
+// maxInputPath is the platform's limit on the length of an input path.
 const maxInputPath = 250
 
 // checkInput checks one input's name, default and use.

@@ -21,8 +21,7 @@ import (
 	"zaentrum.io/zae/internal/telemetry"
 )
 
-// Unreferenced values Secrets get a grace period, because clients create a Secret before they reference it (contract
-// §2).
+// Unreferenced values Secrets get a grace period, because clients create a Secret before they reference it.
 const (
 	unreferencedTTL = 10 * time.Minute
 	orphanTTL       = time.Hour // if the addon does not exist

@@ -18,9 +18,9 @@ import (
 
 const pathPrefix = "/api/portal/"
 
-// contract lists the calls that the platform's portal-api serves, with their body fields and ?query parameters. It is
-// an allow list: a field that the platform ignored could turn a dry run into a write.
-var contract = map[string][]string{
+// platformCalls lists the calls that the platform's portal-api serves, with their body fields and ?query parameters.
+// It is an allow list: a field that the platform ignored could turn a dry run into a write.
+var platformCalls = map[string][]string{
 	"GET addon-charts":            nil,
 	"POST addon-charts":           {"name", "chart", "version", "digest", "values", "secretValues", "secretRefs"},
 	"GET addon-charts/*":          nil,
@@ -36,9 +36,9 @@ var contract = map[string][]string{
 	"GET spaces":                  nil,
 }
 
-// contractCall returns the request's key in contract, or "".
-func (r request) contractCall() string {
-	for pattern := range contract {
+// platformCall returns the request's key in platformCalls, or "".
+func (r request) platformCall() string {
+	for pattern := range platformCalls {
 		if ok, _ := path.Match(pattern, r.method+" "+strings.TrimPrefix(r.path, pathPrefix)); ok {
 			return pattern
 		}
@@ -47,9 +47,9 @@ func (r request) contractCall() string {
 }
 
 // restrict rewrites a request for the platform's portal-api. It fails if the request uses a call or field that is not
-// listed in contract.
+// listed in platformCalls.
 func (c *Client) restrict(ctx context.Context, r request) (request, error) {
-	allowed, ok := contract[r.contractCall()]
+	allowed, ok := platformCalls[r.platformCall()]
 	if !ok {
 		return r, c.unsupportedCall(r)
 	}
