@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 // MaxSchemaBytes is the size limit for values.schema.json.
@@ -139,73 +140,52 @@ func read(text []byte) (*node, error) {
 	if err := json.Unmarshal(text, &whole); err != nil {
 		return nil, notJSON(text, err)
 	}
-	dec := json.NewDecoder(bytes.NewReader(text))
-	dec.UseNumber()
-	return readValue(dec, text, 0)
-}
-
-func readValue(dec *json.Decoder, text []byte, depth int) (*node, error) {
-	if depth > maxDepth {
-		return nil, invalid(line(text, dec.InputOffset()), "nested deeper than %d levels", maxDepth)
-	}
-	token, err := dec.Token()
+	parsed, err := values.ParseJSON(text)
 	if err != nil {
 		return nil, notJSON(text, err)
 	}
-	switch token := token.(type) {
-	case nil:
-		return &node{kind: kindNull}, nil
+	return newNode(parsed, text, 0)
+}
+
+func newNode(parsed *values.JSONNode, text []byte, depth int) (*node, error) {
+	if depth > maxDepth {
+		return nil, invalid(line(text, int64(parsed.End)), "nested deeper than %d levels", maxDepth)
+	}
+	n := &node{}
+	switch v := parsed.Scalar.(type) {
 	case bool:
-		return &node{kind: kindBool, truth: token}, nil
+		n.kind, n.truth = kindBool, v
 	case string:
-		return &node{kind: kindString, text: token}, nil
+		n.kind, n.text = kindString, v
 	case json.Number:
-		if !numberInRange(string(token)) {
-			return nil, invalid(line(text, dec.InputOffset()), "number has too many digits")
+		if n.kind, n.text = kindNumber, string(v); !numberInRange(n.text) {
+			return nil, invalid(line(text, int64(parsed.End)), "number has too many digits")
 		}
-		return &node{kind: kindNumber, text: string(token)}, nil
-	case json.Delim:
-		if token == '[' {
-			return readArray(dec, text, depth)
-		}
-		return readObject(dec, text, depth)
 	}
-	return nil, invalid(line(text, dec.InputOffset()), "not valid JSON")
-}
-
-func readArray(dec *json.Decoder, text []byte, depth int) (*node, error) {
-	n := &node{kind: kindArray}
-	for dec.More() {
-		item, err := readValue(dec, text, depth+1)
+	if parsed.IsArray {
+		n.kind = kindArray
+	} else if parsed.Fields != nil {
+		n = object("", nil)
+	}
+	for _, item := range parsed.Items {
+		child, err := newNode(item, text, depth+1)
 		if err != nil {
 			return nil, err
 		}
-		n.items = append(n.items, item)
+		n.items = append(n.items, child)
 	}
-	_, err := dec.Token()
-	return n, err
-}
-
-func readObject(dec *json.Decoder, text []byte, depth int) (*node, error) {
-	n := &node{kind: kindObject, fields: map[string]*node{}}
-	for dec.More() {
-		token, err := dec.Token()
-		if err != nil {
-			return nil, notJSON(text, err)
+	for _, key := range parsed.Keys {
+		field := parsed.Fields[key]
+		if field.Repeated { // parsers disagree on which one wins
+			return nil, invalid(line(text, int64(field.Offset)), "duplicate key %s", displayKey(key))
 		}
-		key, _ := token.(string)
-		if _, again := n.fields[key]; again { // parsers disagree on which one wins
-			return nil, invalid(line(text, dec.InputOffset()), "duplicate key %s", displayKey(key))
-		}
-		value, err := readValue(dec, text, depth+1)
+		child, err := newNode(field, text, depth+1)
 		if err != nil {
 			return nil, err
 		}
-		n.keys = append(n.keys, key)
-		n.fields[key] = value
+		n.set(key, child)
 	}
-	_, err := dec.Token()
-	return n, err
+	return n, nil
 }
 
 // numberInRange reports whether exact arithmetic on the number is cheap.

@@ -16,37 +16,15 @@ import (
 
 // decodeJSON decodes valid JSON. loss describes any data that decoding drops: a duplicate key or a rounded integer.
 func decodeJSON(text string) (v any, loss string) {
-	dec := json.NewDecoder(strings.NewReader(text))
-	dec.UseNumber()
-	var next func() any
-	next = func() any {
-		token, _ := dec.Token()
-		switch token {
-		case json.Delim('['):
-			list := []any{}
-			for dec.More() {
-				list = append(list, next())
-			}
-			_, _ = dec.Token()
-			return list
-		case json.Delim('{'):
-			object := map[string]any{}
-			for dec.More() {
-				key, _ := next().(string)
-				if _, exists := object[key]; exists {
-					loss = "duplicate key " + ui.Printable(key)
-				}
-				object[key] = next()
-			}
-			_, _ = dec.Token()
-			return object
-		}
-		if n, ok := token.(json.Number); ok && overflows(n.String()) {
+	parsed, _ := values.ParseJSON([]byte(text))
+	parsed.Walk(nil, func(path []string, n *values.JSONNode) {
+		if number, ok := n.Scalar.(json.Number); ok && overflows(number.String()) {
 			loss = "integer is too large to store exactly"
+		} else if n.Repeated {
+			loss = "duplicate key " + ui.Printable(path[len(path)-1])
 		}
-		return token
-	}
-	v, err := values.Normalize(next())
+	})
+	v, err := values.Normalize(parsed.Value())
 	if err != nil {
 		loss = fault.From(err).Message
 	}

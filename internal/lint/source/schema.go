@@ -1,12 +1,15 @@
 package source
 
 import (
-	"bytes"
-	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
+
+	"zaentrum.io/zae/internal/values"
 )
+
+// JSONNode is a part of a schema.
+type JSONNode = values.JSONNode
 
 // SchemaDoc is values.schema.json with positions.
 type SchemaDoc struct {
@@ -16,9 +19,7 @@ type SchemaDoc struct {
 
 // ParseSchema parses a schema. Root is nil if the text is not JSON.
 func ParseSchema(text []byte) *SchemaDoc {
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.UseNumber()
-	root, err := readJSON(d, text, 0)
+	root, err := values.ParseJSON(text)
 	if err != nil {
 		root = nil
 	}
@@ -30,7 +31,7 @@ func (s *SchemaDoc) Position(n *JSONNode) Position {
 	if n == nil {
 		return Position{}
 	}
-	return PositionAt(s.text, n.offset)
+	return PositionAt(s.text, n.Offset)
 }
 
 // Pointer resolves a JSON pointer such as #/properties/a to its node or, if that is missing, to the nearest existing

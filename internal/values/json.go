@@ -1,4 +1,4 @@
-package source
+package values
 
 import (
 	"bytes"
@@ -6,14 +6,23 @@ import (
 	"strconv"
 )
 
-// JSONNode is a JSON value with a byte offset: that of its key, or that of the value itself if it is an array item.
+// JSONNode is a JSON value that preserves positions, the order of keys, and numbers as json.Number.
 type JSONNode struct {
-	offset  int
-	Scalar  any
-	Keys    []string
-	Fields  map[string]*JSONNode
-	Items   []*JSONNode
-	IsArray bool
+	Offset   int  // of its key, or of the value itself if it is an array item
+	End      int  // of its first token
+	Repeated bool // an earlier field of the object has the same key
+	Scalar   any
+	Keys     []string // each once
+	Fields   map[string]*JSONNode
+	Items    []*JSONNode
+	IsArray  bool
+}
+
+// ParseJSON parses the first JSON value in text. Its error may quote the text.
+func ParseJSON(text []byte) (*JSONNode, error) {
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.UseNumber()
+	return readJSON(d, text, 0)
 }
 
 func readJSON(d *json.Decoder, text []byte, at int) (*JSONNode, error) {
@@ -21,7 +30,7 @@ func readJSON(d *json.Decoder, text []byte, at int) (*JSONNode, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &JSONNode{offset: at, Scalar: t}
+	n := &JSONNode{Offset: at, End: int(d.InputOffset()), Scalar: t}
 	switch t {
 	case json.Delim('{'):
 		n.Scalar, n.Fields = nil, map[string]*JSONNode{}
@@ -33,10 +42,14 @@ func readJSON(d *json.Decoder, text []byte, at int) (*JSONNode, error) {
 			name, _ := key.(string)
 			end := int(d.InputOffset())
 			start := max(bytes.LastIndexByte(text[:max(end-1, 0)], '"'), 0)
-			if n.Fields[name], err = readJSON(d, text, start); err != nil {
+			field, err := readJSON(d, text, start)
+			if err != nil {
 				return nil, err
 			}
-			n.Keys = append(n.Keys, name)
+			if field.Repeated = n.Fields[name] != nil; !field.Repeated {
+				n.Keys = append(n.Keys, name)
+			}
+			n.Fields[name] = field
 		}
 		_, err = d.Token()
 	case json.Delim('['):
@@ -100,7 +113,7 @@ func (n *JSONNode) Value() any {
 
 // Walk visits the node and its descendants with their paths.
 func (n *JSONNode) Walk(path []string, visit func(path []string, n *JSONNode)) {
-	if n == nil || len(path) > 200 {
+	if n == nil || len(path) > maxDepth {
 		return
 	}
 	visit(path, n)
