@@ -8,6 +8,7 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
 	"zaentrum.io/zae/internal/display"
+	layers "zaentrum.io/zae/internal/values"
 )
 
 // renderedErrors identifies Helm functions that return their error message instead of failing. The message then ends
@@ -67,17 +68,10 @@ func chartContains(h *helmchart.Chart, message string) bool {
 	return slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return chartContains(sub, message) })
 }
 
-func valuesContain(v any, message string) bool {
-	switch v := v.(type) {
-	case string:
-		return strings.Contains(v, message)
-	case []any:
-		return slices.ContainsFunc(v, func(item any) bool { return valuesContain(item, message) })
-	case map[string]any:
-		for k, item := range v {
-			if strings.Contains(k, message) || valuesContain(item, message) {
-				return true
-			}
+func valuesContain(tree any, message string) bool {
+	for key, v := range layers.All(tree) {
+		if text, _ := v.(string); strings.Contains(key, message) || strings.Contains(text, message) {
+			return true
 		}
 	}
 	return false

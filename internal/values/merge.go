@@ -113,14 +113,3 @@ func MapScalars(v any, replace func(any) any) any {
 	}
 	return replace(v)
 }
-
-// Strings returns the string values in a tree, in any order.
-func Strings(tree any) (found []string) {
-	MapScalars(tree, func(scalar any) any {
-		if text, ok := scalar.(string); ok {
-			found = append(found, text)
-		}
-		return nil
-	})
-	return found
-}

@@ -255,27 +255,14 @@ func checkSize(set manifest.Set) string {
 	}
 	n := 0
 	for _, o := range set {
-		n += nodes(o.Tree)
+		for range values.All(o.Tree) {
+			n++
+		}
 	}
 	if n > MaxNodes {
 		return fmt.Sprintf("the templates render objects with %d fields and items, the limit is %d", n, MaxNodes)
 	}
 	return ""
-}
-
-func nodes(v any) int {
-	n := 1
-	switch v := v.(type) {
-	case map[string]any:
-		for _, item := range v {
-			n += nodes(item)
-		}
-	case []any:
-		for _, item := range v {
-			n += nodes(item)
-		}
-	}
-	return n
 }
 
 // Direct renders in the current process, without isolation. Tests and benchmarks compare it with Pool.

@@ -320,22 +320,16 @@ func (c *taintDiff) recordShared(text string) {
 }
 
 // taintAll marks as derived the contents of a value that has no counterpart in the decoy render.
-func (c *taintDiff) taintAll(v any) {
-	switch v := v.(type) {
-	case map[string]any:
-		for k, item := range v {
-			c.taintString(k)
-			c.taintAll(item)
-		}
-	case []any:
-		for _, item := range v {
-			c.taintAll(item)
-		}
-	case string:
-		c.taintString(v)
-	case int64:
-		if !containsWord(c.sources, strconv.FormatInt(v, 10)) {
-			c.numbers[v] = true
+func (c *taintDiff) taintAll(tree any) {
+	for key, v := range values.All(tree) {
+		c.taintString(key)
+		switch v := v.(type) {
+		case string:
+			c.taintString(v)
+		case int64:
+			if !containsWord(c.sources, strconv.FormatInt(v, 10)) {
+				c.numbers[v] = true
+			}
 		}
 	}
 }

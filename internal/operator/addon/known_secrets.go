@@ -48,21 +48,15 @@ func (s *secretSet) add(values ...string) {
 }
 
 // addTree adds every string and long number in a values document.
-func (s *secretSet) addTree(v any) {
-	switch v := v.(type) {
-	case string:
-		s.add(v)
-	case int64, float64:
-		if text := fmt.Sprint(v); len(text) >= minNumber {
-			s.add(text)
-		}
-	case []any:
-		for _, item := range v {
-			s.addTree(item)
-		}
-	case map[string]any:
-		for _, item := range v {
-			s.addTree(item)
+func (s *secretSet) addTree(tree any) {
+	for _, v := range values.All(tree) {
+		switch v := v.(type) {
+		case string:
+			s.add(v)
+		case int64, float64:
+			if text := fmt.Sprint(v); len(text) >= minNumber {
+				s.add(text)
+			}
 		}
 	}
 }
