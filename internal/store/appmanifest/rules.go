@@ -213,7 +213,7 @@ func PathProblem(path string) string {
 			return "must not contain a backslash"
 		case strings.Contains(path, "#"):
 			return "must not contain a fragment"
-		case !utf8.ValidString(path) || strings.ContainsFunc(path, unprintable):
+		case !utf8.ValidString(path) || strings.ContainsFunc(path, display.IsControl):
 			return "must not contain control characters"
 		}
 		decoded, err := url.PathUnescape(path)
@@ -234,7 +234,7 @@ func targetProblem(target string) string {
 	case target == "":
 		return ""
 	case strings.HasPrefix(target, "#"):
-		if !utf8.ValidString(target) || strings.ContainsFunc(target, unprintable) {
+		if !utf8.ValidString(target) || strings.ContainsFunc(target, display.IsControl) {
 			return "must not contain control characters"
 		}
 		return ""
@@ -243,7 +243,7 @@ func targetProblem(target string) string {
 	if reason := PathProblem(path); reason != "" {
 		return "must be a hash route or a path inside the console: " + reason
 	}
-	if strings.ContainsFunc(fragment, unprintable) {
+	if strings.ContainsFunc(fragment, display.IsControl) {
 		return "must not contain control characters"
 	}
 	return ""
@@ -260,12 +260,12 @@ func urlProblem(raw string) string {
 		if reason := PathProblem(path); reason != "" {
 			return reason
 		}
-		if strings.ContainsFunc(fragment, unprintable) {
+		if strings.ContainsFunc(fragment, display.IsControl) {
 			return "must not contain control characters"
 		}
 		return ""
 	}
-	if strings.ContainsFunc(raw, unprintable) || strings.Contains(raw, `\`) {
+	if strings.ContainsFunc(raw, display.IsControl) || strings.Contains(raw, `\`) {
 		return "must not contain control characters or backslashes"
 	}
 	u, err := url.Parse(raw)
