@@ -2,19 +2,25 @@ package render
 
 import (
 	"fmt"
-	"maps"
-	"slices"
+	"io"
+	"log"
+	"sync"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
-
-	layers "zaentrum.io/zae/internal/values"
+	"helm.sh/helm/v3/pkg/chartutil"
 )
 
-// This file reimplements Helm's value coalescing, because every exported Helm function for it prints conflicting values
-// to the global logger. A differential test checks that both implementations agree.
+// logMu serializes the changes of the standard logger.
+var logMu sync.Mutex
 
-// globalKey holds the values that every subchart sees.
-const globalKey = "global"
+// quietly runs one of Helm's functions for merging values, all of which print conflicting values to the standard logger.
+func quietly(merge func()) {
+	logMu.Lock()
+	defer logMu.Unlock()
+	defer log.SetOutput(log.Writer())
+	log.SetOutput(io.Discard)
+	merge()
+}
 
 // subchartTypeError reports subchart values that are not a map.
 type subchartTypeError struct{ path string }
@@ -23,120 +29,32 @@ func (m *subchartTypeError) Error() string {
 	return fmt.Sprintf("values: %s must be an object: it holds subchart values", m.path)
 }
 
-// coalesce fills values in place with the defaults of the chart and its subcharts. A null deletes the default. If keep
-// is set, the null is preserved for a later pass instead. at is the path prefix for errors.
-func coalesce(h *helmchart.Chart, values map[string]any, keep bool, at string) error {
-	applyDefaults(h, values, keep)
+// coalesce returns a copy of values with the defaults of the chart and its subcharts. A null deletes the default. If keep
+// is set, the null is preserved for a later pass instead.
+func coalesce(h *helmchart.Chart, values map[string]any, keep bool) (merged map[string]any, err error) {
+	merge := chartutil.CoalesceValues
+	if keep {
+		merge = chartutil.MergeValues
+	}
+	quietly(func() { merged, err = merge(h, values) })
+	if err != nil { // Helm's error quotes the value
+		return nil, &subchartTypeError{mistypedSubchart(h, merged)}
+	}
+	return merged, nil
+}
+
+// mistypedSubchart returns the path of the first subchart whose values are not a map, or "".
+func mistypedSubchart(h *helmchart.Chart, values map[string]any) string {
 	for _, sub := range h.Dependencies() {
-		key := sub.Name()
-		if _, ok := values[key]; !ok {
-			values[key] = map[string]any{}
-		}
-		lower, ok := values[key].(map[string]any)
+		lower, ok := values[sub.Name()].(map[string]any)
 		if !ok {
-			return &subchartTypeError{at + key}
+			return sub.Name()
 		}
-		mergeGlobals(values, lower)
-		if err := coalesce(sub, lower, keep, at+key+"."); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// applyDefaults fills values with one chart's defaults.
-func applyDefaults(h *helmchart.Chart, values map[string]any, keep bool) {
-	for key, def := range layers.CloneTree(h.Values) {
-		override, exists := values[key]
-		switch {
-		case !exists:
-			values[key] = def
-		case override == nil:
-			if !keep {
-				delete(values, key)
-			}
-		default:
-			over, ok1 := override.(map[string]any)
-			under, ok2 := def.(map[string]any)
-			if ok1 && ok2 {
-				// Keep nulls so that they can delete the subchart's own defaults.
-				mergeTables(over, under, keep || hasSubchart(h, key))
-			}
+		if path := mistypedSubchart(sub, lower); path != "" {
+			return sub.Name() + "." + path
 		}
 	}
-}
-
-func hasSubchart(h *helmchart.Chart, name string) bool {
-	return slices.ContainsFunc(h.Dependencies(), func(sub *helmchart.Chart) bool { return sub.Name() == name })
-}
-
-// mergeTables merges the map "under" into the map "over", whose values take precedence. As in Helm, nulls in "over" are
-// also written to "under".
-func mergeTables(over, under map[string]any, keep bool) {
-	for key, v := range over {
-		if v != nil {
-			continue
-		}
-		if under[key] != nil && !keep {
-			delete(over, key)
-			delete(under, key)
-		} else {
-			under[key] = nil
-		}
-	}
-	for key, def := range under {
-		override, exists := over[key]
-		if !exists {
-			over[key] = def
-			continue
-		}
-		o, ok1 := override.(map[string]any)
-		u, ok2 := def.(map[string]any)
-		if ok1 && ok2 {
-			mergeTables(o, u, keep)
-		}
-	}
-}
-
-// mergeGlobals merges a parent's globals over a subchart's.
-func mergeGlobals(upper, lower map[string]any) {
-	from, ok := table(upper, globalKey)
-	if !ok {
-		return
-	}
-	to, ok := table(lower, globalKey)
-	if !ok {
-		return
-	}
-	for key, v := range from {
-		inherited, isTable := v.(map[string]any)
-		own, exists := to[key]
-		ownTable, ownIsTable := own.(map[string]any)
-		switch {
-		case isTable && !exists:
-			to[key] = maps.Clone(inherited)
-		case isTable && ownIsTable:
-			// Helm copies only the first level, so the subchart's deeper keys are visible to the parent.
-			merged := maps.Clone(inherited)
-			mergeTables(merged, ownTable, true)
-			to[key] = merged
-		case isTable || ownIsTable:
-			// On a type conflict the subchart keeps its value.
-		default:
-			to[key] = v
-		}
-	}
-	lower[globalKey] = to
-}
-
-// table returns the map at key, an empty map if the key is missing, or false for another type.
-func table(m map[string]any, key string) (map[string]any, bool) {
-	v, exists := m[key]
-	if !exists {
-		return map[string]any{}, true
-	}
-	t, ok := v.(map[string]any)
-	return t, ok
+	return ""
 }
 
 // markDeleted prepares already merged values for coalescing. It sets deleted defaults to null so that coalescing does

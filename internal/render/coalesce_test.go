@@ -1,6 +1,7 @@
 package render
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"io"
 	"log"
@@ -127,7 +128,7 @@ func TestCoalesce_MatchesHelm(t *testing.T) {
 		markDeleted(merged, ours.Values, true)
 		err := resolveDependencies(ours, merged)
 		if err == nil {
-			err = coalesce(ours, merged, false, "")
+			merged, err = coalesce(ours, merged, false)
 		}
 		if (err != nil) != (wantErr != nil) {
 			t.Fatalf("seed %d: error %v, Helm's %v", seed, err, wantErr)
@@ -199,4 +200,23 @@ func silenceHelm(t testing.TB) {
 	out := log.Writer()
 	log.SetOutput(io.Discard)
 	t.Cleanup(func() { log.SetOutput(out) })
+}
+
+// An upgrade of Helm must not change the values of a deployed addon, which would roll its pods. The digest was computed
+// with the coalescing code of release 4e9ff69.
+func TestCoalesce_MatchesEarlierReleases(t *testing.T) {
+	sum := sha256.New()
+	for seed := range uint64(500) {
+		d := chartGen{rand.New(rand.NewPCG(seed, 2))}
+		h := d.chart("root", 2)
+		merged := values.Layers{Defaults: h.Values, Spec: d.tree(3), Subcharts: subchartKeys(h)}.Merged()
+		if err := prepareValues(h, merged); err != nil {
+			fmt.Fprintln(sum, err)
+		} else {
+			fmt.Fprintln(sum, merged, shape(h))
+		}
+	}
+	if got, want := fmt.Sprintf("%.8x", sum.Sum(nil)), "DIGEST"; got != want {
+		t.Errorf("digest of the coalesced values: got %s, want %s", got, want)
+	}
 }

@@ -11,7 +11,8 @@ import (
 	layers "zaentrum.io/zae/internal/values"
 )
 
-// resolveDependencies applies conditions, tags, aliases and import-values to h.
+// resolveDependencies applies conditions, tags, aliases and import-values to h. Helm's own function would change what
+// deployed addons render: it lets two aliases of a chart share its subcharts, and rewrites .Chart.Dependencies.
 func resolveDependencies(h *helmchart.Chart, values map[string]any) error {
 	if err := pruneDisabled(h, values, ""); err != nil {
 		return err
@@ -27,8 +28,8 @@ func pruneDisabled(h *helmchart.Chart, values map[string]any, path string) error
 		return nil
 	}
 	instantiate(h, deps)
-	seen := layers.CloneTree(values)
-	if err := coalesce(h, seen, false, ""); err != nil {
+	seen, err := coalesce(h, values, false)
+	if err != nil {
 		return err
 	}
 	off := map[string]bool{}
@@ -118,8 +119,8 @@ func importValues(h *helmchart.Chart) error {
 	if h.Metadata.Dependencies == nil {
 		return nil
 	}
-	all := map[string]any{}
-	if err := coalesce(h, all, true, ""); err != nil {
+	all, err := coalesce(h, nil, true)
+	if err != nil {
 		return err
 	}
 	imported := map[string]any{}
@@ -139,12 +140,11 @@ func importValues(h *helmchart.Chart) error {
 				if len(t) == 0 {
 					t = map[string]any{} // Helm shares only non-empty maps with the subchart
 				}
-				mergeTables(imported, wrap(to, t), true)
+				quietly(func() { chartutil.MergeTables(imported, wrap(to, t)) })
 			}
 		}
 	}
-	h.Values = layers.CloneTree(all)
-	mergeTables(h.Values, imported, true)
+	quietly(func() { h.Values = chartutil.MergeTables(layers.CloneTree(all), imported) })
 	return nil
 }
 

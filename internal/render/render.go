@@ -180,9 +180,12 @@ func prepareValues(h *helmchart.Chart, values map[string]any) error {
 	if err := resolveDependencies(h, values); err != nil {
 		return err
 	}
-	if err := coalesce(h, values, false, ""); err != nil {
+	merged, err := coalesce(h, values, false)
+	if err != nil {
 		return err
 	}
+	clear(values)
+	maps.Copy(values, merged)
 	if hasPlatform {
 		// Discard anything that the chart's defaults or imports merged into the platform values.
 		values[v1alpha1.PlatformKey] = platform

@@ -115,11 +115,12 @@ func Conditions(c *chart.Chart) []Condition {
 func Defaults(c *chart.Chart) map[string]any {
 	h := cloneChart(c.Helm())
 	instantiateAll(h)
-	values := map[string]any{}
-	if importValues(h) != nil || coalesce(h, values, false, "") != nil {
-		return layers.CloneTree(c.Defaults) // Render reports the error
+	if importValues(h) == nil {
+		if values, err := coalesce(h, nil, false); err == nil {
+			return values
+		}
 	}
-	return values
+	return layers.CloneTree(c.Defaults) // Render reports the error
 }
 
 func instantiateAll(h *helmchart.Chart) {

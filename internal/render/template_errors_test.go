@@ -115,7 +115,7 @@ func TestRender_LogsNothing(t *testing.T) {
 		t.Errorf("logged: %s", logged.String())
 	}
 	if _, err := helmValues(cloneChart(in.Chart.Helm()), overrides); err != nil || logged.Len() == 0 {
-		t.Errorf("Helm no longer logs these values; consider replacing coalesce.go with Helm's functions: %v", err)
+		t.Errorf("Helm no longer logs these values; consider removing quietly: %v", err)
 	}
 }
 
