@@ -216,7 +216,7 @@ func TestCoalesce_MatchesEarlierReleases(t *testing.T) {
 			fmt.Fprintln(sum, merged, shape(h))
 		}
 	}
-	if got, want := fmt.Sprintf("%.8x", sum.Sum(nil)), "DIGEST"; got != want {
+	if got, want := fmt.Sprintf("%.8x", sum.Sum(nil)), "54e839b023a4c675"; got != want {
 		t.Errorf("digest of the coalesced values: got %s, want %s", got, want)
 	}
 }
