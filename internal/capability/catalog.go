@@ -181,11 +181,16 @@ func parseCatalog(override []byte) (*Catalog, error) {
 }
 
 func mergeDocument(sections map[string][]map[string]any, document any) error {
+	data, err := json.Marshal(document)
+	if err != nil {
+		return err
+	}
+	if err := yaml.UnmarshalStrict(data, &Catalog{}); err != nil { // reports unknown fields and wrong types
+		return err
+	}
 	var overrides map[string][]map[string]any
-	for _, into := range []any{&Catalog{}, &overrides} { // the first reports unknown fields and wrong types
-		if err := values.Into(document, into); err != nil {
-			return err
-		}
+	if err := json.Unmarshal(data, &overrides); err != nil {
+		return err
 	}
 	for name, entries := range overrides {
 		for _, entry := range entries {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ProtonMail/go-crypto/openpgp"
+	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/values"
 )
@@ -62,26 +63,22 @@ type Rule struct {
 	keyring  openpgp.EntityList
 }
 
-var errNoRules = errors.New("the trust policy has no rules")
-
 // Parse reads a policy in YAML. It rejects unknown fields, so that a typo cannot weaken the policy.
 func Parse(data []byte) (*Policy, error) {
 	docs, err := values.Documents(data)
 	if err != nil {
 		return nil, fmt.Errorf("invalid trust policy: %w", err)
 	}
-	switch {
-	case len(docs) == 0:
-		return nil, errNoRules
-	case len(docs) > 1:
+	if len(docs) > 1 {
 		return nil, fmt.Errorf("invalid trust policy: found %d documents; list all rules in one", len(docs))
 	}
+	data, _ = values.ToYAML(data) // Documents has accepted it
 	var file policyFile
-	if err := values.Into(docs[0], &file); err != nil {
+	if err := yaml.UnmarshalStrict(data, &file); err != nil {
 		return nil, fmt.Errorf("invalid trust policy: %s", strings.TrimPrefix(innermost(err).Error(), "json: "))
 	}
 	if len(file.Rules) == 0 {
-		return nil, errNoRules
+		return nil, errors.New("the trust policy has no rules")
 	}
 	p := &Policy{}
 	for i, spec := range file.Rules {

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
-	kyaml "sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
@@ -50,15 +49,6 @@ func DecodeJSON(data []byte) (any, error) {
 		return nil, fault.New(fault.Malformed, "not valid JSON")
 	}
 	return Normalize(v)
-}
-
-// Into converts a document to a struct. Unknown fields and wrong types are errors.
-func Into(document, into any) error {
-	data, err := json.Marshal(document)
-	if err != nil {
-		return err
-	}
-	return kyaml.UnmarshalStrict(data, into) // unlike JSON, it accepts a number for a string
 }
 
 func decode(data []byte, multiple bool) (map[string]any, error) {

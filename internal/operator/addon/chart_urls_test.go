@@ -97,7 +97,7 @@ func TestChartURL_RollsBackWithoutQueryInStatus(t *testing.T) {
 	}
 
 	h.change("linked", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Ref = v1alpha1.HideQuery(firstLink + "0") })
-	h.waitMessage("linked", "", "the URL's query is not stored")
+	h.waitMessage("linked", v1alpha1.PhaseFailed, "the URL's query is not stored")
 }
 
 func TestChartURL_MigratesStatusOfEarlierRelease(t *testing.T) {
