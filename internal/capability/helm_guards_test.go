@@ -19,7 +19,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -54,14 +57,14 @@ var helmGuards = map[string]func(*guardedRelease){
 	},
 	"CRDs are annotated for helm uninstall": func(r *guardedRelease) {
 		for _, action := range []string{"install", "upgrade"} {
-			r.check(r.apply(r.crdYAML("")))
+			r.check(r.apply(r.crdYAML()))
 			if got := r.crd().Annotations["helm.sh/resource-policy"]; got != "keep" {
 				r.Errorf("resource policy after the %s: got %q, want keep", action, got)
 			}
 		}
 	},
 	"upgrade does not prune a CRD": func(r *guardedRelease) {
-		r.check(r.apply(r.crdYAML("")))
+		r.check(r.apply(r.crdYAML()))
 		crd := r.crd()
 		before := crd.DeepCopy()
 		delete(crd.Annotations, "helm.sh/resource-policy")
@@ -71,15 +74,20 @@ var helmGuards = map[string]func(*guardedRelease){
 			r.Error("the CRD is being deleted")
 		}
 	},
-	"upgrade reverts a changed CRD": func(r *guardedRelease) {
-		r.check(r.apply(r.crdYAML("chart")))
-		crd := r.crd()
-		before := crd.DeepCopy()
-		crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Description = "changed"
-		r.check(r.admin.kube.Patch(r.Context(), crd, client.MergeFrom(before)))
-		r.check(r.apply(r.crdYAML("chart")))
-		if got := r.crd().Spec.Versions[0].Schema.OpenAPIV3Schema.Description; got != "chart" {
-			r.Errorf("the CRD's description: got %q, want the chart's", got)
+	"upgrade reverts a changed custom resource": func(r *guardedRelease) {
+		r.check(r.apply(r.crdYAML()))
+		thing := &unstructured.Unstructured{}
+		thing.SetGroupVersionKind(schema.GroupVersionKind{Group: r.key.Namespace + ".example", Version: "v1", Kind: "Thing"})
+		text := fmt.Sprintf("{apiVersion: %s, kind: Thing, metadata: {name: a, labels: {from: chart}}}", thing.GetAPIVersion())
+		r.check(wait.PollUntilContextTimeout(r.Context(), 100*time.Millisecond, waitTimeout, true, func(ctx context.Context) (bool, error) {
+			served := r.apply(r.crdYAML(), text) == nil
+			return served && r.admin.kube.Get(ctx, client.ObjectKey{Namespace: r.key.Namespace, Name: "a"}, thing) == nil, nil
+		}))
+		r.check(r.admin.kube.Patch(r.Context(), thing, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"labels": {"from": "user"}}}`))))
+		r.check(r.apply(r.crdYAML(), text))
+		r.check(r.admin.kube.Get(r.Context(), client.ObjectKeyFromObject(thing), thing))
+		if got := thing.GetLabels()["from"]; got != "chart" {
+			r.Errorf("label: got %q, want the chart's", got)
 		}
 	},
 	"every write of a record is marked": func(r *guardedRelease) {
@@ -232,7 +240,7 @@ func configMapYAML(name string) string {
 	return "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + "}\n"
 }
 
-func (r *guardedRelease) crdYAML(description string) string {
+func (r *guardedRelease) crdYAML() string {
 	return fmt.Sprintf(`apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: things.%[1]s.example}
@@ -240,8 +248,8 @@ spec:
   group: %[1]s.example
   scope: Namespaced
   names: {kind: Thing, plural: things}
-  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, description: %[2]q}}}]
-`, r.key.Namespace, description)
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+`, r.key.Namespace)
 }
 
 func (r *guardedRelease) crd() *apiextensionsv1.CustomResourceDefinition {

@@ -32,7 +32,7 @@ func (c *guardedClient) Build(manifest io.Reader, _ bool) (kube.ResourceList, er
 	return c.Client.Build(manifest, false)
 }
 
-// Update uses a three-way merge, because Helm's default would leave an orphaned CRD at its old schema.
+// Update uses a three-way merge, because Helm's default ignores the live state of a custom resource.
 func (c *guardedClient) Update(current, desired kube.ResourceList, force bool) (*kube.Result, error) {
 	kept := current.Intersect(desired)
 	foreign, err := c.foreign(kept)
