@@ -8,6 +8,8 @@ import (
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
+
+	layers "zaentrum.io/zae/internal/values"
 )
 
 // logMu serializes the changes of the standard logger.
@@ -32,6 +34,9 @@ func (m *subchartTypeError) Error() string {
 // coalesce returns a copy of values with the defaults of the chart and its subcharts. A null deletes the default. If keep
 // is set, the null is preserved for a later pass instead.
 func coalesce(h *helmchart.Chart, values map[string]any, keep bool) (merged map[string]any, err error) {
+	if !keep && len(h.Dependencies()) == 0 {
+		return coalesceLeaf(layers.CloneTree(values), layers.CloneTree(h.Values)), nil
+	}
 	merge := chartutil.CoalesceValues
 	if keep {
 		merge = chartutil.MergeValues
@@ -41,6 +46,18 @@ func coalesce(h *helmchart.Chart, values map[string]any, keep bool) (merged map[
 		return nil, &subchartTypeError{mistypedSubchart(h, merged)}
 	}
 	return merged, nil
+}
+
+// coalesceLeaf is coalesce, in place, for a chart without subcharts. It avoids Helm's slow copy by reflection.
+func coalesceLeaf(values, defaults map[string]any) map[string]any {
+	for key, v := range values {
+		if _, found := defaults[key]; found && v == nil { // at the top level, a null also deletes a null default
+			delete(values, key)
+			delete(defaults, key)
+		}
+	}
+	quietly(func() { chartutil.CoalesceTables(values, defaults) })
+	return values
 }
 
 // mistypedSubchart returns the path of the first subchart whose values are not a map, or "".
