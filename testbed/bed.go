@@ -41,6 +41,8 @@ type Options struct {
 	Progress io.Writer
 	// Nodes is the number of simulated nodes, each with capacity for 1000 pods. It defaults to 1.
 	Nodes int
+	// ControlPlaneEnv is added to the environment of etcd, the Kubernetes components and kwok.
+	ControlPlaneEnv []string
 	// Registry starts an OCI registry.
 	Registry bool
 	// OIDC starts an OpenID provider.
@@ -100,7 +102,7 @@ func Start(ctx context.Context, o Options) (_ *Bed, err error) {
 	if err = b.prepare(o.Dir); err != nil {
 		return nil, err
 	}
-	if err = b.startControlPlane(ctx); err != nil {
+	if err = b.startControlPlane(ctx, o.ControlPlaneEnv); err != nil {
 		return nil, err
 	}
 	if err = b.startServers(o); err != nil {
@@ -167,8 +169,8 @@ func (b *Bed) config(name string) string { return filepath.Join(b.Dir, "config",
 
 func (b *Bed) kubeconfig(name string) string { return filepath.Join(b.Dir, "kubeconfig", name) }
 
-func (b *Bed) startControlPlane(ctx context.Context) error {
-	etcd := &child{path: b.Binaries.Etcd}
+func (b *Bed) startControlPlane(ctx context.Context, env []string) error {
+	etcd := &child{path: b.Binaries.Etcd, env: env}
 	var etcdURL string
 	if err := b.startOnPort(ctx, "etcd", etcd, func(port, peer int) {
 		etcdURL = loopbackURL("http", port)
@@ -194,7 +196,7 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 		return err
 	}
 	b.admin = admin
-	api := &child{path: b.Binaries.APIServer}
+	api := &child{path: b.Binaries.APIServer, env: env}
 	if err := b.startOnPort(ctx, "kube-apiserver", api, func(port, _ int) {
 		b.APIServer = loopbackURL("https", port)
 		api.args = b.apiServerArgs(etcdURL, port)
@@ -242,7 +244,7 @@ func (b *Bed) startControlPlane(ctx context.Context) error {
 			"--node-ip=" + nodeIP,
 		}},
 	} {
-		if err := b.startProcess(ctx, p.name, &child{path: p.path, args: p.args}); err != nil {
+		if err := b.startProcess(ctx, p.name, &child{path: p.path, args: p.args, env: env}); err != nil {
 			return err
 		}
 	}

@@ -57,10 +57,7 @@ var server struct {
 const limitedUser = "portal-api"
 
 func TestMain(m *testing.M) {
-	// Most tests wait on timers or I/O, so by default run more of them than there are cores.
-	if err := flag.Set("test.parallel", "8"); err != nil {
-		panic(err)
-	}
+	clustertest.TuneForWaiting()
 	flag.Parse()
 	ctrllog.SetLogger(logr.Discard())
 	code := postgrestest.Run(m)
@@ -254,7 +251,7 @@ func (b *fixture) start(adjust ...func(*portal.Options)) {
 	t.Helper()
 	b.log, b.skew = &syncBuffer{}, &atomic.Int64{}
 	var err error
-	b.db, err = store.Open(t.Context(), filepath.Join(t.TempDir(), "registry.db"))
+	b.db, err = store.Open(t.Context(), b.emptyDatabase())
 	b.must(err)
 	t.Cleanup(func() {
 		if err := b.db.Close(); err != nil {
@@ -272,6 +269,26 @@ func (b *fixture) start(adjust ...func(*portal.Options)) {
 			t.Error("the token is in the log")
 		}
 	})
+}
+
+var migrated struct {
+	sync.Once
+	file []byte
+}
+
+// emptyDatabase returns a new SQLite file. It is a copy, so that the migrations run only once.
+func (b *fixture) emptyDatabase() string {
+	b.t.Helper()
+	path := filepath.Join(b.t.TempDir(), "registry.db")
+	migrated.Do(func() {
+		db, err := store.Open(b.t.Context(), path)
+		b.must(err)
+		b.must(db.Close())
+		migrated.file, err = os.ReadFile(path)
+		b.must(err)
+	})
+	b.must(os.WriteFile(path, migrated.file, 0o600))
+	return path
 }
 
 func (b *fixture) serve(adjust ...func(*portal.Options)) {

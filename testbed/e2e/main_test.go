@@ -35,6 +35,7 @@ func run(m *testing.M) int {
 	options.Progress = os.Stderr
 	options.Identity.AccessTokenLifetime = time.Hour // tests of token expiry use their own provider
 	var err error
+	options.ControlPlaneEnv = []string{"GOGC=400"} // trades memory for CPU, which limits the speed of these tests
 	if bed, err = testbed.Start(ctx, options); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1

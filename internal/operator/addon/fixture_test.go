@@ -10,9 +10,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	goruntime "runtime"
-	"runtime/debug"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -54,12 +51,8 @@ var renderPool *worker.Pool
 
 func TestMain(m *testing.M) {
 	workertest.Serve()
-	// These tests mostly wait, so run more of them than there are cores. -parallel still overrides this.
-	utilruntime.Must(flag.Set("test.parallel", strconv.Itoa(max(6, goruntime.GOMAXPROCS(0)))))
+	clustertest.TuneForWaiting()
 	flag.Parse()
-	// Trade memory for CPU, in this process and in the API server, which inherits the variable.
-	debug.SetGCPercent(400)
-	utilruntime.Must(os.Setenv("GOGC", "400"))
 	ctrl.SetLogger(logr.Discard())
 	var err error
 	renderPool, err = worker.NewPool(worker.Options{Limits: workertest.GenerousLimits()})
@@ -74,7 +67,6 @@ func TestMain(m *testing.M) {
 
 func configure(env *envtest.Environment) {
 	env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{"../../../deploy/crds"}, true
-	env.ControlPlane.GetAPIServer().Configure().Set("enable-priority-and-fairness", "false") // saves CPU
 	// This plugin requires extra permissions, and some distributions enable it.
 	env.ControlPlane.GetAPIServer().Configure().Append("enable-admission-plugins", "OwnerReferencesPermissionEnforcement")
 }

@@ -53,6 +53,9 @@ func (r *interceptor) wrap(next http.RoundTripper) http.RoundTripper {
 				return response, nil
 			}
 		}
+		if isAdminReview(req) {
+			return fakeAllowed(req), nil
+		}
 		response, err := next.RoundTrip(req)
 		if loses && err == nil {
 			_ = response.Body.Close()
@@ -101,5 +104,20 @@ func status(code int, reason string) *http.Response {
 	return &http.Response{
 		StatusCode: code, Status: http.StatusText(code), Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
 		Header: http.Header{"Content-Type": {"application/json"}}, Body: io.NopCloser(strings.NewReader(text)),
+	}
+}
+
+// isAdminReview matches the access reviews of an operator that runs as an admin. Each operator sends about 70 at
+// startup, which is much of the API server's work in these tests. The RBAC tests impersonate, so theirs are real.
+func isAdminReview(req *http.Request) bool {
+	return strings.HasSuffix(req.URL.Path, "/selfsubjectaccessreviews") && req.Header.Get("Impersonate-User") == ""
+}
+
+func fakeAllowed(req *http.Request) *http.Response {
+	_ = req.Body.Close()
+	const review = `{"apiVersion":"authorization.k8s.io/v1","kind":"SelfSubjectAccessReview","status":{"allowed":true}}`
+	return &http.Response{
+		StatusCode: http.StatusCreated, Header: http.Header{"Content-Type": {"application/json"}},
+		Body: io.NopCloser(strings.NewReader(review)), Request: req,
 	}
 }

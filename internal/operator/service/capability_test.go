@@ -19,7 +19,7 @@ const (
 	bothInstalled = "[cert-manager:deployed cnpg:deployed]"
 )
 
-func TestCapability_TwentyServicesShareOneInstall(t *testing.T) {
+func TestCapability_ManyServicesShareOneInstall(t *testing.T) {
 	f := startCluster(t)
 	audit := f.audit()
 	f.createExternalSecret()
@@ -27,8 +27,9 @@ func TestCapability_TwentyServicesShareOneInstall(t *testing.T) {
 	f.waitField(cnpg, "status.provenance", "absent")
 	f.equal("releases without a managed service", "[]", f.releases())
 
+	n := tier.Pick(5, 20)
 	var refs []string
-	for i := range 20 {
+	for i := range n {
 		refs = append(refs, fmt.Sprint("postgres/db", i))
 		f.create(refs[i], "")
 	}
@@ -43,10 +44,10 @@ func TestCapability_TwentyServicesShareOneInstall(t *testing.T) {
 		}
 	}
 	f.equal("installs", "[cert-manager.v1 cnpg.v1]", installs)
-	f.waitField(cnpg, "status.consumers", 20)
-	f.waitField("Capability/cert-manager", "status.consumers", 20)
-	f.eventually("zae_capability_consumers", 40, func() any { return f.metricSum("zae_capability_consumers") })
-	f.equal("zae_service_phase", 21, f.metricSum("zae_service_phase"))
+	f.waitField(cnpg, "status.consumers", n)
+	f.waitField("Capability/cert-manager", "status.consumers", n)
+	f.eventually("zae_capability_consumers", 2*n, func() any { return f.metricSum("zae_capability_consumers") })
+	f.equal("zae_service_phase", n+1, f.metricSum("zae_service_phase"))
 
 	// The operator stays while a datastore waits for its finalizer.
 	f.patch("Cluster/db0", "metadata: {finalizers: [example.org/stuck]}")

@@ -3,11 +3,9 @@ package service_test
 import (
 	"bytes"
 	"encoding/json"
-	"flag"
 	"io"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -49,9 +47,7 @@ var server struct {
 
 func TestMain(m *testing.M) {
 	workertest.Serve()
-	utilruntime.Must(flag.Set("test.parallel", "8")) // subtests mostly wait
-	utilruntime.Must(os.Setenv("GOGC", "400"))       // saves CPU in the API server
-	debug.SetGCPercent(400)
+	clustertest.TuneForWaiting()
 	ctrl.SetLogger(logr.Discard())
 	dir, err := os.MkdirTemp("", "zae-audit-")
 	utilruntime.Must(err)
@@ -59,7 +55,7 @@ func TestMain(m *testing.M) {
 	code := clustertest.Run(m, func(env *envtest.Environment) {
 		server.env = env
 		env.CRDDirectoryPaths = []string{root + "deploy/crds", root + "deploy/crds/services"}
-		env.ControlPlane.GetAPIServer().Configure().Set("enable-priority-and-fairness", "false").
+		env.ControlPlane.GetAPIServer().Configure().
 			Set("audit-policy-file", "testdata/audit-policy.yaml").Set("audit-log-path", server.auditLog).Set("audit-log-maxsize", "2000")
 	})
 	utilruntime.Must(os.RemoveAll(dir))

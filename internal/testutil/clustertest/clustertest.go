@@ -4,8 +4,12 @@ package clustertest
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"os"
+	"runtime"
+	"runtime/debug"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -15,6 +19,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -36,12 +41,13 @@ func Start(configure ...func(*envtest.Environment)) (*envtest.Environment, *rest
 			ControlPlaneStartTimeout: 2 * time.Minute, ControlPlaneStopTimeout: time.Minute,
 			CRDInstallOptions: envtest.CRDInstallOptions{MaxTime: 2 * time.Minute},
 		}
+		env.ControlPlane.GetAPIServer().Configure().Set("enable-priority-and-fairness", "false") // saves CPU
 		for _, f := range configure {
 			if f != nil {
 				f(env)
 			}
 		}
-		config, err := env.Start()
+		config, err := startWithLessGC(env)
 		if err == nil {
 			return env, config, nil
 		}
@@ -49,6 +55,30 @@ func Start(configure ...func(*envtest.Environment)) (*envtest.Environment, *rest
 			return nil, nil, err
 		}
 	}
+}
+
+// gcPercent trades memory for CPU, which limits the speed of these tests.
+const gcPercent = 400
+
+var environment sync.Mutex
+
+// startWithLessGC sets GOGC only while the servers start, so that it does not affect what a benchmark runs. envtest
+// has no option for their environment.
+func startWithLessGC(env *envtest.Environment) (*rest.Config, error) {
+	environment.Lock()
+	defer environment.Unlock()
+	if os.Getenv("GOGC") == "" {
+		utilruntime.Must(os.Setenv("GOGC", strconv.Itoa(gcPercent)))
+		defer os.Unsetenv("GOGC")
+	}
+	return env.Start()
+}
+
+// TuneForWaiting suits a package whose tests mostly wait for a controller. It runs more of them than there are cores,
+// unless -parallel is passed, and collects garbage less often. Call it from TestMain, before the flags are parsed.
+func TuneForWaiting() {
+	utilruntime.Must(flag.Set("test.parallel", strconv.Itoa(max(8, runtime.GOMAXPROCS(0)))))
+	debug.SetGCPercent(gcPercent)
 }
 
 // Permissions expands RBAC rules into the attributes of cluster-wide access reviews.
