@@ -95,7 +95,7 @@ func (c *Cluster) release(id manifest.ID, m metav1.Object) (bool, error) {
 	if c.Ownership != nil {
 		return c.Ownership.Release(m)
 	}
-	if !id.IsDataKind() || !object.WasKept(m) {
+	if !object.WasKept(id, m) {
 		return false, nil
 	}
 	object.MarkData(m, v1alpha1.OwnerKept)
@@ -106,7 +106,7 @@ func (c *Cluster) release(id manifest.ID, m metav1.Object) (bool, error) {
 func (c *Cluster) ConfirmKept(ctx context.Context, o Owner, desired []manifest.ID, live manifest.Set) error {
 	for _, obj := range live {
 		id, u := c.id(obj), obj.Unstructured()
-		if !id.IsDataKind() || !object.WasKept(u) || !c.controls(o, id, u) || !slices.Contains(desired, id) {
+		if !object.WasKept(id, u) || !c.controls(o, id, u) || !slices.Contains(desired, id) {
 			continue
 		}
 		confirmed := u.DeepCopy()

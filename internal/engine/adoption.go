@@ -82,12 +82,12 @@ func unusedKeptWarnings(obs *apply.Observation) (warnings []string) {
 	return warnings
 }
 
-func wasKept(o manifest.Object) bool { return o.ID().IsDataKind() && object.WasKept(o.Unstructured()) }
+func wasKept(o manifest.Object) bool { return object.WasKept(o.ID(), o.Unstructured()) }
 
 // keepAgain corrects a plan for the kept data that it drops before a healthy revision has used it.
 func keepAgain(p *v1alpha1.Plan, owned manifest.Set) {
 	for _, o := range owned {
-		ref := v1alpha1.ObjectRef{Kind: o.ID().Kind, Name: o.ID().Name}
+		ref := plan.Ref(o.ID())
 		if wasKept(o) && slices.Contains(p.Changes.Removed, ref) {
 			p.Changes.Removed = slices.DeleteFunc(p.Changes.Removed, func(r v1alpha1.ObjectRef) bool { return r == ref })
 			p.Effects = append(p.Effects, ref.String()+" is kept again, because no healthy revision has used it since it was taken back")

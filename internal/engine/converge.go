@@ -26,6 +26,13 @@ type Converged struct {
 	Live manifest.Set
 }
 
+// Settled reports whether the addon was already as desired, and no work is left for a later reconcile: no object waits to
+// be pruned, and no kept data to be confirmed.
+func (c *Converged) Settled() bool {
+	changed := len(c.Report.Applied)+len(c.Pruned) > 0
+	return c.Applied && !changed && len(c.PendingPrune) == 0 && !slices.ContainsFunc(c.Live, wasKept)
+}
+
 // Converge applies the chart unless the plan is blocked. If it is blocked only because the cluster rejects an object,
 // Converge still corrects drift in the other objects.
 func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*Converged, error) {

@@ -137,7 +137,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	keepAgain(out.Plan, out.Observed.Owned)
 	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)
 	for _, id := range out.Observed.Adopted {
-		out.Plan.Changes.Adopted = append(out.Plan.Changes.Adopted, v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name})
+		out.Plan.Changes.Adopted = append(out.Plan.Changes.Adopted, plan.Ref(id))
 	}
 	if checked.Blocked() {
 		return out, nil

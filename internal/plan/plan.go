@@ -39,7 +39,7 @@ func Compute(in Input) *v1alpha1.Plan {
 	}
 	desired := in.Desired.InApplyOrder()
 	for _, o := range desired {
-		p.Objects = append(p.Objects, ref(o))
+		p.Objects = append(p.Objects, Ref(o.ID()))
 		if isWorkload(o) {
 			p.Workloads = append(p.Workloads, workload(o))
 		}
@@ -104,14 +104,14 @@ func changes(desired, owned manifest.Set) v1alpha1.Changes {
 		seen[k] = true
 		live, ok := before[k]
 		if !ok {
-			c.Added = append(c.Added, ref(o))
+			c.Added = append(c.Added, Ref(o.ID()))
 			continue
 		}
 		c.Images = append(c.Images, imageChanges(live, o)...)
 	}
 	for _, o := range owned {
 		if _, ok := after[keyOf(o)]; !ok {
-			c.Removed = append(c.Removed, ref(o))
+			c.Removed = append(c.Removed, Ref(o.ID()))
 		}
 	}
 	return c
@@ -129,14 +129,12 @@ func imageChanges(live, desired manifest.Object) []v1alpha1.ImageChange {
 	var out []v1alpha1.ImageChange
 	for _, c := range containers(desired) {
 		if old, ok := from[c.name]; ok && old != c.image {
-			r := ref(desired)
+			r := desired.ID()
 			out = append(out, v1alpha1.ImageChange{Kind: r.Kind, Name: r.Name, Container: c.name, From: old, To: c.image})
 		}
 	}
 	return out
 }
 
-func ref(o manifest.Object) v1alpha1.ObjectRef {
-	id := o.ID()
-	return v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name}
-}
+// Ref returns how a plan refers to an object.
+func Ref(id manifest.ID) v1alpha1.ObjectRef { return v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name} }

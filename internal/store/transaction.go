@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/redact"
 )
 
@@ -120,12 +121,7 @@ func (s *sqlStore) retry(ctx context.Context, do func() (bool, error)) error {
 // backoff sleeps for a random, exponentially growing time, so that conflicting transactions retry at different times.
 // It returns false if ctx is done.
 func backoff(ctx context.Context, attempt int) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(time.Duration(1+rand.IntN(10<<min(attempt, 6))) * time.Millisecond):
-		return true
-	}
+	return async.Sleep(ctx, time.Duration(1+rand.IntN(10<<min(attempt, 6)))*time.Millisecond)
 }
 
 func (s *sqlStore) exec(ctx context.Context, statement string, args ...any) error {

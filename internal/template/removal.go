@@ -51,9 +51,14 @@ func (r Removal) OrphaningPartial(partial manifest.Set) Removal {
 	for _, o := range partial {
 		rendered[o.QualifiedID().Unversioned()] = true
 	}
+	return r.Orphaning(func(o manifest.Object) bool { return rendered[o.QualifiedID().Unversioned()] })
+}
+
+// Orphaning orphans instead of deletes the objects that match.
+func (r Removal) Orphaning(matches func(manifest.Object) bool) Removal {
 	out := Removal{Orphans: r.Orphans}
 	for _, o := range r.Deletes {
-		if rendered[o.QualifiedID().Unversioned()] {
+		if matches(o) {
 			out.Orphans = append(out.Orphans, o)
 		} else {
 			out.Deletes = append(out.Deletes, o)

@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/manifest"
 )
 
 // Argo CD's label tracking claims every object that has no owner reference and whose app.kubernetes.io/instance label
@@ -63,5 +64,7 @@ func MarkData(m metav1.Object, owner string) {
 	m.SetAnnotations(annotations)
 }
 
-// WasKept reports whether a removed addon kept the object, and no healthy revision has used it since.
-func WasKept(m metav1.Object) bool { return m.GetAnnotations()[v1alpha1.AnnotationKept] == "true" }
+// WasKept reports whether the object is data that a removed addon kept, and no healthy revision has used it since.
+func WasKept(id manifest.ID, m metav1.Object) bool {
+	return id.IsDataKind() && m.GetAnnotations()[v1alpha1.AnnotationKept] == "true"
+}

@@ -57,5 +57,3 @@ func (f *asyncFetcher) get(ctx context.Context, key fetchKey, fetch func(context
 	}
 	return archive, err
 }
-
-func (f *asyncFetcher) drain() { f.Wait() }

@@ -152,8 +152,3 @@ func (r *reconciler) dataDeletionRequested(ctx context.Context, a *v1alpha1.Zaen
 	orphaned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return owner(a).OriginOf(idOf(m), m).Restored })
 	return owned || !orphaned, nil
 }
-
-// awaitsConfirmation reports whether kept data was taken back, and a full reconcile has yet to see it in healthy use.
-func awaitsConfirmation(live manifest.Set) bool {
-	return slices.ContainsFunc(live, func(o manifest.Object) bool { return o.ID().IsDataKind() && marks.WasKept(o.Unstructured()) })
-}

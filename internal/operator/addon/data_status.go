@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // setOwned records the PVCs among objects, except those that await adoption, and which of the objects that were pending
@@ -22,7 +23,7 @@ func (o *outcome) setOwned(a *v1alpha1.ZaentrumAddon, objects manifest.Set) {
 		if id.IsDataKind() && owner(a).Controls(id, obj.Unstructured()) {
 			o.claims = append(o.claims, id.Name)
 		}
-		if slices.Contains(a.Status.PendingPrune, refOf(id)) && !slices.Contains(pending, id) {
+		if slices.Contains(a.Status.PendingPrune, plan.Ref(id)) && !slices.Contains(pending, id) {
 			pending = append(pending, id)
 		}
 	}
@@ -37,17 +38,13 @@ func (o *outcome) setObjects(s *v1alpha1.ZaentrumAddonStatus) {
 	}
 }
 
-func refOf(id manifest.ID) v1alpha1.ObjectRef {
-	return v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name}
-}
-
 func dataFirst(ids []manifest.ID) []v1alpha1.ObjectRef {
 	var data, others []v1alpha1.ObjectRef
 	for _, id := range ids {
 		if id.IsDataKind() {
-			data = append(data, refOf(id))
+			data = append(data, plan.Ref(id))
 		} else {
-			others = append(others, refOf(id))
+			others = append(others, plan.Ref(id))
 		}
 	}
 	return append(data, others...)

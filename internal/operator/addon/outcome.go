@@ -147,7 +147,7 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		o.plan.Changes, o.plan.DeletesData, o.plan.Effects = v1alpha1.Changes{}, nil, nil
 		o.planned.message = summarizePlan(o.plan)
 		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
-		if len(c.Report.Applied)+len(c.Pruned)+len(c.PendingPrune) == 0 && !awaitsConfirmation(c.Live) {
+		if c.Settled() {
 			o.markUnchanged(c.Previewed)
 		}
 	}

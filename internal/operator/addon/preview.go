@@ -60,7 +60,7 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 		r.mu.Unlock()
 		return run.status(ctx, p.Spec)
 	}
-	return fetcher.drain, preview.Setup(r.shard, c.Options.Options, plan)
+	return fetcher.Wait, preview.Setup(r.shard, c.Options.Options, plan)
 }
 
 // status plans a suspended copy of the addon, and redacts the result like a stored plan.
@@ -90,7 +90,7 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	for _, c := range status.Charts() {
 		c.Ref = v1alpha1.HideQuery(c.Ref)
 	}
-	limitStatus(&status)
+	shrinkStatus(&status, maxStatusBytes)
 	if o.waiting != "" {
 		return out, &engine.Waiting{Reason: status.Message, After: max(o.retryAfter, operator.CacheRetry)}
 	}

@@ -23,9 +23,6 @@ const (
 	minEntriesWithSchema = 64
 )
 
-// limitStatus shrinks a status to maxStatusBytes.
-func limitStatus(s *v1alpha1.ZaentrumAddonStatus) bool { return shrinkStatus(s, maxStatusBytes) }
-
 // statusRoom returns how large the addon's status may be, which is less than maxStatusBytes beside a large spec.
 func statusRoom(a *v1alpha1.ZaentrumAddon) int {
 	const (

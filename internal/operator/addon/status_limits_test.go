@@ -21,7 +21,7 @@ func TestLimitStatus_ReportsOmissions(t *testing.T) {
 		s.Plan.Changes.Added = append(s.Plan.Changes.Added, ref)
 		s.Plan.Violations = append(s.Plan.Violations, ref.String()+": not allowed")
 	}
-	limitStatus(s)
+	shrinkStatus(s, maxStatusBytes)
 	if n := size(s); n > maxStatusBytes {
 		t.Fatalf("%d bytes", n)
 	}
@@ -48,7 +48,7 @@ func TestLimitStatus_TruncatesChartMetadata(t *testing.T) {
 		Objects:    []v1alpha1.ObjectRef{{Kind: "Service", Name: "example"}, {Kind: "Job", Name: "x"}},
 	}}
 	(&secretSet{}).redactStatus(s)
-	limitStatus(s)
+	shrinkStatus(s, maxStatusBytes)
 	if len(s.Plan.Violations) != 3 || len(s.Plan.Objects) != 2 || s.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] != "example" {
 		t.Errorf("%d violations, %d objects, annotations %d", len(s.Plan.Violations), len(s.Plan.Objects), len(s.Plan.Chart.Annotations))
 	}
@@ -65,7 +65,7 @@ func TestLimitStatus_DropsChartDefaultsFirst(t *testing.T) {
 	for i := range 500 {
 		s.Plan.Inputs = append(s.Plan.Inputs, v1alpha1.PlanInput{Path: fmt.Sprint(i), State: v1alpha1.InputFromChart, ChartValue: strings.Repeat("1", 500)})
 	}
-	if cut := limitStatus(s); cut || len(s.Plan.Inputs) != 500 || s.Plan.Inputs[0].ChartValue != "" || s.Plan.Inputs[499].State != v1alpha1.InputFromChart {
+	if cut := shrinkStatus(s, maxStatusBytes); cut || len(s.Plan.Inputs) != 500 || s.Plan.Inputs[0].ChartValue != "" || s.Plan.Inputs[499].State != v1alpha1.InputFromChart {
 		t.Errorf("cut: %v, %d inputs, the first %+v", cut, len(s.Plan.Inputs), s.Plan.Inputs[0])
 	}
 }
@@ -160,7 +160,7 @@ func TestLimitStatus_WorstCase(t *testing.T) {
 		s := huge(rand.New(rand.NewPCG(seed, 1)), counts...)
 		(&secretSet{}).redactStatus(s)
 		before := s.DeepCopy()
-		limitStatus(s)
+		shrinkStatus(s, maxStatusBytes)
 		if n := size(s); n > maxStatusBytes || n >= 512<<10 {
 			t.Fatalf("seed %d: %d bytes", seed, n)
 		}
@@ -185,7 +185,7 @@ func TestLimitStatus_WorstCase(t *testing.T) {
 			t.Errorf("seed %d: the primary is gone", seed)
 		}
 		again := s.DeepCopy()
-		limitStatus(again)
+		shrinkStatus(again, maxStatusBytes)
 		if !reflect.DeepEqual(again, s) {
 			t.Errorf("seed %d: a status that fits is cut", seed)
 		}
@@ -235,7 +235,7 @@ func lost(whole, cut reflect.Value, path string) (int, []string) {
 func TestLimitStatus_DropsOutlineBeforeSchema(t *testing.T) {
 	t.Parallel()
 	p := &v1alpha1.Plan{ValuesSchema: strings.Repeat("s", maxStatusBytes-1024), ValuesOutline: strings.Repeat("o", 2048)}
-	if limitStatus(&v1alpha1.ZaentrumAddonStatus{Plan: p}) || p.ValuesOutline != "" || p.ValuesSchema == "" {
+	if shrinkStatus(&v1alpha1.ZaentrumAddonStatus{Plan: p}, maxStatusBytes) || p.ValuesOutline != "" || p.ValuesSchema == "" {
 		t.Errorf("kept %d bytes of outline and %d of schema", len(p.ValuesOutline), len(p.ValuesSchema))
 	}
 }

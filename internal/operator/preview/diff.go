@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 )
 
 const (
@@ -30,7 +31,7 @@ func Diff(p *engine.Previewed, public manifest.Set, isSecret func(string) bool) 
 	var out []v1alpha1.ObjectDiff
 	// Updates come first, so that large new objects cannot use up the size limit.
 	for _, change := range p.Changeset.Changes {
-		out = append(out, d.object(refOf(change.ID), v1alpha1.DiffUpdate, change.Fields))
+		out = append(out, d.object(plan.Ref(change.ID), v1alpha1.DiffUpdate, change.Fields))
 	}
 	for _, ref := range p.Plan.Changes.Added {
 		out = append(out, d.object(ref, v1alpha1.DiffCreate, nil))
@@ -123,12 +124,8 @@ func leaves(set manifest.Set) map[string]any {
 func byRef(set manifest.Set) map[v1alpha1.ObjectRef]manifest.Set {
 	out := map[v1alpha1.ObjectRef]manifest.Set{}
 	for _, o := range set {
-		ref := refOf(o.ID())
+		ref := plan.Ref(o.ID())
 		out[ref] = append(out[ref], o)
 	}
 	return out
-}
-
-func refOf(id manifest.ID) v1alpha1.ObjectRef {
-	return v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name}
 }

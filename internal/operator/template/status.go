@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
 )
@@ -162,7 +163,7 @@ func (p *pass) writeStatus(ctx context.Context) error {
 	}
 	updated := p.instance.DeepCopy()
 	after.DeepCopyInto(&updated.Status)
-	if err := p.client.Status().Patch(ctx, updated, lockedPatch(p.instance)); err != nil {
+	if err := p.client.Status().Patch(ctx, updated, operator.OptimisticPatch(p.instance)); err != nil {
 		return patchError(err, "the status")
 	}
 	p.instance, p.state.lastWrite = updated, lastwrite.Of(updated)

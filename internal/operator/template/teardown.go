@@ -12,7 +12,6 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/template"
 )
 
 // errFinalized ends a pass that has no status to write, because the teardown is complete.
@@ -48,7 +47,7 @@ func (p *pass) teardown(ctx context.Context) error {
 			return err
 		}
 		if keepData {
-			removal = keepingData(removal)
+			removal = removal.Orphaning(func(o manifest.Object) bool { return mayHoldData(o.ID()) })
 		}
 		if len(removal.Orphans) > 0 {
 			if err := p.orphan(ctx, removal.Orphans); err != nil {
@@ -68,19 +67,6 @@ func (p *pass) teardown(ctx context.Context) error {
 			return err
 		}
 	}
-}
-
-// keepingData orphans the data and the child instances that r would delete.
-func keepingData(r template.Removal) template.Removal {
-	out := template.Removal{Orphans: r.Orphans}
-	for _, o := range r.Deletes {
-		if mayHoldData(o.ID()) {
-			out.Orphans = append(out.Orphans, o)
-		} else {
-			out.Deletes = append(out.Deletes, o)
-		}
-	}
-	return out
 }
 
 func (p *pass) finalize(ctx context.Context, orphaned bool) error {
@@ -119,5 +105,3 @@ func (r *reconciler) setFinalizer(ctx context.Context, o client.Object, name str
 	}
 	return patchError(r.client.Patch(ctx, o, patch), "the finalizers")
 }
-
-var lockedPatch = operator.OptimisticPatch

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 )
 
 const (
@@ -123,7 +124,7 @@ func DeletedByOthers(a *v1alpha1.ZaentrumAddon, created []manifest.ID) []manifes
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(created), func(id manifest.ID) bool {
-		ref := v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name}
+		ref := plan.Ref(id)
 		return id.Kind == "Job" || !slices.Contains(p.Objects, ref) || slices.Contains(p.Changes.Added, ref)
 	})
 }
