@@ -28,8 +28,9 @@ type addOptions struct {
 func newAdd(a *cmdutil.App) *cobra.Command {
 	var o addOptions
 	cmd := &cobra.Command{
-		Use:   "add REF",
-		Short: "install an addon from a chart, or register a running one",
+		Use:     "add REF",
+		Aliases: []string{"create"},
+		Short:   "install an addon from a chart, or register a running one",
 		Long: `Install an addon from a chart. REF is a name from zae addon search, oci://registry/path/chart, the
 https:// URL of a chart archive or, with --repo, a chart name. The version defaults to the latest
 stable one. zae prompts for missing inputs, shows the plan and installs it when you confirm. A refused

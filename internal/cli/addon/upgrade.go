@@ -27,9 +27,9 @@ func newUpgrade(a *cmdutil.App) *cobra.Command {
 	var o upgradeOptions
 	var all bool
 	cmd := &cobra.Command{
-		Use:        "upgrade NAME",
-		SuggestFor: []string{"update"},
-		Short:      "change an addon's chart, values or secret inputs",
+		Use:     "upgrade NAME",
+		Aliases: []string{"update"},
+		Short:   "change an addon's chart, values or secret inputs",
 		Long: `Change an addon's version, chart, values or secret inputs. New values are merged over the current
 ones, unless you pass --reset-values. The deployed version keeps running until you confirm the plan;
 if the plan is not installed, the change is reverted.

@@ -23,9 +23,9 @@ import (
 func NewStatus(a *cmdutil.App) *cobra.Command {
 	var o viewOptions
 	cmd := &cobra.Command{
-		Use:        "status NAME",
-		SuggestFor: []string{"get", "describe"},
-		Short:      "show an addon's status",
+		Use:     "status NAME",
+		Aliases: []string{"get", "describe"},
+		Short:   "show an addon's status",
 		Long: `Show an addon's desired and deployed chart, plan, components, Jobs and registration.
 
 With --watch, print each change until the addon is removed or you press Ctrl-C. With -o json, each

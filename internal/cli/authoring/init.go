@@ -23,7 +23,7 @@ func NewInit(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:        "init NAME",
-		SuggestFor: []string{"new", "create"},
+		SuggestFor: []string{"new"},
 		Short:      "create a new addon chart",
 		Long: `Create a working addon chart with a primary Deployment, a Service, a Secret and one input of each
 kind. NAME is the addon name and the service name in its manifest. Existing files are never

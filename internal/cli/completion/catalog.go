@@ -7,7 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/client"
 )
 
 // registerCatalog completes the chart and the version of a command that takes a chart from the catalog.
@@ -24,20 +26,15 @@ func completeCatalogNames(ctx context.Context, a *cmdutil.App, _ *cobra.Command,
 	if len(args) > 0 || strings.Contains(typed, ":") {
 		return nil
 	}
-	c := cachedClient(ctx, a)
-	if c == nil {
-		return nil
-	}
-	got, err := c.SearchCatalog(ctx, typed, maxCompletions)
-	if err != nil {
-		return nil
-	}
+	charts := fetch(ctx, a, func(c *client.Client, ctx context.Context) (*client.Response[apitype.Catalog], error) {
+		return c.SearchCatalog(ctx, typed, maxCompletions)
+	}).Charts
 	sources := map[string]int{}
-	for _, entry := range got.Doc.Charts {
+	for _, entry := range charts {
 		sources[entry.Name]++
 	}
 	var list []cobra.Completion
-	for _, entry := range got.Doc.Charts {
+	for _, entry := range charts {
 		word := entry.Name
 		if !strings.HasPrefix(word, typed) || (sources[word] > 1 && strings.HasPrefix(entry.ID, typed)) {
 			word = entry.ID
@@ -51,17 +48,10 @@ func completeCatalogVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Com
 	if len(args) == 0 || !cmdutil.IsCatalogName(args[0]) {
 		return completeVersions(ctx, a, cmd, args, typed)
 	}
-	c := cachedClient(ctx, a)
-	if c == nil || cmdutil.FlagValue(cmd, "repo") != "" {
+	if cmdutil.FlagValue(cmd, "repo") != "" {
 		return nil
 	}
-	got, err := c.CatalogChart(ctx, args[0], "")
-	if err != nil {
-		return nil
-	}
-	var list []cobra.Completion
-	for _, version := range got.Doc.Versions {
-		list = appendCandidate(list, version, "")
-	}
-	return list
+	return words(fetch(ctx, a, func(c *client.Client, ctx context.Context) (*client.Response[apitype.CatalogChart], error) {
+		return c.CatalogChart(ctx, args[0], "")
+	}).Versions)
 }

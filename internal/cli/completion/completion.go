@@ -8,18 +8,21 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/authoring"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/discovery"
 	"zaentrum.io/zae/internal/cli/prompt"
+	"zaentrum.io/zae/internal/cli/template"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 const maxCompletions = 500
@@ -35,7 +38,7 @@ func Requested(args []string) bool {
 // Register adds completions to cmd and its subcommands, derived from their usage lines and flags.
 func Register(a *cmdutil.App, cmd *cobra.Command) {
 	registerCatalog(a, cmd)
-	if cmd.ValidArgsFunction == nil {
+	if cmd.ValidArgsFunction == nil && cmd.ValidArgs == nil {
 		cmd.ValidArgsFunction = completeArguments(a, cmd)
 	}
 	for flag, find := range map[string]completer{
@@ -51,6 +54,8 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 		"clear-secret":    completePaths(isSecret, ""),
 		"version":         completeVersions,
 		"revision":        completeRevisions(true),
+		"bind":            completeBindings,
+		"unbind":          completePaths(isSecret, ""),
 		"container":       completeContainers,
 		"to":              completeRevisions(false),
 	} {
@@ -72,31 +77,32 @@ func Register(a *cmdutil.App, cmd *cobra.Command) {
 	}
 }
 
-// completeArguments completes addon names for NAME, services for KIND/NAME, and files for CHART and REF.
+// completeArguments chooses the completion of a command's arguments by the placeholders in its usage line.
 func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc {
 	first := firstArgument(cmd)
-	names := withTimeout(a, func(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) []cobra.Completion {
-		return addonNames(ctx, a)
-	})
-	files := func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
-		return nil, cobra.ShellCompDirectiveDefault
-	}
+	files := cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
 	var at cobra.CompletionFunc
 	switch {
-	case takesName(cmd):
-		at = names
+	case takesName(cmd), cmd.Name() == "audit":
+		at = withTimeout(a, completeAddons)
 	case first == "KIND/NAME" && cmd.Name() == "create":
 		at = withTimeout(a, completeKinds)
-	case strings.HasSuffix(strings.Trim(first, "[]"), "/NAME") && cmd.HasParent() && cmd.Parent().Name() == "service":
+	case first == "KIND/NAME":
 		at = withTimeout(a, completeServices)
-	case strings.Contains(first, "|NAME"):
+	case first == "ID":
+		at = withTimeout(a, completeCapabilities)
+	case first == "INSTANCE": // the Kubernetes client needs several requests
+		at = withLimit(a, 8*a.Timing.Completion, completeInstances)
+	case strings.HasPrefix(first, "SERVICE"):
+		at = withTimeout(a, completeDeclared)
+	case first == "CHART|NAME":
 		at = func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
-			list, _ := names(cmd, args, typed)
+			list, _ := withTimeout(a, completeAddons)(cmd, args, typed)
 			return list, cobra.ShellCompDirectiveDefault
 		}
-	case strings.HasSuffix(first, "…"): // repeatable
+	case strings.HasSuffix(first, "…"), first == "FROM": // so is every other argument
 		return files
-	case strings.HasPrefix(first, "CHART") || strings.HasPrefix(first, "REF"):
+	case strings.HasPrefix(first, "CHART"), first == "DIR":
 		at = files
 	default:
 		return cobra.NoFileCompletions
@@ -115,20 +121,23 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 func firstArgument(cmd *cobra.Command) string {
 	_, after, _ := strings.Cut(cmd.Use, " ")
 	first, _, _ := strings.Cut(after, " ")
-	return first
+	return strings.Trim(first, "[]")
 }
 
 // takesName reports whether the first argument is an existing addon.
 func takesName(cmd *cobra.Command) bool {
-	return cmd.GroupID == cmdutil.GroupAddons && firstArgument(cmd) == "NAME"
+	return cmd.GroupID == cmdutil.GroupAddons && firstArgument(cmd) == "NAME" && cmd.Annotations[cmdutil.AnnotationCatalogArg] == ""
 }
 
-// withTimeout limits a completer's run time. It does not wait for a canceled completer, as the process is about to
-// exit.
 func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {
+	return withLimit(a, a.Timing.Completion, find)
+}
+
+// withLimit limits a completer's run time. It does not wait for a canceled completer, as the process is about to exit.
+func withLimit(a *cmdutil.App, limit time.Duration, find completer) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		a.Flags.Debug = false // any output would garble the user's command line
-		ctx, cancel := context.WithTimeout(context.Background(), a.Timing.Completion)
+		ctx, cancel := context.WithTimeout(context.Background(), limit)
 		defer cancel()
 		found := make(chan []cobra.Completion, 1)
 		go func() {
@@ -190,35 +199,64 @@ func cachedClient(ctx context.Context, a *cmdutil.App) *client.Client {
 	return a.TokenClient(i, token)
 }
 
-func getAddon(ctx context.Context, a *cmdutil.App, name string) *apitype.AddonChart {
-	c := cachedClient(ctx, a)
-	if c == nil {
-		return nil
+// fetch returns the server's response, or the zero document if there is no session or the request fails.
+func fetch[T any](ctx context.Context, a *cmdutil.App, get func(*client.Client, context.Context) (*client.Response[T], error)) (doc T) {
+	if c := cachedClient(ctx, a); c != nil {
+		if got, err := get(c, ctx); err == nil {
+			return got.Doc
+		}
 	}
-	got, err := c.Get(ctx, name)
-	if err != nil {
-		return nil
-	}
-	return &got.Doc
+	return doc
 }
 
-func addonNames(ctx context.Context, a *cmdutil.App) []cobra.Completion {
-	c := cachedClient(ctx, a)
-	if c == nil {
-		return nil
+// fetchNamed is like fetch, for a request about the addon in the first argument.
+func fetchNamed[T any](ctx context.Context, a *cmdutil.App, args []string, get func(*client.Client, context.Context, string) (*client.Response[T], error)) (doc T) {
+	if len(args) == 0 {
+		return doc
 	}
-	got, err := c.List(ctx)
+	return fetch(ctx, a, func(c *client.Client, ctx context.Context) (*client.Response[T], error) { return get(c, ctx, args[0]) })
+}
+
+// words returns a candidate without a description for each word.
+func words(all []string) (list []cobra.Completion) {
+	for _, word := range all {
+		list = appendCandidate(list, word, "")
+	}
+	return list
+}
+
+// addressCommands are the commands that accept an addon that is registered by address.
+var addressCommands = []string{"audit", "open", "refresh", "remove", "status"}
+
+func completeAddons(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, _ []string, _ string) (list []cobra.Completion) {
+	for _, item := range fetch(ctx, a, (*client.Client).List).Addons {
+		switch {
+		case item.Chart == nil && slices.Contains(addressCommands, cmd.Name()):
+			list = appendCandidate(list, item.Name, item.Address)
+		case item.Chart != nil && cmd.Name() != "refresh":
+			list = appendCandidate(list, item.Name, item.Chart.Version+" "+string(item.Phase))
+		}
+	}
+	return list
+}
+
+// completeDeclared offers the services in the discovery document, and the commands of one that was typed.
+func completeDeclared(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, typed string) (list []cobra.Completion) {
+	catalog, err := discovery.Load(ctx, a)
 	if err != nil {
 		return nil
 	}
-	var list []cobra.Completion
-	for _, item := range got.Doc.Addons {
-		if item.Chart == nil {
-			continue // registered by address, so it has no plan, values or versions
+	for _, service := range catalog.Services {
+		list = appendCandidate(list, service.Name, "")
+		if strings.HasPrefix(typed, service.Name) {
+			list = append(list, words(cmdutil.Names(service.Commands, func(c appmanifest.Command) string { return service.Name + "." + c.Name }))...)
 		}
-		list = appendCandidate(list, item.Name, strings.TrimSpace(item.Chart.Version+" "+string(item.Phase)))
 	}
 	return list
+}
+
+func completeInstances(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, _ []string, _ string) []cobra.Completion {
+	return words(template.InstanceNames(ctx, a, cmd))
 }
 
 // inputsOf returns the inputs of the addon or chart in the first argument.
@@ -228,10 +266,8 @@ func inputsOf(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []st
 	}
 	if takesName(cmd) {
 		var all []inputs.Input
-		if doc := getAddon(ctx, a, args[0]); doc != nil {
-			for _, in := range doc.Inputs {
-				all = append(all, in.Input)
-			}
+		for _, in := range fetchNamed(ctx, a, args, (*client.Client).Get).Inputs {
+			all = append(all, in.Input)
 		}
 		return all
 	}
@@ -295,16 +331,8 @@ func completeRefs(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args 
 	if !hasValue {
 		return pathsOf(inputsOf(ctx, a, cmd, args), isSecret, "=")
 	}
-	c := cachedClient(ctx, a)
-	if c == nil || len(args) == 0 {
-		return nil
-	}
-	got, err := c.ValuesSecrets(ctx, args[0])
-	if err != nil {
-		return nil
-	}
 	var list []cobra.Completion
-	for _, s := range got.Doc.Secrets {
+	for _, s := range fetchNamed(ctx, a, args, (*client.Client).ValuesSecrets).Secrets {
 		text := "in use"
 		if s.Kept {
 			text = "kept"
@@ -325,11 +353,7 @@ func completeVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 	if other := cmdutil.FlagValue(cmd, "chart"); other != "" {
 		ref = other
 	} else if takesName(cmd) {
-		doc := getAddon(ctx, a, ref)
-		if doc == nil {
-			return nil
-		}
-		ref = doc.Chart.Ref
+		ref = fetchNamed(ctx, a, args, (*client.Client).Get).Chart.Ref
 	}
 	if !strings.HasPrefix(ref, "oci://") {
 		return nil
@@ -339,26 +363,14 @@ func completeVersions(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, a
 	if err != nil {
 		return nil
 	}
-	var list []cobra.Completion
-	for _, v := range all {
-		list = appendCandidate(list, v, "")
-	}
-	return list
+	return words(all)
 }
 
 // completeRevisions offers revision numbers if stable is true, and otherwise positions in the history.
 func completeRevisions(stable bool) completer {
 	return func(ctx context.Context, a *cmdutil.App, _ *cobra.Command, args []string, _ string) []cobra.Completion {
-		c := cachedClient(ctx, a)
-		if c == nil || len(args) == 0 {
-			return nil
-		}
-		history, err := c.History(ctx, args[0])
-		if err != nil {
-			return nil
-		}
 		var list []cobra.Completion
-		for i, item := range history.Doc.Installs {
+		for i, item := range fetchNamed(ctx, a, args, (*client.Client).History).Installs {
 			what := []string{cmdutil.RevisionText(item)}
 			if !item.Ready {
 				what = append(what, "never Ready")

@@ -8,6 +8,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/client"
 )
 
 func completeKinds(context.Context, *cmdutil.App, *cobra.Command, []string, string) (list []cobra.Completion) {
@@ -17,21 +18,28 @@ func completeKinds(context.Context, *cmdutil.App, *cobra.Command, []string, stri
 	return list
 }
 
-// completeServices offers the existing services. A usage line such as postgres/NAME limits them to one kind.
-func completeServices(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, _ []string, _ string) (list []cobra.Completion) {
-	c := cachedClient(ctx, a)
-	if c == nil {
-		return nil
+func completeServices(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) []cobra.Completion {
+	return servicesAfter(ctx, a, "")
+}
+
+// completeBindings completes --bind: the path, then the service.
+func completeBindings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
+	if path, _, hasValue := strings.Cut(typed, "="); hasValue {
+		return servicesAfter(ctx, a, path+"=")
 	}
-	got, err := c.Services(ctx)
-	if err != nil {
-		return nil
+	return pathsOf(inputsOf(ctx, a, cmd, args), isSecret, "=")
+}
+
+func servicesAfter(ctx context.Context, a *cmdutil.App, prefix string) (list []cobra.Completion) {
+	for _, s := range fetch(ctx, a, (*client.Client).Services).Services {
+		list = appendCandidate(list, prefix+s.ID(), string(s.Status.Phase))
 	}
-	kind, _, _ := strings.Cut(strings.TrimPrefix(firstArgument(cmd), "["), "/")
-	for _, s := range got.Doc.Services {
-		if kind == "KIND" || kind == s.Kind {
-			list = appendCandidate(list, s.ID(), string(s.Status.Phase))
-		}
+	return list
+}
+
+func completeCapabilities(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) (list []cobra.Completion) {
+	for _, c := range fetch(ctx, a, (*client.Client).Capabilities).Capabilities {
+		list = appendCandidate(list, c.Name, string(c.Provenance))
 	}
 	return list
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/client"
 )
 
 func takesComponent(cmd *cobra.Command) bool { return strings.Contains(cmd.Use, "COMPONENT") }
@@ -19,10 +20,7 @@ func takesWorkload(cmd *cobra.Command) bool {
 }
 
 func completeWorkloads(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, _ string) []cobra.Completion {
-	doc := getAddon(ctx, a, args[0])
-	if doc == nil {
-		return nil
-	}
+	doc := fetchNamed(ctx, a, args, (*client.Client).Get)
 	var list []cobra.Completion
 	if takesComponent(cmd) {
 		for _, c := range doc.Components {
@@ -39,23 +37,12 @@ func completeWorkloads(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, 
 
 // completeContainers completes --container from the pods of the selected addon or workload.
 func completeContainers(ctx context.Context, a *cmdutil.App, _ *cobra.Command, args []string, _ string) []cobra.Completion {
-	c := cachedClient(ctx, a)
-	if c == nil || len(args) == 0 {
-		return nil
-	}
-	got, err := c.Pods(ctx, args[0])
-	if err != nil {
-		return nil
-	}
-	var list []cobra.Completion
-	for _, pod := range got.Doc.Pods {
-		if len(args) > 1 && pod.Workload != args[1] {
-			continue
-		}
-		for _, name := range pod.Containers {
-			list = appendCandidate(list, name, "")
+	var names []string
+	for _, pod := range fetchNamed(ctx, a, args, (*client.Client).Pods).Pods {
+		if len(args) < 2 || pod.Workload == args[1] {
+			names = append(names, pod.Containers...)
 		}
 	}
-	slices.Sort(list)
-	return slices.Compact(list)
+	slices.Sort(names)
+	return words(slices.Compact(names))
 }

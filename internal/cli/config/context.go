@@ -14,8 +14,8 @@ func NewContext(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "context COMMAND",
 		Short: "manage named servers",
-		Long: `A context is a named server with its own session. Commands use the current context unless --url,
-ZAE_URL or ZAE_CONTEXT is set.
+		Long: `A context is a named zae server with its own session; it is unrelated to your kubeconfig. Commands
+use the current context unless --url, ZAE_URL or ZAE_CONTEXT is set.
 
 Contexts are stored in config.yaml in zae's config directory.`,
 		Example: `  zae context list

@@ -23,9 +23,10 @@ func newPush(a *cmdutil.App) *cobra.Command {
 		Short: "publish an extension's tenant chart",
 		Long: `Publish the chart that the template controller pulls and renders for each tenant. Only vault has one.
 Credentials come from helm registry login, else from docker login.`,
-		Example: `  zae extension push vault oci://ghcr.io/example/charts`,
-		Args:    cmdutil.ExactArgs("EXTENSION", "oci://REGISTRY/PATH"),
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runPush(ctx, a, args[0], args[1], &o) }),
+		Example:   `  zae extension push vault oci://ghcr.io/example/charts`,
+		Args:      cmdutil.ExactArgs("EXTENSION", "oci://REGISTRY/PATH"),
+		ValidArgs: []string{"vault"},
+		RunE:      cmdutil.RunE(func(ctx context.Context, args []string) error { return runPush(ctx, a, args[0], args[1], &o) }),
 	}
 	cmdutil.RegisterLoopback(cmd.Flags(), &o.registry.AllowLoopback)
 	o.output.Register(cmd.Flags())

@@ -12,9 +12,10 @@ import (
 // NewRegistry returns the zae registry command.
 func NewRegistry(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
-		Use:     "registry COMMAND",
-		Short:   "manage the API server's database",
-		Long:    `Manage the database in which zae serve-api stores addon registrations.`,
+		Use:   "registry COMMAND",
+		Short: "manage the API server's database",
+		Long: `Manage the database in which zae serve-api stores addon registrations. These commands open the
+database directly, and use neither the zae server nor your kubeconfig.`,
 		Example: `  zae registry copy /var/lib/zae/registry.db backup.db`,
 	})
 	cmd.AddCommand(newRegistryCopy(a))

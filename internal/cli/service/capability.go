@@ -26,7 +26,9 @@ func NewCapability(a *cmdutil.App) *cobra.Command {
   owned          zae installed it, and upgrades and uninstalls it
   adopted        it was installed by other means; zae uses it and never changes it
   absent         zae installs it when a service needs it
-  indeterminate  the evidence is inconclusive, so zae does nothing.`,
+  indeterminate  the evidence is inconclusive, so zae does nothing
+
+scan uses your kubeconfig; the other commands use the zae server.`,
 		Example: `  zae capability list`,
 	})
 	cmd.AddCommand(newCapabilityList(a), newCapabilityShow(a), newCapabilityClaim(a), newCapabilityScan(a))
@@ -74,14 +76,14 @@ func runCapabilityList(ctx context.Context, a *cmdutil.App, output cmdutil.Forma
 func newCapabilityShow(a *cmdutil.App) *cobra.Command {
 	var output cmdutil.Format
 	cmd := &cobra.Command{
-		Use:        "show ID",
-		SuggestFor: []string{"get", "describe"},
-		Short:      "show a capability and the evidence for its provenance",
-		Long:       `Show an operator's provenance, the evidence for it, and the services that need it.`,
-		Example:    `  zae capability show cloudnative-pg`,
-		Args:       cmdutil.ExactArgs("ID"),
-		PreRunE:    checkCapabilityID,
-		RunE:       cmdutil.RunE(func(ctx context.Context, args []string) error { return runCapabilityShow(ctx, a, args[0], output) }),
+		Use:     "show ID",
+		Aliases: []string{"status", "get", "describe"},
+		Short:   "show a capability and the evidence for its provenance",
+		Long:    `Show an operator's provenance, the evidence for it, and the services that need it.`,
+		Example: `  zae capability show cloudnative-pg`,
+		Args:    cmdutil.ExactArgs("ID"),
+		PreRunE: checkCapabilityID,
+		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runCapabilityShow(ctx, a, args[0], output) }),
 	}
 	output.Register(cmd.Flags())
 	return cmd

@@ -16,8 +16,9 @@ var requiredFlags = map[servicesv1.Kind]string{servicesv1.KindGateway: "postgres
 func newCreate(a *cmdutil.App) *cobra.Command {
 	ch := change{a: a, outcome: "created"}
 	cmd := &cobra.Command{
-		Use:   "create KIND/NAME",
-		Short: "create a service",
+		Use:     "create KIND/NAME",
+		Aliases: []string{"add"},
+		Short:   "create a service",
 		Long: `Create a service. KIND is postgres, clickhouse, redis, meilisearch, gateway or chatui.
 
 By default, zae creates the datastore and installs its operator, unless the cluster already has one.

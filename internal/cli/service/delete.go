@@ -14,8 +14,8 @@ func newDelete(a *cmdutil.App) *cobra.Command {
 	ch := change{a: a, outcome: outcomeDeleted}
 	cmd := &cobra.Command{
 		Use:        "delete KIND/NAME",
-		Aliases:    []string{"rm"},
-		SuggestFor: []string{"remove", "uninstall"},
+		Aliases:    []string{"rm", "remove"},
+		SuggestFor: []string{"uninstall"},
 		Short:      "delete a service",
 		Long: `Delete a service and its managed datastore. Operators that zae installed are uninstalled once nothing
 needs them. Adopted and external datastores are kept. A service cannot be deleted while it is in use,

@@ -18,7 +18,7 @@ func New(a *cmdutil.App) *cobra.Command {
 		Use:   "service COMMAND",
 		Short: "manage databases and other platform services",
 		Long: `Manage the services that addons use. A service is named KIND/NAME, where KIND is postgres,
-clickhouse, redis, meilisearch, gateway or chatui.
+clickhouse, redis, meilisearch, gateway or chatui. These commands use the zae server.
 
 To connect an addon, pass --bind PATH=KIND/NAME to zae addon add or zae addon upgrade.`,
 		Example: `  zae service list

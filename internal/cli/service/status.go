@@ -19,9 +19,9 @@ func newStatus(a *cmdutil.App) *cobra.Command {
 	var o waitFlags
 	var watching bool
 	cmd := &cobra.Command{
-		Use:        "status KIND/NAME",
-		SuggestFor: []string{"get", "show", "describe"},
-		Short:      "show a service's status",
+		Use:     "status KIND/NAME",
+		Aliases: []string{"get", "describe", "show"},
+		Short:   "show a service's status",
 		Long: `Show a service's datastore, consumers and operators. Credentials are never shown.
 
 With --watch, print each change until the service is deleted or you press Ctrl-C. With -o json, each

@@ -15,7 +15,8 @@ func newUpdate(a *cmdutil.App) *cobra.Command {
 	ch := change{a: a, outcome: "updated"}
 	cmd := &cobra.Command{
 		Use:        "update KIND/NAME",
-		SuggestFor: []string{"upgrade", "migrate"},
+		Aliases:    []string{"upgrade"},
+		SuggestFor: []string{"migrate"},
 		Short:      "change a service or switch it to another datastore",
 		Long: `Change the settings that you pass, and keep the others. Pass --meilisearch= to turn off search.
 

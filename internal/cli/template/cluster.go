@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -124,6 +125,17 @@ func (c *cluster) instances(ctx context.Context, namespace string) ([]*templates
 		out[i] = &list.Items[i]
 	}
 	return out, clusterError(err)
+}
+
+// InstanceNames returns the instances in the namespace that a command's flags select, or nothing on an error.
+func InstanceNames(ctx context.Context, a *cmdutil.App, cmd *cobra.Command) []string {
+	kube := cmdutil.KubeFlags{Kubeconfig: cmdutil.FlagValue(cmd, "kubeconfig"), Context: cmdutil.FlagValue(cmd, "context")}
+	c, err := (&clusterFlags{kube, cmdutil.FlagValue(cmd, "namespace")}).connect(a)
+	if err != nil {
+		return nil
+	}
+	all, _ := c.instances(ctx, c.namespace)
+	return cmdutil.Names(all, (*templates.TemplateInstance).GetName)
 }
 
 // visibleInstances lists instances cluster-wide, since children can be in other namespaces. If that is forbidden, it
