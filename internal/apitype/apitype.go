@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // Paths of the API.
@@ -170,6 +171,8 @@ type AddonChart struct {
 	ManagedBy string `json:"managedBy,omitempty"`
 	// A digest of the plan's content. Equal digests mean that a stored plan matches a previewed one.
 	PlanDigest string `json:"planDigest,omitempty"`
+	// The plan's changes and problems, prepared for display.
+	PlanSummary *plan.Summary `json:"planSummary,omitempty"`
 	// The index.yaml repository that the archive URL came from. If set, a patch needs only a version.
 	Repo string `json:"repo,omitempty"`
 	// The zaentrum.io/adopt annotation.

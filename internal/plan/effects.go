@@ -23,6 +23,14 @@ const MaxFields = 40
 
 const maxEffectFields = 5
 
+// Summarize recognizes these texts in stored plans, so they must not change.
+const (
+	runsAgain     = "runs again"
+	rollsPods     = "rolls its pods"
+	deletesData   = "is deleted; its data may be lost, depending on the storage class"
+	omittedFormat = "… and %d more"
+)
+
 // AddChanges adds dry-run results to a plan, with their side effects and those of deleted PVCs.
 func AddChanges(p *v1alpha1.Plan, changes []Change) {
 	p.Changes.Images = slices.DeleteFunc(p.Changes.Images, func(image v1alpha1.ImageChange) bool {
@@ -37,7 +45,7 @@ func AddChanges(p *v1alpha1.Plan, changes []Change) {
 		}
 	}
 	for _, r := range Data(p.Changes.Removed) {
-		p.Effects = append(p.Effects, r.String()+" is deleted; its data may be lost, depending on the storage class")
+		p.Effects = append(p.Effects, r.String()+" "+deletesData)
 	}
 }
 
@@ -56,28 +64,28 @@ func (ch Change) mayChange(image v1alpha1.ImageChange) bool {
 // Generates returns the effect for a newly generated input. The operator reads this text back from stored plans.
 func Generates(path string) string { return "generates " + path }
 
-// effectOf returns the side effect of a change, if any. The CLI and the settings page match on "runs again".
+// effectOf returns the side effect of a change, if any.
 func effectOf(ch Change) string {
 	template, others := splitTemplateFields(ch.Fields)
 	switch {
 	case ch.Refused:
 		return ""
 	case ch.Terminating && ch.Rerun:
-		return "runs again: the current Job is being deleted"
+		return runsAgain + ": the current Job is being deleted"
 	case ch.Terminating:
 		return "is being deleted and will be recreated"
 	case ch.Rerun && len(template) > 0:
-		return "runs again: its pod template changes (" + list(template) + ")"
+		return runsAgain + ": its pod template changes (" + list(template) + ")"
 	case ch.Rerun && len(others) > 0:
-		return "runs again: immutable fields change (" + list(others) + ")"
+		return runsAgain + ": immutable fields change (" + list(others) + ")"
 	case ch.Rerun:
-		return "runs again"
+		return runsAgain
 	case ch.Unknown && ch.Ref.Kind == "Job":
 		return "may run again: the cluster does not support dry runs"
 	case ch.Unknown && ch.Ref.Kind == "Deployment":
 		return "may roll its pods: the cluster does not support dry runs"
 	case ch.Ref.Kind == "Deployment" && len(template) > 0:
-		return "rolls its pods: " + list(template)
+		return rollsPods + ": " + list(template)
 	}
 	return ""
 }
@@ -85,9 +93,9 @@ func effectOf(ch Change) string {
 // splitTemplateFields separates pod template fields, in short form, from the rest.
 func splitTemplateFields(fields []string) (template, others []string) {
 	for _, f := range fields {
-		switch below, ok := strings.CutPrefix(f, "spec.template."); {
-		case ok:
-			template = append(template, shortPath(below))
+		switch {
+		case strings.HasPrefix(f, "spec.template."):
+			template = append(template, shortField(f))
 		case f == "spec.template":
 			template = append(template, f)
 		default:
@@ -95,13 +103,6 @@ func splitTemplateFields(fields []string) (template, others []string) {
 		}
 	}
 	return template, others
-}
-
-func shortPath(path string) string {
-	if path == "metadata.annotations["+v1alpha1.AnnotationValuesChecksum+"]" {
-		return "values checksum"
-	}
-	return strings.TrimPrefix(path, "spec.")
 }
 
 func list(paths []string) string {
@@ -113,5 +114,5 @@ func truncate(list []string, limit int) []string {
 	if len(list) <= limit {
 		return list
 	}
-	return append(slices.Clone(list[:limit-1]), fmt.Sprintf("… and %d more", len(list)-limit+1))
+	return append(slices.Clone(list[:limit-1]), fmt.Sprintf(omittedFormat, len(list)-limit+1))
 }

@@ -111,7 +111,7 @@ func newOpenAPIGenerator(t *testing.T) *openAPIGenerator {
 	t.Helper()
 	d := &openAPIGenerator{t: t, schemas: map[string]any{}, names: map[string]reflect.Type{}}
 	d.reflect = &jsonschema.Reflector{Anonymous: true, Mapper: d.special, Namer: d.name}
-	for _, dir := range []string{"../apitype", "../inputs", "../serviceplan", "../../api/v1alpha1", "../../api/services/v1alpha1"} {
+	for _, dir := range []string{"../apitype", "../inputs", "../plan", "../serviceplan", "../../api/v1alpha1", "../../api/services/v1alpha1"} {
 		if err := d.reflect.AddGoComments("zaentrum.io/zae/internal/portal", dir, jsonschema.WithFullComment()); err != nil {
 			t.Fatal(err)
 		}
@@ -135,6 +135,9 @@ func (d *openAPIGenerator) name(t reflect.Type) string {
 	name := t.Name()
 	if strings.Contains(t.PkgPath(), "/service") && !strings.HasPrefix(name, "Capability") { // addons also have a Plan and a Phase
 		name = "Service" + strings.TrimPrefix(name, "Service")
+	}
+	if strings.HasSuffix(t.PkgPath(), "/plan") {
+		name = "Plan" + name
 	}
 	if other, taken := d.names[name]; taken && other != t {
 		d.t.Errorf("two types are named %s: %s and %s", name, other, t)

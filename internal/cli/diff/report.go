@@ -38,7 +38,7 @@ func newReport(p *apitype.Preview) *report {
 		return r
 	}
 	r.Version, r.Changed = plan.Chart.Version, !planview.ChangesNothing(plan)
-	r.Effects, r.Warnings, r.Errors = plan.Effects, planview.Warnings(plan), slices.Concat(plan.Violations, plan.ValuesErrors)
+	r.Effects, r.Warnings, r.Errors = plan.Effects, (&planview.View{Doc: &p.Addon}).Warnings(), slices.Concat(plan.Violations, plan.ValuesErrors)
 	return r
 }
 
@@ -64,16 +64,8 @@ func (r *report) summary() string {
 func (r *report) print(p *ui.Printer) {
 	p.Printf("%s  %s\n", ui.Style(ui.Strong, "Diff for "+r.Name), r.versions())
 	Print(p, r.Diff)
-	section := func(title string, lines []string) {
-		if len(lines) > 0 {
-			p.Printf("%s\n", ui.Style(ui.Strong, title))
-		}
-		for _, line := range lines {
-			p.Wrapped("  ", line)
-		}
-	}
-	section("Effects", r.Effects)
-	section("Warnings", r.Warnings)
+	p.Section("Effects", r.Effects)
+	p.Section("Warnings", r.Warnings)
 	p.Printf("%s\n", ui.Style(ui.Strong, "diff: "+r.summary()))
 }
 

@@ -8,6 +8,7 @@ import (
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/inputs"
+	addonplan "zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -121,19 +122,10 @@ func (v *View) PlainState(in inputs.Input) any {
 
 // missing reports whether the plan lists a required input, or its whole group, as missing.
 func (v *View) missing(in inputs.Input) bool {
-	if v.Doc.Plan == nil {
-		return false
-	}
-	for _, e := range v.Doc.Plan.ValuesErrors {
-		location, what, _ := strings.Cut(e, ": ")
-		if !strings.HasPrefix(what, "is required") && what != "must not be empty" {
-			continue
-		}
-		if location == in.Path || in.Required && in.Generate == "" && strings.HasPrefix(in.Path, location+".") {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(v.summary().ValuesErrors, func(e addonplan.ValuesError) bool {
+		inGroup := in.Required && in.Generate == "" && strings.HasPrefix(in.Path, e.Path+".")
+		return e.Missing && (e.Path == in.Path || inGroup)
+	})
 }
 
 // MissingInputs returns the required inputs that have no value.
@@ -152,10 +144,9 @@ func (v *View) OnlyMissing() bool {
 	if v.Doc.Plan == nil || len(v.Doc.Plan.Violations) > 0 || len(v.MissingInputs()) == 0 {
 		return false
 	}
-	for _, e := range v.Doc.Plan.ValuesErrors {
-		location, _, _ := strings.Cut(e, ": ")
+	for _, e := range v.summary().ValuesErrors {
 		if !slices.ContainsFunc(v.MissingInputs(), func(in inputs.Input) bool {
-			return in.Path == location || strings.HasPrefix(in.Path, location+".")
+			return in.Path == e.Path || strings.HasPrefix(in.Path, e.Path+".")
 		}) {
 			return false
 		}

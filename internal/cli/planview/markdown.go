@@ -8,6 +8,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
+	addonplan "zaentrum.io/zae/internal/plan"
 )
 
 // Markdown summarizes a plan for a pull request. show sanitizes text; chart content is never interpreted as markup.
@@ -32,7 +33,7 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 	m.table("Values errors", []string{"problem", "fix"}, valuesRows(m, v))
 	m.table("Warnings", []string{"warning"}, rows(p.Warnings, func(w string) []string { return []string{m.code(w)} }))
 	m.table("Objects", []string{"kind", "name", "waits for"}, rows(p.Objects, func(o v1alpha1.ObjectRef) []string {
-		return []string{m.code(o.Kind), m.code(o.Name), waitsFor(o)}
+		return []string{m.code(o.Kind), m.code(o.Name), ui.OrDash(addonplan.WaitsFor(o))}
 	}))
 	m.table("Workloads", []string{"workload", "ports"}, rows(p.Workloads, func(w v1alpha1.Workload) []string {
 		var ports []string

@@ -26,7 +26,7 @@ func (v *View) Refusal() error {
 		}
 		return fault.New(fault.PlanBlocked, "addon %s cannot be planned: %s", v.Doc.Name, cmp.Or(v.Doc.Message, "the operator gave no reason"))
 	}
-	lines := violationDetails(plan)
+	lines := v.violationDetails()
 	shown := map[string]bool{}
 	for _, text := range plan.ValuesErrors {
 		lines = append(lines, ui.Detail{Message: text, Fix: v.templateErrorHint(text)})
@@ -37,22 +37,17 @@ func (v *View) Refusal() error {
 	return &ui.DetailedError{Fault: fault.New(fault.PlanBlocked, "the plan is refused (%d)", v.refusals()), Details: lines}
 }
 
-// violationDetails pairs violations with their guardrails and fixes. Rejections by the cluster have no guardrail, and
-// older operators do not report guardrails.
-func violationDetails(plan *v1alpha1.Plan) []ui.Detail {
-	remaining := slices.DeleteFunc(slices.Clone(plan.Findings), func(f v1alpha1.Finding) bool { return f.Level != v1alpha1.FindingRefuses })
-	var out []ui.Detail
-	for _, text := range plan.Violations {
-		line := ui.Detail{Message: text}
-		// Both lists have the same order, but either may be truncated.
-		if len(remaining) > 0 && strings.HasPrefix(text, guard.Finding{Kind: remaining[0].Object.Kind, Name: remaining[0].Object.Name}.String()) {
-			rule, _ := guard.RuleByID(remaining[0].ID)
-			line.Rule, line.Fix = remaining[0].ID, cmp.Or(rule.Fix, remaining[0].Title)
-			remaining = remaining[1:]
-		}
-		out = append(out, line)
+// violationDetails adds the guardrails' fixes to the violations. For an unknown guardrail, its title has to do.
+func (v *View) violationDetails() (details []ui.Detail) {
+	titles := map[string]string{}
+	for _, f := range v.Doc.Plan.Findings {
+		titles[f.ID] = f.Title
 	}
-	return out
+	for _, violation := range v.summary().Violations {
+		rule, _ := guard.RuleByID(violation.Rule)
+		details = append(details, ui.Detail{Message: violation.Text, Rule: violation.Rule, Fix: cmp.Or(rule.Fix, titles[violation.Rule])})
+	}
+	return details
 }
 
 // templateErrorHint explains why a template's message was withheld and how to see it. It is empty for other errors.

@@ -7,6 +7,7 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/manifest"
+	addonplan "zaentrum.io/zae/internal/plan"
 )
 
 // PrintTemplateChanges prints one row per change in the plan of a template instance.
@@ -26,13 +27,11 @@ func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
 		case templates.ActionOrphan:
 			t.Row(ui.Style(ui.Changed, "orphan"), id, "kept, but no longer managed")
 		default:
-			t.Row(ui.Style(ui.Changed, string(c.Action)), id, strings.Join(summarizeFields(c.Fields, false), ", "))
+			t.Row(ui.Style(ui.Changed, string(c.Action)), id, strings.Join(addonplan.SummarizeFields(c.Fields, false), ", "))
 		}
 	}
 	t.Print(p)
-	if more := plan.Create + plan.Update + plan.Delete + plan.Orphan - len(plan.Changes); more > 0 {
-		p.Printf("  … and %d more\n", more)
-	}
+	p.Omitted(plan.Create + plan.Update + plan.Delete + plan.Orphan - len(plan.Changes))
 }
 
 // PrintTemplateSummary prints the last line of a template plan.
@@ -50,8 +49,6 @@ func PrintDataList(p *ui.Printer, title string, data *templates.DataList) {
 	for _, name := range data.Objects {
 		p.Printf("  %s\n", name)
 	}
-	if more := data.Count - len(data.Objects); more > 0 {
-		p.Printf("  … and %d more\n", more)
-	}
+	p.Omitted(data.Count - len(data.Objects))
 	p.Printf("\n")
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/inputs"
+	addonplan "zaentrum.io/zae/internal/plan"
 )
 
 // View presents an addon's plan in comparison with what is deployed.
@@ -27,6 +27,7 @@ type View struct {
 	// never have been installed.
 	deployed      map[string]any
 	deployedKnown bool
+	computed      *addonplan.Summary // see summary
 
 	SchemaText []byte
 	Schema     *inputs.Schema // nil if unknown
@@ -110,9 +111,10 @@ func (v *View) Print(p *ui.Printer) {
 		return
 	}
 	v.printHead(p)
-	n := v.PrintObjects(p)
+	v.PrintObjects(p)
 	v.printNotices(p)
 	v.printInputs(p)
+	n := v.counts()
 	line := fmt.Sprintf("plan: %d add, %d update, ", n["add"], n["update"])
 	for _, op := range []string{"adopt", "re-run"} {
 		if n[op] > 0 {
@@ -143,11 +145,6 @@ func (v *View) Empty() bool {
 // ChangesNothing reports whether plan is installable and leaves every object unchanged.
 func ChangesNothing(plan *v1alpha1.Plan) bool {
 	return !plan.Blocked() && plan.Changes.Empty() && len(plan.Effects) == 0
-}
-
-// counts returns the number of objects per operation.
-func (v *View) counts() map[string]int {
-	return v.PrintObjects(&ui.Printer{Writer: io.Discard, Redactor: new(ui.Redactor)})
 }
 
 // refusals counts the problems that block the plan.

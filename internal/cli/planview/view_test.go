@@ -16,23 +16,6 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 )
 
-func TestImageChanges(t *testing.T) {
-	t.Parallel()
-	o := v1alpha1.ObjectRef{Kind: "Deployment", Name: "d"}
-	for want, c := range map[string][2]string{
-		"image 1 → 2":                       {"r/i:1", "r/i:2"},
-		"image a/i:1 → b/i:1":               {"a/i:1", "b/i:1"},
-		"image sha256:a → sha256:b":         {"r/i@sha256:a", "r/i@sha256:b"},
-		"image host:5000/i → host:5000/i:2": {"host:5000/i", "host:5000/i:2"},
-		"image host:5000/i → host:5000/j":   {"host:5000/i", "host:5000/j"},
-	} {
-		got := imageChanges([]v1alpha1.ImageChange{{Kind: "Deployment", Name: "d", From: c[0], To: c[1]}}, o)
-		if len(got) != 1 || got[0] != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
-
 func TestRefusal(t *testing.T) {
 	t.Parallel()
 	plan := &v1alpha1.Plan{}
@@ -125,17 +108,5 @@ func TestMarkdown_EscapesChartText(t *testing.T) {
 	}
 	if n := strings.Count(got, "\n#### "); n != 7 {
 		t.Errorf("%d headings:\n%s", n, got)
-	}
-}
-
-func TestChangedFields_AdoptionOmitsOwnership(t *testing.T) {
-	t.Parallel()
-	m := v1alpha1.ModifiedObject{Kind: "Deployment", Name: "d", Fields: []string{
-		"metadata.annotations[meta.helm.sh/release-name]", "metadata.labels[app.kubernetes.io/managed-by]", "metadata.labels[team]",
-		"metadata.ownerReferences[d]", "spec.replicas", "spec.template.metadata.labels[zaentrum.io/addon]",
-	}}
-	got := strings.Join(changedFields(v1alpha1.Changes{Adopted: []v1alpha1.ObjectRef{m.Ref()}}, m), ", ")
-	if want := "metadata.labels[team], replicas"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -89,9 +89,7 @@ func printHeld(p *ui.Printer, key string, held *templates.HeldPrune) {
 			p.Printf("  %s  %s\n", ui.Style(ui.Bad, "delete"), object)
 		}
 	}
-	if more := held.Count - len(held.Objects); more > 0 {
-		p.Printf("  … and %d more\n", more)
-	}
+	p.Omitted(held.Count - len(held.Objects))
 	if held.Nested > 0 {
 		p.Printf("  The teardown of these instances deletes or orphans %s.\n", ui.Count(held.Nested, "more object"))
 	}

@@ -112,9 +112,7 @@ func printFailures(p *ui.Printer, s summary) {
 	for _, failure := range s.Failures {
 		p.Printf("  %s\n", failure.Message)
 	}
-	if more := s.FailedObjects - len(s.Failures); more > 0 {
-		p.Printf("  … and %d more\n", more)
-	}
+	p.Omitted(s.FailedObjects - len(s.Failures))
 }
 
 func printOutputs(p *ui.Printer, s summary) {
@@ -128,7 +126,5 @@ func printOutputs(p *ui.Printer, s summary) {
 		p.Printf("\n%s\n", ui.Style(ui.Strong, "Outputs"))
 		t.Print(p)
 	}
-	if s.OutputsOmitted > 0 {
-		p.Printf("  … and %d more\n", s.OutputsOmitted)
-	}
+	p.Omitted(s.OutputsOmitted)
 }

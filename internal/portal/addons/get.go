@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/registration"
@@ -49,7 +50,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.RegistrationState = registration.StateOf(a, registered.Attempt)
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)
-	out.PlanDigest = apitype.PlanDigest(a.Status.Plan)
+	out.PlanDigest, out.PlanSummary = apitype.PlanDigest(a.Status.Plan), plan.Summarize(a.Status.Plan)
 	var err error
 	out.Values, err = apiValues(a.Name, a.Spec.Values)
 	return out, err

@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { Addon, AuditEntry, Plan } from '../api/types'
-import { parseValuesErrors } from './plan-errors'
+import type { Addon, AuditEntry } from '../api/types'
 import { lastWrites, describeTransition } from './last-change'
 import { defaultName, isOlder, parseReference } from './reference'
-import { summarizeKinds, sortObjects, countByOp, planRows } from './plan-rows'
+import { summarizeKinds, sortObjects } from './plan-rows'
 import { mergeAddons } from './watch'
 
 describe('chart references', () => {
@@ -42,71 +41,6 @@ describe('chart references', () => {
   ])('derives from %s the name %s', (ref, name) => {
     expect(defaultName(ref)).toBe(name)
   })
-})
-
-describe('plans', () => {
-  const plan: Plan = {
-    objects: [
-      { kind: 'Secret', name: 'env' },
-      { kind: 'Deployment', name: 'a' },
-      { kind: 'Deployment', name: 'new' },
-      { kind: 'Job', name: 'migrate' },
-      { kind: 'Service', name: 'a' },
-      { kind: 'ConfigMap', name: 'no' },
-    ],
-    changes: {
-      added: [{ kind: 'Deployment', name: 'new' }],
-      modified: [
-        { kind: 'Secret', name: 'env', fields: ['database-url'] },
-        { kind: 'Deployment', name: 'a', fields: ['spec.template.spec.containers[a].image', 'spec.replicas', 'spec.a', 'spec.b', 'spec.c', '… and 4 more'] },
-        { kind: 'Job', name: 'migrate', fields: [] },
-        { kind: 'ConfigMap', name: 'no' },
-      ],
-      removed: [{ kind: 'PersistentVolumeClaim', name: 'data' }],
-      images: [{ kind: 'Deployment', name: 'a', container: 'a', from: 'ghcr.io/a:1', to: 'ghcr.io/a:2' }],
-    },
-    effects: ['PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class'],
-    violations: ['ConfigMap/no: is immutable'],
-  }
-
-  it('has one row per object', () => {
-    expect(planRows(plan).map((r) => [r.op, `${r.object.kind}/${r.object.name}`, r.reason, r.waitsFor])).toEqual([
-      ['update', 'Secret/env', 'database-url', ''],
-      ['update', 'Deployment/a', 'image 1 → 2, replicas, a, b and 5 more', 'rollout'],
-      ['add', 'Deployment/new', 'new', 'rollout'],
-      ['re-run', 'Job/migrate', 'values or pod template changed', 'completion'],
-      ['keep', 'Service/a', '', ''],
-      ['refused', 'ConfigMap/no', 'rejected by the cluster', ''],
-      ['delete', 'PersistentVolumeClaim/data', 'no longer in the chart; its data may be deleted', 'deletion'],
-    ])
-    expect(countByOp(planRows(plan))).toEqual({ adopt: 0, add: 1, update: 2, 're-run': 1, delete: 1, keep: 1, refused: 1 })
-  })
-
-  it('splits values errors by path', () => {
-    expect(
-      parseValuesErrors({
-        valuesErrors: ['database.url: is required', 'list[0].a: must be a string', 'template error at a/b.yaml:1:2', 'the values: are wrong'],
-      }),
-    ).toEqual([
-      { path: 'database.url', message: 'is required' },
-      { path: 'list[0].a', message: 'must be a string' },
-      { path: '', message: 'template error at a/b.yaml:1:2' },
-      { path: '', message: 'the values: are wrong' },
-    ])
-  })
-})
-
-it('does not list an adopted object as unchanged', () => {
-  const pvc = { kind: 'PersistentVolumeClaim', name: 'data' }
-  expect(planRows({ objects: [pvc], changes: { adopted: [pvc] } })).toMatchObject([{ op: 'adopt', object: pvc }])
-})
-
-it('lists the data that a plan deletes first', () => {
-  const pvc = { kind: 'PersistentVolumeClaim', name: 'data' }
-  const service = { kind: 'Service', name: 'old' }
-  const deployment = { kind: 'Deployment', name: 'new' }
-  const rows = planRows({ objects: [deployment], deletesData: [pvc], changes: { added: [deployment], removed: [service, pvc] } })
-  expect(rows).toMatchObject([{ op: 'delete', object: pvc, waitsFor: 'a healthy revision' }, { object: deployment }, { object: service }])
 })
 
 describe('addon list', () => {

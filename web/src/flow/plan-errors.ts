@@ -1,18 +1,8 @@
-import type { AddonChart, Plan } from '../api/types'
+import type { AddonChart, Plan, PlanSummary, PlanValuesError } from '../api/types'
 import { sanitize } from '../ui/text'
 
-export interface ValuesError {
-  path: string
-  message: string
-}
-
-/** Splits errors such as "database.url: is required". The path is empty for errors about the whole document. */
-export function parseValuesErrors(plan: Plan | undefined): ValuesError[] {
-  return (plan?.valuesErrors ?? []).map(sanitize).map((text) => {
-    const at = text.indexOf(': ')
-    const path = at < 0 ? '' : text.slice(0, at)
-    return /^[\w.[\]-]+$/.test(path) ? { path, message: text.slice(at + 2) } : { path: '', message: text }
-  })
+export function valuesErrors(summary: PlanSummary | undefined): PlanValuesError[] {
+  return (summary?.valuesErrors ?? []).map((e) => ({ ...e, path: sanitize(e.path), message: sanitize(e.message) }))
 }
 
 /** Counts the problems that block a plan. */
@@ -26,10 +16,10 @@ export function chartFailed(doc: Pick<AddonChart, 'phase' | 'plan'>): boolean {
 }
 
 /** Counts missing inputs if they are all that blocks a first install. That is a normal state, not a failure. */
-export function countMissingInputs(doc: Pick<AddonChart, 'lastAppliedChart' | 'plan'>): number {
-  const errors = parseValuesErrors(doc.plan)
+export function countMissingInputs(doc: Pick<AddonChart, 'lastAppliedChart' | 'plan' | 'planSummary'>): number {
+  const errors = valuesErrors(doc.planSummary)
   if (doc.lastAppliedChart || errors.length !== countBlockers(doc.plan)) return 0
-  return errors.every((e) => e.path !== '' && e.message.startsWith('is required')) ? errors.length : 0
+  return errors.every((e) => e.missing) ? errors.length : 0
 }
 
 /** Whether the status describes the stored spec. */

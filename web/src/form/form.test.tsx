@@ -165,16 +165,16 @@ it('collapses empty optional groups until they have errors', () => {
   const { container, answer } = renderForm(doc)
   const open = () => [...container.querySelectorAll('details')].filter((d) => d.open).map((d) => d.querySelector('.form-group-title')?.textContent)
   expect(open()).toEqual(['Mail', 'vault'])
-  answer({}, { errors: [{ path: 'tls.key', message: 'is required' }] })
+  answer({}, { errors: [{ path: 'tls.key', message: 'is required', missing: true }] })
   expect(open()).toEqual(['Mail', 'vault', 'tls'])
   // It is an error only if the user removed the deployed value.
   expect(control('tls.key').getAttribute('aria-invalid')).toBeNull()
-  answer({}, { errors: [{ path: 'tls.key', message: 'is required' }], before: { values: {}, secretRefs: { 'tls.key': { name: 's' } } } })
+  answer({}, { errors: [{ path: 'tls.key', message: 'is required', missing: true }], before: { values: {}, secretRefs: { 'tls.key': { name: 's' } } } })
   expect(control('tls.key').getAttribute('aria-invalid')).toBe('true')
 })
 
 it('shows nested errors on their JSON field', () => {
-  renderForm(addonOf('arrays-of-objects'), { errors: [{ path: 'mounts[0].path', message: 'is required' }] })
+  renderForm(addonOf('arrays-of-objects'), { errors: [{ path: 'mounts[0].path', message: 'is required', missing: true }] })
   const message = control('mounts').getAttribute('aria-describedby')?.split(' ')[0] ?? ''
   expect(document.getElementById(message)?.textContent).toBe('Value is invalid at item 1, path: is required')
 })
@@ -242,7 +242,7 @@ it('shows group errors on a relevant field', () => {
   renderForm(addonOf('required-in-groups'), {
     before: { values: { base: { url: 'u' } }, secretRefs: {} },
     errors: [
-      { path: 'base', message: 'is required' },
+      { path: 'base', message: 'is required', missing: true },
       { path: 'base.extra', message: 'is not in the schema (additionalProperties)' },
     ],
   })

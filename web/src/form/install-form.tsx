@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import { getOwn, deepEqual } from '../api/json'
-import type { AddonChart, Change, Group, Input, SecretRef, Values, ValuesSecret } from '../api/types'
+import type { AddonChart, Change, Group, Input, SecretRef, Values, ValuesSecret, PlanValuesError } from '../api/types'
 import { Badge, Card, count, Icon, useAnnounce } from '../ui'
 import { fieldId } from '../ui/text'
 import { EditBuffer, applyEdits, extraValuesId, extraValues, type Edits } from './edit-buffer'
@@ -26,7 +26,7 @@ export interface InstallFormProps {
   /** The values with the user's edits, which `doc` may not include yet. */
   values: Values
   /** Values errors from the plan. */
-  errors: { path: string; message: string }[]
+  errors: PlanValuesError[]
   /** Existing Secrets that secret inputs can reference. */
   kept?: ValuesSecret[]
   /** Undefined if nothing is deployed or its values are unknown. */
@@ -167,22 +167,22 @@ function sameInputs(a: Input[], b: Input[]): boolean {
 }
 
 /** Whether an error only reports a required input that never had a value. The user has not made a mistake yet. */
-function isUnfilled(form: Form, { path, message }: { path: string; message: string }, before: DeployedValues | undefined): boolean {
+function isUnfilled(form: Form, { path, missing }: PlanValuesError, before: DeployedValues | undefined): boolean {
   const exact = fieldAt(form, path)
   const field = exact ?? fieldOfGroup(form, path)
-  if (!field || !message.startsWith('is required') || (exact && exact.input.path !== path)) return false
+  if (!field || !missing || (exact && exact.input.path !== path)) return false
   return !before || (getIn(before.values, field.keys) === undefined && !Object.hasOwn(before.secretRefs, field.input.path))
 }
 
-function errorsByField(form: Form, errors: { path: string; message: string }[]): Map<string, string> {
+function errorsByField(form: Form, errors: PlanValuesError[]): Map<string, string> {
   const out = new Map<string, string>()
-  for (const { path, message } of errors) {
+  for (const { path, message, missing } of errors) {
     if (path === '') continue // shown only in the error summary
     const field = fieldAt(form, path)
     const inGroup = field ? undefined : fieldOfGroup(form, path)
     const inside = field ? path.slice(field.input.path.length).replace(/^\./, '') : path
     const text = inGroup
-      ? (message === 'is required' ? 'is missing: ' : 'is invalid: ') + `${path} ${message}`
+      ? (missing ? 'is missing: ' : 'is invalid: ') + `${path} ${message}`
       : inside
         ? nestedErrorText(field, inside, message)
         : message

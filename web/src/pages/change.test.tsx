@@ -45,12 +45,18 @@ const clean: Plan = {
   ],
 }
 
+const cleanSummary = {
+  rows: [{ op: 'update', object: { kind: 'Deployment', name: 'example' }, change: 'image 4.1.0 → 4.2.0, replicas', waitsFor: 'rollout', effects: ['rolls its pods'] }],
+  warnings: [{ text: 'Deployment/example: spec.template.spec.containers[main] has no limits', rule: 'resource-limits' }],
+}
+
 let instance: FakeServer
 
 beforeEach(fakeClock)
 beforeEach(() => {
   instance = new FakeServer()
   instance.plan = clean
+  instance.summary = cleanSummary
   instance.put('example', { inputs, groups })
 })
 
@@ -99,6 +105,8 @@ describe('plan', () => {
       'generates config.key',
     ]
     instance.plan = { ...clean, changes: { ...clean.changes, removed: data }, deletesData: data, effects }
+    const deleted = data.map((object) => ({ op: 'delete', object, change: 'no longer in the chart; its data may be lost', deletesData: true }))
+    instance.summary = { ...cleanSummary, rows: [...deleted, ...cleanSummary.rows], effects: ['generates config.key'] }
     instance.diff = [{ kind: 'Deployment', name: 'example', action: 'update', fields: [{ path: 'spec.replicas', old: '1', new: '3' }] }]
     await editReplicas()
     await ready()
@@ -134,9 +142,12 @@ describe('plan', () => {
   })
 
   it('shows one warning per rule with its objects', async () => {
-    const finding = (id: string, name: string) => ({ id, level: 'warn', object: { kind: 'Job', name }, path: 'spec', title: `title of ${id}` })
+    const warning = (rule: string, object: string, problem: string) => ({ text: `${object}: ${problem} (spec)`, rule, object, problem })
     const warnings = ['output is not deterministic', 'Job/a: no limits (spec)', 'Job/a: no probe (spec)', 'Job/b: no limits (spec)']
-    planned({ ...clean, warnings, findings: [finding('limits', 'a'), finding('probes', 'a'), finding('limits', 'b')] })
+    instance.summary = {
+      warnings: [{ text: 'output is not deterministic' }, warning('limits', 'Job/a', 'no limits'), warning('probes', 'Job/a', 'no probe'), warning('limits', 'Job/b', 'no limits')],
+    }
+    planned({ ...clean, warnings })
     visit(instance, { page: 'plan', name: 'example' })
     const list = await screen.findByRole('list', { name: 'warnings' })
     expect([...list.children].map((li) => [li.firstChild?.textContent, li.querySelector('a')?.textContent])).toEqual([
@@ -149,6 +160,7 @@ describe('plan', () => {
 
   it('collapses long tables but not deletions', async () => {
     const many = Array.from({ length: 13 }, (_, i) => ({ kind: 'Secret', name: `number-${13 - i}` }))
+    instance.summary = { rows: [...many.map((object) => ({ op: 'add', object })), { op: 'delete', object: { kind: 'Service', name: 'old' } }] }
     planned({ ...clean, objects: [...many, { kind: 'Deployment', name: 'example' }], changes: { added: many, removed: [{ kind: 'Service', name: 'old' }] } })
     visit(instance, { page: 'plan', name: 'example' })
     const summary = await screen.findByText('13 other objects that change: 13 Secret')
@@ -170,6 +182,7 @@ describe('plan', () => {
   })
 
   it('does not color refused operations', async () => {
+    instance.summary = { rows: [{ op: 'add', object: { kind: 'Secret', name: 'example-env' } }] }
     planned({ ...clean, changes: { added: [{ kind: 'Secret', name: 'example-env' }] }, violations: ['the cluster has no room'] })
     visit(instance, { page: 'plan', name: 'example' })
     expect((await screen.findByText('add', { selector: '.op' })).className).toBe('op op-inactive')
@@ -190,13 +203,9 @@ describe('plan', () => {
   })
 
   it('links violations to rules and blocks Install', async () => {
-    planned({
-      ...clean,
-      violations: ['Deployment/example: spec.template.spec.hostNetwork: the host’s network is not an addon’s'],
-      findings: [
-        { id: 'no-host-network', level: 'refuse', object: { kind: 'Deployment', name: 'example' }, path: 'spec.template.spec.hostNetwork', title: 'x' },
-      ],
-    })
+    const text = 'Deployment/example: spec.template.spec.hostNetwork: the host’s network is not an addon’s'
+    instance.summary = { violations: [{ text, rule: 'no-host-network' }] }
+    planned({ ...clean, violations: [text] })
     visit(instance, { page: 'plan', name: 'example' })
     const blockers = await screen.findByRole('list', { name: 'blocking problems' })
     expect(installBlocker()).toBe('The plan is refused (1)')

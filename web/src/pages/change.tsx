@@ -4,7 +4,7 @@ import type { AddonChart, Change } from '../api/types'
 import { applyChange, canRebase, originOf, rebase } from '../flow/draft'
 import { useDraft, useUnloadWarning } from '../flow/draft-context'
 import { installReviewed, installVerb, saveDraft } from '../flow/install'
-import { parseValuesErrors, countBlockers } from '../flow/plan-errors'
+import { valuesErrors, countBlockers } from '../flow/plan-errors'
 import { deletesData, nameOf } from '../flow/plan-rows'
 import { usePreview, type Review } from '../flow/preview'
 import { useAddon, useDelayedFlag } from '../flow/watch'
@@ -317,10 +317,10 @@ function planBlocker({ doc, current, error }: Review): string | undefined {
   if (!current && !error) return 'Planning in progress'
   if (error || !doc?.plan) return 'No plan available'
   if (doc.phase === 'Failed') return 'The plan could not be applied'
-  const errors = parseValuesErrors(doc.plan)
+  const errors = valuesErrors(doc.planSummary)
   const refused = countBlockers(doc.plan)
   if (refused === 0) return doc.phase === 'PlanFailed' ? 'The plan is refused' : undefined
   if (errors.length === refused)
-    return errors.every((e) => e.message.startsWith('is required')) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
+    return errors.every((e) => e.missing) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
   return `The plan is refused (${refused})`
 }

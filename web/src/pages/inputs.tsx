@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { AddonChart, Change, ValuesSecret } from '../api/types'
 import { draftInputs, type Draft } from '../flow/draft'
-import { parseValuesErrors } from '../flow/plan-errors'
+import { valuesErrors } from '../flow/plan-errors'
 import { useFetch } from '../flow/watch'
 import { Bindable, InstallForm, type DeployedValues, type UnsavedTracker } from '../form'
 import { useServices } from '../services'
@@ -32,7 +32,7 @@ export function Inputs({ doc: planned, stored, draft, previewSecrets, ...form }:
   const secret = (planned.inputs ?? []).some((i) => i.secret)
   const listed = secret && stored !== undefined
   const kept = useFetch(useMemo(() => (listed ? (signal: AbortSignal) => api.valuesSecrets(name, signal) : undefined), [api, name, listed]))
-  const errors = useMemo(() => parseValuesErrors(planned.plan), [planned.plan])
+  const errors = useMemo(() => valuesErrors(planned.planSummary), [planned.planSummary])
   const secrets = kept.doc?.secrets ?? previewSecrets ?? none
   // If services are unavailable, the form simply offers no binding.
   const services = useFetch(secret ? api.services : undefined).doc?.services

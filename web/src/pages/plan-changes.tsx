@@ -1,21 +1,11 @@
-import type { ObjectDiff, Plan } from '../api/types'
+import type { ObjectDiff, ObjectRef, Plan, PlanRow, PlanSummary } from '../api/types'
 import { countBlockers } from '../flow/plan-errors'
-import {
-  checksumField,
-  countByOp,
-  deletesData,
-  effectsOf,
-  nameOf,
-  otherEffects,
-  planRows,
-  shortField,
-  sortObjects,
-  summarizeKinds,
-  type Row,
-} from '../flow/plan-rows'
+import { checksumField, deletesData, nameOf, shortField, sortObjects, summarizeKinds } from '../flow/plan-rows'
 import { Card, count } from '../ui'
 import { sanitize } from '../ui/text'
 import { FieldDiffs } from './diff'
+
+const ops = ['add', 'adopt', 'update', 're-run', 'delete', 'keep', 'refused']
 
 /** Longer lists are collapsed into a summary. */
 const maxExpandedRows = 12
@@ -24,30 +14,26 @@ const maxExpandedRows = 12
 const maxExpandedFields = 6
 
 /** Lists each changed object once, with its effects and fields. Deleted data has its own notice above. */
-export function ChangesCard({ plan, diff }: { plan: Plan; diff: ObjectDiff[] }) {
-  const rows = planRows(plan)
-  const effects = otherEffects(plan, rows)
-  if (rows.length === 0 && effects.length === 0) return null
-  const n = countByOp(rows)
-  const changed = rows.filter((r) => r.op !== 'keep')
-  const shown = sortObjects(
-    changed.filter((r) => !deletesData(plan, r.object)),
-    (r) => r.object,
-  )
-  const kept = sortObjects(
-    rows.filter((r) => r.op === 'keep'),
-    (r) => r.object,
-  )
-  const counts = Object.entries({ ...n, refused: countBlockers(plan) }).flatMap(([op, many]) => (many > 0 ? [`${many} ${op}`] : []))
+export function ChangesCard({ plan, summary: { rows = [], effects = [] }, diff }: { plan: Plan; summary: PlanSummary; diff: ObjectDiff[] }) {
+  const changed = new Set(rows.map((r) => nameOf(r.object)))
+  const kept = sortObjects(plan.objects ?? [], (o) => o).filter((o) => !changed.has(nameOf(o)))
+  const hasObjects = rows.length + kept.length > 0
+  if (!hasObjects && effects.length === 0) return null
+  const shown = sortObjects(rows, (r) => r.object).filter((r) => !deletesData(plan, r.object))
+  const totals: Record<string, number> = { keep: kept.length, refused: countBlockers(plan) }
+  const counts = ops.flatMap((op) => {
+    const many = totals[op] ?? rows.filter((r) => r.op === op).length
+    return many > 0 ? [`${many} ${op}`] : []
+  })
   // Deletions and rejections come first and are never collapsed.
   const critical = shown.filter((r) => r.op === 'delete' || r.op === 'refused')
   const others = shown.filter((r) => !critical.includes(r))
   const folded = shown.length > maxExpandedRows ? others : []
   const expanded = folded.length > 0 ? critical : [...critical, ...others]
   return (
-    <Card title="Changes" aside={rows.length > 0 ? <span className="counts small">Plan: {counts.join(', ')}</span> : null}>
+    <Card title="Changes" aside={hasObjects ? <span className="counts small">Plan: {counts.join(', ')}</span> : null}>
       <div className="stack tight">
-        {changed.length === 0 && rows.length > 0 ? <p className="soft">No object changes</p> : null}
+        {hasObjects && rows.length === 0 ? <p className="soft">No object changes</p> : null}
         {expanded.length > 0 ? <Objects label="Objects that change" rows={expanded} plan={plan} diff={diff} /> : null}
         {folded.length > 0 ? (
           <details>
@@ -67,11 +53,7 @@ export function ChangesCard({ plan, diff }: { plan: Plan; diff: ObjectDiff[] }) 
         {kept.length > 0 ? (
           <details>
             <summary>{count(kept.length, 'object')} unchanged</summary>
-            <ul className="mono small list-plain">
-              {kept.map((r) => (
-                <li key={nameOf(r.object)}>{nameOf(r.object)}</li>
-              ))}
-            </ul>
+            <ObjectList label="unchanged objects" objects={kept} />
           </details>
         ) : null}
       </div>
@@ -79,7 +61,7 @@ export function ChangesCard({ plan, diff }: { plan: Plan; diff: ObjectDiff[] }) 
   )
 }
 
-function Objects({ label, rows, plan, diff }: { label: string; rows: Row[]; plan: Plan; diff: ObjectDiff[] }) {
+function Objects({ label, rows, plan, diff }: { label: string; rows: PlanRow[]; plan: Plan; diff: ObjectDiff[] }) {
   return (
     <ul className="changes" aria-label={label}>
       {rows.map((row) => (
@@ -94,15 +76,15 @@ function Objects({ label, rows, plan, diff }: { label: string; rows: Row[]; plan
   )
 }
 
-function Change({ row, plan, diff }: { row: Row; plan: Plan; diff: ObjectDiff | undefined }) {
+function Change({ row, plan, diff }: { row: PlanRow; plan: Plan; diff: ObjectDiff | undefined }) {
   // The operations of a refused plan are not colored, since none of them will run.
   const inactive = countBlockers(plan) > 0 && row.op !== 'refused'
   // The checksum is always masked.
   const fields = (diff?.fields ?? []).filter((f) => f.path !== checksumField).map((f) => ({ ...f, path: shortField(f.path) }))
   const total = fields.length + (diff?.omitted ?? 0)
   // The reason summarizes the same fields.
-  const reason = fields.length > 0 || row.op === 'add' ? '' : row.reason
-  const notes = [reason, ...effectsOf(plan, row), row.waitsFor && `waits for ${row.waitsFor}`].filter(Boolean)
+  const reason = fields.length > 0 || row.op === 'add' ? '' : (row.change ?? (row.op === 'adopt' ? 'existing object' : ''))
+  const notes = [reason, ...(row.effects ?? []), row.waitsFor && `waits for ${row.waitsFor}`].filter(Boolean)
   const list = <FieldDiffs label={`Fields of ${nameOf(row.object)}`} fields={fields} />
   return (
     <li>
@@ -120,5 +102,15 @@ function Change({ row, plan, diff }: { row: Row; plan: Plan; diff: ObjectDiff | 
         list
       ) : null}
     </li>
+  )
+}
+
+export function ObjectList({ label, objects }: { label: string; objects: ObjectRef[] }) {
+  return (
+    <ul className="list-plain mono small" aria-label={label}>
+      {objects.map((o) => (
+        <li key={nameOf(o)}>{nameOf(o)}</li>
+      ))}
+    </ul>
   )
 }

@@ -1,9 +1,8 @@
 import type { MouseEvent } from 'react'
-import type { AddonChart, Finding, ObjectDiff, ObjectRef, Plan } from '../api/types'
+import type { AddonChart, ObjectDiff, Plan, PlanNotice } from '../api/types'
 import { originOf } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
-import { chartFailed, parseValuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
-import { groupWarnings, matchFindings } from '../flow/findings'
+import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { isOlder, redactReference } from '../flow/reference'
 import { sortObjects, nameOf } from '../flow/plan-rows'
 import { extraValuesId } from '../form/edit-buffer'
@@ -13,7 +12,7 @@ import { useServices } from '../services'
 import { Badge, Card, count, Notice, TableFrame } from '../ui'
 import { sanitize } from '../ui/text'
 import { ReleaseNotes, Signer } from './chart-facts'
-import { ChangesCard } from './plan-changes'
+import { ChangesCard, ObjectList } from './plan-changes'
 
 export function shortDigest(digest: string | undefined): string {
   if (!digest) return ''
@@ -34,9 +33,9 @@ export function PlanView({ doc, diff }: { doc: AddonChart; diff: ObjectDiff[] })
     <div className="stack wide">
       <Blockers doc={doc} plan={plan} />
       <DeletedData plan={plan} />
-      <Warnings plan={plan} />
+      <Warnings warnings={doc.planSummary?.warnings ?? []} />
       <ChartCard doc={doc} plan={plan} />
-      <ChangesCard plan={plan} diff={diff} />
+      {doc.planSummary ? <ChangesCard plan={plan} summary={doc.planSummary} diff={diff} /> : null}
       <Workloads plan={plan} open={!doc.lastAppliedChart} />
     </div>
   )
@@ -62,24 +61,9 @@ export function PendingPruneNotice({ doc }: { doc: AddonChart }) {
   )
 }
 
-function ObjectList({ label, objects }: { label: string; objects: ObjectRef[] }) {
-  return (
-    <ul className="list-plain mono" aria-label={label}>
-      {objects.map((o) => (
-        <li key={nameOf(o)}>{nameOf(o)}</li>
-      ))}
-    </ul>
-  )
-}
-
 /** Lists the problems that block installation, each linked to its field or rule. */
 function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
-  const errors = parseValuesErrors(plan)
-  const violations = plan.violations ?? []
-  const findings = matchFindings(
-    violations,
-    (plan.findings ?? []).filter((f) => f.level === 'refuse'),
-  )
+  const errors = valuesErrors(doc.planSummary)
   if (countBlockers(plan) === 0) {
     return doc.phase === 'PlanFailed' || doc.phase === 'Failed' ? (
       <Notice kind="bad" title={`The plan is ${doc.phase === 'Failed' ? 'not applied' : 'refused'}`}>
@@ -90,7 +74,7 @@ function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
   }
   const form = buildForm(doc.inputs ?? [], doc.groups ?? [])
   // An upgrade can need new inputs, too.
-  const needed = countMissingInputs({ plan })
+  const needed = countMissingInputs({ ...doc, lastAppliedChart: undefined })
   return (
     <Notice kind={needed > 0 ? 'info' : 'bad'} title={needed > 0 ? `${count(needed, 'input')} needed to plan` : `The plan is refused (${countBlockers(plan)})`}>
       <ul className="list-plain" aria-label="blocking problems">
@@ -100,9 +84,9 @@ function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
             {e.message}
           </li>
         ))}
-        {violations.map((v, i) => (
+        {doc.planSummary?.violations?.map((v, i) => (
           <li key={`v${i}`}>
-            {sanitize(v)} <RuleLink finding={findings[i]} />
+            {sanitize(v.text)} <RuleLink id={v.rule} />
           </li>
         ))}
       </ul>
@@ -152,11 +136,11 @@ export function revealAndFocus(control: HTMLElement) {
   control.focus({ preventScroll: true })
 }
 
-function RuleLink({ finding }: { finding: Finding | undefined }) {
-  if (!finding) return null
+function RuleLink({ id }: { id: string | undefined }) {
+  if (!id) return null
   return (
-    <Link to={{ page: 'rule', id: finding.id }} className="small">
-      {finding.id}
+    <Link to={{ page: 'rule', id }} className="small">
+      {id}
     </Link>
   )
 }
@@ -201,20 +185,25 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
   )
 }
 
-function Warnings({ plan }: { plan: Plan }) {
-  const groups = groupWarnings(plan)
-  if (groups.length === 0) return null
+/** Shows the warnings of each rule as one entry that lists the affected objects. */
+function Warnings({ warnings }: { warnings: PlanNotice[] }) {
+  if (warnings.length === 0) return null
+  const groups = warnings.flatMap((first) => {
+    const all = first.rule ? warnings.filter((w) => w.rule === first.rule) : [first]
+    return all[0] === first ? [{ first, all }] : []
+  })
+  const distinct = (all: PlanNotice[], part: 'object' | 'problem') => [...new Set(all.map((w) => w[part]))]
   return (
     <Notice kind="warn" title="Warnings">
       <ul className="list-plain small" aria-label="warnings">
-        {groups.map(({ finding, summary, lines }, i) => (
+        {groups.map(({ first, all }, i) => (
           <li key={i}>
-            {sanitize(summary)} <RuleLink finding={finding} />
-            {lines.length > 1 ? (
+            {sanitize(all.length > 1 ? `${distinct(all, 'object').join(', ')}: ${distinct(all, 'problem').join('; ')}` : first.text)} <RuleLink id={first.rule} />
+            {all.length > 1 ? (
               <details>
                 <summary>Details</summary>
-                {lines.map((line, j) => (
-                  <p key={j}>{sanitize(line)}</p>
+                {all.map((w, j) => (
+                  <p key={j}>{sanitize(w.text)}</p>
                 ))}
               </details>
             ) : null}

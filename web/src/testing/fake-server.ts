@@ -9,6 +9,7 @@ import type {
   ObjectDiff,
   PatchRequest,
   Plan,
+  PlanSummary,
   PreviewRequest,
   SecretRef,
   Update,
@@ -39,6 +40,8 @@ export class FakeServer {
   readonly updates = new Map<string, Update>()
   catalog: Catalog = { charts: [], matched: 0, sources: [] }
   plan: Plan = {}
+  /** What the server makes of the plan. Tests of rows, effects and rules set it. */
+  summary: PlanSummary = {}
   diff: ObjectDiff[] = []
   /** The version that a range resolves to. */
   latest = '2.0.0'
@@ -92,7 +95,7 @@ export class FakeServer {
 
   /** Publishes a plan for the current generation. */
   setPlan(name: string, plan: Plan, parts: Partial<AddonChart> = {}) {
-    this.put(name, { ...withPlan(this.get(name), plan), ...parts })
+    this.put(name, { ...withPlan(this.get(name), plan, this.summary), ...parts })
   }
 
   get(name: string): AddonChart {
@@ -263,13 +266,13 @@ export class FakeServer {
 
   private preview({ name = '', create, patch = {} }: PreviewRequest): Response {
     const doc = create ? this.created(create) : this.patched(this.get(name), patch)
-    return json({ addon: withPlan({ ...doc, generation: this.charts.get(doc.name)?.generation ?? 0 }, this.plan), diff: this.diff })
+    return json({ addon: withPlan({ ...doc, generation: this.charts.get(doc.name)?.generation ?? 0 }, this.plan, this.summary), diff: this.diff })
   }
 
   private create(body: CreateRequest): Response {
     const doc = this.created(body)
     if (this.charts.has(doc.name)) return problem(409, 'conflict', 'the addon exists')
-    this.charts.set(doc.name, withPlan(doc, this.plan))
+    this.charts.set(doc.name, withPlan(doc, this.plan, this.summary))
     return this.wrote(doc.name)
   }
 
@@ -302,7 +305,7 @@ export class FakeServer {
 
   private change(doc: AddonChart, body: PatchRequest): Response {
     if (body.generation !== undefined && body.generation !== doc.generation) return problem(409, 'conflict', 'the addon was changed since')
-    this.charts.set(doc.name, withPlan(this.patched(doc, body), this.plan))
+    this.charts.set(doc.name, withPlan(this.patched(doc, body), this.plan, this.summary))
     return this.wrote(doc.name)
   }
 
@@ -346,9 +349,18 @@ export class FakeServer {
 
 export const pending = { changes: ['values'], summary: 'values', installable: true }
 
-function withPlan(doc: AddonChart, plan: Plan): AddonChart {
+function withPlan(doc: AddonChart, plan: Plan, summary: PlanSummary): AddonChart {
   const refused = (plan.violations ?? []).length + (plan.valuesErrors ?? []).length > 0
-  return { ...doc, plan, planDigest: JSON.stringify(plan), observedGeneration: doc.generation, phase: refused ? 'PlanFailed' : 'Planned' }
+  const planSummary: PlanSummary = {
+    valuesErrors: plan.valuesErrors?.map((text) => {
+      const [path = '', message = ''] = text.split(': ')
+      return { path, message, missing: message === 'is required' }
+    }),
+    violations: plan.violations?.map((text) => ({ text })),
+    warnings: plan.warnings?.map((text) => ({ text })),
+    ...summary,
+  }
+  return { ...doc, plan, planSummary, planDigest: JSON.stringify(plan), observedGeneration: doc.generation, phase: refused ? 'PlanFailed' : 'Planned' }
 }
 
 function frame(kind: string, data: unknown): Uint8Array {

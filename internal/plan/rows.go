@@ -1,0 +1,214 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// The operations of a Row.
+const (
+	OpAdd     = "add"
+	OpAdopt   = "adopt"
+	OpUpdate  = "update"
+	OpRerun   = "re-run"
+	OpDelete  = "delete"
+	OpRefused = "refused"
+)
+
+// Row describes what a plan does to one object.
+type Row struct {
+	// One of add, adopt, update, re-run, delete and refused.
+	Op     string             `json:"op"`
+	Object v1alpha1.ObjectRef `json:"object"`
+	// What changes, in a few words.
+	Change string `json:"change,omitempty"`
+	// What the install waits for, such as a rollout.
+	WaitsFor string `json:"waitsFor,omitempty"`
+	// Whether the object is deleted and holds data.
+	DeletesData bool `json:"deletesData,omitempty"`
+	// The plan's effects on the object, without what the other fields show.
+	Effects []string `json:"effects,omitempty"`
+}
+
+func rows(p *v1alpha1.Plan) (all []Row) {
+	data, waitsFor := p.DeletesData, "a healthy revision"
+	if len(data) == 0 { // an older operator neither lists the data nor waits
+		data, waitsFor = Data(p.Changes.Removed), "deletion"
+	}
+	for _, o := range data {
+		all = append(all, Row{Op: OpDelete, Object: o, Change: "no longer in the chart; its data may be lost", WaitsFor: waitsFor, DeletesData: true})
+	}
+	for _, o := range p.Objects {
+		if op, change, waitsFor := classify(p, o); op != "" {
+			all = append(all, Row{Op: op, Object: o, Change: change, WaitsFor: waitsFor})
+		}
+	}
+	for _, o := range p.Changes.Removed {
+		if !slices.Contains(data, o) {
+			all = append(all, Row{Op: OpDelete, Object: o, Change: "no longer in the chart", WaitsFor: "deletion"})
+		}
+	}
+	return all
+}
+
+// classify returns an empty operation if a rendered object does not change.
+func classify(p *v1alpha1.Plan, o v1alpha1.ObjectRef) (op, change, waitsFor string) {
+	var m v1alpha1.ModifiedObject
+	i := slices.IndexFunc(p.Changes.Modified, func(m v1alpha1.ModifiedObject) bool { return m.Ref() == o })
+	modified := i >= 0
+	if modified {
+		m = p.Changes.Modified[i]
+	}
+	mentioned := func(texts []string, start string) bool {
+		return slices.ContainsFunc(texts, func(text string) bool { return strings.HasPrefix(text, o.String()+start) })
+	}
+	change = strings.Join(append(imageTexts(p.Changes.Images, o), changedFields(p.Changes, m)...), ", ")
+	switch {
+	case slices.Contains(p.Changes.Added, o):
+		return OpAdd, workloadText(p.Workloads, o), WaitsFor(o)
+	case modified && change == "" && mentioned(p.Violations, ": "):
+		return OpRefused, "rejected by the cluster", ""
+	case slices.Contains(p.Changes.Adopted, o):
+		return OpAdopt, change, WaitsFor(o)
+	case !modified && change == "":
+		return "", "", ""
+	case o.Kind != "Job":
+		return OpUpdate, cmp.Or(change, "values or chart changed"), WaitsFor(o)
+	case len(m.Fields) == 0, mentioned(p.Effects, " "+runsAgain): // without listed fields, assume that it runs again
+		return OpRerun, cmp.Or(change, "values or pod template changed"), WaitsFor(o)
+	default:
+		return OpUpdate, change, ""
+	}
+}
+
+// addEffect adds one of the plan's effects on the row's object, unless the row already shows it.
+func (r *Row) addEffect(effect string) {
+	effect = strings.TrimPrefix(effect, r.Object.String()+" ")
+	listsFields := strings.HasPrefix(effect, runsAgain) && strings.HasSuffix(effect, ")")
+	switch {
+	case effect == deletesData, r.Op == OpRerun && (effect == runsAgain || listsFields):
+	case strings.HasPrefix(effect, rollsPods+": "):
+		r.Effects = append(r.Effects, rollsPods)
+	default:
+		r.Effects = append(r.Effects, effect)
+	}
+}
+
+const shownFields = 3
+
+// changedFields summarizes an object's fields. Images are listed separately.
+func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string {
+	fields := m.Fields
+	if slices.Contains(changes.Adopted, m.Ref()) {
+		fields = slices.DeleteFunc(slices.Clone(fields), isOwnership)
+	}
+	return SummarizeFields(fields, len(imageTexts(changes.Images, m.Ref())) > 0)
+}
+
+// isOwnership reports whether every adoption changes a field. Those fields would crowd out the others.
+func isOwnership(field string) bool {
+	return slices.ContainsFunc([]string{
+		"ownerReferences", "annotations[meta.helm.sh/", "annotations[zaentrum.io/owner]",
+		"labels[zaentrum.io/", "labels[app.kubernetes.io/managed-by]", "labels[app.kubernetes.io/part-of]",
+	}, func(part string) bool { return strings.Contains(field, "metadata."+part) })
+}
+
+// SummarizeFields returns the first fields in short form, and a count of the rest.
+func SummarizeFields(fields []string, skipImages bool) []string {
+	var out []string
+	more := 0
+	for _, f := range fields {
+		var omitted int
+		switch _, err := fmt.Sscanf(f, omittedFormat, &omitted); {
+		case err == nil:
+			more += omitted
+		case skipImages && strings.HasPrefix(f, "spec.template.spec.") && strings.HasSuffix(f, "].image"):
+		case len(out) < shownFields:
+			out = append(out, shortField(f))
+		default:
+			more++
+		}
+	}
+	if more > 0 {
+		last := len(out) - 1
+		if last < 0 {
+			return []string{fmt.Sprintf("%d more fields", more)}
+		}
+		out[last] += fmt.Sprintf(" and %d more", more)
+	}
+	return out
+}
+
+// shortField strips common prefixes from a field path.
+func shortField(path string) string {
+	if path == "spec.template.metadata.annotations["+v1alpha1.AnnotationValuesChecksum+"]" {
+		return "values checksum"
+	}
+	for _, prefix := range []string{"spec.template.spec.", "spec.template.", "spec."} {
+		if short, ok := strings.CutPrefix(path, prefix); ok {
+			return short
+		}
+	}
+	return path
+}
+
+// WaitsFor returns what an install waits for after applying an object, or "".
+func WaitsFor(o v1alpha1.ObjectRef) string {
+	switch o.Kind {
+	case "Deployment":
+		return "rollout"
+	case "Job":
+		return "completion"
+	default:
+		return ""
+	}
+}
+
+func workloadText(all []v1alpha1.Workload, o v1alpha1.ObjectRef) string {
+	for _, w := range all {
+		if w.Kind != o.Kind || w.Name != o.Name {
+			continue
+		}
+		var parts []string
+		for _, image := range w.Images {
+			parts = append(parts, "image "+image)
+		}
+		for _, port := range w.Ports {
+			parts = append(parts, fmt.Sprintf("port %d", port))
+		}
+		return strings.Join(parts, ", ")
+	}
+	return ""
+}
+
+func imageTexts(all []v1alpha1.ImageChange, o v1alpha1.ObjectRef) []string {
+	var out []string
+	for _, c := range all {
+		if c.Kind == o.Kind && c.Name == o.Name {
+			from, to := c.From, c.To
+			if fr, ft, ok := splitImage(from); ok {
+				if tr, tt, ok := splitImage(to); ok && fr == tr {
+					from, to = ft, tt
+				}
+			}
+			out = append(out, "image "+from+" → "+to)
+		}
+	}
+	return out
+}
+
+// splitImage separates the repository from the tag or digest.
+func splitImage(image string) (repository, rest string, ok bool) {
+	if r, d, found := strings.Cut(image, "@"); found {
+		return r, d, true
+	}
+	i := strings.LastIndexByte(image, ':')
+	if i < 0 || strings.Contains(image[i:], "/") {
+		return image, "", false
+	}
+	return image[:i], image[i+1:], true
+}

@@ -1,0 +1,172 @@
+package plan
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/guard"
+)
+
+func object(id string) v1alpha1.ObjectRef {
+	kind, name, _ := strings.Cut(id, "/")
+	return v1alpha1.ObjectRef{Kind: kind, Name: name}
+}
+
+func objects(ids string) (all []v1alpha1.ObjectRef) {
+	for id := range strings.FieldsSeq(ids) {
+		all = append(all, object(id))
+	}
+	return all
+}
+
+func TestSummarize_Rows(t *testing.T) {
+	t.Parallel()
+	const pvc = "PersistentVolumeClaim/data"
+	const dataLoss = "no longer in the chart; its data may be lost"
+	for name, tc := range map[string]struct {
+		plan v1alpha1.Plan
+		want []Row
+	}{
+		"one row per changed object": {
+			v1alpha1.Plan{
+				Objects:   objects("Secret/env Deployment/a Deployment/new Job/migrate Job/labeled Service/a ConfigMap/no"),
+				Workloads: []v1alpha1.Workload{{Kind: "Deployment", Name: "new", Images: []string{"new:1"}, Ports: []int32{80}}},
+				Changes: v1alpha1.Changes{
+					Added: objects("Deployment/new"), Removed: objects(pvc),
+					Modified: []v1alpha1.ModifiedObject{
+						{Kind: "Secret", Name: "env", Fields: []string{"database-url"}},
+						{Kind: "Deployment", Name: "a", Fields: []string{"spec.template.spec.containers[a].image", "spec.replicas", "spec.a", "spec.b", "spec.c", "… and 4 more"}},
+						{Kind: "Job", Name: "migrate"},
+						{Kind: "Job", Name: "labeled", Fields: []string{"metadata.labels[a]"}},
+						{Kind: "ConfigMap", Name: "no"},
+					},
+					Images: []v1alpha1.ImageChange{{Kind: "Deployment", Name: "a", Container: "a", From: "ghcr.io/a:1", To: "ghcr.io/a:2"}},
+				},
+				Effects:    []string{pvc + " is deleted; its data may be lost, depending on the storage class"},
+				Violations: []string{"ConfigMap/no: is immutable"},
+			},
+			[]Row{
+				{Op: "delete", Object: object(pvc), Change: dataLoss, WaitsFor: "deletion", DeletesData: true},
+				{Op: "update", Object: object("Secret/env"), Change: "database-url"},
+				{Op: "update", Object: object("Deployment/a"), Change: "image 1 → 2, replicas, a, b and 5 more", WaitsFor: "rollout"},
+				{Op: "add", Object: object("Deployment/new"), Change: "image new:1, port 80", WaitsFor: "rollout"},
+				{Op: "re-run", Object: object("Job/migrate"), Change: "values or pod template changed", WaitsFor: "completion"},
+				{Op: "update", Object: object("Job/labeled"), Change: "metadata.labels[a]"},
+				{Op: "refused", Object: object("ConfigMap/no"), Change: "rejected by the cluster"},
+			},
+		},
+		"an adopted object is not unchanged": {
+			v1alpha1.Plan{Objects: objects(pvc), Changes: v1alpha1.Changes{Adopted: objects(pvc)}},
+			[]Row{{Op: "adopt", Object: object(pvc)}},
+		},
+		"deleted data comes first": {
+			v1alpha1.Plan{
+				Objects: objects("Deployment/new"), DeletesData: objects(pvc),
+				Changes: v1alpha1.Changes{Added: objects("Deployment/new"), Removed: objects("Service/old " + pvc)},
+			},
+			[]Row{
+				{Op: "delete", Object: object(pvc), Change: dataLoss, WaitsFor: "a healthy revision", DeletesData: true},
+				{Op: "add", Object: object("Deployment/new"), WaitsFor: "rollout"},
+				{Op: "delete", Object: object("Service/old"), Change: "no longer in the chart", WaitsFor: "deletion"},
+			},
+		},
+	} {
+		if got := Summarize(&tc.plan); !reflect.DeepEqual(got.Rows, tc.want) || got.Effects != nil {
+			t.Errorf("%s:\n got %+v and effects %q\nwant %+v", name, got.Rows, got.Effects, tc.want)
+		}
+	}
+}
+
+// The effects are produced by AddChanges, so that rewording one there fails here.
+func TestSummarize_EachEffectAppearsOnce(t *testing.T) {
+	t.Parallel()
+	image := []string{"spec.template.spec.containers[a].image"}
+	p := &v1alpha1.Plan{
+		Objects: objects("Deployment/a Job/changed Job/terminating"), Effects: []string{Generates("config.key")},
+		Changes: v1alpha1.Changes{Removed: objects("PersistentVolumeClaim/data")},
+	}
+	AddChanges(p, []Change{
+		{Ref: object("Deployment/a"), Fields: image},
+		{Ref: object("Job/changed"), Fields: image, Rerun: true},
+		{Ref: object("Job/terminating"), Rerun: true, Terminating: true},
+	})
+	summary := Summarize(p)
+	got := summary.Effects
+	for _, row := range summary.Rows {
+		got = append(got, row.Op+" "+row.Object.Name+": "+strings.Join(row.Effects, "; "))
+	}
+	want := []string{"generates config.key", "delete data: ", "update a: rolls its pods", "re-run changed: ", "re-run terminating: runs again: the current Job is being deleted"}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestSummarize_ValuesErrors(t *testing.T) {
+	t.Parallel()
+	got := Summarize(&v1alpha1.Plan{ValuesErrors: []string{
+		"database.url: is required", "a key: must not be empty", "list[0].a: must be a string", "template error at a/b.yaml:1:2", "the values: are wrong",
+	}}).ValuesErrors
+	want := []ValuesError{
+		{"database.url", "is required", true}, {"a key", "must not be empty", true}, {"list[0].a", "must be a string", false},
+		{"", "template error at a/b.yaml:1:2", false}, {"", "the values: are wrong", false},
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestSummarize_PairsFindings(t *testing.T) {
+	t.Parallel()
+	p := &v1alpha1.Plan{Violations: []string{"the cluster has no room"}, Warnings: []string{"Job/a: output is not deterministic"}}
+	report := func(texts *[]string, level v1alpha1.FindingLevel, rule, id, path string) {
+		o := object(id)
+		*texts = append(*texts, guard.Finding{Kind: o.Kind, Name: o.Name, Message: "no " + rule, Path: path}.String())
+		p.Findings = append(p.Findings, v1alpha1.Finding{ID: rule, Level: level, Object: o, Path: path})
+	}
+	report(&p.Violations, v1alpha1.FindingRefuses, "primary", guard.ChartKind, "")
+	report(&p.Violations, v1alpha1.FindingRefuses, "name", "Job", "")
+	report(&p.Warnings, v1alpha1.FindingWarns, "limits", "Job/a", "spec")
+	report(&p.Warnings, v1alpha1.FindingWarns, "probes", "Job/a", "spec")
+	report(&p.Warnings, v1alpha1.FindingWarns, "limits", "Job/b", "")
+	want := &Summary{
+		Violations: []Notice{{Text: p.Violations[0]}, {Text: p.Violations[1], Rule: "primary"}, {Text: p.Violations[2], Rule: "name"}},
+		Warnings: []Notice{
+			{Text: p.Warnings[0]}, {p.Warnings[1], "limits", "Job/a", "no limits"}, {p.Warnings[2], "probes", "Job/a", "no probes"},
+			{p.Warnings[3], "limits", "Job/b", "no limits"},
+		},
+	}
+	if got := Summarize(p); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestImageTexts(t *testing.T) {
+	t.Parallel()
+	o := v1alpha1.ObjectRef{Kind: "Deployment", Name: "d"}
+	for want, c := range map[string][2]string{
+		"image 1 → 2":                       {"r/i:1", "r/i:2"},
+		"image a/i:1 → b/i:1":               {"a/i:1", "b/i:1"},
+		"image sha256:a → sha256:b":         {"r/i@sha256:a", "r/i@sha256:b"},
+		"image host:5000/i → host:5000/i:2": {"host:5000/i", "host:5000/i:2"},
+		"image host:5000/i → host:5000/j":   {"host:5000/i", "host:5000/j"},
+	} {
+		got := imageTexts([]v1alpha1.ImageChange{{Kind: "Deployment", Name: "d", From: c[0], To: c[1]}}, o)
+		if len(got) != 1 || got[0] != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestChangedFields_AdoptionOmitsOwnership(t *testing.T) {
+	t.Parallel()
+	m := v1alpha1.ModifiedObject{Kind: "Deployment", Name: "d", Fields: []string{
+		"metadata.annotations[meta.helm.sh/release-name]", "metadata.labels[app.kubernetes.io/managed-by]", "metadata.labels[team]",
+		"metadata.ownerReferences[d]", "spec.replicas", "spec.template.metadata.labels[zaentrum.io/addon]",
+	}}
+	got := strings.Join(changedFields(v1alpha1.Changes{Adopted: []v1alpha1.ObjectRef{m.Ref()}}, m), ", ")
+	if want := "metadata.labels[team], replicas"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
