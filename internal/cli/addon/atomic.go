@@ -6,13 +6,11 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addondebug"
-	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
@@ -72,7 +70,11 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 	})
 	f.view.End()
 	if err == nil && f.status.State == v1alpha1.AtomicSucceeded {
-		f.printReady()
+		registered := f.last.RegistrationState == apitype.RegistrationSucceeded
+		if !registered {
+			ch.a.Err.Printf("note: %s is not registered, so it has no route: %s\n", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
+		}
+		ch.printReady(f.last.DeployedVersion, registered)
 		return nil
 	}
 	return f.failure(err)
@@ -87,7 +89,7 @@ type atomicFollower struct {
 
 	last        *apitype.AddonChart
 	status      apitype.AtomicStatus
-	brokenSince time.Time // when the restored revision became Failed or Degraded
+	broken      watch.Timer[bool] // whether the restored revision is Failed or Degraded
 	printedLogs bool
 }
 
@@ -153,31 +155,10 @@ func (f *atomicFollower) rolledBack(doc *apitype.AddonChart) bool {
 	if !doc.PlanCurrent() {
 		return false
 	}
-	if doc.Phase != v1alpha1.PhaseFailed && doc.Phase != v1alpha1.PhaseDegraded {
-		f.brokenSince = time.Time{}
-		return f.status.State == v1alpha1.AtomicRolledBack && doc.Phase == v1alpha1.PhaseReady && watch.ActiveJobs(doc) == 0 &&
-			doc.RegistrationState != apitype.RegistrationPending
-	}
-	now := f.ch.a.Process.Now()
-	if f.brokenSince.IsZero() {
-		f.brokenSince = now
-	}
-	return now.Sub(f.brokenSince) >= f.ch.a.Timing.Degraded
-}
-
-func (f *atomicFollower) printReady() {
-	ch, doc := f.ch, f.last
-	registered := " and registered"
-	if doc.RegistrationState != apitype.RegistrationSucceeded {
-		registered = ""
-	}
-	if registered == "" {
-		ch.a.Err.Printf("note: %s is not registered, so it has no route: %s\n", ch.name, cmp.Or(doc.RegistrationError, "its manifest was not fetched yet"))
-	}
-	if ch.flags.output == cmdutil.FormatTable {
-		name := strings.Join(ui.NonEmpty(ch.name, doc.DeployedVersion), " ")
-		ch.a.Out.Printf("%s%s is %s%s\n", ch.a.Out.Mark(ui.Good), name, ui.Style(ui.Good, "Ready"), registered)
-	}
+	healthy := f.status.State == v1alpha1.AtomicRolledBack && doc.Phase == v1alpha1.PhaseReady && watch.ActiveJobs(doc) == 0 &&
+		doc.RegistrationState != apitype.RegistrationPending
+	broken := doc.Phase == v1alpha1.PhaseFailed || doc.Phase == v1alpha1.PhaseDegraded
+	return healthy || f.broken.Lasted(broken, f.ch.a.Process.Now(), f.ch.a.Timing.Degraded)
 }
 
 // failure emits the outcome of an install that did not succeed, and returns its error. err is the error of the watch.

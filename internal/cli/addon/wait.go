@@ -29,15 +29,24 @@ func (ch *change) waitReady(ctx context.Context) error {
 	}
 	switch {
 	case err == nil:
-		if ch.flags.output == cmdutil.FormatTable {
-			ch.a.Out.Printf("%s%s is %s and registered\n", ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, f.version), " "), ui.Style(ui.Good, "Ready"))
-		}
+		ch.printReady(f.version, true)
 		return nil
 	case errors.Is(err, watch.ErrTimeout):
 		return ch.notReady("%s is not Ready after %s: %s", ch.name, ch.flags.timeout, f.state())
 	default:
 		return ch.withContinueHint(ctx, err)
 	}
+}
+
+func (ch *change) printReady(version string, registered bool) {
+	if ch.flags.output != cmdutil.FormatTable {
+		return
+	}
+	suffix := ""
+	if registered {
+		suffix = " and registered"
+	}
+	ch.a.Out.Printf("%s%s is %s%s\n", ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, version), " "), ui.Style(ui.Good, "Ready"), suffix)
 }
 
 // newProgress returns the view of a wait. Success is reported once: on stdout or, with -o, by the view.
@@ -72,9 +81,7 @@ type readyWaiter struct {
 	start   time.Time
 	version string
 	last    *apitype.AddonChart
-
-	badSince time.Time
-	bad      string
+	bad     watch.Timer[string]
 }
 
 func (f *readyWaiter) elapsed() time.Duration {
@@ -94,34 +101,23 @@ func (f *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 	if doc.LastAppliedChart != nil {
 		f.version = doc.LastAppliedChart.Version
 	}
-	pace := f.ch.a.Timing
+	now, pace := f.ch.a.Process.Now(), f.ch.a.Timing
+	ready, problem := doc.Phase == v1alpha1.PhaseReady, watch.RegistrationError(doc)
 	switch {
-	case doc.Phase == v1alpha1.PhaseReady && watch.Registered(doc):
-		f.bad = ""
-		return watch.ActiveJobs(doc) == 0, nil
-	case doc.Phase == v1alpha1.PhaseReady && watch.RegistrationError(doc) != "":
-		if f.persisted("registration: "+watch.RegistrationError(doc), pace.Registration) {
-			return false, f.ch.notReady("%s is running but not registered: %s", f.ch.name, watch.RegistrationError(doc))
+	case ready && !watch.Registered(doc) && problem != "":
+		if f.bad.Lasted("registration: "+problem, now, pace.Registration) {
+			return false, f.ch.notReady("%s is running but not registered: %s", f.ch.name, problem)
 		}
 	case doc.Phase == v1alpha1.PhaseFailed || doc.Phase == v1alpha1.PhasePlanFailed:
 		return false, f.ch.notReady("%s is %s: %s", f.ch.name, doc.Phase, f.state())
 	case doc.Phase == v1alpha1.PhaseDegraded:
-		if f.persisted("degraded", pace.Degraded) {
+		if f.bad.Lasted("degraded", now, pace.Degraded) {
 			return false, f.degraded()
 		}
 	default:
-		f.bad = ""
+		f.bad = watch.Timer[string]{}
 	}
-	return false, nil
-}
-
-// persisted reports whether the same bad state has lasted for the given duration.
-func (f *readyWaiter) persisted(what string, long time.Duration) bool {
-	now := f.ch.a.Process.Now()
-	if f.bad != what {
-		f.bad, f.badSince = what, now
-	}
-	return now.Sub(f.badSince) >= long
+	return ready && watch.Registered(doc) && watch.ActiveJobs(doc) == 0, nil
 }
 
 // state describes what the addon was last waiting for.

@@ -73,10 +73,9 @@ func (act action) wait(ctx context.Context, a *cmdutil.App, c *client.Client, re
 	name := request.Name
 	view := &watch.Progress{Printer: a.Err, Now: a.Process.Now, Name: name}
 	last := progress{workload: name, reason: "its status could not be read"}
-	var failingSince time.Time
+	var failing watch.Timer[bool]
 	err := watch.Addon(ctx, a, c, name, timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		doc := &got.Doc
-		wasFailed := last.failed
 		last = act.check(doc, request)
 		switch {
 		case last.reason != notApplied: // until then, the status describes the old pods
@@ -86,10 +85,7 @@ func (act action) wait(ctx context.Context, a *cmdutil.App, c *client.Client, re
 		case doc.Phase == v1alpha1.PhaseFailed:
 			last.reason, last.failed = notApplied+": "+doc.Message, true
 		}
-		if !wasFailed {
-			failingSince = a.Process.Now()
-		}
-		if last.failed && a.Process.Now().Sub(failingSince) >= a.Timing.Degraded {
+		if failing.Lasted(last.failed, a.Process.Now(), a.Timing.Degraded) {
 			return false, errFailed
 		}
 		return last == progress{}, nil

@@ -1,7 +1,6 @@
 package addonview
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -149,17 +148,8 @@ func registeredText(registered bool, why string) string {
 
 func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, o *viewOptions) error {
 	view := &watch.Table{Printer: a.Out}
-	var last json.RawMessage
+	show := watch.Changes(a, o.output, func(list *apitype.Addons) { view.Update(listTable(list)) })
 	return c.WatchList(ctx, func(got *client.Response[apitype.Addons]) (bool, error) {
-		switch {
-		case last != nil && bytes.Equal(last, got.Raw): // unchanged
-			return false, a.Out.Err()
-		case o.output != cmdutil.FormatTable:
-			last = got.Raw
-			return false, a.StreamRaw(o.output, o.listDocument(got))
-		}
-		last = got.Raw
-		view.Update(listTable(&got.Doc))
-		return false, a.Out.Err()
+		return show(&client.Response[apitype.Addons]{Doc: got.Doc, Raw: o.listDocument(got)})
 	})
 }

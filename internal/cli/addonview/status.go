@@ -76,9 +76,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	var t ui.Table
 	t.Row("addon", doc.Name)
 	t.Row("phase", phaseText(doc.Phase, doc.Suspended))
-	if doc.Message != "" {
-		t.Row("message", doc.Message)
-	}
+	t.Field("message", doc.Message)
 	t.Row("chart", chartText(doc.Chart))
 	if doc.Plan != nil && doc.Plan.Chart.Signature != nil {
 		t.Row("signature", doc.Plan.Chart.Signature.String())
@@ -97,17 +95,13 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	for _, object := range doc.PendingPrune {
 		t.Row("to be deleted", object.String()+", once the revision is healthy")
 	}
-	if doc.ManagedBy != "" {
-		t.Row("managed by", doc.ManagedBy)
-	}
+	t.Field("managed by", doc.ManagedBy)
 	if doc.AutoUpdate != nil {
 		AddAutoUpdateRows(&t, doc.AutoUpdate)
 	}
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
-	if len(doc.SecretKeys) > 0 {
-		t.Row("secrets set", strings.Join(doc.SecretKeys, ", "))
-	}
+	t.Field("secrets set", strings.Join(doc.SecretKeys, ", "))
 	for _, path := range doc.SecretKeys {
 		if b, ok := doc.SecretRefs[path].Binding(doc.Name, path); ok {
 			t.Row("binding", path+"="+b.Source())
@@ -195,25 +189,20 @@ func jobStyle(j v1alpha1.JobRun) any {
 // watchStatus prints the status and then each change, until the addon is deleted or ctx is done.
 func watchStatus(ctx context.Context, a *cmdutil.App, c *client.Client, name string, out cmdutil.Format) error {
 	view := &watch.Progress{Printer: a.Out, Now: a.Process.Now, Name: name}
-	var last *client.Response[apitype.AddonChart]
+	stream, seen := watch.Changes[apitype.AddonChart](a, out, nil), false
 	err := watch.Addon(ctx, a, c, name, 0, func(update *client.Response[apitype.AddonChart]) (bool, error) {
-		changed := last != update
-		first := last == nil
-		last = update
-		if out != cmdutil.FormatTable {
-			if !changed {
-				return false, a.Out.Err()
-			}
-			return false, a.StreamRaw(out, update.Raw)
+		first := !seen
+		if seen = true; out != cmdutil.FormatTable {
+			return stream(update)
 		}
 		if first {
 			printStatus(a, &update.Doc)
 			a.Out.Printf("\n")
 		}
-		view.Update(&update.Doc, update.Doc.Generation)
+		view.Update(&update.Doc, update.Doc.Generation) // on every tick, for the elapsed time
 		return false, a.Out.Err()
 	})
-	if fault.CodeOf(err) != fault.NotFound || last == nil {
+	if fault.CodeOf(err) != fault.NotFound || !seen {
 		return err
 	}
 	if out == cmdutil.FormatTable { // a deleted addon has no document to print
@@ -241,9 +230,7 @@ func noteNewerVersion(ctx context.Context, a *cmdutil.App, c *client.Client, doc
 func printExternal(a *cmdutil.App, doc *apitype.Addon) {
 	var t ui.Table
 	t.Row("addon", doc.Name)
-	if doc.Title != "" {
-		t.Row("title", doc.Title)
-	}
+	t.Field("title", doc.Title)
 	t.Row("address", doc.Address)
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
 	t.Print(a.Out)

@@ -2,14 +2,15 @@ package extension
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/util/wait"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -67,21 +68,19 @@ func runUninstall(ctx context.Context, a *cmdutil.App, name string, o *uninstall
 		return cmdutil.KubeError(err)
 	}
 	a.Err.Printf("waiting for teardown\n")
-	if err := r.awaitTeardown(ctx, o.timeout); err != nil {
+	if err := r.awaitTeardown(ctx, a, o.timeout); err != nil {
 		return err
 	}
 	return o.PrintResult(a, r.Release, name, plan, "uninstalled")
 }
 
-func (r *release) awaitTeardown(ctx context.Context, timeout time.Duration) error {
-	err := wait.PollUntilContextTimeout(ctx, time.Second, timeout, true, func(ctx context.Context) (bool, error) {
+func (r *release) awaitTeardown(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
+	list := func(ctx context.Context) (*int, error) {
 		instances, err := listInstances(ctx, r.Cluster, r.Key)
-		return len(instances) == 0, err
-	})
-	switch {
-	case ctx.Err() != nil:
-		return context.Cause(ctx)
-	case wait.Interrupted(err):
+		return new(len(instances)), err
+	}
+	err := watch.Poll(ctx, a, timeout, list, func(left *int) (bool, error) { return *left == 0, nil })
+	if errors.Is(err, watch.ErrTimeout) {
 		return fault.New(fault.NotReady, "the release was deleted, but teardown is still running after %s", timeout).
 			WithHint("see: zae template list -n %s", r.Namespace)
 	}

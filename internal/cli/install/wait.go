@@ -2,36 +2,32 @@ package install
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 )
 
 // await polls until pending returns "", and prints each new reason. Errors are retried until the timeout.
 func await(ctx context.Context, a *cmdutil.App, timeout time.Duration, hint string, pending func() (string, error)) error {
-	var last string
-	err := wait.PollUntilContextTimeout(ctx, time.Second, timeout, true, func(context.Context) (bool, error) {
+	last, err := watch.Until(ctx, a, timeout, func(reason string) { a.Err.Printf("waiting for %s\n", reason) }, func() (string, error) {
 		reason, err := pending()
 		if err != nil {
 			reason = "the cluster: " + err.Error()
 		}
-		if reason != "" && reason != last && ctx.Err() == nil {
-			a.Err.Printf("waiting for %s\n", reason)
-		}
-		last = reason
-		return reason == "", nil
+		return reason, nil
 	})
-	if err != nil && ctx.Err() == nil {
+	if errors.Is(err, watch.ErrTimeout) {
 		return fault.New(fault.NotReady, "timed out after %s waiting for %s", timeout, last).WithHint("%s", hint)
 	}
-	return context.Cause(ctx)
+	return err
 }
 
 // awaitRollout waits for the release's Deployments. It fails early if one of them stays stalled.
@@ -39,13 +35,11 @@ func (in *installation) awaitRollout(ctx context.Context, a *cmdutil.App, timeou
 	const hint = "the release was applied; correct the problem and run zae install again. kubectl describe pod shows details"
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	lastProgress := a.Process.Now()
+	var stalled watch.Timer[bool]
 	return await(ctx, a, timeout, hint, func() (string, error) {
 		now := a.Process.Now()
 		worst, err := in.worstRollout(ctx, now)
-		if !worst.Stalled {
-			lastProgress = now
-		} else if now.Sub(lastProgress) >= a.Timing.Degraded {
+		if stalled.Lasted(worst.Stalled, now, a.Timing.Degraded) {
 			stop(fault.New(fault.NotReady, "%s", worst.Reason).WithHint(hint))
 		}
 		return worst.Reason, err

@@ -116,7 +116,7 @@ func addBackupRows(a *cmdutil.App, t *ui.Table, s apitype.Service) {
 	}
 	t.Row("backups", b.Destination+", schedule "+b.Schedule+", retention "+b.Retention)
 	status := cmp.Or(s.Status.Backup, &servicesv1.BackupStatus{})
-	addRows(t, "archive", status.Archive)
+	t.Field("archive", status.Archive)
 	t.Row("last backup", cmp.Or(a.Since(status.LastSuccessfulAt), "none yet"))
 	if problem := backupProblem(s); problem != "" {
 		t.Row("backup problem", ui.Style(ui.Bad, problem))

@@ -122,24 +122,24 @@ func printCapability(p *ui.Printer, c servicesv1.CapabilityStatus) {
 	t.Row("capability", c.Name)
 	t.Row("provenance", c.Provenance)
 	t.Row("ready", readyText(c.CapabilityState))
-	addRows(&t, "message", c.Message)
-	addRows(&t, "installed", c.InstalledChartVersion)
-	addRows(&t, "pinned", c.BundledChartVersion)
-	addRows(&t, "release", strings.Join(ui.NonEmpty(c.ReleaseNamespace, c.ReleaseName), "/"))
+	t.Field("message", c.Message)
+	t.Field("installed", c.InstalledChartVersion)
+	t.Field("pinned", c.BundledChartVersion)
+	t.Field("release", strings.Join(ui.NonEmpty(c.ReleaseNamespace, c.ReleaseName), "/"))
 	if w := c.Controller; w != nil {
-		addRows(&t, "controller", w.Kind+" "+w.Namespace+"/"+w.Name, w.Image)
+		t.Field("controller", w.Kind+" "+w.Namespace+"/"+w.Name, w.Image)
 	}
-	addRows(&t, "requires", c.Prerequisites...)
+	t.Field("requires", c.Prerequisites...)
 	t.Row("consumers", fmt.Sprint(c.Consumers))
-	addRows(&t, "used by", c.UsedBy...)
-	addRows(&t, "evidence", c.Evidence...)
+	t.Field("used by", c.UsedBy...)
+	t.Field("evidence", c.Evidence...)
 	for _, condition := range c.Conditions {
 		if condition.Type != servicesv1.ConditionReady && condition.Status == metav1.ConditionTrue {
 			t.Row(ui.Style(ui.Changed, "warning"), condition.Type+": "+condition.Message)
 		}
 	}
 	if c.Claim != nil {
-		addRows(&t, "claim failed", c.Claim.Error)
+		t.Field("claim failed", c.Claim.Error)
 	}
 	t.Print(p)
 }

@@ -72,12 +72,12 @@ func printVerdict(p *ui.Printer, s capability.Status) {
 	}
 	p.Printf("%s: %s (%s)\n", ui.Style(ui.Strong, s.Name), string(s.Provenance), consequence[s.Provenance])
 	t := ui.Table{Indent: "  ", MinWidths: []int{len("installed")}}
-	addRows(&t, "installed", s.InstalledChartVersion)
+	t.Field("installed", s.InstalledChartVersion)
 	if !s.Ready && s.Provenance != capability.Absent {
 		t.Row(ui.Style(ui.Changed, "not ready"), cmp.Or(s.Message, s.Reason))
 	}
-	addRows(&t, "watches", s.WatchNamespaces...)
-	addRows(&t, "evidence", s.Evidence...)
+	t.Field("watches", s.WatchNamespaces...)
+	t.Field("evidence", s.Evidence...)
 	for _, w := range s.Warnings {
 		t.Row(ui.Style(ui.Changed, "warning"), w.Message)
 	}

@@ -55,11 +55,3 @@ func phaseText(phase servicesv1.Phase) ui.Styled {
 }
 
 func listText(items []string) string { return ui.OrDash(strings.Join(items, ", ")) }
-
-// addRows adds a row for each non-empty text, and labels the first.
-func addRows(t *ui.Table, label string, texts ...string) {
-	for _, text := range ui.NonEmpty(texts...) {
-		t.Row(label, text)
-		label = ""
-	}
-}

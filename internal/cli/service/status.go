@@ -66,17 +66,17 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	var t ui.Table
 	t.Row("service", s.ID())
 	t.Row("phase", phaseText(s.Status.Phase))
-	addRows(&t, "message", s.Status.Message)
+	t.Field("message", s.Status.Message)
 	t.Row("mode", modeText(s))
 	if d := s.Status.Datastore; d != nil {
-		addRows(&t, "datastore", strings.Join(ui.NonEmpty(d.Ref, d.Provenance, d.ChartVersion), ", "))
-		addRows(&t, "version", d.Version)
+		t.Field("datastore", strings.Join(ui.NonEmpty(d.Ref, d.Provenance, d.ChartVersion), ", "))
+		t.Field("version", d.Version)
 		if v := d.Storage; v != nil {
 			t.Row("storage", strings.Join(ui.NonEmpty(v.Size, v.Class), ", class "))
 		}
 	}
 	if modeText(s) == string(servicesv1.ModeManaged) {
-		addRows(&t, "deletion policy", string(s.Spec.DeletionPolicy))
+		t.Field("deletion policy", string(s.Spec.DeletionPolicy))
 	}
 	if s.Spec.DeletionProtection {
 		t.Row("deletion protection", "on")
@@ -85,12 +85,12 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 		t.Row("copy data", "on, for every migration")
 	}
 	addBackupRows(a, &t, s)
-	addRows(&t, "to be deleted", pendingDeletions(s)...)
+	t.Field("to be deleted", pendingDeletions(s)...)
 	if s.Status.Binding != nil {
 		t.Row("connection", "Secret/"+s.Status.Binding.Name)
 	}
 	if applied, d := s.Status.Applied, s.Status.Datastore; applied != nil && d != nil && applied.Target != d.Target {
-		addRows(&t, "still points to", applied.Ref)
+		t.Field("still points to", applied.Ref)
 	}
 	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); c != nil {
 		t.Row("connected", strings.Join(ui.NonEmpty(connectedText[c.Status], c.Message), ": "))

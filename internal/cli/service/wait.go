@@ -80,16 +80,7 @@ func (f *waitFlags) explain(ctx context.Context, err error, view *progress, hint
 // poll calls check until it returns an empty state, and prints each new state. Temporary errors are retried.
 func (f *waitFlags) poll(ctx context.Context, a *cmdutil.App, hint string, check func() (state string, err error)) error {
 	view := newProgress(a, a.Err)
-	get := func(context.Context) (*string, error) {
-		state, err := check()
-		return &state, err
-	}
-	err := watch.Poll(ctx, a, f.timeout, get, func(state *string) (bool, error) {
-		if *state != "" {
-			view.print(*state)
-		}
-		return *state == "", nil
-	})
+	_, err := watch.Until(ctx, a, f.timeout, view.print, check)
 	return f.explain(ctx, err, view, hint)
 }
 
@@ -115,13 +106,11 @@ func (f *waitFlags) follow(ctx context.Context, a *cmdutil.App, c *client.Client
 // waitReady waits until the service is Ready. It fails early if the service stays Blocked, which needs action from the
 // user.
 func (f *waitFlags) waitReady(ctx context.Context, a *cmdutil.App, c *client.Client, ref servicesv1.Ref) (doc apitype.Service, _ error) {
-	unblocked := time.Now()
+	var blocked watch.Timer[bool]
 	err := f.follow(ctx, a, c, ref, func(s apitype.Service) (bool, error) {
 		doc = s
 		switch {
-		case s.Status.Phase != servicesv1.PhaseBlocked:
-			unblocked = time.Now()
-		case time.Since(unblocked) <= a.Timing.Degraded:
+		case !blocked.Lasted(s.Status.Phase == servicesv1.PhaseBlocked, time.Now(), a.Timing.Degraded):
 		case copyFailed(s): // the message has the next step
 			return false, fault.New(fault.NotReady, "%s", stateText(s))
 		default:

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"bytes"
 	"context"
 
 	"github.com/spf13/pflag"
@@ -25,21 +24,6 @@ func connectToWatch(ctx context.Context, a *cmdutil.App, output cmdutil.Format) 
 	return a.Connect(ctx)
 }
 
-// stream prints each new version of a document until ctx is done: with show, or as a line of JSON or a YAML document.
-func stream[T any](ctx context.Context, a *cmdutil.App, output cmdutil.Format, get func(context.Context) (*client.Response[T], error), show func(T)) error {
-	var last []byte
-	return watch.Poll(ctx, a, 0, get, func(got *client.Response[T]) (bool, error) {
-		if bytes.Equal(last, got.Raw) {
-			return false, a.Out.Err()
-		}
-		if last = got.Raw; output != cmdutil.FormatTable {
-			return false, a.StreamRaw(output, got.Raw)
-		}
-		show(got.Doc)
-		return false, a.Out.Err()
-	})
-}
-
 // watchStatus prints the status and then each change, until the service is deleted or ctx is done.
 func watchStatus(ctx context.Context, a *cmdutil.App, ref servicesv1.Ref, o *waitFlags) error {
 	if o.wait {
@@ -58,7 +42,7 @@ func watchStatus(ctx context.Context, a *cmdutil.App, ref servicesv1.Ref, o *wai
 		a.Out.Printf("\n")
 	}
 	view := newProgress(a, a.Out)
-	err = stream(ctx, a, o.output, getter(c, ref), view.update)
+	err = watch.Poll(ctx, a, 0, getter(c, ref), watch.Changes(a, o.output, func(s *apitype.Service) { view.update(*s) }))
 	if fault.CodeOf(err) != fault.NotFound {
 		return err
 	}
@@ -78,5 +62,5 @@ func watchList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error
 		return err
 	}
 	view := &watch.Table{Printer: a.Out}
-	return stream(ctx, a, output, c.Services, func(list apitype.ServiceList) { view.Update(listTable(list)) })
+	return watch.Poll(ctx, a, 0, c.Services, watch.Changes(a, output, func(list *apitype.ServiceList) { view.Update(listTable(*list)) }))
 }

@@ -18,6 +18,14 @@ type Table struct {
 // Row appends a row.
 func (t *Table) Row(cells ...any) { t.Rows = append(t.Rows, cells) }
 
+// Field appends a row for each text that is not empty, and labels the first.
+func (t *Table) Field(label string, texts ...string) {
+	for _, text := range NonEmpty(texts...) {
+		t.Row(label, text)
+		label = ""
+	}
+}
+
 // Header adds the header row. It must be called first.
 func (t *Table) Header(cells ...any) {
 	t.hasHeader = true

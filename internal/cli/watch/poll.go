@@ -1,11 +1,14 @@
 package watch
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -39,4 +42,41 @@ func Poll[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, get
 		return outage
 	}
 	return err
+}
+
+// Until polls check until it returns an empty state, and reports each new state. It checks at least once, and returns the
+// last state.
+func Until(ctx context.Context, a *cmdutil.App, timeout time.Duration, report func(string), check func() (string, error)) (last string, _ error) {
+	done := false
+	err := Poll(ctx, a, timeout, func(context.Context) (*string, error) {
+		state, err := check()
+		if err != nil || ctx.Err() != nil {
+			return &state, cmp.Or(err, ctx.Err())
+		}
+		if done = state == ""; !done && state != last {
+			report(state)
+		}
+		last = state
+		return &state, nil
+	}, func(state *string) (bool, error) { return *state == "", nil })
+	if done { // even if the timeout expired during that check
+		return "", nil
+	}
+	return last, err
+}
+
+// Changes returns an observer that prints each new version of a document: with show, or as a line of JSON or a YAML
+// document.
+func Changes[T any](a *cmdutil.App, output cmdutil.Format, show func(*T)) func(*client.Response[T]) (bool, error) {
+	var last []byte
+	return func(got *client.Response[T]) (bool, error) {
+		if bytes.Equal(last, got.Raw) {
+			return false, a.Out.Err()
+		}
+		if last = got.Raw; output != cmdutil.FormatTable {
+			return false, a.StreamRaw(output, got.Raw)
+		}
+		show(&got.Doc)
+		return false, a.Out.Err()
+	}
 }

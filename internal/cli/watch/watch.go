@@ -82,6 +82,21 @@ func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, s
 	}
 }
 
+// Timer measures how long a bad state has lasted, so that a brief one does not fail a wait. The zero state is a good one.
+type Timer[State comparable] struct {
+	state State
+	since time.Time
+}
+
+// Lasted records the current state, and reports whether it is a bad one that has not changed for limit.
+func (t *Timer[State]) Lasted(state State, now time.Time, limit time.Duration) bool {
+	if state != t.state {
+		t.state, t.since = state, now
+	}
+	var good State
+	return state != good && now.Sub(t.since) >= limit
+}
+
 // ConflictError reports that another client changed the addon.
 func ConflictError(name string, actual, expected int64) error {
 	return fault.New(fault.Conflict, "addon %s was modified by another client (generation %d, expected %d)", name, actual, expected).
