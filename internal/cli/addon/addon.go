@@ -2,7 +2,6 @@
 package addon
 
 import (
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -88,12 +87,4 @@ func (g *changeFlags) check() error {
 		return fault.New(fault.Usage, "--plan-only and --wait are mutually exclusive").WithHint("pass --wait to zae addon install instead")
 	}
 	return cmdutil.CheckTimeout(g.timeout)
-}
-
-// checkNameArg validates the NAME argument of a command for an existing addon.
-func checkNameArg(cmd *cobra.Command, args []string) error {
-	if cmd.Name() == "install" && strings.Contains(args[0], "/") {
-		return fault.New(fault.Usage, "install takes an addon name; to install a chart, run zae addon add REF")
-	}
-	return cmdutil.CheckName(args[0])
 }

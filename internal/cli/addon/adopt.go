@@ -26,8 +26,7 @@ would delete the adopted objects.`,
 		Example: `  zae addon adopt example --wait
   zae addon adopt example --helm-release example --values values.yaml \
     --chart oci://ghcr.io/example/charts/example --version 1.2.0`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
+		Args: cmdutil.AddonArg,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.adopt = v1alpha1.AdoptRestored
 			if cmd.Flags().Changed("helm-release") {

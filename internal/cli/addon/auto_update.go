@@ -38,9 +38,8 @@ Flags that you omit keep their values. Without flags, zae shows the policy and t
 		Example: `  zae addon auto-update example --range ^1.2
   zae addon auto-update example --range "~1.2" --window "Sat,Sun 02:00-05:00 Europe/Zurich"
   zae addon auto-update example --off`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runAutoUpdate(ctx, a, args[0], &o) }),
+		Args: cmdutil.AddonArg,
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runAutoUpdate(ctx, a, args[0], &o) }),
 	}
 	o.flags = cmd.Flags()
 	o.flags.StringVar(&o.policy.Range, "range", "", "`RANGE` of versions to install, such as ^1.2, ~1.2.3 or *")

@@ -20,9 +20,8 @@ func newInstall(a *cmdutil.App) *cobra.Command {
 add.`,
 		Example: `  zae addon install example --wait
   zae addon install example --yes`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runInstall(ctx, a, args[0], &o) }),
+		Args: cmdutil.AddonArg,
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runInstall(ctx, a, args[0], &o) }),
 	}
 	o.register(cmd.Flags(), true)
 	o.registerAtomic(cmd.Flags())
@@ -45,9 +44,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 	case err == nil:
 		return ch.afterInstall(ctx)
 	case ch.installSent:
-		a.Err.Printf("the install may have been accepted\n")
-		ch.printStatusHint()
-		ch.emitEnd(ui.EndLeft, "")
+		ch.leave(ui.EndLeft, "", "the install may have been accepted")
 	case isCancelled(err), fault.CodeOf(err) == fault.PlanBlocked, fault.CodeOf(err) == fault.NotReady:
 		if ch.planned == nil {
 			ch.planned = ch.before

@@ -48,8 +48,7 @@ An addon that was registered by address is only unregistered and keeps running.`
 		Example: `  zae addon remove example --keep-values
   zae addon remove example --keep-data
   zae addon remove example --yes`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
+		Args: cmdutil.AddonArg,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("keep-data") {
 				o.KeepData = &keepData

@@ -66,13 +66,13 @@ func (ch *change) abort(ctx context.Context) {
 		if undo = ch.reverseUpgradeCommand(left); undo != "" {
 			ch.a.Err.Printf("to revert it manually: %s\n", undo)
 		}
-	case done && ch.suspendedMeanwhile(&now.Doc) && !ch.before.Suspended:
-		ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
-		ch.a.Err.Printf("%s stays suspended, because another admin suspended it; to resume it: zae addon resume %[1]s\n", ch.name)
-		ch.emitEnd(ui.EndReverted, "")
 	case done:
 		ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
-		ch.printUnchanged()
+		if ch.suspendedMeanwhile(&now.Doc) && !ch.before.Suspended {
+			ch.a.Err.Printf("%s stays suspended, because another admin suspended it; to resume it: zae addon resume %[1]s\n", ch.name)
+		} else {
+			ch.printUnchanged()
+		}
 		ch.emitEnd(ui.EndReverted, "")
 	}
 }
@@ -84,13 +84,9 @@ func (ch *change) reportNew(now *client.Response[apitype.AddonChart], err error)
 		ch.a.Err.Printf("%s was not created\n", ch.name)
 		ch.emitEnd(ui.EndReverted, "")
 	case err != nil:
-		ch.a.Err.Printf("%s may have been created\n", ch.name)
-		ch.printStatusHint()
-		ch.emitEnd(ui.EndLeft, ch.undo())
+		ch.leave(ui.EndLeft, ch.undo(), "%s may have been created", ch.name)
 	case !now.Doc.Suspended:
-		ch.a.Err.Printf("%s is being installed\n", ch.name)
-		ch.printStatusHint()
-		ch.emitEnd(ui.EndInstalled, ch.undo())
+		ch.leave(ui.EndInstalled, ch.undo(), "%s is being installed", ch.name)
 	default:
 		ch.printPending(&now.Doc, ch.values)
 		ch.emitEnd(ui.EndPlanned, ch.undo())
@@ -196,9 +192,7 @@ func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, er
 		return false, nil
 	case ch.installSent && !now.Suspended:
 		ch.installed = true
-		ch.a.Err.Printf("the install was accepted: %s is being installed\n", ch.name)
-		ch.printStatusHint()
-		ch.emitEnd(ui.EndInstalled, ch.undo())
+		ch.leave(ui.EndInstalled, ch.undo(), "the install was accepted: %s is being installed", ch.name)
 		return false, nil
 	case ch.generation == 0 && ch.sent.couldHaveProduced(now):
 		// The response was lost, but the state matches our write.
@@ -218,10 +212,15 @@ func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, er
 	return err == nil, err
 }
 
-func (ch *change) reportConflict() {
-	ch.a.Err.Printf("%s was modified by another client; not reverting\n", ch.name)
+// leave reports a state that the command cannot change any more, and how to check it.
+func (ch *change) leave(outcome ui.Outcome, undo, format string, args ...any) {
+	ch.a.Err.Printf(format+"\n", args...)
 	ch.printStatusHint()
-	ch.emitEnd(ui.EndLeft, "")
+	ch.emitEnd(outcome, undo)
+}
+
+func (ch *change) reportConflict() {
+	ch.leave(ui.EndLeft, "", "%s was modified by another client; not reverting", ch.name)
 }
 
 // couldHaveProduced reports whether the current state, now, could be the state just before or after this write. An

@@ -35,8 +35,7 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 		Example: `  zae addon rollback example
   zae addon rollback example --dry-run
   zae addon rollback example --revision 3 --yes --wait`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
+		Args: cmdutil.AddonArg,
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Flags().Changed("to") && o.to < 1 {

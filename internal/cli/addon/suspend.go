@@ -70,7 +70,7 @@ func (s stateChange) command(a *cmdutil.App, cmd *cobra.Command) *cobra.Command 
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVarP(&o.yes, "yes", "y", !s.confirms, "skip the confirmation prompt")
 	cmd.Flags().Lookup("yes").Hidden = !s.confirms // accepted even without a prompt, since scripts always pass it
-	cmd.Args, cmd.PreRunE = cmdutil.ExactArgs("NAME"), checkNameArg
+	cmd.Args = cmdutil.AddonArg
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		ch, err := newChange(ctx, a, args[0], &o, &valueflags.Flags{})
 		if err != nil {

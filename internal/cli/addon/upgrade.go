@@ -52,14 +52,11 @@ another tool. With --yes, it installs no plan that deletes data or is waiting fo
 			if all {
 				return checkAllArgs(cmd, args)
 			}
-			return cmdutil.ExactArgs("NAME")(cmd, args)
+			return cmdutil.AddonArg(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if all {
 				return runUpgradeAll(cmd.Context(), cmd, a, o.changeFlags)
-			}
-			if err := checkNameArg(cmd, args); err != nil {
-				return err
 			}
 			return runUpgrade(cmd.Context(), a, args[0], &o)
 		},

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -47,11 +48,7 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	if err := a.RequireConfirmable(flags.yes || flags.dryRun); err != nil {
 		return err
 	}
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Updates(ctx)
+	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Updates)
 	if err != nil {
 		return err
 	}

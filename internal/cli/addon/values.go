@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/valuesfile"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -45,9 +46,8 @@ without their contents.`,
   zae addon values example --secret-values secrets.yaml --yes
   zae addon values example -o yaml
   zae addon values example --secrets`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runValues(ctx, a, args[0], &o) }),
+		Args: cmdutil.AddonArg,
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runValues(ctx, a, args[0], &o) }),
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.secrets, "secrets", false, "list the addon's Secrets with their keys")
@@ -100,11 +100,7 @@ var errValuesHidden = fault.New(fault.Forbidden, "the viewer role cannot read va
 
 // listSecrets lists the Secrets available to --secret-ref.
 func listSecrets(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.ValuesSecrets(ctx, name)
+	got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).ValuesSecrets, name))
 	if err != nil {
 		return err
 	}

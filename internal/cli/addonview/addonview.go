@@ -4,8 +4,6 @@ package addonview
 import (
 	"encoding/json"
 
-	"github.com/spf13/cobra"
-
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -29,8 +27,6 @@ func (o *viewOptions) check() error {
 	}
 	return nil
 }
-
-func checkNameArg(_ *cobra.Command, args []string) error { return cmdutil.CheckName(args[0]) }
 
 // document returns the response converted to zae's format or, with --json, as the server sent it.
 func document[T any](o *viewOptions, got *client.Response[T]) json.RawMessage {

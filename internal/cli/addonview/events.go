@@ -30,9 +30,8 @@ With --watch, also stream changes to the addon, its components and its Jobs unti
 removed or you press Ctrl-C. With -o json, each event or change is a single line.`,
 		Example: `  zae addon events example
   zae addon events example --watch`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runEvents(ctx, a, args[0], &o) }),
+		Args: cmdutil.AddonArg,
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runEvents(ctx, a, args[0], &o) }),
 	}
 	flags := cmd.Flags()
 	flags.BoolVarP(&o.watch, "watch", "w", false, "stream new events and state changes")

@@ -36,9 +36,8 @@ Secrets. It has a new name, so applying it does not overwrite a Secret that is i
 Generated values are not exported. A fresh install generates new ones.`,
 		Example: `  zae addon export example > example.yaml
   zae addon export example -o json`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runExport(ctx, a, args[0], f) }),
+		Args: cmdutil.AddonArg,
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runExport(ctx, a, args[0], f) }),
 	}
 	f.Register(cmd.Flags(), "json", "yaml")
 	return cmd
@@ -128,13 +127,7 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 		from = append(from, secretEntry(secret, path))
 	}
 	x.keys, x.configMaps, x.documents = unique(x.keys), unique(x.configMaps), unique(x.documents)
-	if doc.Plan != nil {
-		for _, in := range doc.Plan.Inputs {
-			if in.State == v1alpha1.InputGenerated {
-				x.generated = append(x.generated, in.Path)
-			}
-		}
-	}
+	x.generated = doc.GeneratedPaths()
 	chart := omitEmpty(map[string]any{"ref": r.Spec.Chart.Ref, "version": r.Spec.Chart.Version, "digest": r.Spec.Chart.Digest})
 	if strings.HasPrefix(r.Spec.Chart.Ref, "https://") { // the URL selects the version, so editing this field would do nothing
 		delete(chart, "version")

@@ -24,8 +24,7 @@ func NewHistory(a *cmdutil.App) *cobra.Command {
 		Long: `List the revisions of an addon, newest first, with who installed each one and what it changed.
 Revision numbers are stable; pass one to zae addon diff --revision or zae addon rollback --revision.`,
 		Example: `  zae addon history example`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
+		Args:    cmdutil.AddonArg,
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return ListHistory(ctx, a, args[0], f, false) }),
 	}
 	f.Register(cmd.Flags())

@@ -7,6 +7,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/plan"
 )
@@ -15,11 +16,7 @@ func runListKept(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
 	if o.watch || o.json {
 		return fault.New(fault.Usage, "--kept cannot be combined with --watch or --json").WithHint("for JSON, use -o json")
 	}
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Kept(ctx)
+	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Kept)
 	if err != nil {
 		return err
 	}

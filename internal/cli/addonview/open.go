@@ -28,9 +28,8 @@ func NewOpen(a *cmdutil.App) *cobra.Command {
 --print or -o, or without a terminal.`,
 		Example: `  zae addon open example
   zae addon open example --print`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runOpen(ctx, a, args[0], printOnly, out) }),
+		Args: cmdutil.AddonArg,
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runOpen(ctx, a, args[0], printOnly, out) }),
 	}
 	cmd.Flags().BoolVar(&printOnly, "print", false, "print the URL without opening it")
 	out.Register(cmd.Flags())

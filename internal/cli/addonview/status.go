@@ -32,9 +32,8 @@ With --watch, print each change until the addon is removed or you press Ctrl-C. 
 change is a single line.`,
 		Example: `  zae addon status example
   zae addon status example -o yaml`,
-		Args:    cmdutil.ExactArgs("NAME"),
-		PreRunE: checkNameArg,
-		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
+		Args: cmdutil.AddonArg,
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
 	}
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVar(&o.json, "json", false, "print the server's JSON response unchanged")

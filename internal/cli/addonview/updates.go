@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -32,11 +33,7 @@ addon cannot be checked, zae lists the others and exits with status 1.`,
 }
 
 func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Updates(ctx)
+	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Updates)
 	if err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ func NewRefresh(a *cmdutil.App) *cobra.Command {
 		Long: `Read an addon's manifest from its recorded address, show the resulting registration and store it when
 you confirm. Addons that are installed from a chart are refreshed automatically.`,
 		Example: `  zae addon refresh my-addon --yes`,
-		Args:    cmdutil.ExactArgs("NAME"),
+		Args:    cmdutil.AddonArg,
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runRefresh(ctx, a, args[0], o) }),
 	}
 	flags := cmd.Flags()
@@ -35,9 +35,6 @@ you confirm. Addons that are installed from a chart are refreshed automatically.
 }
 
 func runRefresh(ctx context.Context, a *cmdutil.App, name string, o Options) error {
-	if err := cmdutil.CheckName(name); err != nil {
-		return err
-	}
 	c, err := o.connect(ctx, a)
 	if err != nil {
 		return err

@@ -91,7 +91,7 @@ func runChartInputs(ctx context.Context, a *cmdutil.App, arg string, o *inputsOp
 			a.Err.Printf("the chart has no inputs\n")
 			return
 		}
-		known.print(a.Out)
+		printInputs(a.Out, "DEFAULT", known.inputs, known.defaultText)
 	})
 }
 
@@ -139,15 +139,18 @@ func (c *chartInputs) needsValue(in inputs.Input) bool {
 	return in.Required && in.Generate == "" && (!found || empty)
 }
 
-func (c *chartInputs) print(p *ui.Printer) {
+func (c *chartInputs) defaultText(in inputs.Input) any {
+	if v := c.value(in); v != nil {
+		return prompt.DisplayValue(v)
+	}
+	return "-"
+}
+
+func printInputs(p *ui.Printer, column string, list []inputs.Input, value func(inputs.Input) any) {
 	var t ui.Table
-	t.Header("INPUT", "TYPE", "REQUIRED", "DEFAULT", "SECRET", "TITLE")
-	for _, in := range c.inputs {
-		text := "-"
-		if v := c.value(in); v != nil {
-			text = prompt.DisplayValue(v)
-		}
-		t.Row(in.Path, in.Type, requiredText(in), text, ui.OrDash(planview.Secrecy(in)), ui.OrDash(in.Title))
+	t.Header("INPUT", "TYPE", "REQUIRED", column, "SECRET", "TITLE")
+	for _, in := range list {
+		t.Row(in.Path, in.Type, requiredText(in), value(in), ui.OrDash(planview.Secrecy(in)), ui.OrDash(in.Title))
 	}
 	t.Print(p)
 }
@@ -214,15 +217,6 @@ func printAddonInputs(a *cmdutil.App, v *planview.View) {
 		a.Err.Printf("%s has no inputs, or has not been planned yet\n", v.Doc.Name)
 		return
 	}
-	var t ui.Table
-	t.Header("INPUT", "TYPE", "REQUIRED", "VALUE", "SECRET", "TITLE")
-	for _, in := range v.Inputs {
-		now := v.PlainState(in)
-		if in.Secret {
-			now = v.SecretState(in)
-		}
-		t.Row(in.Path, in.Type, requiredText(in), now, ui.OrDash(planview.Secrecy(in)), ui.OrDash(in.Title))
-	}
-	t.Print(a.Out)
+	printInputs(a.Out, "VALUE", v.Inputs, v.State)
 	a.Err.Printf("to change them: zae addon values %s\n", v.Doc.Name)
 }

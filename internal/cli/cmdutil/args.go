@@ -187,6 +187,17 @@ func CheckName(name string) error {
 	return nil
 }
 
+// AddonArg requires the name of an existing addon as the only argument.
+func AddonArg(cmd *cobra.Command, args []string) error {
+	if err := ExactArgs("NAME")(cmd, args); err != nil {
+		return err
+	}
+	if cmd.Name() == "install" && strings.Contains(args[0], "/") {
+		return fault.New(fault.Usage, "install takes an addon name; to install a chart, run zae addon add REF")
+	}
+	return CheckName(args[0])
+}
+
 // FirstFlagExcept returns the first local flag that is set, other than allowed, --addon and --output, or "".
 func FirstFlagExcept(cmd *cobra.Command, allowed []string) (name string) {
 	allowed = append(slices.Clone(allowed), "addon", "output")

@@ -81,3 +81,17 @@ func (a *App) GetAddon(ctx context.Context, name string) (*client.Client, *clien
 	got, err := FindAddon(ctx, c, name)
 	return c, got, err
 }
+
+// Fetch connects to the server and calls a method of the client.
+func Fetch[T any](ctx context.Context, a *App, get func(*client.Client, context.Context) (T, error)) (none T, _ error) {
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return none, err
+	}
+	return get(c, ctx)
+}
+
+// ByName binds the name argument of a method of the client, for Fetch.
+func ByName[T any](get func(*client.Client, context.Context, string) (T, error), name string) func(*client.Client, context.Context) (T, error) {
+	return func(c *client.Client, ctx context.Context) (T, error) { return get(c, ctx, name) }
+}

@@ -214,7 +214,7 @@ func fetchNamed[T any](ctx context.Context, a *cmdutil.App, args []string, get f
 	if len(args) == 0 {
 		return doc
 	}
-	return fetch(ctx, a, func(c *client.Client, ctx context.Context) (*client.Response[T], error) { return get(c, ctx, args[0]) })
+	return fetch(ctx, a, cmdutil.ByName(get, args[0]))
 }
 
 // words returns a candidate without a description for each word.

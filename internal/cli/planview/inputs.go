@@ -19,21 +19,26 @@ func (v *View) printInputs(p *ui.Printer) {
 	p.Printf("%s\n", ui.Style(ui.Strong, "Inputs"))
 	t := ui.Table{Indent: "  "}
 	for _, in := range v.Inputs {
-		if in.Secret {
-			t.Row(in.Path, "secret", v.SecretState(in))
-			continue
-		}
 		kind := ""
-		if in.Generate != "" {
+		if in.Secret {
+			kind = "secret"
+		} else if in.Generate != "" {
 			kind = "generated"
 		}
-		t.Row(in.Path, kind, v.PlainState(in))
+		t.Row(in.Path, kind, v.State(in))
 	}
 	t.Print(p)
 }
 
-// SecretState describes whether a secret input is set, never its value.
-func (v *View) SecretState(in inputs.Input) any {
+// State describes an input's value or, for a secret, only whether it is set.
+func (v *View) State(in inputs.Input) any {
+	if in.Secret {
+		return v.secretState(in)
+	}
+	return v.plainState(in)
+}
+
+func (v *View) secretState(in inputs.Input) any {
 	if b, ok := v.Doc.SecretRefs[in.Path].Binding(v.Doc.Name, in.Path); ok {
 		return "bound to " + b.Source()
 	}
@@ -77,8 +82,8 @@ func (v *View) chartValue(in inputs.Input) (any, bool) {
 	return has, err == nil && text != ""
 }
 
-// PlainState describes a plain input's value and how it differs from the deployed one.
-func (v *View) PlainState(in inputs.Input) any {
+// plainState describes a plain input's value and how it differs from the deployed one.
+func (v *View) plainState(in inputs.Input) any {
 	path := strings.Split(in.Path, ".")
 	shown := prompt.DisplayValue
 	if in.HoldsSecrets {

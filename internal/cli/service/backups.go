@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -27,12 +28,7 @@ the WAL of one database. With a service's name, also list the backups in its arc
 To restore, pass a service or an archive to zae service create --restore.`,
 		Example: `  zae service backups
   zae service backups postgres/main -o json`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				return nil
-			}
-			return cmdutil.ExactArgs("KIND/NAME")(cmd, args)
-		},
+		Args: cmdutil.OptionalArg("KIND/NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runBackups(ctx, a, args, output) }),
 	}
 	output.Register(cmd.Flags())
@@ -49,11 +45,7 @@ func runBackups(ctx context.Context, a *cmdutil.App, args []string, output cmdut
 			return fault.New(fault.Usage, "zae only backs up postgres services")
 		}
 	}
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Backups(ctx, ref.Name)
+	got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).Backups, ref.Name))
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -51,11 +52,7 @@ func newCapabilityList(a *cmdutil.App) *cobra.Command {
 }
 
 func runCapabilityList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Capabilities(ctx)
+	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Capabilities)
 	if err != nil {
 		return err
 	}
@@ -90,11 +87,7 @@ func newCapabilityShow(a *cmdutil.App) *cobra.Command {
 }
 
 func runCapabilityShow(ctx context.Context, a *cmdutil.App, id string, output cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Capability(ctx, id)
+	got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).Capability, id))
 	if err != nil {
 		return err
 	}

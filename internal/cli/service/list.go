@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 )
 
 func newList(a *cmdutil.App) *cobra.Command {
@@ -39,11 +40,7 @@ on one line.`,
 }
 
 func runList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Services(ctx)
+	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Services)
 	if err != nil {
 		return err
 	}
