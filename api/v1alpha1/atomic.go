@@ -2,6 +2,7 @@ package v1alpha1
 
 import (
 	"encoding/json"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -76,4 +77,11 @@ func (a *ZaentrumAddon) AtomicRequest() *AtomicRequest {
 func (a *ZaentrumAddon) AtomicPending() bool {
 	request := a.AtomicRequest()
 	return request != nil && request.State == AtomicPending
+}
+
+// AtomicOpen reports whether the API server has yet to decide or finish an atomic request.
+func (a *ZaentrumAddon) AtomicOpen() bool {
+	open := []AtomicState{AtomicPending, AtomicRollingBack, AtomicRemoving}
+	request := a.AtomicRequest()
+	return request != nil && a.DeletionTimestamp == nil && slices.Contains(open, request.State)
 }

@@ -413,6 +413,21 @@ func TestLogs_Follow(t *testing.T) {
 	web.expect(lines...)
 }
 
+func TestLogs_FollowMergesTheBacklog(t *testing.T) {
+	t.Parallel()
+	b, kubelet := newLogsFixture(t)
+	replicaSet := b.createReplicaSet(b.createExample(), "example")
+	b.createPod("a", replicaSet, runningContainer("app"))
+	b.createPod("b", replicaSet, runningContainer("app"))
+	kubelet.set("a/app", logLine(1, "one"), logLine(3, "three"))
+	kubelet.set("b/app", logLine(2, "two"), logLine(4, "four"))
+	web := b.followLogs("example")
+	lines := []string{"example a/app one", "example b/app two", "example a/app three", "example b/app four"}
+	web.expect(lines...)
+	kubelet.set("a/app", logLine(1, "one"), logLine(3, "three"), logLine(5, "five"))
+	web.expect(append(lines, "example a/app five")...)
+}
+
 func TestLogs_StreamsAreLimitedAndEndOnShutdown(t *testing.T) {
 	t.Parallel()
 	b, _ := newLogsFixture(t)

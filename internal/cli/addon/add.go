@@ -146,6 +146,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if o.dryRun {
 		return ch.dryRun(ctx, apitype.PreviewRequest{Create: &body})
 	}
+	ch.resolveGuesses(ctx, apitype.PreviewRequest{Create: &body})
 	ch.replaces = before != nil && before.LastAppliedChart != nil
 	return ch.run(ctx, ch.create(ctx, body))
 }

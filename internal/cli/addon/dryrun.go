@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/inputs"
 )
 
 // dryRun prints the plan for a request without storing anything. It fails if the plan is refused.
@@ -43,19 +44,41 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 		return nil, err
 	}
 	schema := planview.New(&got.Doc.Addon, nil, nil).Schema
-	changed := ch.values.Retype(schema)
+	changed := ch.retype(req, schema)
 	if err := ch.checkValues(schema, "nothing was changed"); err != nil {
 		return nil, err
 	}
+	if !changed {
+		return got, nil
+	}
+	return ch.c.Preview(ctx, req)
+}
+
+// retype interprets the --set flags for a chart, and reports whether that changed the request's values.
+func (ch *change) retype(req apitype.PreviewRequest, schema *inputs.Schema) bool {
+	changed := ch.values.Retype(schema)
 	switch {
 	case len(changed) == 0:
-		return got, nil
+		return false
 	case req.Create != nil:
 		ch.values.Reapply(req.Create.Values, changed)
 	default:
 		ch.values.Reapply(*req.Patch.Values, changed)
 	}
-	return ch.c.Preview(ctx, req)
+	return true
+}
+
+// resolveGuesses previews a request for a new chart to learn how to read ambiguous --set flags, so that a wrong guess is
+// not stored and planned. Without a preview, reviewPlan corrects the values.
+func (ch *change) resolveGuesses(ctx context.Context, req apitype.PreviewRequest) {
+	if !ch.values.Guessed() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, ch.flags.timeout)
+	defer cancel()
+	if got, err := ch.c.Preview(ctx, req); err == nil {
+		ch.retype(req, planview.New(&got.Doc.Addon, nil, nil).Schema)
+	}
 }
 
 // proposal lets zae addon diff preview a rollback, or a change that is described by the flags of zae addon upgrade.

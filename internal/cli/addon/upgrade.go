@@ -115,6 +115,8 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	case o.chart.empty() && o.adopt == "" && ch.isNoopPatch(patch):
 		ch.noop = true
 		return ch.finish(ctx, nil)
+	case !o.chart.empty():
+		ch.resolveGuesses(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	}
 	return ch.run(ctx, ch.patch(ctx, patch))
 }

@@ -30,7 +30,7 @@ func newLogs(a *cmdutil.App) *cobra.Command {
 are not redacted, so they contain any secret that the addon prints. The server audits each request.
 
 With --follow, also stream new lines, including those of pods that start later, until the Job
-finishes or you press Ctrl-C. Lines are then printed as they arrive, and are not merged by time.
+finishes or you press Ctrl-C. New lines are printed as they arrive, and are not merged by time.
 With -o json, each line is one JSON object.`,
 		Example: `  zae addon logs example
   zae addon logs example example-worker --previous

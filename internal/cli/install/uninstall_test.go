@@ -2,6 +2,7 @@ package install
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -114,16 +115,23 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 		c.must(c.kube.Status().Patch(t.Context(), o.Unstructured(), client.RawPatch(types.MergePatchType, []byte(`{"status": {"volumeClaims": ["`+name+`-data"]}}`))))
 	}
 
+	for name, state := range map[string]string{"notes": "Pending", "archive": "Succeeded"} {
+		u := addons[name].Unstructured()
+		request := fmt.Sprintf(`{"state": %q, "uid": %q, "current": %d}`, state, u.GetUID(), u.GetGeneration())
+		c.must(c.kube.Patch(t.Context(), u, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"annotations": {"zaentrum.io/atomic": %q}}}`, request))))
+	}
+
 	t.Log("plans name the cluster, the data and what loses its controller")
 	c.run(NewUninstall, "--url https://other.invalid --yes", "--url does not apply")
 	c.run(NewUninstall, "--delete-addons --dry-run",
 		"on cluster "+c.name+" Data that would be deleted: PersistentVolumeClaim/zaentrum/notes-data orphan ",
-		"Kept: PersistentVolumeClaim/zaentrum/archive-data", "warning: 1 PostgresCluster resource", "!no longer rendered")
+		"Kept: PersistentVolumeClaim/zaentrum/archive-data", "warning: 1 PostgresCluster resource", "!no longer rendered", "!atomic install")
 	c.run(NewInstall, install+"--dry-run --set services.enabled=false", "1 PostgresCluster resource would have no controller", "--set services.enabled=true")
 	c.run(NewInstall, install+"--dry-run --url https://other.invalid", "--url changes the public URL", "!no controller")
 
 	t.Log("a reinstall resumes with the database and the components")
-	c.run(NewUninstall, "--yes", "Kept: the install values", "!Data that", "zae uninstalled")
+	c.run(NewUninstall, "--yes", "Kept: the install values", "!Data that", "zae uninstalled",
+		"warning: addon notes has an atomic install in progress", "!addon archive has an atomic")
 	c.run(NewInstall, install+"--dry-run --reset-values", "discards the values", "the API server's database changes", "would have no controller")
 	c.run(NewInstall, install, "using the values that zae uninstall kept", "add Deployment/zae-services/zae-services", "!zae-api-registry", "zae installed")
 	api, err := get(t.Context(), c.kube, manifest.ID{APIVersion: "apps/v1", Kind: kindDeployment, Namespace: "zaentrum", Name: apiName})

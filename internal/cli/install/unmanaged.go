@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/helmrelease"
@@ -60,13 +62,21 @@ func (p *preflight) checkUnmanaged(ctx context.Context) error {
 	return nil
 }
 
-// warnUnmanaged reports the resources whose finalizers no controller will remove.
+// warnUnmanaged reports the resources whose finalizers no controller will remove, and the atomic installs that no API
+// server will finish.
 func (r *removal) warnUnmanaged(ctx context.Context, p *ui.Printer) error {
 	warn := func(resources string) {
 		p.Printf("warning: %s cannot be updated or deleted until zae is reinstalled\n", resources)
 	}
 	if addons := slices.DeleteFunc(slices.Clone(r.keptAddons), hasNoFinalizer); len(addons) > 0 && deploys(r.Stored, operatorName) {
 		warn(ui.Count(len(addons), "addon"))
+	}
+	for _, o := range r.keptAddons {
+		var addon v1alpha1.ZaentrumAddon
+		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"metadata": o.Tree["metadata"]}, &addon) // the cluster has validated it
+		if addon.AtomicOpen() && deploys(r.Stored, apiName) {
+			p.Printf("warning: addon %s has an atomic install in progress, which cannot be undone until zae is reinstalled; to wait for it: zae addon status %[1]s --watch\n", addon.Name)
+		}
 	}
 	for _, crd := range neededCRDs(r.Stored) {
 		resources, err := unmanaged(ctx, r.Release, crd)

@@ -2,7 +2,6 @@ package addons
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
@@ -50,7 +50,7 @@ type openRequest struct {
 func (s *Service) RunAtomic(ctx context.Context, watch *cluster.Watch, auditLog *audit.Logger) {
 	opened := make(chan struct{}, 1)
 	notify := func(object any) {
-		if a, ok := object.(*v1alpha1.ZaentrumAddon); ok && hasOpenRequest(a) {
+		if a, ok := object.(*v1alpha1.ZaentrumAddon); ok && a.AtomicOpen() {
 			select {
 			case opened <- struct{}{}:
 			default:
@@ -76,17 +76,11 @@ func (s *Service) RunAtomic(ctx context.Context, watch *cluster.Watch, auditLog 
 	}
 }
 
-func hasOpenRequest(a *v1alpha1.ZaentrumAddon) bool {
-	open := []v1alpha1.AtomicState{v1alpha1.AtomicPending, v1alpha1.AtomicRollingBack, v1alpha1.AtomicRemoving}
-	request := a.AtomicRequest()
-	return request != nil && a.DeletionTimestamp == nil && slices.Contains(open, request.State)
-}
-
 func (c *atomicController) stepAll(ctx context.Context, all []*v1alpha1.ZaentrumAddon) {
 	previous := c.open
 	c.open = map[types.UID]*openRequest{}
 	for _, a := range all {
-		if !hasOpenRequest(a) {
+		if !a.AtomicOpen() {
 			continue
 		}
 		request, state := a.AtomicRequest(), previous[a.UID]
@@ -230,7 +224,7 @@ func (c *atomicController) remove(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		if err != nil {
 			return err
 		}
-		if r.Addon.UID != a.UID || !hasOpenRequest(&r.Addon) {
+		if r.Addon.UID != a.UID || !r.Addon.AtomicOpen() {
 			return errAtomicChanged
 		}
 		_, err = c.deleteAddon(ctx, a.Name, deletion{keepValues: true, generation: &a.Generation})

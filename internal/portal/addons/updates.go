@@ -185,7 +185,7 @@ func upgradeObstacle(a *v1alpha1.ZaentrumAddon) string {
 		return "the addon is suspended"
 	case a.Stopped():
 		return "a service has stopped the addon"
-	case hasOpenRequest(a):
+	case a.AtomicOpen():
 		return "an atomic install is in progress"
 	}
 	return ""

@@ -20,6 +20,8 @@ const (
 	// pollInterval is how often a stream checks for new pods and restarted containers.
 	pollInterval = 2 * time.Second
 	pollTimeout  = 10 * time.Second
+	// backlogTimeout keeps an unresponsive node from delaying the other logs.
+	backlogTimeout = 3 * time.Second
 	// resumeOverlap covers lines that arrive out of order from different nodes. Clients drop the repeated lines.
 	resumeOverlap = 10 * time.Second
 	maxBatch      = 64 // lines per event
@@ -104,6 +106,7 @@ func (f *follower) Run(ctx context.Context, send func(sse.Message)) sse.Message 
 	defer f.readers.Wait()
 	defer cancel()
 	f.send = send
+	f.sendBacklog(ctx)
 	f.openLogs(ctx)
 	f.tail = apitype.MaxLogTail // containers that start later are read from their first line
 	poll := time.NewTicker(pollInterval)
@@ -127,6 +130,24 @@ func (f *follower) Run(ctx context.Context, send func(sse.Message)) sse.Message 
 		}
 	}
 	return sse.End(apitype.EndFinished)
+}
+
+// sendBacklog sends the existing lines, merged by time. A log that is too large or cannot be read is left to openLogs.
+func (f *follower) sendBacklog(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
+	defer cancel()
+	containers, _ := f.readable() // openLogs sends the notes
+	var lines []apitype.LogLine
+	for i, t := range f.service.readTails(ctx, containers, f.query) {
+		if c := containers[i]; t.err == nil && !t.truncated && len(t.lines) > 0 {
+			f.cursors[c.String()] = &cursor{complete: c.State.Running == nil, restarts: c.RestartCount, last: t.lines[len(t.lines)-1].Time}
+			lines = append(lines, t.lines...)
+		}
+	}
+	slices.SortStableFunc(lines, byTime)
+	for batch := range slices.Chunk(lines, maxBatch) {
+		f.sendLines(batch)
+	}
 }
 
 // finished reports whether the selected workload is a finished Job whose logs have all been sent.
@@ -223,6 +244,10 @@ func (f *follower) sendBatch(first apitype.LogLine) {
 	for len(batch) < maxBatch && len(f.lines) > 0 {
 		batch = append(batch, <-f.lines)
 	}
+	f.sendLines(batch)
+}
+
+func (f *follower) sendLines(batch []apitype.LogLine) {
 	for _, line := range batch {
 		f.sent += encodedSize(line)
 		if line.Time.After(f.newest) {

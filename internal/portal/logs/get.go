@@ -28,12 +28,7 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.Logs, error) {
 
 	var containers []container
 	containers, out.Notes = r.readable()
-	tails := make([]tail, len(containers))
-	var group sync.WaitGroup
-	for i, source := range containers {
-		group.Go(func() { tails[i] = s.readTail(c.Ctx, source, q, maxResponseBytes/len(containers)) })
-	}
-	group.Wait()
+	tails := s.readTails(c.Ctx, containers, q)
 	failed := 0
 	for i, t := range tails {
 		switch {
@@ -50,7 +45,7 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.Logs, error) {
 	if failed > 0 && failed == len(tails) && len(out.Lines) == 0 {
 		return out, fault.New(fault.Cluster, "%s", errorNote(containers[0], tails[0].err)).WithCause(tails[0].err)
 	}
-	slices.SortStableFunc(out.Lines, func(a, b apitype.LogLine) int { return a.Time.Compare(b.Time) })
+	slices.SortStableFunc(out.Lines, byTime)
 	return out, nil
 }
 
@@ -84,6 +79,19 @@ type tail struct {
 	lines     []apitype.LogLine
 	truncated bool
 	err       error
+}
+
+func byTime(a, b apitype.LogLine) int { return a.Time.Compare(b.Time) }
+
+// readTails reads the containers concurrently. They share the size limit of a response.
+func (s *Service) readTails(ctx context.Context, containers []container, q query) []tail {
+	tails := make([]tail, len(containers))
+	var group sync.WaitGroup
+	for i, source := range containers {
+		group.Go(func() { tails[i] = s.readTail(ctx, source, q, maxResponseBytes/len(containers)) })
+	}
+	group.Wait()
+	return tails
 }
 
 // readTail keeps the newest lines that fit in limit bytes.
