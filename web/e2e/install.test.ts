@@ -99,7 +99,7 @@ test('saves a secret once without leaking it, then installs', async () => {
   await enterSecret(v)
   await v.enabledButton('Install')
   await v.checkPage()
-  await waitVisible(v.page.getByRole('region', { name: 'Images and ports' }).getByText('ghcr.io/example/example-worker:4.1.0'))
+  await waitVisible(v.page.getByRole('region', { name: 'Images and ports table' }).getByText('ghcr.io/example/example-worker:4.1.0'))
   await waitVisible(v.page.getByRole('list', { name: 'Objects that change' }).getByText('Deployment/example-worker'))
   await v.button('Install').click()
   await waitInstalled(v)

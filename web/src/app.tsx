@@ -1,6 +1,6 @@
-import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore, type ComponentType } from 'react'
 import { Api, type TokenSource } from './api/client'
-import { ApiError, asApiError } from './api/problem'
+import { ApiError } from './api/problem'
 import { signedInAgain } from './api/auth-events'
 import type { Availability, PageConfig } from './api/types'
 import { Session } from './auth/session'
@@ -10,80 +10,48 @@ import { DraftProvider } from './flow/draft-context'
 import { base, pathOf, RouterProvider, useRouter, type Route } from './router'
 import { ServicesContext, useServices, type Flash } from './services'
 import { Shell } from './shell'
-import { PageHeader } from './pages/common'
+import { PageHeader, backToList } from './pages/common'
 import { ListPage } from './pages/list'
 import { NotFoundPage } from './pages/not-found'
-import { Announcer, Skeleton, useAnnounce } from './ui'
+import { Announcer, Skeleton, useAnnounce, useEvent } from './ui'
+import { useFetch } from './flow/watch'
 
-/** Pages outside the initial bundle. */
-const lazyPages = {
-  add: () => import('./pages/add'),
-  catalog: () => import('./pages/catalog/chart'),
-  addon: () => import('./pages/addon'),
-  change: () => import('./pages/change'),
-  storedPlan: () => import('./pages/stored-plan'),
-  upgrade: () => import('./pages/upgrade'),
-  remove: () => import('./pages/remove'),
-  setup: () => import('./pages/setup'),
-  logs: () => import('./pages/logs'),
-  rules: () => import('./pages/rules'),
-  services: () => import('./pages/services/list'),
-  service: () => import('./pages/services/detail'),
-  createService: () => import('./pages/services/create'),
-  editService: () => import('./pages/services/edit'),
-  templates: () => import('./pages/templates'),
-  audit: () => import('./pages/audit'),
-  kept: () => import('./pages/kept'),
+const lazyPages: (() => Promise<unknown>)[] = []
+
+/** Declares a page outside the initial bundle. */
+function lazyPage<Props>(load: () => Promise<{ default: ComponentType<Props> }>) {
+  lazyPages.push(load)
+  return lazy(load)
 }
-const AddPage = lazy(lazyPages.add)
-const CatalogChartPage = lazy(lazyPages.catalog)
-const AddonPage = lazy(lazyPages.addon)
-const ChangePage = lazy(lazyPages.change)
-const StoredPlanPage = lazy(lazyPages.storedPlan)
-const UpgradePage = lazy(lazyPages.upgrade)
-const RemovePage = lazy(lazyPages.remove)
-const SetupPage = lazy(lazyPages.setup)
-const LogsPage = lazy(lazyPages.logs)
-const RulesPage = lazy(lazyPages.rules)
-const ServiceListPage = lazy(lazyPages.services)
-const ServicePage = lazy(lazyPages.service)
-const CreateServicePage = lazy(lazyPages.createService)
-const EditServicePage = lazy(lazyPages.editService)
-const TemplatesPage = lazy(lazyPages.templates)
-const AuditPage = lazy(lazyPages.audit)
-const KeptPage = lazy(lazyPages.kept)
+
+const AddPage = lazyPage(() => import('./pages/add'))
+const CatalogChartPage = lazyPage(() => import('./pages/catalog/chart'))
+const AddonPage = lazyPage(() => import('./pages/addon'))
+const ChangePage = lazyPage(() => import('./pages/change'))
+const StoredPlanPage = lazyPage(() => import('./pages/stored-plan'))
+const UpgradePage = lazyPage(() => import('./pages/upgrade'))
+const RemovePage = lazyPage(() => import('./pages/remove'))
+const SetupPage = lazyPage(() => import('./pages/setup'))
+const LogsPage = lazyPage(() => import('./pages/logs'))
+const RulesPage = lazyPage(() => import('./pages/rules'))
+const ServiceListPage = lazyPage(() => import('./pages/services/list'))
+const ServicePage = lazyPage(() => import('./pages/services/detail'))
+const CreateServicePage = lazyPage(() => import('./pages/services/create'))
+const EditServicePage = lazyPage(() => import('./pages/services/edit'))
+const TemplatesPage = lazyPage(() => import('./pages/templates'))
+const AuditPage = lazyPage(() => import('./pages/audit'))
+const KeptPage = lazyPage(() => import('./pages/kept'))
 
 /** Lazy pages are preloaded after this delay so that navigation is instant. */
 const preloadDelayMs = 2000
 
 /** Root component: loads the sign-in configuration, then authenticates. */
 export function App() {
-  const [config, setConfig] = useState<PageConfig | ApiError>()
-  const [attempt, setAttempt] = useState(0)
-  useEffect(() => {
-    let unmounted = false
-    readConfig().then(
-      (c) => {
-        if (!unmounted) setConfig(c)
-      },
-      (err: unknown) => {
-        if (!unmounted) setConfig(asApiError(err))
-      },
-    )
-    return () => {
-      unmounted = true
-    }
-  }, [attempt])
+  const { doc: config, error, reload } = useFetch(readConfig)
   return (
     <Announcer>
       <RouterProvider>
-        {config === undefined ? (
-          <Waiting />
-        ) : config instanceof Error ? (
-          <ConfigError error={config} onRetry={() => setAttempt((n) => n + 1)} />
-        ) : (
-          <AuthGate config={config} />
-        )}
+        {config ? <AuthGate config={config} /> : error ? <ConfigError error={error} onRetry={reload} /> : <Waiting />}
       </RouterProvider>
     </Announcer>
   )
@@ -110,11 +78,7 @@ function AuthGate({ config }: { config: PageConfig }) {
   const { route } = useRouter()
   const announce = useAnnounce()
 
-  useEffect(() => {
-    const again = () => announce('Signed in again')
-    window.addEventListener(signedInAgain, again)
-    return () => window.removeEventListener(signedInAgain, again)
-  }, [announce])
+  useEvent(window, signedInAgain, () => announce('Signed in again'))
 
   useEffect(() => {
     if (started.current === session) return // StrictMode mounts twice, but a code can be redeemed only once
@@ -167,35 +131,14 @@ function AuthGate({ config }: { config: PageConfig }) {
 export function AuthenticatedApp({ session, userName }: { session: Pick<Session, keyof TokenSource | 'signOut' | 'signInAsOther'>; userName: string }) {
   const api = useMemo(() => new Api({ bearer: session }), [session])
   const [flashes, setFlashes] = useState<Flash[]>([])
-  const [availability, setAvailability] = useState<Availability>()
-  const [isViewer, setIsViewer] = useState(false)
-  const [error, setError] = useState<ApiError>()
-  const [attempt, setAttempt] = useState(0)
-
-  useEffect(() => {
-    const abort = new AbortController()
-    Promise.all([api.availability(abort.signal), api.me(abort.signal)]).then(
-      ([a, me]) => {
-        setAvailability(a)
-        setIsViewer(me.isViewer ?? false)
-        setError(undefined)
-      },
-      (err: unknown) => {
-        if (!abort.signal.aborted) setError(asApiError(err))
-      },
-    )
-    return () => abort.abort()
-  }, [api, attempt])
-
-  useEffect(() => {
-    const again = () => setAttempt((n) => n + 1)
-    window.addEventListener(signedInAgain, again)
-    return () => window.removeEventListener(signedInAgain, again)
-  }, [])
+  const server = useFetch(useCallback((signal: AbortSignal) => Promise.all([api.availability(signal), api.me(signal)]), [api]))
+  const { doc: [availability, me] = [], error, reload } = server
+  const isViewer = me?.isViewer ?? false
+  useEvent(window, signedInAgain, reload)
 
   useEffect(() => {
     const timer = setTimeout(() => {
-      for (const read of Object.values(lazyPages)) read().catch(() => undefined) // reported on navigation instead
+      for (const read of lazyPages) read().catch(() => undefined) // reported on navigation instead
     }, preloadDelayMs)
     return () => clearTimeout(timer)
   }, [])
@@ -222,7 +165,7 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
         flashes={flashes}
         onDismiss={(f) => setFlashes((all) => all.filter((x) => x !== f))}
         error={error}
-        onRetry={() => setAttempt((n) => n + 1)}
+        onRetry={reload}
       >
         <DraftProvider>
           <ErrorBoundary key={pathOf(route)}>
@@ -248,7 +191,7 @@ function Page({ availability }: { availability: Availability | undefined }) {
       <PageHeader
         title="Admin access required"
         pageKey="forbidden"
-        back={{ to: { page: 'list' }, text: 'Addons' }}
+        back={backToList}
         sub="You can view status, plans, history and the audit log."
       />
     )

@@ -1,6 +1,7 @@
 import { Component, type ReactNode } from 'react'
 import { PageHeader } from './pages/common'
 import { Button, Notice } from './ui'
+import { backToList } from './common'
 
 /** Contains render errors and failed lazy imports, which happen when the server is down or was upgraded. */
 export class ErrorBoundary extends Component<{ children: ReactNode }, { failed: boolean }> {
@@ -14,7 +15,7 @@ export class ErrorBoundary extends Component<{ children: ReactNode }, { failed: 
     if (!this.state.failed) return this.props.children
     return (
       <>
-        <PageHeader title="Something went wrong" pageKey="not-loaded" back={{ to: { page: 'list' }, text: 'Addons' }} />
+        <PageHeader title="Something went wrong" pageKey="not-loaded" back={backToList} />
         <Notice kind="bad" live title="This page failed to load">
           <p className="soft">The server may be unavailable, or may have been upgraded.</p>
           <div className="row">

@@ -78,9 +78,9 @@ export function SessionExpiredDialog({
     <Dialog
       title="Your session has expired"
       onClose={onDismiss}
-      foot={
+      closeText="Not now"
+      actions={
         <>
-          <Button onClick={onDismiss}>Not now</Button>
           {ended.tab ? <Button onClick={onRedirect}>Leave this page to sign in</Button> : null}
           <Button variant="primary" icon="open" onClick={onNewTab}>
             Sign in again

@@ -3,8 +3,8 @@ import { asApiError, type ApiError } from '../api/problem'
 import { useIsCurrentPage } from '../router'
 import { useServices } from '../services'
 
-/** Tracks a request that the user starts. If it fails after they have navigated away, the next page shows the error. */
-export function useAction() {
+/** Tracks a request that the user starts. If it fails after they have navigated away, the next page shows the error after `subject`. */
+export function useAction(subject?: string) {
   const { flash } = useServices()
   const isCurrentPage = useIsCurrentPage()
   const [busy, setBusy] = useState(false)
@@ -22,7 +22,7 @@ export function useAction() {
         const problem = asApiError(err)
         setBusy(false)
         setError(problem)
-        if (!isCurrentPage()) flash({ kind: 'bad', text: problem.message, hint: problem.hint })
+        if (!isCurrentPage()) flash({ kind: 'bad', text: subject ? `${subject}: ${problem.message}` : problem.message, hint: problem.hint })
       },
     )
   }

@@ -1,8 +1,8 @@
-import { useCallback, useEffect } from 'react'
+import { useCallback } from 'react'
 import type { Addon, Service } from '../api/types'
 import type { Route } from '../router'
 import { useServices } from '../services'
-import { count } from '../ui/text'
+import { count, useEvent } from '../ui'
 import { serviceId } from './binding'
 import { deployedHealth } from './last-change'
 import { useFetch } from './watch'
@@ -32,16 +32,11 @@ export function useOtherFailures(): Failure[] {
   const services = useFetch(api.services)
   // The server sorts failed instances first.
   const templates = useFetch(useCallback((signal: AbortSignal) => api.templateInstances({ limit: String(maxTemplateFailures) }, signal), [api]))
-  const [reloadServices, reloadTemplates] = [services.reload, templates.reload]
-  useEffect(() => {
-    const reload = () => {
-      if (document.hidden) return
-      reloadServices()
-      reloadTemplates()
-    }
-    document.addEventListener('visibilitychange', reload)
-    return () => document.removeEventListener('visibilitychange', reload)
-  }, [reloadServices, reloadTemplates])
+  useEvent(document, 'visibilitychange', () => {
+    if (document.hidden) return
+    services.reload()
+    templates.reload()
+  })
 
   const failures: Failure[] = []
   for (const service of services.doc?.services ?? []) {

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { useCallback, useEffect, useRef, useState, useEffectEvent } from 'react'
 import { signedInAgain } from '../api/auth-events'
 import { addonStreamPath, listStreamPath } from '../api/client'
 import { deepEqual } from '../api/json'
@@ -7,6 +7,7 @@ import { openStream, type StreamState } from '../api/stream'
 import type { Addon, AddonChart, Addons } from '../api/types'
 import { useServices } from '../services'
 import { describeTransition, type LastChange } from './last-change'
+import { useEvent } from '../ui'
 
 export interface Watched<T> {
   doc: T | undefined
@@ -70,11 +71,8 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
     )
   }, [read, update, gone])
   const refresh = useCallback(() => void reload(), [reload])
-  // A ref, so that a new refresh callback does not reconnect the stream.
-  const refreshRef = useRef(refresh)
-  useEffect(() => {
-    refreshRef.current = refresh
-  }, [refresh])
+  // An effect event, so that a new refresh callback does not reconnect the stream.
+  const refreshLatest = useEffectEvent(refresh)
 
   useEffect(() => {
     const close = openStream({
@@ -88,9 +86,9 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
       },
       onState: (state) => {
         setStream(state)
-        if (state === 'absent' || state === 'refused') refreshRef.current()
+        if (state === 'absent' || state === 'refused') refreshLatest()
       },
-      onNoEvents: () => refreshRef.current(),
+      onNoEvents: () => refreshLatest(),
     })
     return () => {
       close()
@@ -99,14 +97,9 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
   }, [api, path, kind, update, attempt])
 
   // When the tab becomes visible, check whether the resource was recreated.
-  useEffect(() => {
-    if (!gone) return
-    const onVisibilityChange = () => {
-      if (document.visibilityState === 'visible') refresh()
-    }
-    document.addEventListener('visibilitychange', onVisibilityChange)
-    return () => document.removeEventListener('visibilitychange', onVisibilityChange)
-  }, [gone, refresh])
+  useEvent(document, 'visibilitychange', () => {
+    if (gone && document.visibilityState === 'visible') refresh()
+  })
 
   return gone ? { doc: undefined, stream: 'over', error, gone, refresh, reload } : { doc, stream, error, gone, refresh, reload }
 }
@@ -169,15 +162,13 @@ export function useDelayedFlag(condition: boolean, seconds: number): boolean {
   return condition && long
 }
 
-const debounceMs = 300
-
-/** Returns a search text once the user has stopped typing. */
-export function useDebounced(text: string): string {
-  const [settled, setSettled] = useState(text)
+/** Returns a value once it has stopped changing. The default delay suits typing. */
+export function useDebounced<T>(value: T, delayMs = 300): T {
+  const [settled, setSettled] = useState(value)
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), debounceMs)
+    const timer = setTimeout(() => setSettled(value), delayMs)
     return () => clearTimeout(timer)
-  }, [text])
+  }, [value, delayMs])
   return settled
 }
 
@@ -213,10 +204,7 @@ const pollIntervalMs = 3000
 /** Like useFetch, but reloads shortly after each response while the tab is visible. */
 export function usePolled<T>(read: (signal: AbortSignal) => Promise<T>): Fetched<T> {
   const { doc, error, reload } = useFetch(read)
-  useEffect(() => {
-    window.addEventListener(signedInAgain, reload)
-    return () => window.removeEventListener(signedInAgain, reload)
-  }, [reload])
+  useEvent(window, signedInAgain, reload)
   useEffect(() => {
     // Polling without a session would keep reopening the sign-in dialog.
     if ((doc === undefined && !error) || error?.status === 401) return

@@ -164,7 +164,7 @@ function SelectControl({ field, control, value, state, disabled, wiring, onEdit 
   const { input } = field
   const options = control === 'check' ? switches : optionsOf(input.enum ?? [])
   const chosen = options.findIndex((o) => deepEqual(o.value, value))
-  const none = state === 'chart' ? defaultLabel(field) : state === 'Generated' ? 'generated' : 'Not set'
+  const none = state === 'chart' ? defaultLabel(field) : state === 'generated' ? 'Generated' : 'Not set'
   return (
     <select
       {...wiring}

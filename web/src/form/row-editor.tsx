@@ -119,7 +119,6 @@ export function RowEditor({
             small
             icon="close"
             disabledReason={disabled ? 'Editing is disabled' : undefined}
-            showReason={false}
             aria-label={`Remove ${noun} ${i + 1}`}
             onClick={() => remove(i)}
           >

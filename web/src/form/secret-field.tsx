@@ -70,6 +70,12 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   })
   useEffect(() => unsaved.register(id, { send: () => part.current.send(), drop: () => part.current.drop() }), [unsaved, id])
   const focus = () => requestAnimationFrame(() => document.getElementById(id)?.focus())
+  /** Discards the typed text, and passes on a change that replaces it. */
+  const reset = (change?: Change) => {
+    drop()
+    if (change) onChange(change)
+    focus()
+  }
 
   const choices = secretChoices(kept, path, ref)
   const changed = compared && !sameRef(before, ref, path)
@@ -81,10 +87,8 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
     focus()
   }
   const choose = (choice: SecretRef) => {
-    drop()
-    closePicker()
-    if (sameRef(ref, choice, path)) return
-    onChange({ secretRefs: { [path]: choice } })
+    setChoosing(undefined)
+    reset(sameRef(ref, choice, path) ? undefined : { secretRefs: { [path]: choice } })
   }
   const picker = { label: field.label, path, disabled, onChoose: choose, onCancel: closePicker }
   const actions = (
@@ -94,10 +98,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           text="Keep current"
           label={field.label}
           stays={path}
-          onPress={() => {
-            drop()
-            focus()
-          }}
+          onPress={() => reset()}
         />
       ) : null}
       {!typing && plain === undefined ? (
@@ -123,11 +124,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           text="Revert"
           label={field.label}
           disabled={disabled}
-          onPress={() => {
-            drop()
-            onChange({ secretRefs: { [path]: before } })
-            focus()
-          }}
+          onPress={() => reset({ secretRefs: { [path]: before } })}
         />
       ) : null}
       {set ? (
@@ -135,11 +132,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
           text={bound ? 'Unbind' : 'Clear'}
           label={field.label}
           disabled={disabled}
-          onPress={() => {
-            drop()
-            onChange({ clearSecrets: [path] })
-            focus()
-          }}
+          onPress={() => reset({ clearSecrets: [path] })}
         />
       ) : null}
     </>
@@ -180,10 +173,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
                 if (problem) setProblem(undefined)
                 unsaved.setDirty(id, Boolean(control.current?.value))
               }}
-              onCancel={() => {
-                drop()
-                focus()
-              }}
+              onCancel={() => reset()}
             />
           ) : (
             <p {...wiring} aria-invalid={undefined} tabIndex={-1} className="form-secret">

@@ -7,7 +7,7 @@ import type { Pasted } from '../form/pasted'
 import { Button, Card, Checkbox, Notice, TextInput } from '../ui'
 import { AddressForm } from './address'
 import { CatalogSearch } from './catalog/search'
-import { PageHeader } from './common'
+import { PageHeader, backToList } from './common'
 import { useNewAddon } from './new-addon'
 import { Paste, ImportSummary } from './paste'
 
@@ -72,7 +72,7 @@ export default function AddPage({ availability }: { availability: Availability |
       <PageHeader
         title="Add an addon"
         pageKey="add"
-        back={{ to: { page: 'list' }, text: 'Addons' }}
+        back={backToList}
         sub="You will review a plan before anything is installed."
       />
       {unavailable ? (
@@ -85,13 +85,9 @@ export default function AddPage({ availability }: { availability: Availability |
         <form ref={form} onSubmit={submit} noValidate>
           <Card
             title="Install by reference"
-            foot={
-              <div className="row">
-                <Button type="submit" variant="primary" disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
+            actions={<Button type="submit" variant="primary" showReason disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
                   Review plan
-                </Button>
-              </div>
-            }
+                </Button>}
           >
             <div className="stack">
               {notices}

@@ -1,19 +1,19 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import type { Addon, AddonChart, LoggedEvent } from '../api/types'
+import type { Addon, AddonChart } from '../api/types'
 import { countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { redactReference } from '../flow/reference'
-import { useAddon, useAddons, useFetch } from '../flow/watch'
+import { useAddon, useAddons, useFetch, useDebounced } from '../flow/watch'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
-import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow } from '../ui'
+import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow, Facts } from '../ui'
 import { sanitize } from '../ui/text'
 import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
-import { Signer } from './chart-facts'
-import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
+import { Deployed, signerOf } from './chart-facts'
+import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice, backToList } from './common'
 import { useLifecycle } from './lifecycle'
 import { PendingNotice, SuspendedNotice } from './pending'
-import { PendingPruneNotice, shortDigest } from './plan'
+import { PendingPruneNotice } from './plan'
 import { RestartButton, WorkloadActions } from './restart'
 import { AtomicNotice, Revisions } from './revisions'
 import { consolePath } from './setup'
@@ -30,7 +30,6 @@ export default function AddonPage({ name }: { name: string }) {
     announced.current = text
   }, [text, name, announce])
 
-  const back = { to: { page: 'list' } as const, text: 'Addons' }
   if (gone) return <AddressAddonPage name={name} onRetry={refresh} />
   const planned = doc ? doc.suspended && !doc.lastAppliedChart : false
   return (
@@ -38,7 +37,7 @@ export default function AddonPage({ name }: { name: string }) {
       <PageHeader
         title={sanitize(doc?.plan?.chart?.annotations?.['zaentrum.io/title'] || name)}
         pageKey={`addon/${name}`}
-        back={back}
+        back={backToList}
         badge={
           <>
             {doc ? <PhaseBadge addon={doc} /> : null}
@@ -101,12 +100,12 @@ function Actions({ doc }: { doc: AddonChart }) {
       <Button onClick={() => go({ page: 'values', name })}>Edit values</Button>
       {planned ? null : <Button onClick={() => go({ page: 'logs', name })}>Logs</Button>}
       {doc.lastAppliedChart ? (
-        <Button disabledReason={disabledReason} showReason={false} onClick={() => rollBack()}>
+        <Button disabledReason={disabledReason} onClick={() => rollBack()}>
           Roll back
         </Button>
       ) : null}
       {planned || doc.pending ? null : (
-        <Button disabledReason={disabledReason} showReason={false} onClick={() => setSuspended(!doc.suspended)}>
+        <Button disabledReason={disabledReason} onClick={() => setSuspended(!doc.suspended)}>
           {doc.suspended ? 'Resume' : 'Suspend'}
         </Button>
       )}
@@ -129,7 +128,7 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
       <PageHeader
         title={addon?.title || name}
         pageKey={`addon/${name}`}
-        back={{ to: { page: 'list' }, text: 'Addons' }}
+        back={backToList}
         badge={
           addon ? (
             <>
@@ -166,17 +165,11 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
 
 function Address({ addon }: { addon: Addon }) {
   const foot = useConsole(addon)
+  const registration = addon.registrationError ? <span className="bad-text">{addon.registrationError}</span> : addon.registered ? 'Registered' : 'Not registered'
   return (
     <div className="narrow">
       <Card title="About" foot={foot}>
-        <dl className="facts">
-          <dt>Name</dt>
-          <dd>{addon.name}</dd>
-          <dt>Address</dt>
-          <dd className="mono small">{addon.address}</dd>
-          <dt>Registration</dt>
-          <dd>{addon.registrationError ? <span className="bad-text">{addon.registrationError}</span> : addon.registered ? 'Registered' : 'Not registered'}</dd>
-        </dl>
+        <Facts facts={{ Name: addon.name, Address: <code>{addon.address}</code>, Registration: registration }} />
       </Card>
     </div>
   )
@@ -306,42 +299,19 @@ function Progress({ doc }: { doc: AddonChart }) {
 
 function Details({ doc }: { doc: AddonChart }) {
   const foot = useConsole(doc)
-  const deployed = doc.lastAppliedChart
+  const facts = {
+    Name: doc.name,
+    Chart: <code>{redactReference(doc.chart.ref)}</code>,
+    Deployed: <Deployed doc={doc} />,
+    Desired: doc.desiredVersion || doc.chart.version || 'Archive URL',
+    'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
+    'Managed by': doc.managedBy,
+    'Secret inputs': doc.secretKeys.length > 0 ? `${doc.secretKeys.join(', ')} set` : 'None set',
+    Message: doc.message !== addonText(doc) && doc.message,
+  }
   return (
     <Card title="About" foot={foot}>
-      <dl className="facts">
-        <dt>Name</dt>
-        <dd>{doc.name}</dd>
-        <dt>Chart</dt>
-        <dd className="mono small">{redactReference(doc.chart.ref)}</dd>
-        <dt>Deployed</dt>
-        <dd>
-          {deployed ? (
-            <>
-              {doc.deployedVersion || deployed.version || 'Archive URL'} <code className="small faint">{shortDigest(deployed.digest)}</code>
-            </>
-          ) : (
-            'Not installed'
-          )}
-        </dd>
-        <dt>Desired</dt>
-        <dd>{doc.desiredVersion || doc.chart.version || 'Archive URL'}</dd>
-        {doc.pending ? null : <Signer signature={doc.plan?.chart?.signature} />}
-        {doc.managedBy ? (
-          <>
-            <dt>Managed by</dt>
-            <dd>{doc.managedBy}</dd>
-          </>
-        ) : null}
-        <dt>Secret inputs</dt>
-        <dd>{doc.secretKeys.length > 0 ? `${doc.secretKeys.join(', ')} set` : 'None set'}</dd>
-        {doc.message && doc.message !== addonText(doc) ? (
-          <>
-            <dt>Message</dt>
-            <dd>{doc.message}</dd>
-          </>
-        ) : null}
-      </dl>
+      <Facts facts={facts} />
     </Card>
   )
 }
@@ -352,28 +322,10 @@ const eventsDebounceMs = 1500
 /** Shows the addon's events. They are reloaded when it changes, not polled. */
 function Events({ doc }: { doc: AddonChart }) {
   const { api } = useServices()
-  const { name } = doc
-  const [events, setEvents] = useState<LoggedEvent[]>()
   const now = useNow(15_000)
-  const load = useCallback((signal: AbortSignal) => api.eventLog(name, signal), [api, name])
-  const first = useRef(true)
-  useEffect(() => {
-    const abort = new AbortController()
-    const timer = setTimeout(
-      () => {
-        load(abort.signal).then(
-          (log) => setEvents(log.events),
-          () => undefined, // the page works without events
-        )
-      },
-      first.current ? 0 : eventsDebounceMs,
-    )
-    first.current = false
-    return () => {
-      clearTimeout(timer)
-      abort.abort()
-    }
-  }, [load, doc])
+  const settled = useDebounced(doc, eventsDebounceMs)
+  // An error is ignored, because the page works without events.
+  const events = useFetch(useCallback((signal: AbortSignal) => api.eventLog(settled.name, signal), [api, settled])).doc?.events
   return (
     <Card title="Events">
       {events === undefined ? (

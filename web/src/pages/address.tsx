@@ -3,7 +3,7 @@ import { useAction } from '../flow/action'
 import { useFetch } from '../flow/watch'
 import { useRouter } from '../router'
 import { useServices } from '../services'
-import { Button, Card, Checkbox, Dialog, TextInput } from '../ui'
+import { Button, Card, Checkbox, Dialog, TextInput, Facts } from '../ui'
 import { sanitize } from '../ui/text'
 import { ErrorNotice } from './common'
 import { Loaded } from './loaded'
@@ -22,13 +22,9 @@ export function AddressForm() {
       <form onSubmit={submit} noValidate>
         <Card
           title="Or register a running addon"
-          foot={
-            <div className="row">
-              <Button type="submit" disabledReason={address.trim() ? undefined : 'Enter an address'}>
+          actions={<Button type="submit" showReason disabledReason={address.trim() ? undefined : 'Enter an address'}>
                 Review
-              </Button>
-            </div>
-          }
+              </Button>}
         >
           <div className="stack">
             <TextInput
@@ -62,31 +58,16 @@ export function RegisterDialog({ proxyUrl, replaceAddress, onClose }: { proxyUrl
     <Dialog
       title="Register this addon?"
       onClose={onClose}
-      foot={
-        <>
-          <Button onClick={onClose}>Cancel</Button>
-          <Button variant="primary" disabledReason={dryRun.doc ? disabledReason : 'The manifest is not loaded'} showReason={false} onClick={register}>
+      actions={<Button variant="primary" disabledReason={dryRun.doc ? disabledReason : 'The manifest is not loaded'} onClick={register}>
             Register
-          </Button>
-        </>
-      }
+          </Button>}
     >
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={dryRun}>
         {(doc) => (
           <>
-            <dl className="facts">
-              <dt>Addon</dt>
-              <dd>{sanitize(`${doc.name} ${doc.version ?? ''}`)}</dd>
-              <dt>Address</dt>
-              <dd className="mono small">{doc.address}</dd>
-              <dt>Tiles</dt>
-              <dd>{list(doc.tiles.map((t) => t.title))}</dd>
-              <dt>Slots</dt>
-              <dd>{list(doc.slots.map((s) => s.slot))}</dd>
-              <dt>Components</dt>
-              <dd>{list(doc.components.map((c) => c.name))}</dd>
-            </dl>
+            <Facts facts={{
+Addon: sanitize(`${doc.name} ${doc.version ?? ''}`), Address: <code>{doc.address}</code>, Tiles: list(doc.tiles.map((t) => t.title)), Slots: list(doc.slots.map((s) => s.slot)), Components: list(doc.components.map((c) => c.name)) }} />
             {doc.replaced ? <p>This replaces the current registration of {doc.name}.</p> : null}
           </>
         )}

@@ -1,9 +1,9 @@
 import { useCallback, useId, useState, type SyntheticEvent } from 'react'
-import type { AddonChart, AutoUpdate } from '../api/types'
+import type { AddonChart } from '../api/types'
 import { useAction } from '../flow/action'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Ago, Button, Card, Dialog, TextInput, useNow } from '../ui'
+import { Ago, Button, Card, Dialog, TextInput, useNow, Facts } from '../ui'
 import { sanitize } from '../ui/text'
 import { ErrorNotice } from './common'
 import { UpdateStatus } from './update-status'
@@ -18,7 +18,18 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
   // oxlint-disable-next-line react/exhaustive-deps -- reload when the status changes
   const list = useFetch(useCallback((signal: AbortSignal) => api.addons(signal), [api, statusKey]))
   const update = list.doc?.addons.find((a) => a.name === name)?.update
+  const now = useNow(15_000)
   if (!doc.lastAppliedChart) return null
+  const { skipped, last } = autoUpdate ?? {}
+  const facts = {
+    Automatic: autoUpdate ? `${autoUpdate.range}, ${autoUpdate.window ?? 'at any time'}` : 'Off',
+    Skipped: skipped && <span className="warn-text">{sanitize(skipped)}</span>,
+    'Last attempt': last && (
+      <span title={sanitize(last.message ?? '')}>
+        {last.version} {outcomes[last.outcome] ?? last.outcome.toLowerCase()}, <Ago at={last.time} now={now} />
+      </span>
+    ),
+  }
   return (
     <Card
       title="Updates"
@@ -30,11 +41,7 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
         <div className="cell-update">
           {update ? <UpdateStatus name={name} update={update} /> : <span className="soft">{list.doc ? 'No newer version is known' : '–'}</span>}
         </div>
-        <dl className="facts">
-          <dt>Automatic</dt>
-          <dd>{autoUpdate ? `${autoUpdate.range}, ${autoUpdate.window ?? 'at any time'}` : 'Off'}</dd>
-          {autoUpdate ? <Progress autoUpdate={autoUpdate} /> : null}
-        </dl>
+        <Facts facts={facts} />
       </div>
       {editing ? <PolicyDialog doc={doc} onChanged={onChanged} onClose={() => setEditing(false)} /> : null}
     </Card>
@@ -42,28 +49,6 @@ export function UpdatesCard({ doc, onChanged }: { doc: AddonChart; onChanged: ()
 }
 
 const outcomes: Record<string, string> = { Held: 'held for review', RolledBack: 'rolled back' }
-
-function Progress({ autoUpdate: { skipped, last } }: { autoUpdate: AutoUpdate }) {
-  const now = useNow(15_000)
-  return (
-    <>
-      {skipped ? (
-        <>
-          <dt>Skipped</dt>
-          <dd className="warn-text">{sanitize(skipped)}</dd>
-        </>
-      ) : null}
-      {last ? (
-        <>
-          <dt>Last attempt</dt>
-          <dd title={sanitize(last.message ?? '')}>
-            {last.version} {outcomes[last.outcome] ?? last.outcome.toLowerCase()}, <Ago at={last.time} now={now} />
-          </dd>
-        </>
-      ) : null}
-    </>
-  )
-}
 
 function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged: () => void; onClose: () => void }) {
   const { api } = useServices()
@@ -82,21 +67,20 @@ function PolicyDialog({ doc, onChanged, onClose }: { doc: AddonChart; onChanged:
     if (!disabledReason)
       run(api.setAutoUpdate(name, { range: range.trim(), window: times.trim() || undefined, timeoutSeconds: autoUpdate?.timeoutSeconds }), done)
   }
-  const foot = (
+  const actions = (
     <>
-      <Button onClick={onClose}>Cancel</Button>
       {autoUpdate ? (
-        <Button disabledReason={disabledReason} showReason={false} onClick={() => run(api.disableAutoUpdate(name), done)}>
+        <Button disabledReason={disabledReason} onClick={() => run(api.disableAutoUpdate(name), done)}>
           Turn off
         </Button>
       ) : null}
-      <Button type="submit" form={form} variant="primary" disabledReason={disabledReason} showReason={false}>
+      <Button type="submit" form={form} variant="primary" disabledReason={disabledReason}>
         {autoUpdate ? 'Save' : 'Turn on'}
       </Button>
     </>
   )
   return (
-    <Dialog title={`Automatic updates for ${name}`} foot={foot} onClose={onClose}>
+    <Dialog title={`Automatic updates for ${name}`} actions={actions} onClose={onClose}>
       <p className="soft">
         zae installs a version only if its plan deletes no data, needs no input, adds no warning and satisfies the trust policy. It rolls back a version that
         does not become healthy.

@@ -87,7 +87,7 @@ describe('plan', () => {
     visit(instance, { page: 'plan', name: 'example' })
     await waitForPage('Plan for example')
     await ready()
-    const workloads = screen.getByRole('region', { name: 'Images and ports' })
+    const workloads = screen.getByRole('region', { name: 'Images and ports table' })
     expect(within(workloads).getByText('ghcr.io/example/example:4.2.0')).toBeTruthy()
     expect(within(workloads).getByText('8080')).toBeTruthy()
     const changes = within(screen.getByRole('list', { name: 'Objects that change' }))
@@ -174,7 +174,7 @@ describe('plan', () => {
   it('labels cells for narrow screens', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'Images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
     for (const table of document.querySelectorAll('table')) {
       const columns = [...table.querySelectorAll('th')].map((e) => e.textContent)
       for (const row of table.querySelectorAll('tbody tr')) expect([...row.querySelectorAll('td')].map((e) => e.dataset.label)).toEqual(columns)
@@ -231,7 +231,7 @@ describe('plan', () => {
   it('installs the displayed plan and shows progress', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'Images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
     await ready()
     fireEvent.click(install())
     await waitForPage('example')
@@ -244,7 +244,7 @@ describe('plan', () => {
   it('does not install a plan that changed', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'Images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
     await ready()
     instance.charts.set('example', { ...instance.get('example'), planDigest: 'another' })
     fireEvent.click(install())
@@ -255,7 +255,7 @@ describe('plan', () => {
   it('shows install errors', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'Images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
     await ready()
     instance.once('POST /addon-charts/example/install', () => problem(409, 'plan-blocked', 'the plan of example is refused', { hint: 'look at it again' }))
     fireEvent.click(install())
@@ -268,7 +268,7 @@ describe('plan', () => {
     const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
     planned({ ...clean, changes: { removed: data }, deletesData: data })
     visit(instance, { page: 'plan', name: 'example' })
-    await screen.findByRole('region', { name: 'Images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
     await ready()
     fireEvent.click(install())
     const dialog = screen.getByRole('dialog', { name: 'Delete objects of example?' })
@@ -510,7 +510,7 @@ describe('upgrade', () => {
   it('defaults to the latest version and installs the one that was previewed', async () => {
     visit(instance, { page: 'upgrade', name: 'example' })
     await click('Review plan')
-    await screen.findByRole('region', { name: 'Images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
     expect([instance.previews(), instance.writes()]).toEqual([[{ name: 'example', patch: { version: '*' } }], []])
     instance.latest = '3.0.0'
     await confirm()
@@ -591,7 +591,7 @@ describe('cancelling a new addon', () => {
     delete instance.get('new').lastAppliedChart
     instance.setPlan('new', clean)
     visit(instance, { page: 'plan', name: 'new' })
-    await screen.findByRole('region', { name: 'Images and ports' })
+    await screen.findByRole('region', { name: 'Images and ports table' })
     fireEvent.click(screen.getByRole('button', { name: 'Cancel install' }))
     await click('Cancel new')
     await waitForPage('Addons')

@@ -199,7 +199,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
           <p>{[review.error.message, review.error.hint].filter(Boolean).join('; ')}</p>
           <p>Save it to see its plan. That suspends {name} until you install or discard the change.</p>
           <div className="row">
-            <Button small disabledReason={writeBlocker} onClick={() => submit()}>
+            <Button small showReason disabledReason={writeBlocker} onClick={() => submit()}>
               Save and plan
             </Button>
           </div>
@@ -233,11 +233,11 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       </div>
       {hasPlan ? (
         <div className="bar" role="group" aria-label="plan actions">
-          <Button variant="primary" disabledReason={installBlocker} showReason={false} onClick={() => submit(doc)}>
+          <Button variant="primary" disabledReason={installBlocker} onClick={() => submit(doc)}>
             {verb}
           </Button>
           {draft || !stored?.lastAppliedChart ? (
-            <Button disabledReason={frozen ? 'Please wait' : undefined} showReason={false} onClick={draft ? discardEdits : () => go({ page: 'remove', name })}>
+            <Button disabledReason={frozen ? 'Please wait' : undefined} onClick={draft ? discardEdits : () => go({ page: 'remove', name })}>
               {!draft ? 'Cancel install' : stored && !draft.rollback && !draft.patch.version ? 'Discard edits' : 'Cancel'}
             </Button>
           ) : null}
@@ -282,14 +282,9 @@ function DeletionDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; ve
     <Dialog
       title={`Delete objects of ${doc.name}?`}
       onClose={onClose}
-      foot={
-        <>
-          <Button onClick={onClose}>Cancel</Button>
-          <Button variant="danger" onClick={onConfirm}>
+      actions={<Button variant="danger" onClick={onConfirm}>
             {verb}
-          </Button>
-        </>
-      }
+          </Button>}
     >
       <p>This deletes {count(removed.length, 'object')}:</p>
       <ul className="mono small list-plain">

@@ -1,18 +1,28 @@
-import type { ChartSignature, ReleaseNote } from '../api/types'
+import type { AddonChart, ChartSignature, ReleaseNote } from '../api/types'
 import { Badge } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 
-/** An entry for a list of facts. There is none if no trust rule covers the chart. */
-export function Signer({ signature, explain }: { signature: ChartSignature | undefined; explain?: boolean }) {
-  if (!signature) return null
-  const { verified, signer = '', method, issuer, message, enforced } = signature
-  const failure = `Not verified${enforced && explain ? ', so it cannot be installed' : ''}${message && explain ? `: ${message}` : ''}`
+export function shortDigest(digest: string | undefined): string {
+  if (!digest) return ''
+  return digest.length > 24 ? `${digest.slice(0, 15)}…${digest.slice(-4)}` : digest
+}
+
+export function Deployed({ doc: { lastAppliedChart, deployedVersion } }: { doc: AddonChart }) {
+  if (!lastAppliedChart) return 'Not installed'
   return (
     <>
-      <dt>Signed by</dt>
-      <dd className={verified ? undefined : 'warn-text'}>{sanitize(verified ? `${signer} (${[method, issuer].filter(Boolean).join(', ')})` : failure)}</dd>
+      {deployedVersion || lastAppliedChart.version || 'Archive URL'} <code className="small faint">{shortDigest(lastAppliedChart.digest)}</code>
     </>
   )
+}
+
+/** Returns nothing if no trust rule covers the chart. */
+export function signerOf(signature: ChartSignature | undefined, explain = false) {
+  if (!signature) return undefined
+  const { verified, signer = '', method, issuer, message, enforced } = signature
+  if (verified) return sanitize(`${signer} (${[method, issuer].filter(Boolean).join(', ')})`)
+  const failure = `Not verified${enforced && explain ? ', so it cannot be installed' : ''}${message && explain ? `: ${message}` : ''}`
+  return <span className="warn-text">{sanitize(failure)}</span>
 }
 
 /** Lists what a chart's publisher says has changed in a version. */

@@ -8,6 +8,8 @@ import { deployedHealth } from '../flow/last-change'
 import { useDelayedFlag } from '../flow/watch'
 import { Badge, Button, Icon, Notice, useAnnounce, type Tone } from '../ui'
 
+export const backToList = { to: { page: 'list' }, text: 'Addons' } as const
+
 /** Page title with a back link and actions. It receives focus on navigation. */
 export function PageHeader({
   title,

@@ -3,7 +3,7 @@ import { nameOf } from '../flow/plan-rows'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Card, Table } from '../ui'
-import { PageHeader } from './common'
+import { PageHeader, backToList } from './common'
 import { Loaded } from './loaded'
 
 const columns = {
@@ -21,7 +21,7 @@ export default function KeptPage() {
       <PageHeader
         title="Kept data"
         pageKey="kept"
-        back={{ to: { page: 'list' }, text: 'Addons' }}
+        back={backToList}
         sub="Volumes and secrets that removed addons left in the cluster."
       />
       <Loaded from={kept}>

@@ -4,7 +4,7 @@ import { useAction } from '../flow/action'
 import { useDraft } from '../flow/draft-context'
 import { useRouter } from '../router'
 import { useServices } from '../services'
-import { Button, Dialog } from '../ui'
+import { Dialog } from '../ui'
 import { sanitize } from '../ui/text'
 import { ErrorNotice } from './common'
 
@@ -53,7 +53,7 @@ export function useLifecycle(name: string, generation?: number) {
     },
     dialog:
       error && error !== dismissed ? (
-        <Dialog title={`Cannot ${verb} ${name}`} onClose={close} foot={<Button onClick={close}>Close</Button>}>
+        <Dialog title={`Cannot ${verb} ${name}`} onClose={close} closeText="Close">
           <ErrorNotice error={error} />
         </Dialog>
       ) : null,

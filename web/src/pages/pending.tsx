@@ -28,7 +28,7 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
         {children}
         {isAdmin ? (
           <div className="row">
-            <Button small disabledReason={disabledReason} showReason={false} onClick={() => setConfirming(doc)}>
+            <Button small disabledReason={disabledReason} onClick={() => setConfirming(doc)}>
               Discard pending change
             </Button>
           </div>
@@ -39,14 +39,9 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
         <Dialog
           title={`Discard the pending change to ${doc.name}?`}
           onClose={close}
-          foot={
-            <>
-              <Button onClick={close}>Cancel</Button>
-              <Button variant="danger" onClick={() => discard(confirming)}>
+          actions={<Button variant="danger" onClick={() => discard(confirming)}>
                 Discard
-              </Button>
-            </>
-          }
+              </Button>}
         >
           <p>The chart, values and secrets revert to the deployed revision. This discards: {sanitize(confirming.pending?.summary ?? '')}</p>
         </Dialog>

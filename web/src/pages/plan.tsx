@@ -1,5 +1,5 @@
 import type { MouseEvent } from 'react'
-import type { AddonChart, ObjectDiff, Plan, PlanNotice } from '../api/types'
+import type { AddonChart, ObjectDiff, Plan, PlanNotice, Workload } from '../api/types'
 import { originOf } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
@@ -9,15 +9,10 @@ import { extraValuesId } from '../form/edit-buffer'
 import { buildForm, fieldAt, type Form } from '../form/fields'
 import { Link } from '../router'
 import { useServices } from '../services'
-import { Badge, Card, count, Notice, TableFrame } from '../ui'
+import { Badge, Card, count, Notice, Table, Facts } from '../ui'
 import { sanitize } from '../ui/text'
-import { ReleaseNotes, Signer } from './chart-facts'
+import { ReleaseNotes, shortDigest, signerOf } from './chart-facts'
 import { ChangesCard, ObjectList } from './plan-changes'
-
-export function shortDigest(digest: string | undefined): string {
-  if (!digest) return ''
-  return digest.length > 24 ? `${digest.slice(0, 15)}…${digest.slice(-4)}` : digest
-}
 
 export function PlanView({ doc, diff }: { doc: AddonChart; diff: ObjectDiff[] }) {
   const plan = doc.plan
@@ -149,35 +144,25 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
   const chart = plan.chart ?? {}
   const deployed = doc.deployedVersion ?? doc.lastAppliedChart?.version
   const version = chart.version || doc.chart.version || ''
+  const changes = deployed && deployed !== version
+  const facts = {
+    Version: (
+      <>
+        {changes ? `${deployed} → ` : null}
+        {changes ? <strong>{version}</strong> : version}
+        {changes && isOlder(version, deployed) ? <span className="warn-text"> (downgrade)</span> : null}
+        {chart.appVersion ? <span className="faint"> (app {chart.appVersion})</span> : null}
+      </>
+    ),
+    Chart: <code>{redactReference(doc.chart.ref)}</code>,
+    Digest: chart.digest && <code title={chart.digest}>{shortDigest(chart.digest)}</code>,
+    'Signed by': signerOf(chart.signature),
+  }
   return (
     <Card title={sanitize(chart.annotations?.['zaentrum.io/title'] || chart.name || doc.name)}>
       <div className="stack">
         {chart.description ? <p>{sanitize(chart.description)}</p> : null}
-        <dl className="facts">
-          <dt>Version</dt>
-          <dd>
-            {deployed && deployed !== version ? (
-              <>
-                {deployed} → <strong>{version}</strong>
-                {isOlder(version, deployed) ? <span className="warn-text"> (downgrade)</span> : null}
-              </>
-            ) : (
-              version
-            )}
-            {chart.appVersion ? <span className="faint"> (app {chart.appVersion})</span> : null}
-          </dd>
-          <dt>Chart</dt>
-          <dd className="mono">{redactReference(doc.chart.ref)}</dd>
-          {chart.digest ? (
-            <>
-              <dt>Digest</dt>
-              <dd>
-                <code title={chart.digest}>{shortDigest(chart.digest)}</code>
-              </dd>
-            </>
-          ) : null}
-          <Signer signature={chart.signature} />
-        </dl>
+        <Facts facts={facts} />
         {doc.releaseNotes?.length ? <ReleaseNotes notes={doc.releaseNotes} /> : null}
         {doc.lastAppliedChart || chartFailed(doc) ? null : <ChangeChart name={doc.name} isNew={doc.generation === 0} />}
       </div>
@@ -214,6 +199,17 @@ function Warnings({ warnings }: { warnings: PlanNotice[] }) {
   )
 }
 
+const workloadColumns = {
+  Workload: (w: Workload) => (
+    <div className="row tight">
+      <Badge plain>{w.kind}</Badge>
+      <span>{w.name}</span>
+    </div>
+  ),
+  Images: (w: Workload) => w.images?.map((image) => <div key={image} className="mono">{image}</div>),
+  Ports: (w: Workload) => (w.ports ?? []).join(', ') || <span className="faint">None</span>,
+}
+
 /** Starts collapsed for a deployed addon, whose new images are already among the changes. */
 function Workloads({ plan, open }: { plan: Plan; open: boolean }) {
   const workloads = sortObjects(plan.workloads ?? [], (w) => w)
@@ -221,26 +217,7 @@ function Workloads({ plan, open }: { plan: Plan; open: boolean }) {
   return (
     <details className="card fold" open={open}>
       <summary>Workloads</summary>
-      <TableFrame label="Images and ports" heads={['Workload', 'Images', 'Ports']}>
-        {workloads.map((w) => (
-          <tr key={nameOf(w)}>
-            <td data-label="Workload">
-              <div className="row tight">
-                <Badge plain>{w.kind}</Badge>
-                <span>{w.name}</span>
-              </div>
-            </td>
-            <td data-label="Images">
-              {(w.images ?? []).map((image) => (
-                <div key={image} className="mono">
-                  {image}
-                </div>
-              ))}
-            </td>
-            <td data-label="Ports">{(w.ports ?? []).join(', ') || <span className="faint">None</span>}</td>
-          </tr>
-        ))}
-      </TableFrame>
+      <Table label="Images and ports" rows={workloads} rowKey={nameOf} columns={workloadColumns} />
     </details>
   )
 }

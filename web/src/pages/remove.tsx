@@ -7,6 +7,7 @@ import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Button, Card, Checkbox, Notice, TextInput } from '../ui'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
+import { useAction } from '../flow/action'
 
 /** Lists what will be deleted. If that includes data, the user must type the addon's name. */
 export default function RemovePage({ name }: { name: string }) {
@@ -224,21 +225,9 @@ function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal
 function RemoveAddress({ addon }: { addon: Addon }) {
   const { api, flash } = useServices()
   const { go } = useRouter()
-  const isCurrentPage = useIsCurrentPage()
-  const [error, setError] = useState<ApiError>()
-  const [sending, setSending] = useState(false)
-  const remove = async () => {
-    setSending(true)
-    try {
-      await api.removeAddress(addon.name)
-      flash({ kind: 'good', text: `${addon.name} was removed` })
-      if (isCurrentPage()) go({ page: 'list' })
-    } catch (err) {
-      if (!isCurrentPage()) flash({ kind: 'bad', text: `${addon.name} was not removed: ${asApiError(err).message}` })
-      setError(asApiError(err))
-      setSending(false)
-    }
-  }
+  const { run, error, disabledReason } = useAction(`${addon.name} was not removed`)
+  const remove = () => api.removeAddress(addon.name).then(() => flash({ kind: 'good', text: `${addon.name} was removed` }))
+  const leave = () => go({ page: 'list' })
   return (
     <div className="narrow stack">
       {error ? <ErrorNotice error={error} /> : null}
@@ -246,10 +235,10 @@ function RemoveAddress({ addon }: { addon: Addon }) {
         title={`Removing ${addon.name} deletes`}
         foot={
           <div className="row">
-            <Button variant="danger" disabledReason={sending ? 'The addon is being removed' : undefined} onClick={() => void remove()}>
+            <Button variant="danger" showReason disabledReason={disabledReason && 'The addon is being removed'} onClick={() => run(remove(), leave)}>
               Remove {addon.name}
             </Button>
-            <Button onClick={() => go({ page: 'list' })}>Back</Button>
+            <Button onClick={leave}>Back</Button>
           </div>
         }
       >

@@ -65,14 +65,9 @@ export function RestartButton(props: Props) {
         <Dialog
           title={`${verb} ${target}?`}
           onClose={close}
-          foot={
-            <>
-              <Button onClick={close}>Cancel</Button>
-              <Button variant="primary" disabledReason={busy} showReason={false} onClick={confirm}>
+          actions={<Button variant="primary" disabledReason={busy} onClick={confirm}>
                 {verb}
-              </Button>
-            </>
-          }
+              </Button>}
         >
           <p>
             {job

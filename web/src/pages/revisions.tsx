@@ -5,7 +5,7 @@ import { useServices } from '../services'
 import { Ago, Button, Card, Notice, useNow } from '../ui'
 import { sanitize } from '../ui/text'
 import { useLifecycle } from './lifecycle'
-import { shortDigest } from './plan'
+import { shortDigest } from './chart-facts'
 
 /** Lists the revisions with what each one changed. Each earlier one has a button that previews a rollback. */
 export function Revisions({ doc }: { doc: AddonChart }) {
@@ -36,7 +36,6 @@ export function Revisions({ doc }: { doc: AddonChart }) {
                   small
                   aria-label={`Roll back to ${label(revision)}`}
                   disabledReason={doc.deleting ? 'The addon is being removed' : busy}
-                  showReason={false}
                   onClick={() => rollBack(revision.revision)}
                 >
                   Roll back

@@ -1,7 +1,7 @@
-import { useEffect, useId, useRef, useState } from 'react'
+import { useId, useRef, useState } from 'react'
 import type { Addon } from '../api/types'
 import { Link, type Route } from '../router'
-import { Icon } from '../ui'
+import { Icon, useEvent } from '../ui'
 import { useLifecycle } from './lifecycle'
 
 type Entry = { text: string; to: Route } | { text: string; run: () => void }
@@ -35,25 +35,19 @@ export function RowActions({ addon }: { addon: Addon }) {
   const box = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const list = useId()
-  useEffect(() => {
-    if (!open) return
-    const closeIfOutside = (e: Event) => {
-      if (e.target instanceof Node && !box.current?.contains(e.target)) setOpen(undefined)
-    }
-    const escape = (e: KeyboardEvent) => {
-      if (e.key !== 'Escape') return
-      setOpen(undefined)
-      button.current?.focus()
-    }
-    document.addEventListener('pointerdown', closeIfOutside)
-    document.addEventListener('focusin', closeIfOutside)
-    document.addEventListener('keydown', escape)
-    return () => {
-      document.removeEventListener('pointerdown', closeIfOutside)
-      document.removeEventListener('focusin', closeIfOutside)
-      document.removeEventListener('keydown', escape)
-    }
-  }, [open])
+  const whileOpen = open && document
+  const close = () => {
+    setOpen(undefined)
+    button.current?.focus()
+  }
+  const closeIfOutside = (e: Event) => {
+    if (e.target instanceof Node && !box.current?.contains(e.target)) setOpen(undefined)
+  }
+  useEvent(whileOpen, 'pointerdown', closeIfOutside)
+  useEvent(whileOpen, 'focusin', closeIfOutside)
+  useEvent(whileOpen, 'keydown', (e) => {
+    if (e instanceof KeyboardEvent && e.key === 'Escape') close()
+  })
   const { name } = addon
   const entries = entriesOf(addon, lifecycle)
   // Open upwards if there is no room below.
@@ -86,8 +80,7 @@ export function RowActions({ addon }: { addon: Addon }) {
                 <button
                   type="button"
                   onClick={() => {
-                    setOpen(undefined)
-                    button.current?.focus()
+close()
                     e.run()
                   }}
                 >

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import catalogue from '../rules/catalogue.json'
 import { previousRoute, Link, type Route } from '../router'
-import { Badge, Card, Notice } from '../ui'
-import { PageHeader } from './common'
+import { Badge, Card, Notice, Facts } from '../ui'
+import { PageHeader, backToList } from './common'
 
 interface Rule {
   id: string
@@ -45,14 +45,7 @@ function RuleDetails({ id }: { id: string }) {
       <PageHeader title={rule.id} pageKey={`rules/${id}`} back={back} badge={<Severity rule={rule} />} sub={rule.title} />
       <div className="narrow">
         <Card>
-          <dl className="facts">
-            <dt>Requirement</dt>
-            <dd>{rule.title}</dd>
-            <dt>Why</dt>
-            <dd>{rule.why}</dd>
-            <dt>How to fix</dt>
-            <dd>{rule.fix}</dd>
-          </dl>
+          <Facts facts={{ Requirement: rule.title, Why: rule.why, 'How to fix': rule.fix }} />
         </Card>
       </div>
       <p className="soft">{meaning(rule)}</p>
@@ -82,7 +75,7 @@ function RuleIndex() {
       <PageHeader
         title="Rules"
         pageKey="rules"
-        back={{ to: { page: 'list' }, text: 'Addons' }}
+        back={backToList}
         sub="The operator checks every chart against these rules before applying it."
       />
       <List title="Guardrails" of={guardrails} />

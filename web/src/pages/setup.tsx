@@ -2,7 +2,7 @@ import { useCallback } from 'react'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Badge, Skeleton, Button, Card, Icon, Notice, type Tone } from '../ui'
-import { PageHeader, ErrorNotice } from './common'
+import { PageHeader, ErrorNotice, backToList } from './common'
 
 const tones: Record<string, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
 const labels: Record<string, string> = { ready: 'Ready', degraded: 'Degraded', 'needs-setup': 'Needs setup', unknown: 'Unknown' }
@@ -16,7 +16,7 @@ export default function SetupPage({ name }: { name: string }) {
       <PageHeader
         title={`Set up ${name}`}
         pageKey={`setup/${name}`}
-        back={{ to: { page: 'list' }, text: 'Addons' }}
+        back={backToList}
         badge={doc ? <Badge tone={tones[doc.state]}>{labels[doc.state]}</Badge> : null}
       >
         <Button small icon="again" onClick={reload}>

@@ -3,7 +3,7 @@ import type { TemplateInstance, TemplateInstanceSummary } from '../api/types'
 import { useDebounced, useFetch } from '../flow/watch'
 import { Link } from '../router'
 import { useServices } from '../services'
-import { Badge, Button, Card, count, Notice, Table, TextInput, type Tone } from '../ui'
+import { Badge, Button, Card, count, Notice, Table, TextInput, type Tone, Facts } from '../ui'
 import { sanitize } from '../ui/text'
 import { PageHeader } from './common'
 import { Loaded } from './loaded'
@@ -64,16 +64,7 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
         </Notice>
       ) : null}
       <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>
-        <dl className="facts">
-          <dt>Template</dt>
-          <dd>{doc.template}</dd>
-          <dt>Parent</dt>
-          <dd>{instanceLink(doc.parent)}</dd>
-          <dt>Objects</dt>
-          <dd>{doc.objects}</dd>
-          <dt>Message</dt>
-          <dd>{message(doc)}</dd>
-        </dl>
+        <Facts facts={{ Template: doc.template, Parent: instanceLink(doc.parent), Objects: String(doc.objects), Message: message(doc) }} />
       </Card>
     </>
   )

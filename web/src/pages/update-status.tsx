@@ -30,7 +30,6 @@ export function UpdateStatus({ name, update: { version, state, message } }: { na
           small
           aria-label={`Review upgrade of ${name} to ${version}`}
           disabledReason={disabledReason}
-          showReason={false}
           onClick={() => upgrade(version)}
         >
           Review upgrade
@@ -58,7 +57,7 @@ export function CheckUpdatesButton() {
     }
   }
   return (
-    <Button icon="again" disabledReason={disabledReason} showReason={false} onClick={() => run(check())}>
+    <Button icon="again" disabledReason={disabledReason} onClick={() => run(check())}>
       Check for updates
     </Button>
   )

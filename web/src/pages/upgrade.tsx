@@ -5,10 +5,10 @@ import { isOlder, parseReference, redactReference, validateDigest } from '../flo
 import { useAddon, useFetch } from '../flow/watch'
 import { useRouter } from '../router'
 import { useServices } from '../services'
-import { Skeleton, Button, Card, count, Notice, Select, TextInput } from '../ui'
+import { Skeleton, Button, Card, count, Notice, Select, TextInput, Facts } from '../ui'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
 import { PendingNotice } from './pending'
-import { shortDigest } from './plan'
+import { Deployed } from './chart-facts'
 
 /** Selects a chart and version to preview. */
 export default function UpgradePage({ name }: { name: string }) {
@@ -72,6 +72,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
   }
 
   const applied = doc.lastAppliedChart
+  const desired = applied && applied.version === doc.chart.version ? undefined : (doc.chart.version ?? redactReference(doc.chart.ref))
   const targetVersion = version.trim() || /:([^/:]+)$/.exec(ref.trim())?.[1]
   const older = ref.trim().replace(/:[^/:]+$/, '') === applied?.ref && isOlder(targetVersion, applied.version)
   return (
@@ -83,7 +84,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
           title="Chart"
           foot={
             <div className="row">
-              <Button type="submit" variant="primary" disabledReason={doc.deleting ? 'The addon is being removed' : undefined}>
+              <Button type="submit" variant="primary" showReason disabledReason={doc.deleting ? 'The addon is being removed' : undefined}>
                 Review plan
               </Button>
               <Button onClick={() => go({ page: 'addon', name })}>Back</Button>
@@ -91,26 +92,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
           }
         >
           <div className="stack">
-            <dl className="facts">
-              <dt>Deployed</dt>
-              <dd>
-                {applied ? (
-                  <>
-                    {applied.version || redactReference(applied.ref)} <code className="small faint">{shortDigest(applied.digest)}</code>
-                  </>
-                ) : (
-                  'Not installed'
-                )}
-              </dd>
-              {applied && applied.version === doc.chart.version ? null : (
-                <>
-                  <dt>Desired</dt>
-                  <dd>{doc.chart.version ?? redactReference(doc.chart.ref)}</dd>
-                </>
-              )}
-              <dt>Chart</dt>
-              <dd className="mono small">{redactReference(doc.chart.ref)}</dd>
-            </dl>
+            <Facts facts={{ Deployed: <Deployed doc={doc} />, Desired: desired, Chart: <code>{redactReference(doc.chart.ref)}</code> }} />
             <TextInput
               id="up-version"
               label="Version"

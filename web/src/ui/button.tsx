@@ -7,12 +7,12 @@ interface Props extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'disabled'
   icon?: IconName
   /** Disables the button. It stays focusable, and screen readers announce this reason. */
   disabledReason?: string | undefined
-  /** If false, the reason is available only to screen readers. */
+  /** Shows the reason next to the button, too. */
   showReason?: boolean
   children: ReactNode
 }
 
-export function Button({ variant = 'plain', small, icon, disabledReason, showReason = true, children, onClick, className, ...rest }: Props) {
+export function Button({ variant = 'plain', small, icon, disabledReason, showReason, children, onClick, className, ...rest }: Props) {
   const why = useId()
   const press = (e: MouseEvent<HTMLButtonElement>) => {
     if (disabledReason) {

@@ -5,12 +5,14 @@ interface Props {
   /** Shown at the end of the title row. */
   aside?: ReactNode
   foot?: ReactNode
+  /** A row of buttons, instead of a foot. */
+  actions?: ReactNode
   className?: string
   id?: string
   children?: ReactNode
 }
 
-export function Card({ title, aside, foot, className, id, children }: Props) {
+export function Card({ title, aside, foot, actions, className, id, children }: Props) {
   const heading = useId()
   return (
     <section id={id} className={`card ${className ?? ''}`} aria-labelledby={title ? heading : undefined}>
@@ -22,6 +24,7 @@ export function Card({ title, aside, foot, className, id, children }: Props) {
       ) : null}
       {children ? <div className="card-body">{children}</div> : null}
       {foot ? <div className="card-foot">{foot}</div> : null}
+      {actions ? <div className="card-foot row">{actions}</div> : null}
     </section>
   )
 }

@@ -1,15 +1,19 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react'
+import { Button } from './button'
 
 interface Props {
   title: string
   children: ReactNode
-  /** The buttons, with the cancel button first. */
-  foot: ReactNode
+  /** The buttons after the one that closes the dialog. */
+  actions?: ReactNode
+  closeText?: string
+  /** Why the dialog cannot be closed now. */
+  busy?: string | undefined
   onClose: () => void
 }
 
 /** A modal dialog. Escape closes it and restores focus. */
-export function Dialog({ title, children, foot, onClose }: Props) {
+export function Dialog({ title, children, actions, closeText = 'Cancel', busy, onClose }: Props) {
   const heading = useId()
   const ref = useRef<HTMLDialogElement>(null)
   useEffect(() => {
@@ -28,14 +32,17 @@ export function Dialog({ title, children, foot, onClose }: Props) {
       aria-labelledby={heading}
       onCancel={(e) => {
         e.preventDefault()
-        onClose()
+        if (!busy) onClose()
       }}
     >
       <div className="dialog-body stack">
         <h2 id={heading}>{title}</h2>
         {children}
       </div>
-      <div className="dialog-foot">{foot}</div>
+      <div className="dialog-foot">
+<Button disabledReason={busy} onClick={onClose}>{closeText}</Button>
+{actions}
+</div>
     </dialog>
   )
 }

@@ -18,19 +18,21 @@ interface ControlAttributes {
 }
 
 /** Links a control to its label, help and error for screen readers. */
-export function Field({ label, marks, help, error, id, children }: FieldProps & { children: (wiring: ControlAttributes) => ReactNode }) {
+function useField({ label, marks, help, error, id }: FieldProps) {
   const own = useId()
   const control = id ?? own
   const helpId = `${control}-help`
   const errorId = `${control}-error`
   const described = [error ? errorId : '', help ? helpId : ''].filter(Boolean).join(' ')
-  return (
-    <div className="field">
-      <div className="field-label">
-        <label htmlFor={control}>{label}</label>
-        {marks}
-      </div>
-      {children({ id: control, 'aria-describedby': described || undefined, 'aria-invalid': error ? true : undefined })}
+  const wiring: ControlAttributes = { id: control, 'aria-describedby': described || undefined, 'aria-invalid': error ? true : undefined }
+  const heading = (
+    <div className="field-label">
+      <label htmlFor={control}>{label}</label>
+      {marks}
+    </div>
+  )
+  const messages = (
+    <>
       {error ? (
         <p className="field-error" id={errorId}>
           <Icon name="bad" />
@@ -42,6 +44,18 @@ export function Field({ label, marks, help, error, id, children }: FieldProps & 
           {help}
         </p>
       ) : null}
+    </>
+  )
+  return { wiring, heading, messages }
+}
+
+export function Field({ children, ...field }: FieldProps & { children: (wiring: ControlAttributes) => ReactNode }) {
+  const { wiring, heading, messages } = useField(field)
+  return (
+    <div className="field">
+      {heading}
+      {children(wiring)}
+      {messages}
     </div>
   )
 }
@@ -75,29 +89,14 @@ export function Select({ label, marks, help, error, id, children, ...rest }: Fie
 }
 
 export function Checkbox({ label, marks, help, error, id, ...rest }: FieldProps & Omit<InputHTMLAttributes<HTMLInputElement>, 'id' | 'type'>) {
-  const own = useId()
-  const control = id ?? own
-  const described = [error ? `${control}-error` : '', help ? `${control}-help` : ''].filter(Boolean).join(' ')
+  const { wiring, heading, messages } = useField({ label, marks, help, error, id })
   return (
     <div className="field">
       <div className="check">
-        <input {...rest} type="checkbox" id={control} aria-describedby={described || undefined} aria-invalid={error ? true : undefined} />
+        <input {...rest} {...wiring} type="checkbox" />
         <div className="stack tight">
-          <span className="field-label">
-            <label htmlFor={control}>{label}</label>
-            {marks}
-          </span>
-          {error ? (
-            <p className="field-error" id={`${control}-error`}>
-              <Icon name="bad" />
-              <span>{error}</span>
-            </p>
-          ) : null}
-          {help ? (
-            <p className="field-help" id={`${control}-help`}>
-              {help}
-            </p>
-          ) : null}
+          {heading}
+          {messages}
         </div>
       </div>
     </div>

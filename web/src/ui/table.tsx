@@ -8,40 +8,33 @@ interface Props<Row> {
   columns: Record<string, (row: Row) => ReactNode>
 }
 
-/** A table with one renderer per column. */
+/** A table with one renderer per column. Its cells stack on narrow screens. */
 export function Table<Row>({ label, rows, rowKey, columns }: Props<Row>) {
-  return (
-    <TableFrame label={`${label} table`} heads={Object.keys(columns)}>
-      {rows.map((row) => (
-        <tr key={rowKey(row)}>
-          {Object.entries(columns).map(([heading, cell]) => (
-            <td key={heading} data-label={heading}>
-              <div>{cell(row)}</div>
-            </td>
-          ))}
-        </tr>
-      ))}
-    </TableFrame>
-  )
-}
-
-/** The frame and headings of a table whose cells stack on narrow screens. */
-export function TableFrame({ label, heads, children }: { label: string; heads: string[]; children: ReactNode }) {
   return (
     // A scrollable region must be reachable by keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <div className="table-frame" role="region" aria-label={label} tabIndex={0}>
+    <div className="table-frame" role="region" aria-label={`${label} table`} tabIndex={0}>
       <table className="table">
         <thead>
           <tr>
-            {heads.map((head) => (
-              <th key={head} scope="col">
-                {head}
+            {Object.keys(columns).map((heading) => (
+              <th key={heading} scope="col">
+                {heading}
               </th>
             ))}
           </tr>
         </thead>
-        <tbody>{children}</tbody>
+        <tbody>
+          {rows.map((row) => (
+            <tr key={rowKey(row)}>
+              {Object.entries(columns).map(([heading, cell]) => (
+                <td key={heading} data-label={heading}>
+                  <div>{cell(row)}</div>
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
       </table>
     </div>
   )

@@ -5,7 +5,7 @@ import { Button, count, TextInput } from '.'
 it('a disabled button exposes its reason and ignores clicks', () => {
   const press = vi.fn()
   render(
-    <Button onClick={press} disabledReason="The plan is refused">
+    <Button onClick={press} showReason disabledReason="The plan is refused">
       Install
     </Button>,
   )

@@ -4,9 +4,9 @@ import { useDraft } from '../../flow/draft-context'
 import { validateName } from '../../flow/reference'
 import { useFetch } from '../../flow/watch'
 import { useServices } from '../../services'
-import { Badge, Button, Card, Select, Skeleton, Table, TextInput } from '../../ui'
+import { Badge, Button, Card, Select, Skeleton, Table, TextInput, Facts } from '../../ui'
 import { sanitize } from '../../ui/text'
-import { ReleaseNotes, Signer } from '../chart-facts'
+import { ReleaseNotes, signerOf } from '../chart-facts'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { useNewAddon } from '../new-addon'
@@ -51,6 +51,7 @@ function InstallForm({ chart, version, onVersion }: { chart: CatalogChart; versi
   const [name, setName] = useState(draft?.name ?? chart.name)
   const [invalid, setInvalid] = useState('')
   const { review, notices, disabledReason } = useNewAddon()
+  const location = sanitize(chart.repo ? `${chart.chart} in ${chart.repo}` : chart.chart)
   const submit = (e: SyntheticEvent) => {
     e.preventDefault()
     const problem = validateName(name.trim())
@@ -64,7 +65,7 @@ function InstallForm({ chart, version, onVersion }: { chart: CatalogChart; versi
       <Card
         title="Install"
         foot={
-          <Button type="submit" variant="primary" disabledReason={disabledReason} showReason={false}>
+          <Button type="submit" variant="primary" disabledReason={disabledReason}>
             Review plan
           </Button>
         }
@@ -83,13 +84,7 @@ function InstallForm({ chart, version, onVersion }: { chart: CatalogChart; versi
             onChange={(e) => setName(e.target.value)}
             error={invalid}
           />
-          <dl className="facts small">
-            <dt>Source</dt>
-            <dd>{chart.source}</dd>
-            <dt>Chart</dt>
-            <dd className="mono">{sanitize(chart.repo ? `${chart.chart} in ${chart.repo}` : chart.chart)}</dd>
-            {chart.version === version ? <Signer signature={chart.signature} explain /> : null}
-          </dl>
+          <Facts facts={{ Source: chart.source, Chart: <code>{location}</code>, 'Signed by': chart.version === version && signerOf(chart.signature, true) }} />
         </div>
       </Card>
     </form>

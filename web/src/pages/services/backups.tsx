@@ -5,11 +5,10 @@ import { backupProblem } from '../../flow/attention'
 import { serviceId } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
 import { useServices } from '../../services'
-import { Ago, Button, Card, Notice, Table, useNow } from '../../ui'
+import { Ago, Button, Card, Notice, Table, useNow, Facts } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { Loaded } from '../loaded'
-import { Facts } from './common'
 
 /** A viewer cannot tell, because the server omits spec.backup for them. */
 export const hasBackupsOff = ({ kind, spec }: Service) => kind === 'postgres' && (spec.mode ?? 'managed') === 'managed' && !spec.backup
@@ -47,7 +46,7 @@ export function BackupsCard({ service }: { service: Service }) {
     Name: (b: ServiceBackupRun) => <span className="mono">{b.name}</span>,
   }
   const button = (
-    <Button small disabledReason={disabledReason} showReason={false} onClick={backUp}>
+    <Button small disabledReason={disabledReason} onClick={backUp}>
       Back up now
     </Button>
   )

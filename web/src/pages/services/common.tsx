@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react'
 import type { CapabilityStatus, Service } from '../../api/types'
 import { Link } from '../../router'
 import { Badge, Table, type Tone } from '../../ui'
@@ -11,15 +10,6 @@ const phaseTones: Record<string, Tone> = { Ready: 'good', Blocked: 'bad' }
 export function ServicePhase({ service }: { service: Service }) {
   const { phase = 'Progressing' } = service.status
   return <Badge tone={phaseTones[phase] ?? 'busy'}>{phase}</Badge>
-}
-
-/** Lists the facts that have a value, by label. */
-export function Facts({ facts }: { facts: Record<string, ReactNode> }) {
-  return (
-    <dl className="facts">
-      {Object.entries(facts).flatMap(([label, value]) => (value ? [<dt key={label}>{label}</dt>, <dd key={`${label} value`}>{value}</dd>] : []))}
-    </dl>
-  )
 }
 
 /** Links to consumers such as addon/notes or gateway/llm. */

@@ -33,7 +33,6 @@ export default function ServiceListPage() {
             variant="primary"
             icon="plus"
             disabledReason={list.error?.code === 'unavailable' ? list.error.message : undefined}
-            showReason={false}
             onClick={() => go({ page: 'create-service' })}
           >
             Create

@@ -1,10 +1,9 @@
 import { useCallback, useState } from 'react'
 import type { WriteMode } from '../../api/client'
-import { asApiError, type ApiError } from '../../api/problem'
 import type { ServiceChange, ServicePlan, ServiceStep, Values } from '../../api/types'
 import { serviceId, type ServiceRef } from '../../flow/binding'
 import { useFetch } from '../../flow/watch'
-import { useIsCurrentPage, useRouter, type Route } from '../../router'
+import { useRouter, type Route } from '../../router'
 import { useServices } from '../../services'
 import { Badge, Button, Dialog, Notice, Table, TextInput, type Tone } from '../../ui'
 import { capitalize } from '../../ui/text'
@@ -12,6 +11,7 @@ import { ErrorNotice } from '../common'
 import { FieldDiffs } from '../diff'
 import { Loaded } from '../loaded'
 import { Consumers } from './common'
+import { useAction } from '../../flow/action'
 
 const actions = {
   create: { title: 'Create', button: 'Create service', outcome: 'is being created' },
@@ -35,51 +35,35 @@ interface Props {
 export function PlanDialog({ action, id, send, next, onClose }: Props) {
   const { flash } = useServices()
   const { go } = useRouter()
-  const isCurrentPage = useIsCurrentPage()
   const planned = useFetch(useCallback(() => send({ dryRun: 'true' }), [send]))
   const [typed, setTyped] = useState('')
-  const [sending, setSending] = useState(false)
-  const [error, setError] = useState<ApiError>()
+  const { run, error, disabledReason } = useAction(id)
   const { title, button, outcome } = actions[action]
 
   const apply = async ({ confirm }: ServiceChange) => {
-    setSending(true)
-    try {
-      await send({ confirm })
-      flash({ kind: 'good', text: `${id} ${outcome}` })
-      onClose()
-      if (isCurrentPage()) go(next)
-    } catch (err) {
-      if (!isCurrentPage()) flash({ kind: 'bad', text: `${id}: ${asApiError(err).message}` })
-      setError(asApiError(err))
-      setSending(false)
+    await send({ confirm }).catch((err: unknown) => {
       // The plan may have changed, so require confirmation again.
       setTyped('')
       planned.reload()
-    }
+      throw err
+    })
+    flash({ kind: 'good', text: `${id} ${outcome}` })
+    onClose()
   }
 
   const { doc } = planned
-  const busy = sending ? `The service ${outcome}` : undefined
-  const foot = (
-    <>
-      <Button disabledReason={busy} showReason={false} onClick={onClose}>
-        Cancel
-      </Button>
-      {doc && !planned.error && !isRefused(doc.plan) ? (
+  const busy = disabledReason && `The service ${outcome}`
+  const confirmButton = doc && !planned.error && !isRefused(doc.plan) && (
         <Button
           variant={action === 'delete' || doc.plan.deletesData ? 'danger' : 'primary'}
           disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy}
-          showReason={false}
-          onClick={() => void apply(doc)}
+          onClick={() => run(apply(doc), () => go(next))}
         >
           {button}
         </Button>
-      ) : null}
-    </>
   )
   return (
-    <Dialog title={`${title} ${id}`} foot={foot} onClose={() => (sending ? undefined : onClose())}>
+    <Dialog title={`${title} ${id}`} actions={confirmButton} busy={busy} onClose={onClose}>
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={planned}>{({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}</Loaded>
       {doc?.plan.deletesData && !isRefused(doc.plan) ? (

@@ -19,13 +19,9 @@ export function SpecForm({ fields, draft, disabledReason, onChange, onSubmit }: 
   return (
     <form onSubmit={submit} className="narrow">
       <Card
-        foot={
-          <div className="row">
-            <Button type="submit" variant="primary" disabledReason={disabledReason}>
+        actions={<Button type="submit" variant="primary" showReason disabledReason={disabledReason}>
               Review plan
-            </Button>
-          </div>
-        }
+            </Button>}
       >
         <div className="stack">
           {fields.map((field) => (
