@@ -1,8 +1,8 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react'
+import { useRef, useState, type ReactNode } from 'react'
 import type { ApiError } from './api/problem'
 import { Link, useRouter, type Route } from './router'
 import { useServices, type Flash } from './services'
-import { Badge, Button, Icon, Notice } from './ui'
+import { Badge, Button, Icon, Notice, useEvent } from './ui'
 import { ErrorNotice } from './pages/common'
 
 interface Props {
@@ -100,15 +100,8 @@ function Tabs() {
 
 function Offline() {
   const [online, setOnline] = useState(() => navigator.onLine)
-  useEffect(() => {
-    const update = () => setOnline(navigator.onLine)
-    window.addEventListener('online', update)
-    window.addEventListener('offline', update)
-    return () => {
-      window.removeEventListener('online', update)
-      window.removeEventListener('offline', update)
-    }
-  }, [])
+  useEvent(window, 'online', () => setOnline(navigator.onLine))
+  useEvent(window, 'offline', () => setOnline(navigator.onLine))
   return (
     <div role="status" className={online ? 'sr-only' : 'offline'}>
       {online ? '' : 'You are offline. This page may be out of date and will update when you reconnect.'}

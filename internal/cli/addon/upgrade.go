@@ -214,14 +214,7 @@ func (ch *change) checkClearSecrets(schema *inputs.Schema) error {
 			continue
 		}
 		refusal := fault.New(fault.Usage, "--clear-secret %s: no such secret input is set; %s", path, valueflags.NothingSent)
-		switch near := valueflags.NearPath(path, ch.before.SecretKeys); {
-		case near != "":
-			return refusal.WithHint("did you mean %s?", near)
-		case len(ch.before.SecretKeys) == 0:
-			return refusal.WithHint("no secret inputs are set")
-		default:
-			return refusal.WithHint("secret inputs that are set: %s", fault.JoinFirst(ch.before.SecretKeys))
-		}
+		return valueflags.SuggestSet(refusal, path, "secret inputs", ch.before.SecretKeys)
 	}
 	return nil
 }

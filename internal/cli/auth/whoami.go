@@ -194,11 +194,6 @@ func printIdentity(a *cmdutil.App, o whoamiOptions, w *identity) error {
 
 func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	var t ui.Table
-	line := func(what, text string) {
-		if text != "" {
-			t.Row(what, text)
-		}
-	}
 	stateRole := ui.Bad
 	if w.State == stateValid {
 		stateRole = ui.Good
@@ -208,23 +203,23 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	if w.Name != "" {
 		user = strings.TrimSpace(user + " (" + w.Name + ")")
 	}
-	line("user", user)
-	line("instance", w.Instance)
-	line("from", map[string]string{
+	t.Field("user", user)
+	t.Field("instance", w.Instance)
+	t.Field("from", map[string]string{
 		"ZAE_TOKEN": "ZAE_TOKEN", "keyring": "the session in the system keyring", "file": "the session in " + w.File,
 	}[w.Source])
-	line("issuer", w.Issuer)
-	line("client", w.Client)
-	line("roles", strings.Join(w.Roles, ", "))
+	t.Field("issuer", w.Issuer)
+	t.Field("client", w.Client)
+	t.Field("roles", strings.Join(w.Roles, ", "))
 	if w.Viewer {
-		line("admin", "no (a viewer: cannot make changes or read values)")
+		t.Field("admin", "no (a viewer: cannot make changes or read values)")
 	} else if w.Admin != nil {
-		line("admin", map[bool]string{true: "yes", false: "no (cannot manage addons)"}[*w.Admin])
+		t.Field("admin", map[bool]string{true: "yes", false: "no (cannot manage addons)"}[*w.Admin])
 	}
 	if w.HasRole != nil {
-		line("role "+role, map[bool]string{true: "yes", false: "no"}[*w.HasRole])
+		t.Field("role "+role, map[bool]string{true: "yes", false: "no"}[*w.HasRole])
 	}
-	line("expires", w.expiry(a.Out, a.Process.Now()))
+	t.Field("expires", w.expiry(a.Out, a.Process.Now()))
 	t.Print(a.Out)
 }
 

@@ -94,19 +94,22 @@ func run(ctx context.Context, a *cmdutil.App, ref string, timeout time.Duration,
 		return err
 	}
 	k.report = report{Instance: i.String(), OK: true, Checks: []result{}}
-	if err := k.run(ctx, i); err != nil {
-		return err
+	c := k.run(ctx, i)
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	if c != nil {
+		if err := k.checkRegistry(ctx, c); err != nil {
+			return err
+		}
 	}
 	return k.report.finish(a, out, false)
 }
 
-// run performs all checks. It returns an error only if interrupted.
-func (k *checker) run(ctx context.Context, i client.Instance) error {
+// run checks the server, and returns a client if the registry can be checked too.
+func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 	_, err := k.a.AnonymousClient(i).Discovery(ctx)
-	switch {
-	case ctx.Err() != nil:
-		return context.Cause(ctx)
-	case err != nil:
+	if err != nil {
 		k.failed("instance", err)
 		return nil
 	}
@@ -118,10 +121,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 	if c != nil && fault.CodeOf(err) == fault.Forbidden && c.IsPlatform(ctx) {
 		err = nil // the platform's own API lists apps only for the admin role, which is checked next
 	}
-	switch {
-	case ctx.Err() != nil:
-		return context.Cause(ctx)
-	case err != nil:
+	if err != nil {
 		k.failed("sign-in", err)
 		return nil
 	}
@@ -132,8 +132,6 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 	k.ok("sign-in", "%s", how)
 	found, err := c.Check(ctx)
 	switch code := fault.CodeOf(err); {
-	case ctx.Err() != nil:
-		return context.Cause(ctx)
 	case code == fault.Forbidden || code == fault.Unauthenticated:
 		k.failed("role", err)
 		return nil
@@ -150,16 +148,13 @@ func (k *checker) run(ctx context.Context, i client.Instance) error {
 			Name: res.Name, About: res.About, State: res.State, Note: res.Note, code: failureCode(res.Name), Hint: failureHint(res),
 		})
 	}
-	return k.checkRegistry(ctx, c)
+	return c
 }
 
 // runLegacy handles older servers that have no check endpoint.
-func (k *checker) runLegacy(ctx context.Context, c *client.Client) error {
+func (k *checker) runLegacy(ctx context.Context, c *client.Client) *client.Client {
 	got, err := c.Availability(ctx)
-	switch {
-	case ctx.Err() != nil:
-		return context.Cause(ctx)
-	case err != nil:
+	if err != nil {
 		k.failed("role", err)
 		return nil
 	}
@@ -170,7 +165,7 @@ func (k *checker) runLegacy(ctx context.Context, c *client.Client) error {
 		k.ok("charts", "chart addons can be managed")
 		k.skipAfter("charts", "not supported by this server")
 	}
-	return k.checkRegistry(ctx, c)
+	return c
 }
 
 func failureCode(name string) fault.Code {

@@ -168,20 +168,21 @@ func (g *Values) ApplyUnset(tree map[string]any, what string) (map[string]any, e
 		}
 		dotted := formatKeys(path)
 		refusal := fault.New(fault.Usage, "--unset %s: not found in %s; nothing was sent", dotted, what)
-		var known []string
-		for _, p := range LeafPaths(out, nil) {
-			known = append(known, formatKeys(p))
-		}
-		switch near := NearPath(dotted, known); {
-		case near != "":
-			return nil, refusal.WithHint("did you mean %s?", near)
-		case len(known) == 0:
-			return nil, refusal.WithHint("no values are set")
-		default:
-			return nil, refusal.WithHint("values that are set: %s", fault.JoinFirst(known))
-		}
+		return nil, SuggestSet(refusal, dotted, "values", cmdutil.Names(LeafPaths(out, nil), formatKeys))
 	}
 	return out, nil
+}
+
+// SuggestSet adds a hint to the refusal of a path that is not set: the nearest one that is, or else all of them.
+func SuggestSet(refusal *fault.Fault, path, what string, set []string) error {
+	switch near := NearPath(path, set); {
+	case near != "":
+		return refusal.WithHint("did you mean %s?", near)
+	case len(set) == 0:
+		return refusal.WithHint("no %s are set", what)
+	default:
+		return refusal.WithHint("%s that are set: %s", what, fault.JoinFirst(set))
+	}
 }
 
 // CheckPlainSecretsFor runs CheckPlainSecrets before anything is sent, if the addon already has a plan for the same

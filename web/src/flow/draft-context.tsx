@@ -1,6 +1,7 @@
-import { createContext, useContext, useEffect, useState, type Dispatch, type ReactNode, type SetStateAction } from 'react'
+import { createContext, useContext, useState, type Dispatch, type ReactNode, type SetStateAction } from 'react'
 import { useRouter, type Route } from '../router'
 import type { Draft } from './draft'
+import { useEvent } from '../ui'
 
 const DraftContext = createContext<[Draft | undefined, Dispatch<SetStateAction<Draft | undefined>>]>([undefined, () => undefined])
 
@@ -28,10 +29,5 @@ function continues(draft: Draft, route: Route): boolean {
 
 /** Makes the browser ask before it closes or reloads the tab. */
 export function useUnloadWarning(enabled: boolean) {
-  useEffect(() => {
-    if (!enabled) return
-    const warn = (e: BeforeUnloadEvent) => e.preventDefault()
-    window.addEventListener('beforeunload', warn)
-    return () => window.removeEventListener('beforeunload', warn)
-  }, [enabled])
+  useEvent(enabled ? window : undefined, 'beforeunload', (e) => e.preventDefault())
 }

@@ -2,7 +2,7 @@ import { stringify } from '../api/json'
 import type { Values } from '../api/types'
 import { extraValuesId, extraValues, validateExtraValues, type Edit } from './edit-buffer'
 import type { Form } from './fields'
-import { FieldLayout } from './field-layout'
+import { FieldLayout, DocumentArea } from './field-layout'
 import { formatJson, parseInput, type ParseResult } from './validate'
 import { toJson } from './yaml'
 
@@ -50,15 +50,7 @@ export function ExtraValues({ form, values, edit, error, disabled, onEdit, onEnt
         help={noFields ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
       >
         {(wiring) => (
-          <textarea
-            {...wiring}
-            className="control"
-            value={text}
-            rows={Math.min(16, Math.max(3, text.split('\n').length))}
-            autoComplete="off"
-            spellCheck={false}
-            readOnly={disabled}
-            onChange={(e) => onEdit(e.target.value, parseExtraValues(form, e.target.value))}
+          <DocumentArea {...wiring} value={text} readOnly={disabled} onChange={(e) => onEdit(e.target.value, parseExtraValues(form, e.target.value))}
           />
         )}
       </FieldLayout>

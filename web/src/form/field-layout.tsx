@@ -1,4 +1,4 @@
-import { useId, type ReactNode } from 'react'
+import { useId, type ReactNode, type TextareaHTMLAttributes } from 'react'
 import { Badge, Icon } from '../ui'
 import { formatError } from './messages'
 
@@ -108,5 +108,18 @@ export function Action({ text, label, disabled, stays, onPress }: ActionProps) {
     >
       {text}
     </button>
+  )
+}
+
+/** An editor for JSON or YAML that grows with its text. */
+export function DocumentArea(props: TextareaHTMLAttributes<HTMLTextAreaElement> & { value: string }) {
+  return <textarea className="control" rows={Math.min(16, Math.max(3, props.value.split('\n').length))} autoComplete="off" spellCheck={false} {...props} />
+}
+
+export function Warning({ children }: { children: string }) {
+  return (
+    <p className="small warn-text form-note">
+      <Icon name="warn" /> <span>{children}</span>
+    </p>
   )
 }

@@ -5,7 +5,7 @@ import { Badge, Card, count, Icon, useAnnounce } from '../ui'
 import { fieldId } from '../ui/text'
 import { EditBuffer, applyEdits, extraValuesId, extraValues, type Edits } from './edit-buffer'
 import { fieldAt, buildForm, type Field, type Form, type ControlKind, type Section } from './fields'
-import { Action, FieldLayout } from './field-layout'
+import { Action, FieldLayout, Warning } from './field-layout'
 import type { ParseResult } from './validate'
 import { PlainField } from './plain-field'
 import { ExtraValues } from './extra-values'
@@ -395,11 +395,7 @@ function FieldGroup({ section, ...parts }: FormProps & { section: Section }) {
       </summary>
       <div className="form-group-body stack" role="group" aria-label={section.title}>
         {section.description ? <p className="field-help">{section.description}</p> : null}
-        {there !== undefined && !isObject(there) ? (
-          <p className="small warn-text form-note">
-            <Icon name="warn" /> <span>The current value is not an object. Setting a field in this group replaces it.</span>
-          </p>
-        ) : null}
+        {there !== undefined && !isObject(there) ? <Warning>The current value is not an object. Setting a field in this group replaces it.</Warning> : null}
         <SectionContents section={section} {...parts} />
       </div>
     </details>

@@ -1,10 +1,9 @@
 import { memo, useState, type KeyboardEvent } from 'react'
 import { deepEqual, stringify } from '../api/json'
-import { Icon } from '../ui'
 import { controlOf, emptyText, fromText, optionsOf, textOf, type Option } from './control'
 import { RowEditor } from './row-editor'
 import type { ControlKind } from './fields'
-import { Action, FieldLayout, type ControlAttributes } from './field-layout'
+import { Action, FieldLayout, type ControlAttributes, Warning, DocumentArea } from './field-layout'
 import { validate, formatValue, type ParseResult } from './validate'
 import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
@@ -218,29 +217,13 @@ function JsonControl({ field, control, value, edit, state, disabled, wiring, onE
   const replaced = field.kind !== 'json' && value !== undefined && edit === undefined
   return (
     <>
-      <textarea
-        {...wiring}
-        className="control"
-        value={draft}
-        autoComplete="off"
-        spellCheck={false}
-        readOnly={disabled}
-        rows={Math.min(16, Math.max(3, draft.split('\n').length))}
-        placeholder={
+      <DocumentArea {...wiring} value={draft} readOnly={disabled} placeholder={
           state === 'chart' ? defaultHint(field) : field.input.default === undefined ? undefined : `${schemaDefaultLabel}: ${stringify(field.input.default)}`
         }
         onChange={(e) => onEdit(field, control, e.target.value, fromText(field, control, e.target.value))}
       />
-      {replaced ? (
-        <p className="small warn-text form-note">
-          <Icon name="warn" /> <span>The current value has the wrong type and is shown as JSON. Clear it to start over.</span>
-        </p>
-      ) : null}
-      {field.input.holdsSecrets ? (
-        <p className="small warn-text form-note">
-          <Icon name="warn" /> <span>Parts of this value are secret. The plan is refused if you set them here.</span>
-        </p>
-      ) : null}
+      {replaced ? <Warning>The current value has the wrong type and is shown as JSON. Clear it to start over.</Warning> : null}
+      {field.input.holdsSecrets ? <Warning>Parts of this value are secret. The plan is refused if you set them here.</Warning> : null}
     </>
   )
 }

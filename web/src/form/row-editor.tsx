@@ -33,6 +33,12 @@ export function RowEditor({
       .some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
     return invalid ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
   }
+  const textAttributes = (row: Row, i: number) => ({ ...errorAttributes(row, i), className: 'control', readOnly: disabled, autoComplete: 'off', spellCheck: false })
+  const valueAttributes = (row: Row, i: number) => ({
+    'aria-label': `${noun} ${i + 1}`,
+    value: row.text,
+    onChange: (e: { target: { value: string } }) => put(row.id, { text: e.target.value }),
+  })
   const add = () => {
     const id = Math.max(-1, ...rows.map((r) => r.id)) + 1
     change([...rows, { id, name: '', text: type === 'boolean' ? 'true' : '', given: type === 'boolean' && control === 'list' }])
@@ -53,54 +59,25 @@ export function RowEditor({
       {rows.map((row, i) => (
         <div className="form-row" key={row.id}>
           {control === 'map' ? (
-            <input
-              {...errorAttributes(row, i)}
+            <input {...textAttributes(row, i)}
               type="text"
               className="control mono"
               aria-label={`name of ${noun} ${i + 1}`}
               placeholder="Name"
               value={row.name}
-              readOnly={disabled}
-              autoComplete="off"
-              spellCheck={false}
               onChange={(e) => put(row.id, { name: e.target.value })}
             />
           ) : null}
           {type === 'boolean' ? (
-            <select
-              {...errorAttributes(row, i)}
-              className="control"
-              aria-label={`${noun} ${i + 1}`}
-              value={row.text}
-              disabled={disabled}
-              onChange={(e) => put(row.id, { text: e.target.value })}
-            >
+            <select {...errorAttributes(row, i)} {...valueAttributes(row, i)} className="control" disabled={disabled}>
               <option value="true">true</option>
               <option value="false">false</option>
             </select>
           ) : isMultiline(row.text) ? (
-            <textarea
-              {...errorAttributes(row, i)}
-              className="control"
-              aria-label={`${noun} ${i + 1}`}
-              value={row.text}
-              readOnly={disabled}
-              autoComplete="off"
-              spellCheck={false}
-              rows={3}
-              onChange={(e) => put(row.id, { text: e.target.value })}
-            />
+            <textarea {...textAttributes(row, i)} {...valueAttributes(row, i)} rows={3} />
           ) : (
-            <SingleLineInput
-              {...errorAttributes(row, i)}
+            <SingleLineInput {...textAttributes(row, i)} {...valueAttributes(row, i)}
               inputMode={type === 'string' ? undefined : type === 'integer' ? 'numeric' : 'decimal'}
-              className="control"
-              aria-label={`${noun} ${i + 1}`}
-              value={row.text}
-              readOnly={disabled}
-              autoComplete="off"
-              spellCheck={false}
-              onChange={(e) => put(row.id, { text: e.target.value })}
               onMultiline={
                 type === 'string'
                   ? (text) => {

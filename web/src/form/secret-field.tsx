@@ -1,10 +1,10 @@
 import { memo, useCallback, useContext, useEffect, useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react'
 import type { Change, InputState, SecretRef, ValuesSecret } from '../api/types'
 import { boundService } from '../flow/binding'
-import { Icon } from '../ui'
+import { Icon, Select } from '../ui'
 import type { Field } from './fields'
 import { Action, FieldLayout } from './field-layout'
-import { Bindable, ServicePicker } from './service-picker'
+import { Bindable, ServicePicker, Picker, type PickerProps } from './service-picker'
 import { parseInput } from './validate'
 import type { UnsavedTracker } from './unsaved'
 import { limitsText, requiredText } from './messages'
@@ -312,53 +312,21 @@ function sameRef(a: SecretRef | undefined, b: SecretRef | undefined, path: strin
   return a.name === b.name && (a.key ?? path) === (b.key ?? path)
 }
 
-interface SecretPickerProps {
-  label: string
-  path: string
-  choices: Choice[]
-  disabled: boolean
-  onChoose: (ref: SecretRef) => void
-  onCancel: () => void
-}
-
-function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: SecretPickerProps) {
+function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: PickerProps & { choices: Choice[] }) {
   const id = useId()
   const [chosen, setChosen] = useState(0)
-  const select = useRef<HTMLSelectElement>(null)
-  useEffect(() => select.current?.focus(), [])
+  useEffect(() => document.getElementById(id)?.focus(), [id])
   const c = choices[chosen]
   return (
-    <div className="form-secret-picker stack tight">
-      <label htmlFor={id} className="small soft">
-        Secret to read {label} from (newest first)
-      </label>
-      <select
-        id={id}
-        ref={select}
-        className="control"
-        aria-describedby={`${id}-name`}
-        value={chosen}
-        disabled={disabled}
-        onChange={(e) => setChosen(Number(e.target.value))}
-      >
+    <Picker verb="Use Secret" disabled={disabled} onChoose={() => c && onChoose({ name: c.name, key: c.key })} onCancel={onCancel}>
+      <Select id={id} label={`Secret to read ${label} from (newest first)`} help={<code>{c ? `${c.name} / ${c.key}` : ''}</code>} value={chosen} disabled={disabled} onChange={(e) => setChosen(Number(e.target.value))}>
         {choices.map((one, i) => (
           <option key={`${one.name}/${one.key}`} value={i}>
             {choiceText(one, path)}
           </option>
         ))}
-      </select>
-      <p id={`${id}-name`} className="small faint">
-        <code>{c ? `${c.name} / ${c.key}` : ''}</code>
-      </p>
-      <div className="form-row">
-        <button type="button" className="button small" disabled={disabled} onClick={() => (c ? onChoose({ name: c.name, key: c.key }) : undefined)}>
-          Use Secret
-        </button>
-        <button type="button" className="button quiet small" onClick={onCancel}>
-          Back
-        </button>
-      </div>
-    </div>
+      </Select>
+    </Picker>
   )
 }
 

@@ -1,4 +1,4 @@
-import { createContext, useContext, useEffect, useId, useState } from 'react'
+import { createContext, useContext, useEffect, useId, useState, type ReactNode } from 'react'
 import type { SecretRef, Service } from '../api/types'
 import { bindingRef, connectionKeys, serviceId } from '../flow/binding'
 import { Select } from '../ui'
@@ -6,7 +6,7 @@ import { Select } from '../ui'
 /** The services that the addon's secret inputs can be bound to. */
 export const Bindable = createContext<{ addon: string; services: Service[] }>({ addon: '', services: [] })
 
-interface Props {
+export interface PickerProps {
   label: string
   path: string
   disabled: boolean
@@ -15,7 +15,7 @@ interface Props {
 }
 
 /** Selects a service and a key of its connection. */
-export function ServicePicker({ label, path, disabled, onChoose, onCancel }: Props) {
+export function ServicePicker({ label, path, disabled, onChoose, onCancel }: PickerProps) {
   const { addon, services } = useContext(Bindable)
   const id = useId()
   const [chosen, setChosen] = useState(0)
@@ -23,7 +23,7 @@ export function ServicePicker({ label, path, disabled, onChoose, onCancel }: Pro
   useEffect(() => document.getElementById(id)?.focus(), [id])
   const service = services[chosen]
   return (
-    <div className="form-secret-picker stack tight">
+    <Picker verb="Bind" disabled={disabled} onChoose={() => service && onChoose(bindingRef(addon, service, key))} onCancel={onCancel}>
       <Select id={id} label={`Service for ${label}`} value={chosen} disabled={disabled} onChange={(e) => setChosen(Number(e.target.value))}>
         {services.map((s, i) => (
           <option key={serviceId(s)} value={i}>
@@ -42,9 +42,18 @@ export function ServicePicker({ label, path, disabled, onChoose, onCancel }: Pro
           <option key={k}>{k}</option>
         ))}
       </Select>
+    </Picker>
+  )
+}
+
+/** The frame and buttons of a choice of where a secret comes from. */
+export function Picker({ verb, disabled, onChoose, onCancel, children }: Pick<PickerProps, 'disabled' | 'onCancel'> & { verb: string; onChoose: () => void; children: ReactNode }) {
+  return (
+    <div className="form-secret-picker stack tight">
+      {children}
       <div className="form-row">
-        <button type="button" className="button small" disabled={disabled} onClick={() => (service ? onChoose(bindingRef(addon, service, key)) : undefined)}>
-          Bind
+        <button type="button" className="button small" disabled={disabled} onClick={onChoose}>
+          {verb}
         </button>
         <button type="button" className="button quiet small" onClick={onCancel}>
           Back

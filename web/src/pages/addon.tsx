@@ -11,7 +11,7 @@ import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
 import { Deployed, signerOf } from './chart-facts'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice, backToList } from './common'
-import { useLifecycle } from './lifecycle'
+import { actionsOf, useLifecycle } from './lifecycle'
 import { PendingNotice, SuspendedNotice } from './pending'
 import { PendingPruneNotice } from './plan'
 import { RestartButton, WorkloadActions } from './restart'
@@ -86,32 +86,24 @@ function Actions({ doc }: { doc: AddonChart }) {
   const { name } = doc
   const { isAdmin } = useServices()
   const { go } = useRouter()
-  const { rollBack, setSuspended, dialog, disabledReason } = useLifecycle(name, doc.generation)
-  const planned = doc.suspended && !doc.lastAppliedChart
+  const lifecycle = useLifecycle(name, doc.generation)
   if (!isAdmin) return doc.plan ? <Button onClick={() => go({ page: 'plan', name })}>View plan</Button> : null
+  const buttons = actionsOf({ ...doc, deployed: doc.lastAppliedChart !== undefined }, lifecycle).map((action) => {
+    const opensPlan = 'to' in action && action.to.page === 'plan'
+    const press = 'to' in action ? { onClick: () => go(action.to) } : { onClick: action.run, disabledReason: lifecycle.disabledReason }
+    // Suspend and Resume are one button, which keeps the focus.
+    return (
+      <Button key={action.text.replace('Resume', 'Suspend')} variant={opensPlan ? 'primary' : 'plain'} {...press}>
+        {opensPlan && countBlockers(doc.plan) > 0 ? 'View plan' : action.text}
+      </Button>
+    )
+  })
   return (
     <>
-      {planned || doc.pending ? (
-        <Button variant="primary" onClick={() => go({ page: 'plan', name })}>
-          {countBlockers(doc.plan) > 0 ? 'View plan' : 'Review plan'}
-        </Button>
-      ) : null}
-      <Button onClick={() => go({ page: 'upgrade', name })}>{planned ? 'Change chart or version' : 'Upgrade'}</Button>
-      <Button onClick={() => go({ page: 'values', name })}>Edit values</Button>
-      {planned ? null : <Button onClick={() => go({ page: 'logs', name })}>Logs</Button>}
-      {doc.lastAppliedChart ? (
-        <Button disabledReason={disabledReason} onClick={() => rollBack()}>
-          Roll back
-        </Button>
-      ) : null}
-      {planned || doc.pending ? null : (
-        <Button disabledReason={disabledReason} onClick={() => setSuspended(!doc.suspended)}>
-          {doc.suspended ? 'Resume' : 'Suspend'}
-        </Button>
-      )}
+      {buttons.slice(0, -1)}
       {doc.components.length > 1 ? <RestartButton doc={doc} /> : null}
-      <Button onClick={() => go({ page: 'remove', name })}>{planned ? 'Cancel install' : 'Remove'}</Button>
-      {dialog}
+      {buttons.at(-1)}
+      {lifecycle.dialog}
     </>
   )
 }

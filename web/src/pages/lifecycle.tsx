@@ -1,8 +1,9 @@
 import { useState } from 'react'
 import { ApiError } from '../api/problem'
+import type { Addon } from '../api/types'
 import { useAction } from '../flow/action'
 import { useDraft } from '../flow/draft-context'
-import { useRouter } from '../router'
+import { useRouter, type Route } from '../router'
 import { useServices } from '../services'
 import { Dialog } from '../ui'
 import { sanitize } from '../ui/text'
@@ -58,4 +59,27 @@ export function useLifecycle(name: string, generation?: number) {
         </Dialog>
       ) : null,
   }
+}
+
+type Action = { text: string; to: Route } | { text: string; run: () => void }
+
+type Subject = Pick<Addon, 'name' | 'suspended' | 'pending'> & { deployed: boolean; external?: boolean; setup?: boolean }
+
+/** Returns the actions that an addon's page and its row in the list offer. The last one removes it. */
+export function actionsOf({ name, suspended, pending, deployed, external, setup }: Subject, lifecycle: ReturnType<typeof useLifecycle>): Action[] {
+  const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Action => ({ text, to: { page, name } })
+  const setupLink = setup ? [link('Setup', 'setup')] : []
+  if (external) return [...setupLink, link('Remove', 'remove')]
+  if (suspended && !deployed)
+    return [link('Review plan', 'plan'), link('Change chart or version', 'upgrade'), link('Edit values', 'values'), link('Cancel install', 'remove')]
+  return [
+    ...(pending ? [link('Review plan', 'plan')] : []),
+    link('Upgrade', 'upgrade'),
+    link('Edit values', 'values'),
+    link('Logs', 'logs'),
+    ...setupLink,
+    ...(deployed ? [{ text: 'Roll back', run: () => lifecycle.rollBack() }] : []),
+    ...(pending ? [] : [{ text: suspended ? 'Resume' : 'Suspend', run: () => lifecycle.setSuspended(!suspended) }]),
+    link('Remove', 'remove'),
+  ]
 }

@@ -1,29 +1,8 @@
 import { useId, useRef, useState } from 'react'
 import type { Addon } from '../api/types'
-import { Link, type Route } from '../router'
+import { Link } from '../router'
 import { Icon, useEvent } from '../ui'
-import { useLifecycle } from './lifecycle'
-
-type Entry = { text: string; to: Route } | { text: string; run: () => void }
-
-function entriesOf(addon: Addon, lifecycle: ReturnType<typeof useLifecycle>): Entry[] {
-  const { name, chart, suspended } = addon
-  const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Entry => ({ text, to: { page, name } })
-  const setup = addon.registered ? [link('Setup', 'setup')] : []
-  if (!chart) return [...setup, link('Remove', 'remove')]
-  if (suspended && !chart.lastApplied)
-    return [link('Review plan', 'plan'), link('Change chart or version', 'upgrade'), link('Edit values', 'values'), link('Cancel install', 'remove')]
-  return [
-    ...(addon.pending ? [link('Review plan', 'plan')] : []),
-    link('Upgrade', 'upgrade'),
-    link('Edit values', 'values'),
-    link('Logs', 'logs'),
-    ...setup,
-    ...(chart.lastApplied ? [{ text: 'Roll back', run: () => lifecycle.rollBack() }] : []),
-    ...(addon.pending ? [] : [{ text: suspended ? 'Resume' : 'Suspend', run: () => lifecycle.setSuspended(!suspended) }]),
-    link('Remove', 'remove'),
-  ]
-}
+import { actionsOf, useLifecycle } from './lifecycle'
 
 /** Approximate height of a menu item, in pixels. */
 const entryHeight = 44
@@ -49,7 +28,7 @@ export function RowActions({ addon }: { addon: Addon }) {
     if (e instanceof KeyboardEvent && e.key === 'Escape') close()
   })
   const { name } = addon
-  const entries = entriesOf(addon, lifecycle)
+  const entries = actionsOf({ ...addon, external: !addon.chart, deployed: addon.chart?.lastApplied !== undefined, setup: addon.registered }, lifecycle)
   // Open upwards if there is no room below.
   const press = () => {
     const at = button.current?.getBoundingClientRect()
