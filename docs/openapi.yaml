@@ -168,6 +168,9 @@ components:
           description: A digest of the plan's content. Equal digests mean that a stored
             plan matches a previewed one.
           type: string
+        planSummary:
+          $ref: '#/components/schemas/PlanSummary'
+          description: The plan's changes and problems, prepared for display.
         registered:
           type: boolean
         registrationError:
@@ -2064,6 +2067,98 @@ components:
       required:
       - path
       - state
+      type: object
+    PlanNotice:
+      description: Notice is a violation or a warning.
+      properties:
+        object:
+          description: For a guardrail's warning, the object as Kind/name.
+          type: string
+        problem:
+          description: For a guardrail's warning, the text without the object and
+            the field.
+          type: string
+        rule:
+          description: The guardrail's ID. Omitted if no guardrail reported it, as
+            for a rejection by the cluster.
+          type: string
+        text:
+          type: string
+      required:
+      - text
+      type: object
+    PlanRow:
+      description: Row describes what a plan does to one object.
+      properties:
+        change:
+          description: What changes, in a few words.
+          type: string
+        deletesData:
+          description: Whether the object is deleted and holds data.
+          type: boolean
+        effects:
+          description: The plan's effects on the object, without what the other fields
+            show.
+          items:
+            type: string
+          type: array
+        object:
+          $ref: '#/components/schemas/ObjectRef'
+        op:
+          description: One of add, adopt, update, re-run, delete and refused.
+          type: string
+        waitsFor:
+          description: What the install waits for, such as a rollout.
+          type: string
+      required:
+      - op
+      - object
+      type: object
+    PlanSummary:
+      description: Summary is a plan as clients display it. A stored plan has only
+        messages, which are interpreted here and nowhere else.
+      properties:
+        effects:
+          description: The effects that belong to no row.
+          items:
+            type: string
+          type: array
+        rows:
+          description: One row per object that changes. Deleted data comes first,
+            and other deletions last.
+          items:
+            $ref: '#/components/schemas/PlanRow'
+          type: array
+        valuesErrors:
+          description: The plan's values errors, in the same order.
+          items:
+            $ref: '#/components/schemas/PlanValuesError'
+          type: array
+        violations:
+          description: The plan's violations, in the same order.
+          items:
+            $ref: '#/components/schemas/PlanNotice'
+          type: array
+        warnings:
+          description: The plan's warnings, in the same order.
+          items:
+            $ref: '#/components/schemas/PlanNotice'
+          type: array
+      type: object
+    PlanValuesError:
+      description: ValuesError is a schema or render error.
+      properties:
+        message:
+          type: string
+        missing:
+          description: Whether a required input, or its whole group, has no value.
+          type: boolean
+        path:
+          description: The path of the value. Empty for an error about the whole document.
+          type: string
+      required:
+      - path
+      - message
       type: object
     Pod:
       description: Pod is a pod of a component or Job.

@@ -50,9 +50,7 @@ export function App() {
   const { doc: config, error, reload } = useFetch(readConfig)
   return (
     <Announcer>
-      <RouterProvider>
-        {config ? <AuthGate config={config} /> : error ? <ConfigError error={error} onRetry={reload} /> : <Waiting />}
-      </RouterProvider>
+      <RouterProvider>{config ? <AuthGate config={config} /> : error ? <ConfigError error={error} onRetry={reload} /> : <Waiting />}</RouterProvider>
     </Announcer>
   )
 }
@@ -187,14 +185,7 @@ function Page({ availability }: { availability: Availability | undefined }) {
   const { isAdmin } = useServices()
   if (!isAdmin && route.page === 'plan') return <StoredPlanPage name={route.name} />
   if (!isAdmin && !viewerPages.has(route.page)) {
-    return (
-      <PageHeader
-        title="Admin access required"
-        pageKey="forbidden"
-        back={backToList}
-        sub="You can view status, plans, history and the audit log."
-      />
-    )
+    return <PageHeader title="Admin access required" pageKey="forbidden" back={backToList} sub="You can view status, plans, history and the audit log." />
   }
   switch (route.page) {
     case 'list':

@@ -1,7 +1,7 @@
 import { Component, type ReactNode } from 'react'
 import { PageHeader } from './pages/common'
 import { Button, Notice } from './ui'
-import { backToList } from './common'
+import { backToList } from './pages/common'
 
 /** Contains render errors and failed lazy imports, which happen when the server is down or was upgraded. */
 export class ErrorBoundary extends Component<{ children: ReactNode }, { failed: boolean }> {

@@ -10,7 +10,6 @@ import (
 	"k8s.io/client-go/tools/cache"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"

@@ -181,11 +181,7 @@ function errorsByField(form: Form, errors: PlanValuesError[]): Map<string, strin
     const field = fieldAt(form, path)
     const inGroup = field ? undefined : fieldOfGroup(form, path)
     const inside = field ? path.slice(field.input.path.length).replace(/^\./, '') : path
-    const text = inGroup
-      ? (missing ? 'is missing: ' : 'is invalid: ') + `${path} ${message}`
-      : inside
-        ? nestedErrorText(field, inside, message)
-        : message
+    const text = inGroup ? (missing ? 'is missing: ' : 'is invalid: ') + `${path} ${message}` : inside ? nestedErrorText(field, inside, message) : message
     const id = field?.id ?? inGroup?.id ?? extraValuesId
     const others = out.get(id)
     out.set(id, others ? `${others}; ${text}` : text)

@@ -217,7 +217,11 @@ function JsonControl({ field, control, value, edit, state, disabled, wiring, onE
   const replaced = field.kind !== 'json' && value !== undefined && edit === undefined
   return (
     <>
-      <DocumentArea {...wiring} value={draft} readOnly={disabled} placeholder={
+      <DocumentArea
+        {...wiring}
+        value={draft}
+        readOnly={disabled}
+        placeholder={
           state === 'chart' ? defaultHint(field) : field.input.default === undefined ? undefined : `${schemaDefaultLabel}: ${stringify(field.input.default)}`
         }
         onChange={(e) => onEdit(field, control, e.target.value, fromText(field, control, e.target.value))}

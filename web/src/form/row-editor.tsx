@@ -33,7 +33,13 @@ export function RowEditor({
       .some((e) => e.startsWith(`${noun} ${i + 1} `) || (control === 'map' && row.name !== '' && e.startsWith(`entry ${row.name} `)))
     return invalid ? { 'aria-invalid': true as const, 'aria-describedby': wiring['aria-describedby'].split(' ')[0] } : {}
   }
-  const textAttributes = (row: Row, i: number) => ({ ...errorAttributes(row, i), className: 'control', readOnly: disabled, autoComplete: 'off', spellCheck: false })
+  const textAttributes = (row: Row, i: number) => ({
+    ...errorAttributes(row, i),
+    className: 'control',
+    readOnly: disabled,
+    autoComplete: 'off',
+    spellCheck: false,
+  })
   const valueAttributes = (row: Row, i: number) => ({
     'aria-label': `${noun} ${i + 1}`,
     value: row.text,
@@ -59,7 +65,8 @@ export function RowEditor({
       {rows.map((row, i) => (
         <div className="form-row" key={row.id}>
           {control === 'map' ? (
-            <input {...textAttributes(row, i)}
+            <input
+              {...textAttributes(row, i)}
               type="text"
               className="control mono"
               aria-label={`name of ${noun} ${i + 1}`}
@@ -76,7 +83,9 @@ export function RowEditor({
           ) : isMultiline(row.text) ? (
             <textarea {...textAttributes(row, i)} {...valueAttributes(row, i)} rows={3} />
           ) : (
-            <SingleLineInput {...textAttributes(row, i)} {...valueAttributes(row, i)}
+            <SingleLineInput
+              {...textAttributes(row, i)}
+              {...valueAttributes(row, i)}
               inputMode={type === 'string' ? undefined : type === 'integer' ? 'numeric' : 'decimal'}
               onMultiline={
                 type === 'string'

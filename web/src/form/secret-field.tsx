@@ -93,14 +93,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   const picker = { label: field.label, path, disabled, onChoose: choose, onCancel: closePicker }
   const actions = (
     <>
-      {replacing ? (
-        <Action
-          text="Keep current"
-          label={field.label}
-          stays={path}
-          onPress={() => reset()}
-        />
-      ) : null}
+      {replacing ? <Action text="Keep current" label={field.label} stays={path} onPress={() => reset()} /> : null}
       {!typing && plain === undefined ? (
         <Action
           text="Replace"
@@ -120,21 +113,9 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         <Action text="Bind to service" label={field.label} disabled={disabled} onPress={() => setChoosing('service')} />
       ) : null}
       {changed && before !== undefined ? (
-        <Action
-          text="Revert"
-          label={field.label}
-          disabled={disabled}
-          onPress={() => reset({ secretRefs: { [path]: before } })}
-        />
+        <Action text="Revert" label={field.label} disabled={disabled} onPress={() => reset({ secretRefs: { [path]: before } })} />
       ) : null}
-      {set ? (
-        <Action
-          text={bound ? 'Unbind' : 'Clear'}
-          label={field.label}
-          disabled={disabled}
-          onPress={() => reset({ clearSecrets: [path] })}
-        />
-      ) : null}
+      {set ? <Action text={bound ? 'Unbind' : 'Clear'} label={field.label} disabled={disabled} onPress={() => reset({ clearSecrets: [path] })} /> : null}
     </>
   )
   return (
@@ -319,7 +300,14 @@ function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: Pi
   const c = choices[chosen]
   return (
     <Picker verb="Use Secret" disabled={disabled} onChoose={() => c && onChoose({ name: c.name, key: c.key })} onCancel={onCancel}>
-      <Select id={id} label={`Secret to read ${label} from (newest first)`} help={<code>{c ? `${c.name} / ${c.key}` : ''}</code>} value={chosen} disabled={disabled} onChange={(e) => setChosen(Number(e.target.value))}>
+      <Select
+        id={id}
+        label={`Secret to read ${label} from (newest first)`}
+        help={<code>{c ? `${c.name} / ${c.key}` : ''}</code>}
+        value={chosen}
+        disabled={disabled}
+        onChange={(e) => setChosen(Number(e.target.value))}
+      >
         {choices.map((one, i) => (
           <option key={`${one.name}/${one.key}`} value={i}>
             {choiceText(one, path)}

@@ -47,7 +47,13 @@ export function ServicePicker({ label, path, disabled, onChoose, onCancel }: Pic
 }
 
 /** The frame and buttons of a choice of where a secret comes from. */
-export function Picker({ verb, disabled, onChoose, onCancel, children }: Pick<PickerProps, 'disabled' | 'onCancel'> & { verb: string; onChoose: () => void; children: ReactNode }) {
+export function Picker({
+  verb,
+  disabled,
+  onChoose,
+  onCancel,
+  children,
+}: Pick<PickerProps, 'disabled' | 'onCancel'> & { verb: string; onChoose: () => void; children: ReactNode }) {
   return (
     <div className="form-secret-picker stack tight">
       {children}

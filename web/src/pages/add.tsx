@@ -69,12 +69,7 @@ export default function AddPage({ availability }: { availability: Availability |
 
   return (
     <>
-      <PageHeader
-        title="Add an addon"
-        pageKey="add"
-        back={backToList}
-        sub="You will review a plan before anything is installed."
-      />
+      <PageHeader title="Add an addon" pageKey="add" back={backToList} sub="You will review a plan before anything is installed." />
       {unavailable ? (
         <Notice kind="warn" title="This server cannot install charts">
           <p>{availability.note}</p>
@@ -85,9 +80,11 @@ export default function AddPage({ availability }: { availability: Availability |
         <form ref={form} onSubmit={submit} noValidate>
           <Card
             title="Install by reference"
-            actions={<Button type="submit" variant="primary" showReason disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
-                  Review plan
-                </Button>}
+            actions={
+              <Button type="submit" variant="primary" showReason disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
+                Review plan
+              </Button>
+            }
           >
             <div className="stack">
               {notices}

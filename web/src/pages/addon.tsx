@@ -157,7 +157,13 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
 
 function Address({ addon }: { addon: Addon }) {
   const foot = useConsole(addon)
-  const registration = addon.registrationError ? <span className="bad-text">{addon.registrationError}</span> : addon.registered ? 'Registered' : 'Not registered'
+  const registration = addon.registrationError ? (
+    <span className="bad-text">{addon.registrationError}</span>
+  ) : addon.registered ? (
+    'Registered'
+  ) : (
+    'Not registered'
+  )
   return (
     <div className="narrow">
       <Card title="About" foot={foot}>

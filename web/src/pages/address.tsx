@@ -22,9 +22,11 @@ export function AddressForm() {
       <form onSubmit={submit} noValidate>
         <Card
           title="Or register a running addon"
-          actions={<Button type="submit" showReason disabledReason={address.trim() ? undefined : 'Enter an address'}>
-                Review
-              </Button>}
+          actions={
+            <Button type="submit" showReason disabledReason={address.trim() ? undefined : 'Enter an address'}>
+              Review
+            </Button>
+          }
         >
           <div className="stack">
             <TextInput
@@ -58,16 +60,25 @@ export function RegisterDialog({ proxyUrl, replaceAddress, onClose }: { proxyUrl
     <Dialog
       title="Register this addon?"
       onClose={onClose}
-      actions={<Button variant="primary" disabledReason={dryRun.doc ? disabledReason : 'The manifest is not loaded'} onClick={register}>
-            Register
-          </Button>}
+      actions={
+        <Button variant="primary" disabledReason={dryRun.doc ? disabledReason : 'The manifest is not loaded'} onClick={register}>
+          Register
+        </Button>
+      }
     >
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={dryRun}>
         {(doc) => (
           <>
-            <Facts facts={{
-Addon: sanitize(`${doc.name} ${doc.version ?? ''}`), Address: <code>{doc.address}</code>, Tiles: list(doc.tiles.map((t) => t.title)), Slots: list(doc.slots.map((s) => s.slot)), Components: list(doc.components.map((c) => c.name)) }} />
+            <Facts
+              facts={{
+                Addon: sanitize(`${doc.name} ${doc.version ?? ''}`),
+                Address: <code>{doc.address}</code>,
+                Tiles: list(doc.tiles.map((t) => t.title)),
+                Slots: list(doc.slots.map((s) => s.slot)),
+                Components: list(doc.components.map((c) => c.name)),
+              }}
+            />
             {doc.replaced ? <p>This replaces the current registration of {doc.name}.</p> : null}
           </>
         )}

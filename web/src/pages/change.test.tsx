@@ -46,7 +46,15 @@ const clean: Plan = {
 }
 
 const cleanSummary = {
-  rows: [{ op: 'update', object: { kind: 'Deployment', name: 'example' }, change: 'image 4.1.0 → 4.2.0, replicas', waitsFor: 'rollout', effects: ['rolls its pods'] }],
+  rows: [
+    {
+      op: 'update',
+      object: { kind: 'Deployment', name: 'example' },
+      change: 'image 4.1.0 → 4.2.0, replicas',
+      waitsFor: 'rollout',
+      effects: ['rolls its pods'],
+    },
+  ],
   warnings: [{ text: 'Deployment/example: spec.template.spec.containers[main] has no limits', rule: 'resource-limits' }],
 }
 
@@ -145,7 +153,12 @@ describe('plan', () => {
     const warning = (rule: string, object: string, problem: string) => ({ text: `${object}: ${problem} (spec)`, rule, object, problem })
     const warnings = ['output is not deterministic', 'Job/a: no limits (spec)', 'Job/a: no probe (spec)', 'Job/b: no limits (spec)']
     instance.summary = {
-      warnings: [{ text: 'output is not deterministic' }, warning('limits', 'Job/a', 'no limits'), warning('probes', 'Job/a', 'no probe'), warning('limits', 'Job/b', 'no limits')],
+      warnings: [
+        { text: 'output is not deterministic' },
+        warning('limits', 'Job/a', 'no limits'),
+        warning('probes', 'Job/a', 'no probe'),
+        warning('limits', 'Job/b', 'no limits'),
+      ],
     }
     planned({ ...clean, warnings })
     visit(instance, { page: 'plan', name: 'example' })

@@ -282,9 +282,11 @@ function DeletionDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; ve
     <Dialog
       title={`Delete objects of ${doc.name}?`}
       onClose={onClose}
-      actions={<Button variant="danger" onClick={onConfirm}>
-            {verb}
-          </Button>}
+      actions={
+        <Button variant="danger" onClick={onConfirm}>
+          {verb}
+        </Button>
+      }
     >
       <p>This deletes {count(removed.length, 'object')}:</p>
       <ul className="mono small list-plain">
@@ -315,7 +317,6 @@ function planBlocker({ doc, current, error }: Review): string | undefined {
   const errors = valuesErrors(doc.planSummary)
   const refused = countBlockers(doc.plan)
   if (refused === 0) return doc.phase === 'PlanFailed' ? 'The plan is refused' : undefined
-  if (errors.length === refused)
-    return errors.every((e) => e.missing) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
+  if (errors.length === refused) return errors.every((e) => e.missing) ? `${count(errors.length, 'input')} missing` : count(errors.length, 'values error')
   return `The plan is refused (${refused})`
 }

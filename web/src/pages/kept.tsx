@@ -18,12 +18,7 @@ export default function KeptPage() {
   const kept = useFetch(useServices().api.kept)
   return (
     <>
-      <PageHeader
-        title="Kept data"
-        pageKey="kept"
-        back={backToList}
-        sub="Volumes and secrets that removed addons left in the cluster."
-      />
+      <PageHeader title="Kept data" pageKey="kept" back={backToList} sub="Volumes and secrets that removed addons left in the cluster." />
       <Loaded from={kept}>
         {({ objects }) =>
           objects.length === 0 ? (

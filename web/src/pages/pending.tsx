@@ -39,9 +39,11 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
         <Dialog
           title={`Discard the pending change to ${doc.name}?`}
           onClose={close}
-          actions={<Button variant="danger" onClick={() => discard(confirming)}>
-                Discard
-              </Button>}
+          actions={
+            <Button variant="danger" onClick={() => discard(confirming)}>
+              Discard
+            </Button>
+          }
         >
           <p>The chart, values and secrets revert to the deployed revision. This discards: {sanitize(confirming.pending?.summary ?? '')}</p>
         </Dialog>

@@ -183,7 +183,8 @@ function Warnings({ warnings }: { warnings: PlanNotice[] }) {
       <ul className="list-plain small" aria-label="warnings">
         {groups.map(({ first, all }, i) => (
           <li key={i}>
-            {sanitize(all.length > 1 ? `${distinct(all, 'object').join(', ')}: ${distinct(all, 'problem').join('; ')}` : first.text)} <RuleLink id={first.rule} />
+            {sanitize(all.length > 1 ? `${distinct(all, 'object').join(', ')}: ${distinct(all, 'problem').join('; ')}` : first.text)}{' '}
+            <RuleLink id={first.rule} />
             {all.length > 1 ? (
               <details>
                 <summary>Details</summary>
@@ -206,7 +207,12 @@ const workloadColumns = {
       <span>{w.name}</span>
     </div>
   ),
-  Images: (w: Workload) => w.images?.map((image) => <div key={image} className="mono">{image}</div>),
+  Images: (w: Workload) =>
+    w.images?.map((image) => (
+      <div key={image} className="mono">
+        {image}
+      </div>
+    )),
   Ports: (w: Workload) => (w.ports ?? []).join(', ') || <span className="faint">None</span>,
 }
 

@@ -65,9 +65,11 @@ export function RestartButton(props: Props) {
         <Dialog
           title={`${verb} ${target}?`}
           onClose={close}
-          actions={<Button variant="primary" disabledReason={busy} onClick={confirm}>
-                {verb}
-              </Button>}
+          actions={
+            <Button variant="primary" disabledReason={busy} onClick={confirm}>
+              {verb}
+            </Button>
+          }
         >
           <p>
             {job

@@ -59,7 +59,7 @@ export function RowActions({ addon }: { addon: Addon }) {
                 <button
                   type="button"
                   onClick={() => {
-close()
+                    close()
                     e.run()
                   }}
                 >

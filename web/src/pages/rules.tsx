@@ -72,12 +72,7 @@ function RuleIndex() {
   const notices = rules.filter((r) => r.notice)
   return (
     <>
-      <PageHeader
-        title="Rules"
-        pageKey="rules"
-        back={backToList}
-        sub="The operator checks every chart against these rules before applying it."
-      />
+      <PageHeader title="Rules" pageKey="rules" back={backToList} sub="The operator checks every chart against these rules before applying it." />
       <List title="Guardrails" of={guardrails} />
       {notices.length > 0 ? <List title="Notices" of={notices} /> : null}
     </>

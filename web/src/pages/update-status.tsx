@@ -26,12 +26,7 @@ export function UpdateStatus({ name, update: { version, state, message } }: { na
         </span>
       ) : null}
       {isAdmin && state !== 'Installing' ? (
-        <Button
-          small
-          aria-label={`Review upgrade of ${name} to ${version}`}
-          disabledReason={disabledReason}
-          onClick={() => upgrade(version)}
-        >
+        <Button small aria-label={`Review upgrade of ${name} to ${version}`} disabledReason={disabledReason} onClick={() => upgrade(version)}>
           Review upgrade
         </Button>
       ) : null}

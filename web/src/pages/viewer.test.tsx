@@ -12,7 +12,13 @@ beforeEach(() => {
   server = new FakeServer()
   server.isViewer = true
   server.updates.set('notes', { version: '2.0.0', latest: '2.0.0', state: 'Available' })
-  server.put('notes', { phase: 'Degraded', suspended: true, pending, plan: { valuesErrors: ['url: is required'] }, planSummary: { valuesErrors: [{ path: 'url', message: 'is required', missing: true }] } })
+  server.put('notes', {
+    phase: 'Degraded',
+    suspended: true,
+    pending,
+    plan: { valuesErrors: ['url: is required'] },
+    planSummary: { valuesErrors: [{ path: 'url', message: 'is required', missing: true }] },
+  })
   const revision = (number: number) => ({ revision: number, chart: { version: '1.0.0' }, installedAt: '2026-01-02T00:00:00Z', ready: true })
   const service = { kind: 'postgres', name: 'main', spec: {}, status: { phase: 'Ready', backup: { archive: 'main-1' } } }
   server.always('GET /addon-charts/notes/history', () => json({ installs: [revision(2), revision(1)] }))

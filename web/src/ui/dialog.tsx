@@ -40,9 +40,11 @@ export function Dialog({ title, children, actions, closeText = 'Cancel', busy, o
         {children}
       </div>
       <div className="dialog-foot">
-<Button disabledReason={busy} onClick={onClose}>{closeText}</Button>
-{actions}
-</div>
+        <Button disabledReason={busy} onClick={onClose}>
+          {closeText}
+        </Button>
+        {actions}
+      </div>
     </dialog>
   )
 }

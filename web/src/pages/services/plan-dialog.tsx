@@ -54,13 +54,13 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
   const { doc } = planned
   const busy = disabledReason && `The service ${outcome}`
   const confirmButton = doc && !planned.error && !isRefused(doc.plan) && (
-        <Button
-          variant={action === 'delete' || doc.plan.deletesData ? 'danger' : 'primary'}
-          disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy}
-          onClick={() => run(apply(doc), () => go(next))}
-        >
-          {button}
-        </Button>
+    <Button
+      variant={action === 'delete' || doc.plan.deletesData ? 'danger' : 'primary'}
+      disabledReason={doc.plan.deletesData && typed.trim() !== id ? 'Type the name to confirm' : busy}
+      onClick={() => run(apply(doc), () => go(next))}
+    >
+      {button}
+    </Button>
   )
   return (
     <Dialog title={`${title} ${id}`} actions={confirmButton} busy={busy} onClose={onClose}>

@@ -19,9 +19,11 @@ export function SpecForm({ fields, draft, disabledReason, onChange, onSubmit }: 
   return (
     <form onSubmit={submit} className="narrow">
       <Card
-        actions={<Button type="submit" variant="primary" showReason disabledReason={disabledReason}>
-              Review plan
-            </Button>}
+        actions={
+          <Button type="submit" variant="primary" showReason disabledReason={disabledReason}>
+            Review plan
+          </Button>
+        }
       >
         <div className="stack">
           {fields.map((field) => (
