@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -35,7 +36,7 @@ var update = flag.Bool("update", false, "update the expected output of scripts")
 // TestMain lets the test binary act as zae, a browser and a render worker.
 func TestMain(m *testing.M) {
 	workertest.Serve()
-	testscript.Main(leakChecked{m}, map[string]func(){"zae": testZae, "browser": testBrowser})
+	testscript.Main(leakChecked{m}, map[string]func(){"zae": testZae, "browser": testBrowser, "zae-session": serveSession})
 }
 
 // leakChecked fails a test run that leaks goroutines.
@@ -44,6 +45,8 @@ type leakChecked struct{ m *testing.M }
 func (l leakChecked) Run() int {
 	// Under nohup, child processes would inherit an ignored SIGHUP, which zae respects.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+	// Many scripts mostly wait for a timeout or a poll. A -parallel flag overrides this.
+	_ = flag.Set("test.parallel", strconv.Itoa(2*runtime.GOMAXPROCS(0)))
 	code := l.m.Run()
 	if code == 0 {
 		if err := goleak.Find(); err != nil {
@@ -54,10 +57,12 @@ func (l leakChecked) Run() int {
 	return code
 }
 
-// testZae runs zae with short intervals and long timeouts.
-func testZae() {
-	os.Exit(run(cmdutil.Process{
-		Args: os.Args[1:], Env: os.LookupEnv, Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr,
+func testZae() { os.Exit(runTestZae(os.Args[1:], os.Stdin, os.Stdout, os.Stderr)) }
+
+// runTestZae runs zae with short intervals and long timeouts.
+func runTestZae(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+	return run(cmdutil.Process{
+		Args: args, Env: os.LookupEnv, Stdin: stdin, Stdout: stdout, Stderr: stderr,
 		ConfigDir: os.UserConfigDir, Now: time.Now, Keyring: testKeyring,
 	}, cmdutil.Timing{
 		Poll: 20 * time.Millisecond, PollList: 20 * time.Millisecond, Tick: 10 * time.Millisecond,
@@ -66,7 +71,7 @@ func testZae() {
 		Keyring: testWait("TEST_KEYRING_WAIT", time.Minute), Browser: testWait("TEST_BROWSER_WAIT", time.Minute),
 		Request: testWait("TEST_ANSWER_WAIT", time.Minute), Completion: testWait("TEST_COMPLETE_WAIT", time.Minute),
 		Versions: testTimeout, PlanNotice: testWait("TEST_QUIET_WAIT", time.Minute), Render: workertest.GenerousLimits(),
-	}))
+	})
 }
 
 // testTimeout is generous, so that a slow machine does not fail a test.
@@ -115,6 +120,9 @@ func scripts(t *testing.T) testscript.Params {
 			e.Defer(p.close)
 			e.Values[portalKey] = p
 			e.Values[shownKey] = new(capturedOutput)
+			session := new(zaeSession)
+			e.Values[sessionKey] = session
+			e.Defer(session.close)
 			stop := func() {}
 			e.Values[keyringKey] = &stop
 			e.Defer(func() { stop() })
@@ -342,6 +350,7 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	all := ts.Value(shownKey).(*capturedOutput)
 	stdout, stderr := io.MultiWriter(ts.Stdout(), &all.out), io.MultiWriter(ts.Stderr(), &all.err)
 	var sig, at string
+	hasOptions := strings.HasPrefix(args[0], "-")
 	for strings.HasPrefix(args[0], "-") {
 		switch args[0] {
 		case "-in":
@@ -378,6 +387,12 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
 	cmd := command(ts, args[1:])
+	if !hasOptions && canShareProcess(cmd) {
+		if got := ts.Value(sessionKey).(*zaeSession).run(ts, cmd, stdout, stderr); got != want {
+			ts.Fatalf("exit status %d, want %d", got, want)
+		}
+		return
+	}
 	output := &screen{changed: make(chan struct{}, 1)}
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, io.MultiWriter(stdout, output), io.MultiWriter(stderr, output)
 	if _, isFile := stdout.(*os.File); isFile {
