@@ -138,9 +138,9 @@ func TestCompletion_EveryName(t *testing.T) {
 	for line, want := range completions {
 		command, out := run(append([]string{"__completeNoDesc"}, strings.Split(line, " ")...)...)
 		tested = append(tested, command)
-		got := strings.Fields(out)
-		directive := got[len(got)-1]
-		if got = got[:len(got)-1]; directive == ":0" {
+		typed := line[strings.LastIndex(line, " ")+1:]
+		got := slices.DeleteFunc(strings.Fields(out), func(word string) bool { return !strings.HasPrefix(word, typed) || word[0] == ':' }) // as a shell does
+		if strings.HasSuffix(out, ":0\n") {
 			got = append(got, "FILES")
 		}
 		if strings.Join(got, " ") != want {

@@ -36,7 +36,11 @@ func ResolveRestore(spec map[string]any, archives []services.PostgresArchive) (m
 	switch {
 	case len(candidates) > 0:
 	case byService:
-		return nil, fault.New(fault.NotFound, "the service to restore has no completed backup").WithHint(listBackupsHint)
+		ref, err := services.ParseRef(name)
+		if err != nil {
+			return nil, fault.New(fault.NotFound, "the service to restore has an invalid name").WithHint(listBackupsHint)
+		}
+		return nil, fault.New(fault.NotFound, "service %s has no completed backup to restore", ref).WithHint(listBackupsHint)
 	case restore["destination"] == nil:
 		return nil, fault.New(fault.NotFound, "the archive to restore is unknown").
 			WithHint(listBackupsHint + "; for an archive from another cluster, also set its destination and Secret")

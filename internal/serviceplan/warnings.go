@@ -35,7 +35,11 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	case from != to && desired.Spec.CopyData:
 		// The plan of the copy has its own warnings.
 	case from != to && current.Kind.IsDatastore():
-		p.warn("consumers switch from %s to %s; data is not copied", from, to)
+		advice := ""
+		if isManaged && desired.Kind == services.KindPostgres {
+			advice = " unless you pass --copy-data"
+		}
+		p.warn("consumers switch from %s to %s; data is not copied%s", from, to, advice)
 		if !p.DeletesData && desired.Mode() == services.ModeExternal {
 			p.warn("the external URI is not tested before consumers switch, because no data is deleted")
 		}

@@ -39,6 +39,7 @@ type change struct {
 	installSent bool
 	pinned      bool // the digest was set only to fetch a republished or deleted version
 	replaces    bool // zae addon add targets an installed addon
+	cancelled   bool // by the user, rather than refused
 	noop        bool // the change turned out to change nothing
 	// serverRestores is set with --atomic if the server can restore the deployed revision.
 	serverRestores bool

@@ -20,6 +20,7 @@ func (ch *change) finish(ctx context.Context, err error) error {
 	case !ch.wrote:
 		return ch.noteCancelled(err)
 	default:
+		ch.cancelled = isCancelled(err)
 		ch.abort(ctx)
 		return err
 	}

@@ -171,7 +171,7 @@ func (ch *change) printUnchanged() {
 		ch.printPending(ch.before, nil)
 		return
 	}
-	if deployed := ch.before.LastAppliedChart; deployed != nil {
+	if deployed := ch.before.LastAppliedChart; deployed != nil && ch.cancelled {
 		ch.a.Err.Printf("Upgrade cancelled; %s is still running\n", cmp.Or(deployed.Version, "the previous chart"))
 	}
 }

@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -40,7 +41,7 @@ func checkAllArgs(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// runUpgradeAll upgrades each outdated addon to its latest version. Only an interrupt stops it.
+// runUpgradeAll upgrades each outdated addon to its latest version. Only an interrupt or a lack of permission stops it.
 func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flags changeFlags) error {
 	if err := flags.check(); err != nil {
 		return err
@@ -57,7 +58,7 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	var failed, done []string
 	for _, addon := range got.Doc.Addons {
 		result, err := upgradeOutdated(ctx, a, addon, flags)
-		if code := fault.CodeOf(err); ctx.Err() != nil || code == fault.Interrupted || code == fault.Terminated {
+		if ctx.Err() != nil || slices.Contains([]fault.Code{fault.Interrupted, fault.Terminated, fault.Forbidden, fault.Unauthenticated}, fault.CodeOf(err)) {
 			printBulkResults(a.Err, results)
 			if err == nil {
 				err = context.Cause(ctx)
@@ -111,6 +112,9 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 		return result, nil
 	case err != nil:
 		result.Result, result.Message = resultFailed, fault.From(err).Message
+		if refusal, ok := errors.AsType[*ui.DetailedError](err); ok && len(refusal.Details) > 0 {
+			result.Message += ": " + a.Err.Sanitize(refusal.Details[0].Message)
+		}
 	case flags.dryRun:
 		result.Result = resultPlanned
 	default:

@@ -130,6 +130,10 @@ func runShow(ctx context.Context, a *cmdutil.App, name, version string, output c
 	}
 	return a.Print(output, got.Raw, []string{got.Doc.ID}, func() {
 		printCatalogChart(a.Out, &got.Doc)
+		if signature := got.Doc.Signature; signature != nil && signature.Enforced && !signature.Verified {
+			a.Err.Printf("this version cannot be installed, because the trust policy requires a valid signature\n")
+			return
+		}
 		a.Err.Printf("to install it: %s\n", ui.CommandLine("zae addon add", name, "--version", got.Doc.Version))
 	})
 }
@@ -145,9 +149,7 @@ func printCatalogChart(p *ui.Printer, doc *apitype.CatalogChart) {
 		{"version", doc.Version + " " + ui.ShortDigest(doc.Digest)}, {"app version", doc.AppVersion},
 		{"versions", fault.JoinFirst(doc.Versions)}, {"signature", signer},
 	} {
-		if row[1] != "" {
-			t.Row(row[0], row[1])
-		}
+		t.Field(row[0], row[1])
 	}
 	if doc.Deprecated {
 		t.Row("status", ui.Style(ui.Changed, "deprecated"))

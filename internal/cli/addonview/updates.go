@@ -79,7 +79,9 @@ func printOutdated(a *cmdutil.App, addons []apitype.OutdatedAddon) {
 			PrintReleaseNotes(a.Out, addon.Name+" "+addon.Update.Version, addon.ReleaseNotes)
 		}
 	}
-	a.Err.Printf("to review each plan: zae addon upgrade --all\n")
+	if slices.ContainsFunc(addons, func(addon apitype.OutdatedAddon) bool { return addon.Skip == "" }) {
+		a.Err.Printf("to review each plan: zae addon upgrade --all\n")
+	}
 }
 
 var updateStates = map[apitype.UpdateState]string{

@@ -3,9 +3,6 @@ package service
 import (
 	"context"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -36,7 +33,7 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 	}
 	planned, err := send(ctx, c, client.WriteOptions{DryRun: true})
 	if err != nil {
-		return err
+		return withFlagHint(err)
 	}
 	if len(planned.Doc.Fields) == 0 && ch.outcome != outcomeDeleted {
 		return ch.finish(ctx, c, ref, planned.Doc, ui.EndUnchanged, "is up to date")
@@ -90,9 +87,8 @@ func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.R
 		if result = "is Ready"; end != ui.EndUnchanged {
 			end = ui.EndReady
 		}
-		connected := meta.FindStatusCondition(doc.Service.Status.Conditions, servicesv1.ConditionConnected)
-		if connected != nil && connected.Status == metav1.ConditionFalse {
-			defer ch.a.Err.Printf("%s the controller cannot connect to %s: %s\n", ui.Style(ui.Changed, "warning:"), ref, connected.Message)
+		if problem := connectionProblem(doc.Service); problem != "" {
+			defer ch.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
 		}
 	}
 	return ch.a.Print(ch.output, doc, []string{ref.String()}, func() { ch.a.Out.Printf("%s %s\n", ref, result) })

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -57,10 +59,18 @@ func runList(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
 func listTable(list apitype.ServiceList) (t ui.Table) {
 	t.Header("SERVICE", "MODE", "PHASE", "USED BY", "MESSAGE")
 	for _, s := range list.Services {
-		message := strings.Join(ui.NonEmpty(s.Status.Message, backupProblem(s)), "; ")
+		message := strings.Join(ui.NonEmpty(s.Status.Message, connectionProblem(s), backupProblem(s)), "; ")
 		t.Row(s.ID(), modeText(s), phaseText(s.Status.Phase), listText(s.Status.UsedBy), ui.OrDash(message))
 	}
 	return t
+}
+
+// connectionProblem returns why the controller cannot connect to a service, or "".
+func connectionProblem(s apitype.Service) string {
+	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); c != nil && c.Status == metav1.ConditionFalse {
+		return "the controller cannot connect to " + s.ID() + ": " + c.Message
+	}
+	return ""
 }
 
 func modeText(s apitype.Service) string { return string(cmp.Or(s.Spec.Mode, servicesv1.ModeManaged)) }

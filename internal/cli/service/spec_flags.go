@@ -122,6 +122,21 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 	return spec, nil
 }
 
+// withFlagHint names the flags of the spec fields that a validation error mentions, unless it has a hint.
+func withFlagHint(err error) error {
+	f := fault.From(err)
+	var flags []string
+	for _, flag := range specFlags {
+		if strings.Contains(f.Message, "spec."+flag.path+":") {
+			flags = append(flags, "spec."+flag.path+" with --"+flag.name)
+		}
+	}
+	if f.Hint != "" || len(flags) == 0 {
+		return err
+	}
+	return f.WithHint("set %s", strings.Join(flags, " and "))
+}
+
 func isURLFlag(name string) bool {
 	return strings.HasSuffix(name, "-destination") || strings.HasSuffix(name, "-endpoint")
 }

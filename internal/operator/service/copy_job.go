@@ -44,7 +44,7 @@ const (
 var copyExitCodes = map[int32]string{
 	10: "cannot connect to the old database",
 	11: "cannot connect to the new database, or it is a standby",
-	12: "the new database is not empty; empty it, or switch to it without copying with --copy-data=false",
+	12: "the new database is not empty; empty it (--copy-data=false switches without the data, and the deletion policy Delete then deletes the old database)",
 	13: "the old server has a newer major version than the new one",
 	14: "cannot dump the old database",
 	15: "the new database rejected the dump, for example because it lacks an extension or disk space",

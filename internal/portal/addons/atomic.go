@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -105,6 +106,16 @@ func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
 	}
 	return &apitype.AtomicStatus{
 		State: request.State, Generation: request.Generation, Revision: request.Revision, Deadline: request.Deadline,
-		Reason: request.Reason, Note: request.Note,
+		Reason: failureOf(request), Note: request.Note,
 	}
 }
+
+// failureOf returns why an install failed. After a rollback it omits the advice to read the logs of the deleted pods.
+func failureOf(request *v1alpha1.AtomicRequest) string {
+	if request.State != v1alpha1.AtomicRollingBack && request.State != v1alpha1.AtomicRolledBack {
+		return request.Reason
+	}
+	return logsAdvice().ReplaceAllString(request.Reason, "")
+}
+
+var logsAdvice = lazy.Regexp(`: run zae addon logs [a-z0-9. -]+`)

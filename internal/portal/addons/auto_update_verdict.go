@@ -86,7 +86,7 @@ func startedOutcome(a *v1alpha1.ZaentrumAddon, status updateStatus) *apitype.Aut
 	if request == nil || request.Generation != status.Generation {
 		return result
 	}
-	failure := httpx.Sanitize(cmp.Or(request.Reason, "failed"))
+	failure := httpx.Sanitize(cmp.Or(failureOf(request), "failed"))
 	switch request.State {
 	case v1alpha1.AtomicSucceeded:
 		result.Outcome, result.Message = apitype.AutoUpdateInstalled, ""

@@ -116,6 +116,12 @@ describe('addon list', () => {
       expect(said(entry('installAddonChart', waits('1'), runs), entry('patchAddonChart', runs, waits('1'), ['x']))).toBe('x changed')
     })
 
+    it('reports what the server did by itself', () => {
+      const update = { ...entry('autoUpdateStarted', runs, { chart: chart('2') }), user: 'zae' }
+      expect(said(update, entry('installAddonChart', waits('1'), runs))).toBe('automatic update to 2')
+      expect(said({ ...entry('atomicRollback', { chart: chart('2') }, runs), user: 'ada' }, update)).toBe('rolled back to 1')
+    })
+
     it('names the version of a first install', () => {
       expect(said(entry('installAddonChart', waits('1'), runs), entry('createAddonChart', undefined, waits('1')))).toBe('installed 1')
     })

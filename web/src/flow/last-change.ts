@@ -22,12 +22,16 @@ export function lastWrites(entries: AuditEntry[]): Map<string, LastChange> {
     const [last] = all
     if (!last) continue
     const what = describeWrite(last, all)
-    out.set(name, { text: last.user ? `${what} by ${last.user}` : what, at: Date.parse(last.time) })
+    out.set(name, { text: last.user && !automaticVerbs.has(last.verb) ? `${what} by ${last.user}` : what, at: Date.parse(last.time) })
   }
   return out
 }
 
+/** The writes that the server makes by itself. */
+const automaticVerbs = new Set(['atomicRollback', 'autoUpdateStarted'])
+
 const verbs = new Set([
+  ...automaticVerbs,
   'createAddonChart',
   'addAddon',
   'installAddonChart',
@@ -49,6 +53,10 @@ function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
     case 'deleteAddonChart':
     case 'removeAddon':
       return 'removed'
+    case 'atomicRollback':
+      return `rolled back to ${e.after?.chart?.version ?? 'the previous revision'}`
+    case 'autoUpdateStarted':
+      return `automatic update to ${e.after?.chart?.version ?? 'a newer version'}`
     case 'discardAddonChange':
       return 'pending change discarded'
     case 'suspendAddon':

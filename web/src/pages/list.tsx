@@ -57,7 +57,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
     if (found) announce(found)
   }, [found, announce])
 
-  const failing = shown.filter(needsAttention)
+  const failing = shown.filter(needsAttention).sort((a, b) => Number(isFailing(b)) - Number(isFailing(a)))
   const others = shown.filter((a) => !needsAttention(a))
   const otherFailures = query === '' && (show === 'all' || show === 'attention') ? failures : []
   const rows = (label: string, addons: Addon[]) => (

@@ -356,6 +356,7 @@ function withPlan(doc: AddonChart, plan: Plan, summary: PlanSummary): AddonChart
       const [path = '', message = ''] = text.split(': ')
       return { path, message, missing: message === 'is required' }
     }),
+    effects: plan.effects?.filter((effect) => !effect.includes('/')),
     violations: plan.violations?.map((text) => ({ text })),
     warnings: plan.warnings?.map((text) => ({ text })),
     ...summary,
