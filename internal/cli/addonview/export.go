@@ -67,19 +67,20 @@ func runExport(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Forma
 
 // export holds the manifests of an exported addon and what was left out of them.
 type export struct {
-	name       string
-	resource   map[string]any
-	secret     map[string]any // nil without secret inputs
-	keys       []string
-	moved      []string // secret inputs moved out of the plain values
-	omitted    []string // plain values dropped because they contain a secret that targetPath cannot address
-	configMaps []string // referenced ConfigMaps
-	documents  []string // Secrets referenced as whole values documents
-	bound      []string // inputs that are bound to a service
-	generated  []string
-	nulls      []string // plain values that are null
-	suspended  bool
-	schema     *inputs.Schema
+	name        string
+	resource    map[string]any
+	secret      map[string]any // nil without secret inputs
+	keys        []string
+	moved       []string // secret inputs moved out of the plain values
+	omitted     []string // plain values dropped because they contain a secret that targetPath cannot address
+	configMaps  []string // referenced ConfigMaps
+	documents   []string // Secrets referenced as whole values documents
+	bound       []string // inputs that are bound to a service
+	generated   []string
+	nulls       []string // plain values that are null
+	suspended   bool
+	hiddenQuery bool // the chart URL refers to a query that only this addon has
+	schema      *inputs.Schema
 }
 
 func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
@@ -127,7 +128,7 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 		from = append(from, secretEntry(secret, path))
 	}
 	x.keys, x.configMaps, x.documents = unique(x.keys), unique(x.configMaps), unique(x.documents)
-	x.generated = doc.GeneratedPaths()
+	x.generated, x.hiddenQuery = doc.GeneratedPaths(), v1alpha1.HiddenQueryID(r.Spec.Chart.Ref) != ""
 	chart := omitEmpty(map[string]any{"ref": r.Spec.Chart.Ref, "version": r.Spec.Chart.Version, "digest": r.Spec.Chart.Digest})
 	if strings.HasPrefix(r.Spec.Chart.Ref, "https://") { // the URL selects the version, so editing this field would do nothing
 		delete(chart, "version")
@@ -244,6 +245,9 @@ func (x *export) printNotes(p *ui.Printer) {
 	list("note: the services bound to these inputs are not exported", x.bound)
 	list("note: a fresh install generates new values for", x.generated)
 	list("warning: use kubectl apply --server-side; client-side apply drops these null values, which restores the chart's defaults", x.nulls)
+	if x.hiddenQuery {
+		p.Printf("note: the chart URL works only for this addon; to use it elsewhere, set its original query again\n")
+	}
 	if x.suspended {
 		p.Printf("warning: %s is suspended, so this resource deploys nothing until you set spec.suspend to false\n", x.name)
 	}

@@ -65,8 +65,8 @@ func deployedOrigin(a *v1alpha1.ZaentrumAddon) (from origin, version string, ok 
 	case deployed == nil || a.DeletionTimestamp != nil:
 		return origin{}, "", false
 	case !isOCI(deployed.Ref):
-		from, ok = recordedOrigins(a)[deployed.Ref]
-		return from, a.DeployedVersion(), ok
+		from = recordedOrigin(a, deployed.Ref)
+		return from, a.DeployedVersion(), from != origin{}
 	case chart.IsFullVersion(deployed.Version): // a tag need not match the version in Chart.yaml
 		return origin{Chart: deployed.Ref}, deployed.Version, true
 	}
