@@ -7,10 +7,11 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/cache"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -48,15 +49,11 @@ type openRequest struct {
 // RunAtomic carries out atomic requests until ctx is done. It sends no requests while none is open.
 func (s *Service) RunAtomic(ctx context.Context, watch *cluster.Watch, auditLog *audit.Logger) {
 	opened := make(chan struct{}, 1)
-	notify := func(object any) {
-		if a, ok := object.(*v1alpha1.ZaentrumAddon); ok && a.AtomicOpen() {
-			select {
-			case opened <- struct{}{}:
-			default:
-			}
+	var handler informer.Handler[*v1alpha1.ZaentrumAddon] = func(_, a *v1alpha1.ZaentrumAddon) {
+		if a != nil && a.AtomicOpen() {
+			async.Signal(opened)
 		}
 	}
-	handler := cache.ResourceEventHandlerFuncs{AddFunc: notify, UpdateFunc: func(_, object any) { notify(object) }}
 	if _, err := watch.AddEventHandler(handler); err != nil {
 		return // the watch has already stopped
 	}

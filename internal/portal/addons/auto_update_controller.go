@@ -10,11 +10,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/cache"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -65,12 +66,11 @@ type attemptKey struct {
 // requests unless an addon that has opted in has a new version.
 func (s *Service) RunUpdates(ctx context.Context, watch *cluster.Watch, preview PreviewFunc, auditLog *audit.Logger, metrics *telemetry.Portal) {
 	check, step := make(chan struct{}, 1), make(chan struct{}, 1)
-	notify := func(any) {
-		wake(check)
-		wake(step)
+	var handler informer.Handler[*v1alpha1.ZaentrumAddon] = func(_, _ *v1alpha1.ZaentrumAddon) {
+		async.Signal(check)
+		async.Signal(step)
 	}
-	handler := cache.ResourceEventHandlerFuncs{AddFunc: notify, DeleteFunc: notify, UpdateFunc: func(_, object any) { notify(object) }}
-	if _, err := watch.AddEventHandler(handler); err != nil || !cache.WaitForCacheSync(ctx.Done(), watch.HasSynced) {
+	if _, err := watch.AddEventHandler(handler); err != nil || !watch.WaitForSync(ctx) {
 		return // the watch has stopped
 	}
 	poll := min(cmp.Or(s.UpdateInterval, updatePoll), updatePoll)
@@ -80,19 +80,12 @@ func (s *Service) RunUpdates(ctx context.Context, watch *cluster.Watch, preview 
 		group.Go(func() { // separately, so that a slow registry delays no outcome
 			repeat(ctx, poll, check, func() {
 				s.checkVersions(ctx, watch.List(), s.UpdateInterval)
-				wake(step)
+				async.Signal(step)
 			})
 		})
 	}
 	c := &updateController{Service: s, preview: preview, audit: auditLog, metrics: metrics, attempts: map[types.UID]attempt{}}
 	repeat(ctx, poll, step, func() { c.stepAll(ctx, watch.List()) })
-}
-
-func wake(signal chan<- struct{}) {
-	select {
-	case signal <- struct{}{}:
-	default:
-	}
 }
 
 // repeat calls do after each signal, and at least once per interval, until ctx is done.
