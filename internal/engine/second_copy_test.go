@@ -9,7 +9,7 @@ import (
 func TestPlan_SecondCopyIsNotOfferedAdoption(t *testing.T) {
 	s := newFixture(t)
 	chart := app("{own: app}", "{own: app}")
-	s.create(strings.ReplaceAll(chart, "{name: app}", "{name: app, labels: {app.kubernetes.io/managed-by: app.kubernetes.io/managed-by, zaentrum.io/addon: first}, "+
+	s.create(strings.ReplaceAll(chart, "{name: app}", "{name: app, labels: {app.kubernetes.io/managed-by: zaentrum-operator, zaentrum.io/addon: first}, "+
 		"ownerReferences: [{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, name: first, uid: u, controller: true}]}"))
 	violations := s.preview(s.request(chart)).Plan.Violations
 	if len(violations) != 2 {

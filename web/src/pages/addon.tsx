@@ -323,7 +323,8 @@ function Events({ doc }: { doc: AddonChart }) {
   const now = useNow(15_000)
   const settled = useDebounced(doc, eventsDebounceMs)
   // An error is ignored, because the page works without events.
-  const events = useFetch(useCallback((signal: AbortSignal) => api.eventLog(settled.name, signal), [api, settled])).doc?.events
+  const { doc: log } = useFetch(useCallback((signal: AbortSignal) => api.eventLog(settled.name, signal), [api, settled]))
+  const events = log?.events
   return (
     <Card title="Events">
       {events === undefined ? (

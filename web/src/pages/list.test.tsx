@@ -171,7 +171,7 @@ describe('addon list', () => {
     )
     visit(instance, { page: 'list' })
     const section = await screen.findByRole('region', { name: 'Needs attention' })
-    const links = ['failed', 'Logs', 'held', 'paused', 'Logs', 'postgres/main', 'postgres/stuck', 'template/acme', '2 more template instances']
+    const links = ['failed', 'Logs', 'paused', 'Logs', 'held', 'postgres/main', 'postgres/stuck', 'template/acme', '2 more template instances']
     await waitFor(() =>
       expect(
         within(section)
