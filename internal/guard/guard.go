@@ -9,6 +9,7 @@ package guard
 
 import (
 	"slices"
+	"sync"
 
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -51,8 +52,9 @@ func Notices(f Facts) []Finding {
 	return check(slices.DeleteFunc(Rules(), func(r Rule) bool { return !r.Notice }), f)
 }
 
+// check repeats a rule with paths only if the object breaks it.
 func check(rules []Rule, f Facts) []Finding {
-	s := newScope(f)
+	s, unnamed := newScope(f, false), newScope(f, true)
 	var found []Finding
 	for _, r := range rules {
 		if r.chart == nil {
@@ -62,9 +64,9 @@ func check(rules []Rule, f Facts) []Finding {
 			found = append(found, r.finding(ChartKind, "", "", h))
 		}
 	}
-	for _, o := range s.objects {
+	for i, o := range s.objects {
 		for _, r := range rules {
-			if r.object == nil || !r.covers(o.id.Kind) {
+			if r.object == nil || !r.covers(o.id.Kind) || len(r.object(unnamed, unnamed.objects[i])) == 0 {
 				continue
 			}
 			for _, h := range r.object(s, o) {
@@ -107,7 +109,7 @@ type scope struct {
 	secrets, configMaps, claims, serviceAccounts, services map[string]bool
 }
 
-func newScope(f Facts) *scope {
+func newScope(f Facts, unnamed bool) *scope {
 	s := &scope{
 		Facts:   f,
 		secrets: map[string]bool{}, configMaps: map[string]bool{}, claims: map[string]bool{},
@@ -122,7 +124,7 @@ func newScope(f Facts) *scope {
 	}
 	seen := map[[2]string]bool{}
 	for _, m := range f.Objects {
-		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree}}
+		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree, unnamed: unnamed}}
 		if o.id.Name != "" {
 			key := [2]string{o.id.Kind, o.id.Name}
 			o.duplicate = seen[key]
@@ -131,7 +133,7 @@ func newScope(f Facts) *scope {
 				names[o.id.Name] = true
 			}
 		}
-		o.schemaErrors = validateSchema(o.id, o.root, f.IsPlaceholder)
+		o.schemaErrors = sync.OnceValue(func() []schemaError { return validateSchema(o.id, o.root, f.IsPlaceholder) })
 		s.objects = append(s.objects, o)
 	}
 	return s
@@ -142,8 +144,8 @@ type object struct {
 	source       string
 	id           manifest.ID
 	root         value
-	duplicate    bool          // an earlier object has the same kind and name
-	schemaErrors []schemaError // schema violations
+	duplicate    bool // an earlier object has the same kind and name
+	schemaErrors func() []schemaError
 }
 
 // The allowed kinds. ChartKind identifies findings about the chart itself.

@@ -214,7 +214,7 @@ func validObject(s *scope, o *object) []hit {
 
 func (o *object) schemaHits(of schemaErrorKind) []hit {
 	var hits []hit
-	for _, f := range o.schemaErrors {
+	for _, f := range o.schemaErrors() {
 		if f.kind == of {
 			hits = append(hits, f.hit)
 		}

@@ -40,6 +40,7 @@ const (
 type schema struct {
 	fields      map[string]*schema         // struct fields
 	constraints map[string]constraint      // per-field constraints
+	constrained []string                   // their keys, sorted
 	validate    validator                  // optional cross-field validation
 	values      *schema                    // map values
 	items       *schema                    // list items
@@ -139,7 +140,7 @@ func (c *schemaChecker) check(s *schema, v value) {
 
 // checkConstraints checks the per-field and cross-field constraints.
 func (c *schemaChecker) checkConstraints(s *schema, v value) {
-	for _, k := range slices.Sorted(maps.Keys(s.constraints)) {
+	for _, k := range s.constrained {
 		for _, h := range s.constraints[k].validate(v.at(k), c.isPlaceholder) {
 			c.found = append(c.found, schemaError{hit: h, kind: invalid})
 		}
@@ -198,6 +199,7 @@ func (b *schemaBuilder) build(t reflect.Type) *schema {
 		s.scalar = unsupported // its custom JSON format is unknown
 	case t.Kind() == reflect.Struct:
 		s.fields, s.constraints, s.validate = map[string]*schema{}, b.constraints[t], b.validators[t]
+		s.constrained = slices.Sorted(maps.Keys(s.constraints))
 		b.addFields(s.fields, t, b.reviewed[t])
 	case t.Kind() == reflect.Map:
 		s.values = b.build(t.Elem())

@@ -2,7 +2,6 @@ package guard
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,12 +14,16 @@ import (
 type value struct {
 	path string
 	raw  any
+	// unnamed skips building the paths of fields and items, which costs more than the rules do.
+	unnamed bool
 }
 
 func (v value) at(keys ...string) value {
 	for _, k := range keys {
 		m, _ := v.raw.(map[string]any)
-		v = value{path: join(v.path, k), raw: m[k]}
+		if v.raw = m[k]; !v.unnamed {
+			v.path = join(v.path, k)
+		}
 	}
 	return v
 }
@@ -30,7 +33,9 @@ func (v value) items() []value {
 	list, _ := v.raw.([]any)
 	out := make([]value, len(list))
 	for i, e := range list {
-		out[i] = value{path: v.path + "[" + strconv.Itoa(i) + "]", raw: e}
+		if out[i] = (value{raw: e, unnamed: v.unnamed}); !v.unnamed {
+			out[i].path = v.path + "[" + strconv.Itoa(i) + "]"
+		}
 	}
 	return out
 }
@@ -38,7 +43,12 @@ func (v value) items() []value {
 // keys returns the sorted keys of a map, or none for other types.
 func (v value) keys() []string {
 	m, _ := v.raw.(map[string]any)
-	return slices.Sorted(maps.Keys(m))
+	keys := make([]string, 0, len(m))
+	for k := range m {
+		keys = append(keys, k)
+	}
+	slices.Sort(keys)
+	return keys
 }
 
 // text returns the string, or "" for other types.
