@@ -13,7 +13,8 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 )
 
-// merger adds the fields of one instance to an object. It needs no schema, because it treats every list as a set.
+// merger adds the fields of one instance to an object. It needs no schema, because it treats every list as a set,
+// except for a command line.
 type merger struct {
 	before, after sets.Set[string] // the paths that the instance owns
 	rivals        map[string]FieldOwner
@@ -32,7 +33,7 @@ func (m *merger) merge(path string, live, want any) any {
 			return m.mergeMap(path, fields, want)
 		}
 	case []any:
-		if items, ok := live.([]any); ok || live == nil {
+		if items, ok := live.([]any); (ok || live == nil) && !isCommandLine(path) {
 			return m.mergeList(path, items, want)
 		}
 	}
@@ -93,7 +94,7 @@ func removeFields(path string, node any, paths sets.Set[string]) any {
 	case map[string]any:
 		for key, field := range node {
 			at := keyPath(path, key)
-			if node[key] = removeFields(at, field, paths); paths.Has(at) && !hasEntries(node[key]) {
+			if node[key] = removeFields(at, field, paths); paths.Has(at) && (isCommandLine(at) || !hasEntries(node[key])) {
 				delete(node, key)
 			}
 		}
@@ -107,6 +108,11 @@ func removeFields(path string, node any, paths sets.Set[string]) any {
 		return kept
 	}
 	return node
+}
+
+// isCommandLine reports whether a list is one value, because the order and repetition of its items matter.
+func isCommandLine(path string) bool {
+	return strings.HasSuffix(path, ".args") || strings.HasSuffix(path, ".command")
 }
 
 func hasEntries(v any) bool {

@@ -28,6 +28,7 @@ func TestFieldOwner_MergeAndRelease(t *testing.T) {
 		"named items":     {live: "l: [{name: a}]", want: "l: [{name: b}]", merged: "l: [{name: a}, {name: b}]", released: "l: [{name: a}]"},
 		"inside an item":  {live: "l: [{name: a, p: 1}]", want: "l: [{name: a, q: 2}]", merged: "l: [{name: a, p: 1, q: 2}]", released: "l: [{name: a, p: 1}]"},
 		"other items":     {live: "l: [a, {k: 1}]", want: "l: [b, a, {k: 2}]", merged: "l: [a, {k: 1}, b, {k: 2}]", released: "l: [a, {k: 1}]"},
+		"a command line":  {live: "k: 1", want: "args: [-a, x, -b, x]", merged: "k: 1, args: [-a, x, -b, x]", released: "k: 1"},
 		"an empty map":    {live: "m: {}", want: "m: {k: {l: [a]}}", merged: "m: {k: {l: [a]}}", released: "m: {}"},
 		"the same value":  {live: "k: 1", want: "k: 1.0", merged: "k: 1", released: "k: 1"},
 		"an adopted one":  {live: "k: 1", annotations: adopt, want: "k: 2", merged: "k: 2"},
@@ -42,6 +43,7 @@ func TestFieldOwner_MergeAndRelease(t *testing.T) {
 		}
 	}
 
+	expect(t, owner.Merge(widget(t, "", "args: [-a, x]"), widget(t, "", "args: [-b, x]"), false).Describe(owner), "spec.args already has another value")
 	live := widget(t, "", "k: 1")
 	expect(t, owner.Merge(live, widget(t, "", "k: 2"), false).Describe(owner), "Widget/w: spec.k already has another value", "adopt=ns/a")
 	taken := FieldOwner("ns/b").Merge(widget(t, adopt, ""), live, false).Object
