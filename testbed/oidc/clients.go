@@ -66,7 +66,7 @@ func DefaultClients() []Client {
 	}, {
 		ID:           "zaentrum-web",
 		Grants:       []zoidc.GrantType{zoidc.GrantTypeCode, zoidc.GrantTypeRefreshToken},
-		RedirectURIs: append([]string{"http*://zaentrum.localhost/**", "http*://zaentrum.localhost:*/**"}, loopback...),
+		RedirectURIs: append([]string{"http*://zaentrum.localhost/**", "http*://zaentrum.localhost:*/**", "https://*.zae.test/**"}, loopback...),
 	}, {
 		ID:           "media-player",
 		Grants:       []zoidc.GrantType{zoidc.GrantTypeCode, zoidc.GrantTypeDeviceCode, zoidc.GrantTypeRefreshToken},

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"fmt"
 	"io"
+	"os/exec"
 
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
@@ -16,6 +18,9 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	envFile := fs.String("env-file", "", "write the node's addresses and paths to this file as shell export commands")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
+	}
+	if _, err := exec.LookPath("zae"); err != nil {
+		return fmt.Errorf("%w; run make build, and add the directory bin to PATH", err)
 	}
 	n, err := node.Start(ctx, node.Options{Progress: stdout})
 	if err != nil {
