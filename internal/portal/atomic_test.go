@@ -1,9 +1,11 @@
 package portal_test
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -101,6 +103,28 @@ func TestAtomic_EndsWithAnotherChange(t *testing.T) {
 			if got := b.addon("example").AtomicPending(); got != test.pending {
 				t.Errorf("pending = %t, want %t", got, test.pending)
 			}
+		})
+	}
+}
+
+func TestAtomic_WaitsWhileAServiceHasStoppedTheAddon(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.installExample()
+	b.installAtomically()
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
+		a.Status.Conditions = []metav1.Condition{{
+			Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonStopped, LastTransitionTime: metav1.Now(),
+		}}
+	})
+	b.run()
+	for _, elapsed := range []time.Duration{0, 10 * time.Minute} {
+		b.skew.Store(int64(elapsed))
+		b.eventually("the deadline is postponed", func() error {
+			if request := b.addon("example").AtomicRequest(); request.State != v1alpha1.AtomicPending || time.Until(request.Deadline.Time) < elapsed+time.Minute {
+				return fmt.Errorf("the request is %+v", request)
+			}
+			return nil
 		})
 	}
 }

@@ -25,6 +25,7 @@ import (
 	apiclient "zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/testutil/upstreamtest"
 )
 
 const mainPath = apitype.PathServices + "/postgres/main"
@@ -236,6 +237,18 @@ func TestServices_BoundServiceIsNotDeleted(t *testing.T) {
 	b.expect("PATCH", chartPath("example"), `{"clearSecrets":["database.url"]}`, 202, new(apitype.WriteAnswer))
 	b.changeService("DELETE", mainPath+"?confirm="+plan.Confirm, nil, 200)
 	b.expectProblem(b.do("GET", mainPath, nil), 404, "not-found")
+}
+
+func TestServices_NameOfAnotherDatastore(t *testing.T) {
+	b := newServicesFixture(t)
+	upstreamtest.InstallCRDs(t, server.env.Config, "cloudnative-pg")
+	retained := &unstructured.Unstructured{}
+	b.must(yaml.Unmarshal([]byte("{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: main}, spec: {instances: 1}}"), retained))
+	retained.SetNamespace(b.namespace)
+	b.must(b.cluster.Create(t.Context(), retained))
+
+	b.expectProblem(b.do("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{}}`), 409, "name-taken")
+	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{"mode":"adopt","adopt":{"name":"main"}}}`, 202)
 }
 
 // The fixture fails any response that contains the canary.

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	addons "zaentrum.io/zae/api/v1alpha1"
 )
 
 // The kinds of the steps that concern a consumer.
@@ -48,6 +50,23 @@ func CheckStoppable(usedBy []string) error {
 		}
 	}
 	return nil
+}
+
+// CheckReconnects returns an error if a bound addon would keep a connection that a copy or a rotation makes useless.
+func CheckReconnects(a *addons.ZaentrumAddon) error {
+	switch {
+	case a.Status.LastAppliedChart == nil:
+	case a.Spec.Suspend:
+		return fmt.Errorf("addon/%s is suspended, so it could not start with the new connection; resume it first", a.Name)
+	case a.Undecodable() || a.Status.Phase == addons.PhaseFailed:
+		return fmt.Errorf("addon/%s is Failed, so it could not start with the new connection; fix it first", a.Name)
+	}
+	return nil
+}
+
+// ReplacesConnection reports whether a change starts a copy or a rotation.
+func ReplacesConnection(current, desired *services.Service) bool {
+	return startsCopy(current, desired) || rotates(current, desired)
 }
 
 // published returns the datastore that the consumers of s use.
@@ -92,6 +111,9 @@ func CheckCopy(current, desired *services.Service) error {
 // copyData plans a copy, which comes between the creation of the new datastore and the deletion of the old one.
 func (p *planner) copyData(current, desired *services.Service) {
 	from := published(current)
+	if to := Primary(desired); from != Target(desired) && current.Status.Applied != nil && slices.ContainsFunc(current.Status.Applied.Orphans, to.Is) {
+		p.warn("%s still has its old data, and lacks the writes since the consumers switched to %s; to copy them back, migrate to a new name", to, from.Ref)
+	}
 	if !startsCopy(current, desired) {
 		if Copies(current, from) && !desired.Spec.CopyData && Target(current) == Target(desired) {
 			p.Warnings = append(p.Warnings, fmt.Sprintf("consumers switch from %s to %s; data is not copied", from.Ref, Primary(desired)))

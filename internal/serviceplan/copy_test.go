@@ -42,12 +42,17 @@ func TestCopyAndRotation(t *testing.T) {
 			edit: func(s *services.Service) {
 				s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
 			}},
+		"back to the old data": {published: external, to: managed, want: "Cluster/main still has its old data",
+			edit: func(s *services.Service) {
+				s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+			}},
 
-		"rotation":                {published: managed, to: managed + ", passwordRevision: 1", want: "rotate main-app, restart notes", absent: "update"},
-		"rotation of Redis":       {published: managed, to: "passwordRevision: 1", edit: kind(services.KindRedis), want: "rotate main-redis-auth, restart main-redis"},
-		"rotation of Meilisearch": {published: managed, to: "passwordRevision: 1", edit: kind(services.KindMeilisearch), want: "every API key"},
-		"rotation of an external": {published: external, to: external + ", passwordRevision: 1", want: "zae never modifies Secret/theirs"},
-		"rotation and migration":  {published: external, to: managed + ", passwordRevision: 1", want: "while the service is being created or migrated"},
+		"rotation during a migration": {published: managed, from: external, to: external + ", passwordRevision: 1", want: "being created or migrated"},
+		"rotation":                    {published: managed, to: managed + ", passwordRevision: 1", want: "rotate main-app, restart notes", absent: "update"},
+		"rotation of Redis":           {published: managed, to: "passwordRevision: 1", edit: kind(services.KindRedis), want: "rotate main-redis-auth, restart main-redis"},
+		"rotation of Meilisearch":     {published: managed, to: "passwordRevision: 1", edit: kind(services.KindMeilisearch), want: "every API key"},
+		"rotation of an external":     {published: external, to: external + ", passwordRevision: 1", want: "zae never modifies Secret/theirs"},
+		"rotation and migration":      {published: external, to: managed + ", passwordRevision: 1", want: "while the service is being created or migrated"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			published, current, desired := postgres(t, test.published), postgres(t, cmp.Or(test.from, test.published)), postgres(t, test.to)

@@ -67,13 +67,11 @@ func CheckRotation(current, desired *services.Service) error {
 	if !rotates(current, desired) {
 		return nil
 	}
-	if _, err := PasswordSecret(desired); err != nil {
-		return err
-	}
 	if published(current) != Target(desired) {
 		return errors.New("cannot rotate the password while the service is being created or migrated; retry once it is Ready")
 	}
-	return nil
+	_, err := PasswordSecret(desired)
+	return err
 }
 
 func (p *planner) rotatePassword(current, desired *services.Service) {

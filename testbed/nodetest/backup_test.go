@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 const (
@@ -108,9 +109,7 @@ func TestBackup(t *testing.T) {
 // TestPostgresChanges checks that --wait reports the truth. The node's volumes cannot be expanded.
 func TestPostgresChanges(t *testing.T) {
 	needNode(t)
-	if os.Getenv("ZAE_TEST_ALL") == "" {
-		t.Skip("needs ZAE_TEST_ALL=1")
-	}
+	tier.Slow(t)
 	h := newHarness(t)
 	const cluster = "clusters.postgresql.cnpg.io/sized"
 	h.own("postgresclusters/sized")

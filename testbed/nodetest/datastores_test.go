@@ -179,6 +179,7 @@ func TestDatastores(t *testing.T) {
 	h.run(0, "service status redis/pair --wait")
 	h.wantRedis("pair", "set note precious", "OK")
 	h.changeRedisStorageAndVersion()
+	passwords = append(passwords, h.rotateRedisPassword())
 
 	output := h.kubectl("logs", "-n", "zae-services", "deploy/zae-services") + h.kubectl("get", "events,redisinstances,meilisearchinstances", "-o", "yaml") +
 		h.run(0, "service status redis/cache").String() + h.run(0, "service status meilisearch/find").String()
@@ -239,4 +240,17 @@ func (h *harness) changeRedisStorageAndVersion() {
 	}
 	h.wantRedis("cache", "get note", "precious")
 	h.run(1, "service update redis/cache --version 7.0.15 --yes", "cannot read the data of version 7.2.11")
+}
+
+// rotateRedisPassword returns the new password.
+func (h *harness) rotateRedisPassword() string {
+	old := h.published("cache-redis", "password")
+	h.wantRedis("cache", "set latest kept", "OK")
+	h.run(0, "service rotate redis/cache --yes --wait --timeout 3m")
+	h.wantRedis("cache", "get latest", "kept")
+	refusal := h.execIn("reader", "redis", fmt.Sprintf("REDISCLI_AUTH=%s redis-cli -h %s ping 2>&1", old, h.published("cache-redis", "host")))
+	if !strings.Contains(refusal, "WRONGPASS") {
+		h.Errorf("Redis answered the old password with %q", refusal)
+	}
+	return h.published("cache-redis", "password")
 }

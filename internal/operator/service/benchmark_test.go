@@ -79,7 +79,7 @@ func (f *fixture) startProcess(binary string) (pid int) {
 	f.must(err)
 	f.must(os.WriteFile(filepath.Join(home, "kubeconfig"), kubeconfig, 0o600))
 	cmd := exec.CommandContext(context.Background(), binary, "serve-operator", "--controllers=services", "--kubeconfig=kubeconfig",
-		"--leader-elect-namespace=zae-services", "--metrics-addr=0", "--probe-addr=0",
+		"--leader-elect-namespace=zae-services", "--metrics-addr=0", "--probe-addr=0", "--check-connections=false",
 		"--capability-catalog", f.catalogFile, "--allow-loopback-registry", f.registry)
 	cmd.Dir, cmd.Env = home, []string{"HOME=" + home}
 	f.must(cmd.Start())

@@ -25,8 +25,9 @@ relations="FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
 await "$SOURCE"
 version=$(on_source $PSQL --command 'SHOW server_version_num') || exit 10
 await "$TARGET"
-used=$(on_target $PSQL --command "SELECT EXISTS (SELECT $relations) OR EXISTS (SELECT FROM pg_largeobject_metadata)") || exit 11
-[ "$used" = f ] || exit 12
+found=$(on_target $PSQL --command "(SELECT c.oid::regclass::text $relations LIMIT 20)
+	UNION ALL (SELECT 'large objects' FROM pg_largeobject_metadata LIMIT 1)") || exit 11
+[ -z "$found" ] || { printf 'The new database already contains:\n%s\n' "$found" >&2; exit 12; }
 [ $((version / 10000)) -le "$(pg_dump --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')" ] || exit 13
 
 # Any insert, update or delete changes a table's row count or the sum of its transaction IDs.

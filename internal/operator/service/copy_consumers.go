@@ -44,18 +44,16 @@ func (p *pass) checkStoppable(ctx context.Context) error {
 	if err := serviceplan.CheckStoppable(p.consumers.names()); err != nil {
 		return blocked(reasonCopyRefused, "%v", err)
 	}
-	for i := range p.consumers.addons {
-		a := &addons.ZaentrumAddon{} // the cached copy is incomplete
-		if err := p.live.Get(ctx, client.ObjectKeyFromObject(&p.consumers.addons[i]), a); err != nil {
-			return err
-		}
+	bound, err := p.liveAddons(ctx)
+	if err != nil {
+		return err
+	}
+	for _, a := range bound {
 		runsJob := slices.ContainsFunc(a.Status.Jobs, func(j addons.JobRun) bool { return !j.Deleted && j.State == addons.JobRunning })
-		switch {
+		switch err := serviceplan.CheckReconnects(a); {
+		case err != nil:
+			return blocked(reasonCopyRefused, "%v", err)
 		case a.Status.LastAppliedChart == nil:
-		case a.Spec.Suspend:
-			return blocked(reasonCopyRefused, "addon/%s is suspended, so it could not start with the new connection; the copy starts once it is resumed", a.Name)
-		case a.Undecodable() || a.Status.Phase == addons.PhaseFailed:
-			return blocked(reasonCopyRefused, "addon/%s is Failed, so it could not start with the new connection; the copy starts once it is fixed", a.Name)
 		case a.AtomicPending():
 			return waiting("WaitingForConsumers", "the copy starts once the atomic upgrade of addon/%s has ended", a.Name)
 		case runsJob:
@@ -63,6 +61,18 @@ func (p *pass) checkStoppable(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// liveAddons reads the bound addons, whose cached copies are incomplete.
+func (p *pass) liveAddons(ctx context.Context) (bound []*addons.ZaentrumAddon, _ error) {
+	for i := range p.consumers.addons {
+		a := &addons.ZaentrumAddon{}
+		if err := p.live.Get(ctx, client.ObjectKeyFromObject(&p.consumers.addons[i]), a); err != nil {
+			return nil, err
+		}
+		bound = append(bound, a)
+	}
+	return bound, nil
 }
 
 // awaitStopped returns nil once the operator has acknowledged every stop request and the addons' pods are gone.

@@ -41,6 +41,9 @@ func notReady(o services.ObjectReference, detail string) error {
 func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string) error {
 	steps := []func(context.Context) error{func(ctx context.Context) error { return p.awaitEndpoint(ctx, d, service) }}
 	if !d.adopted {
+		if d.notReady != nil {
+			return p.explainMissingClass(ctx, d)
+		}
 		steps = append(steps,
 			func(ctx context.Context) error { return p.awaitCapacity(ctx, d) },
 			func(ctx context.Context) error { return p.awaitNewPassword(ctx, d) })

@@ -61,6 +61,12 @@ var readinessTests = map[string]func(*fixture){
 		f.must(f.fakeStatus("PersistentVolumeClaim/data", "capacity: {storage: 5Gi}"))
 		f.wait(cache, "Ready")
 	},
+	"readiness/names a storage class that does not exist": func(f *fixture) {
+		f.create("PersistentVolumeClaim/slow-1", `metadata: {labels: {cnpg.io/cluster: slow, cnpg.io/pvcRole: PG_DATA}},
+			spec: {storageClassName: nosuch, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`)
+		f.create("postgres/slow", "spec: {managed: {storageClass: nosuch}}")
+		f.waitMessage("postgres/slow", "DatastoreNotReady", `storage class "nosuch" does not exist`)
+	},
 	"readiness/redis waits for its operator and the rollout of a version": func(f *fixture) {
 		const set = "StatefulSet/cache-redis"
 		checksum := func() string {

@@ -45,9 +45,8 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 		return err
 	}
 	if refusal == "" && !started {
-		// Without this check, the server could get a password that zae never publishes.
-		if err := p.Dial.Ping(ctx, c); err != nil {
-			refusal = "the controller could not test a new password, because it cannot connect: " + err.Error()
+		if refusal, err = p.checkRotatable(ctx, c); err != nil {
+			return err
 		}
 	}
 	if refusal != "" {
@@ -72,6 +71,23 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 		p.requeueWithin(time.Second)
 	}
 	return nil
+}
+
+// checkRotatable returns the reason why a new password would not reach every consumer, or "".
+func (p *pass) checkRotatable(ctx context.Context, c connection.Connection) (refusal string, _ error) {
+	bound, err := p.liveAddons(ctx)
+	if err != nil {
+		return "", err
+	}
+	for _, a := range bound {
+		if err := serviceplan.CheckReconnects(a); err != nil {
+			return err.Error(), nil //nolint:nilerr // it is the refusal
+		}
+	}
+	if err := p.Dial.Ping(ctx, c); err != nil {
+		return "the controller could not test a new password, because it cannot connect: " + err.Error(), nil //nolint:nilerr // it is the refusal
+	}
+	return "", nil
 }
 
 // setRotated replaces the condition, so that its time is that of this rotation.

@@ -23,14 +23,19 @@ func (f *fixture) checkRefused(ref, cause string) {
 	f.equal("password", password, f.connection(ref, "password"))
 }
 
+// fakeGeneratedPassword makes the Secret of db look as if CloudNativePG had generated it.
+func (f *fixture) fakeGeneratedPassword() {
+	f.patch("Secret/main-app", fmt.Sprintf("metadata: {ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: main, uid: %s}]}",
+		f.get("Cluster/main").GetUID()))
+}
+
 var rotationTests = map[string]func(*fixture){
 	"rotation/is published once the server accepts it": func(f *fixture) {
 		tier.Slow(f)
 		f.provision(db, "passwordRevision: 3")
 		f.equal("password of a new service", canary, f.connection(db, "password"))
 		f.checkRefused(db, "a Secret of your own")
-		f.patch("Secret/main-app", fmt.Sprintf("metadata: {ownerReferences: [{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, name: main, uid: %s}]}",
-			f.get("Cluster/main").GetUID()))
+		f.fakeGeneratedPassword()
 		f.checkRefused(db, "cannot connect")
 
 		postgres := f.startPostgres("main-rw")
@@ -45,6 +50,13 @@ var rotationTests = map[string]func(*fixture){
 		f.equal("password", password, f.connection(db, "password"))
 		f.update(db, "passwordRevision: 6", "Ready")
 		f.equal("password after the same request", password, f.secret("main-app", "password"))
+	},
+	"rotation/is refused while a bound addon is suspended": func(f *fixture) {
+		f.prepareCopy()
+		f.fakeGeneratedPassword()
+		f.waitField(notes, "status.phase", "Ready")
+		f.patch(notes, "spec: {suspend: true}")
+		f.checkRefused(db, "addon/notes is suspended")
 	},
 	"rotation/is refused where it is unsafe": func(f *fixture) {
 		f.provision("redis/cache", "type: replication")

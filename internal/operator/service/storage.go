@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -73,6 +74,25 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 	err = p.live.Get(ctx, client.ObjectKey{Name: volumes.Class}, &class)
 	volumes.Expandable = ptr.Deref(class.AllowVolumeExpansion, false)
 	return volumes, client.IgnoreNotFound(err)
+}
+
+// explainMissingClass names a storage class that does not exist as the reason why a datastore is not ready. Such a class
+// is not rejected, because a volume that was created by hand can have it.
+func (p *pass) explainMissingClass(ctx context.Context, d *datastore) error {
+	volumes := cmp.Or(p.svc.Status.Datastore, &services.Datastore{}).Storage
+	if volumes == nil || volumes.Class == "" || volumes.Expandable {
+		return nil
+	}
+	pvcs, err := p.listVolumes(ctx, d.Name)
+	unbound := slices.IndexFunc(pvcs, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.Status.Phase == corev1.ClaimPending })
+	if unbound < 0 {
+		return err
+	}
+	if err = p.live.Get(ctx, client.ObjectKey{Name: volumes.Class}, &storagev1.StorageClass{}); apierrors.IsNotFound(err) {
+		d.notReady = waiting("DatastoreNotReady", "PersistentVolumeClaim %s is not bound, and its storage class %q does not exist; "+
+			"create the class, or delete this service and create it with another", pvcs[unbound].Name, volumes.Class)
+	}
+	return client.IgnoreNotFound(err)
 }
 
 // awaitCapacity marks a datastore as not ready while a volume that is in use is smaller than requested. Volumes that

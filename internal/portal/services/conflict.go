@@ -1,6 +1,7 @@
 package services
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -11,6 +12,25 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/serviceplan"
 )
+
+// checkConflicts refuses a change that other objects in the cluster rule out.
+func (h *Handlers) checkConflicts(ctx context.Context, current, desired *servicesv1.Service) error {
+	return cmp.Or(h.checkNameFree(ctx, current, desired), h.checkBoundAddons(ctx, current, desired))
+}
+
+// checkBoundAddons refuses a copy or a rotation whose new connection would not reach a bound addon.
+func (h *Handlers) checkBoundAddons(ctx context.Context, current, desired *servicesv1.Service) error {
+	if !serviceplan.ReplacesConnection(current, desired) {
+		return nil
+	}
+	addons, err := h.Cluster.ListLive(ctx)
+	for _, a := range addons {
+		if err := serviceplan.CheckReconnects(a); err != nil && slices.Contains(current.Status.UsedBy, serviceplan.AddonPrefix+a.Name) {
+			return fault.New(fault.PlanBlocked, "%v", err)
+		}
+	}
+	return err
+}
 
 // checkNameFree refuses a change that would create a datastore whose name is taken, for example by a retained one. It
 // ignores a failed read: the CRD or the permission may be missing, and the controller checks again.

@@ -95,7 +95,7 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 		if desired, err = h.send(ctx, client.NewDryRunClient(h.Cluster.API), m, current); err != nil {
 			return out, err
 		}
-		if err := h.checkNameFree(ctx, current, desired); err != nil {
+		if err := h.checkConflicts(ctx, current, desired); err != nil {
 			return out, err
 		}
 		if inheritsSkipVerify(m, current, desired) {
