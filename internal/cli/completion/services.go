@@ -39,7 +39,7 @@ func servicesAfter(ctx context.Context, a *cmdutil.App, prefix string) (list []c
 
 func completeCapabilities(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) (list []cobra.Completion) {
 	for _, c := range fetch(ctx, a, (*client.Client).Capabilities).Capabilities {
-		list = appendCandidate(list, c.Name, string(c.Provenance))
+		list = appendCandidate(list, c.Name, c.Provenance)
 	}
 	return list
 }
