@@ -19,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/store/appmanifest"
@@ -298,7 +299,7 @@ func TestGet_OmitsSecretValues(t *testing.T) {
 		},
 		Registered: true, RegistrationError: "did not answer", RegistrationState: apitype.RegistrationPending,
 		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore},
-		DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", PlanDigest: apitype.PlanDigest(a.Status.Plan),
+		DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", PlanDigest: apitype.PlanDigest(a.Status.Plan), PlanSummary: &plan.Summary{},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
