@@ -45,6 +45,7 @@ const (
 func Decode(text []byte) ([]any, error) {
 	dec := yaml.NewDecoder(strings.NewReader(string(text)))
 	lines := sync.OnceValue(func() []string { return strings.Split(string(text), "\n") })
+	hasTags := bytes.Contains(text, []byte("! "))
 	var docs []any
 	for {
 		var node yaml.Node
@@ -55,7 +56,7 @@ func Decode(text []byte) ([]any, error) {
 		if err != nil {
 			return nil, syntaxError(err)
 		}
-		if bytes.Contains(text, []byte("! ")) {
+		if hasTags {
 			restoreStringTags(&node, lines())
 		}
 		budget := maxAliases
