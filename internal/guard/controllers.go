@@ -12,30 +12,30 @@ import (
 var controllerTriggers = []struct {
 	message  string
 	kinds    []string
-	prefixes string
+	prefixes []string
 }{
-	{"injects containers, volumes or variables into pods", nil, "sidecar.istio.io/ inject.istio.io/ proxy.istio.io/ config.linkerd.io/ linkerd.io/inject " +
+	{"injects containers, volumes or variables into pods", nil, strings.Fields("sidecar.istio.io/ inject.istio.io/ proxy.istio.io/ config.linkerd.io/ linkerd.io/inject " +
 		"kuma.io/ consul.hashicorp.com/ dapr.io/ vault.hashicorp.com/ vault.security.banzaicloud.io/ " +
 		"instrumentation.opentelemetry.io/ sidecar.opentelemetry.io/ sidecar.jaegertracing.io/ " +
-		"admission.datadoghq.com/ dynatrace.com/inject oneagent.dynatrace.com/ istio.io/rev ambient.istio.io/ openservicemesh.io/ appmesh.k8s.aws/"},
-	{attachesNetworks, nil, "networking.gke.io/ ipam.spidernet.io/ ipam.cilium.io/ vpc.amazonaws.com/ k8s.v1.cni.cncf.io/ v1.multus-cni.io/ " +
-		"cni.projectcalico.org/ ovn.kubernetes.io/ k8s.ovn.org/ cni.cilium.io/"},
-	{configuresRuntime, nil, "seccomp-profile.kubernetes.cri-o.io io.katacontainers. io.kubernetes.cri-o. io.kubernetes.cri. io.containers. run.oci. " +
-		"cdi.k8s.io/ devices.nri.io/ cdi-devices.nri.io/ mounts.nri.io/ hooks.nri.io/"},
-	{"copies data between namespaces", []string{kindSecret, kindConfigMap}, "reflector.v1.k8s.emberstack.com/ replicator.v1.mittwald.de/ kubed.appscode.com/"},
-	{"registers the Secret as an Argo CD credential", []string{kindSecret}, "argocd.argoproj.io/secret-type"},
-	{"imports Secrets from an external store", nil, "operator.1password.io/"},
-	{"updates images outside the plan", nil, "keel.sh/"},
-	{clonesVolume, []string{kindClaim}, "k8s.io/Clone pv.kubernetes.io/ volume.kubernetes.io/ volume.beta.kubernetes.io/storage-provisioner " +
+		"admission.datadoghq.com/ dynatrace.com/inject oneagent.dynatrace.com/ istio.io/rev ambient.istio.io/ openservicemesh.io/ appmesh.k8s.aws/")},
+	{attachesNetworks, nil, strings.Fields("networking.gke.io/ ipam.spidernet.io/ ipam.cilium.io/ vpc.amazonaws.com/ k8s.v1.cni.cncf.io/ v1.multus-cni.io/ " +
+		"cni.projectcalico.org/ ovn.kubernetes.io/ k8s.ovn.org/ cni.cilium.io/")},
+	{configuresRuntime, nil, strings.Fields("seccomp-profile.kubernetes.cri-o.io io.katacontainers. io.kubernetes.cri-o. io.kubernetes.cri. io.containers. run.oci. " +
+		"cdi.k8s.io/ devices.nri.io/ cdi-devices.nri.io/ mounts.nri.io/ hooks.nri.io/")},
+	{"copies data between namespaces", []string{kindSecret, kindConfigMap}, strings.Fields("reflector.v1.k8s.emberstack.com/ replicator.v1.mittwald.de/ kubed.appscode.com/")},
+	{"registers the Secret as an Argo CD credential", []string{kindSecret}, strings.Fields("argocd.argoproj.io/secret-type")},
+	{"imports Secrets from an external store", nil, strings.Fields("operator.1password.io/")},
+	{"updates images outside the plan", nil, strings.Fields("keel.sh/")},
+	{clonesVolume, []string{kindClaim}, strings.Fields("k8s.io/Clone pv.kubernetes.io/ volume.kubernetes.io/ volume.beta.kubernetes.io/storage-provisioner " +
 		"snapshot.alpha.kubernetes.io/ snapshot.storage.kubernetes.io/ cdi.kubevirt.io/ nfs.io/ " +
 		"trident.netapp.io/clone trident.netapp.io/import trident.netapp.io/share trident.netapp.io/mirror trident.netapp.io/notManaged " +
 		"csi.hpe.com/clone csi.hpe.com/import hpe.com/clone hpe.com/import stork.libopenstorage.org/snapshot- stork/snapshot- " +
 		"px/snapshot- px/secret- cas.openebs.io/config harvesterhci.io/imageId csi.vsphere.volume/fast-provisioning " +
-		"velero.io/volume-snapshot-name velero.io/csi-volumesnapshot-handle"},
-	{"publishes the Service", []string{kindService}, "external-dns.alpha.kubernetes.io/ tailscale.com/ getambassador.io/ " +
-		"service.cilium.io/ io.cilium/ mirror.linkerd.io/ cloud.google.com/"},
-	{"exposes the addon to other clusters", nil, "skupper.io/"},
-	{"makes the ServiceAccount an OAuth client", []string{kindServiceAccount}, "serviceaccounts.openshift.io/"},
+		"velero.io/volume-snapshot-name velero.io/csi-volumesnapshot-handle")},
+	{"publishes the Service", []string{kindService}, strings.Fields("external-dns.alpha.kubernetes.io/ tailscale.com/ getambassador.io/ " +
+		"service.cilium.io/ io.cilium/ mirror.linkerd.io/ cloud.google.com/")},
+	{"exposes the addon to other clusters", nil, strings.Fields("skupper.io/")},
+	{"makes the ServiceAccount an OAuth client", []string{kindServiceAccount}, strings.Fields("serviceaccounts.openshift.io/")},
 }
 
 const (
@@ -68,7 +68,7 @@ func triggeredAction(kind, key string) string {
 		if i.kinds != nil && !slices.Contains(i.kinds, kind) {
 			continue
 		}
-		for prefix := range strings.FieldsSeq(i.prefixes) {
+		for _, prefix := range i.prefixes {
 			if strings.HasPrefix(key, prefix) {
 				return i.message
 			}

@@ -9,7 +9,6 @@ package guard
 
 import (
 	"slices"
-	"sync"
 
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -54,7 +53,7 @@ func Notices(f Facts) []Finding {
 
 // check repeats a rule with paths only if the object breaks it.
 func check(rules []Rule, f Facts) []Finding {
-	s, unnamed := newScope(f, false), newScope(f, true)
+	s := newScope(f)
 	var found []Finding
 	for _, r := range rules {
 		if r.chart == nil {
@@ -64,12 +63,14 @@ func check(rules []Rule, f Facts) []Finding {
 			found = append(found, r.finding(ChartKind, "", "", h))
 		}
 	}
-	for i, o := range s.objects {
-		for _, r := range rules {
-			if r.object == nil || !r.covers(o.id.Kind) || len(r.object(unnamed, unnamed.objects[i])) == 0 {
+	for _, o := range s.objects {
+		named := o.withPaths()
+		for i := range rules {
+			r := &rules[i]
+			if r.object == nil || !r.covers(o.id.Kind) || len(r.object(s, o)) == 0 {
 				continue
 			}
-			for _, h := range r.object(s, o) {
+			for _, h := range r.object(s, named) {
 				found = append(found, r.finding(o.id.Kind, o.id.Name, o.source, h))
 			}
 		}
@@ -103,13 +104,13 @@ func checkOwnership(rules []Rule, taken []manifest.ID, holders map[manifest.ID]s
 // scope is the chart-wide context of a check.
 type scope struct {
 	Facts
-	objects []*object
+	objects []*object // without paths
 
 	// Names of the objects that the chart renders with the allowed API version.
 	secrets, configMaps, claims, serviceAccounts, services map[string]bool
 }
 
-func newScope(f Facts, unnamed bool) *scope {
+func newScope(f Facts) *scope {
 	s := &scope{
 		Facts:   f,
 		secrets: map[string]bool{}, configMaps: map[string]bool{}, claims: map[string]bool{},
@@ -124,7 +125,7 @@ func newScope(f Facts, unnamed bool) *scope {
 	}
 	seen := map[[2]string]bool{}
 	for _, m := range f.Objects {
-		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree, unnamed: unnamed}}
+		o := &object{source: m.Source, id: m.ID(), root: value{raw: m.Tree, unnamed: true}}
 		if o.id.Name != "" {
 			key := [2]string{o.id.Kind, o.id.Name}
 			o.duplicate = seen[key]
@@ -133,7 +134,6 @@ func newScope(f Facts, unnamed bool) *scope {
 				names[o.id.Name] = true
 			}
 		}
-		o.schemaErrors = sync.OnceValue(func() []schemaError { return validateSchema(o.id, o.root, f.IsPlaceholder) })
 		s.objects = append(s.objects, o)
 	}
 	return s
@@ -141,11 +141,18 @@ func newScope(f Facts, unnamed bool) *scope {
 
 // object is a rendered object being checked.
 type object struct {
-	source       string
-	id           manifest.ID
-	root         value
-	duplicate    bool // an earlier object has the same kind and name
-	schemaErrors func() []schemaError
+	source    string
+	id        manifest.ID
+	root      value
+	duplicate bool // an earlier object has the same kind and name
+
+	validated    bool
+	schemaErrors []schemaError // set once validated
+}
+
+// withPaths returns a copy whose hits have paths.
+func (o *object) withPaths() *object {
+	return &object{source: o.source, id: o.id, root: value{raw: o.root.raw}, duplicate: o.duplicate}
 }
 
 // The allowed kinds. ChartKind identifies findings about the chart itself.

@@ -189,12 +189,12 @@ func reservedLabel(_ *scope, o *object) []hit {
 	return hits
 }
 
-func wrongType(_ *scope, o *object) []hit    { return o.schemaHits(mistyped) }
-func unknownField(_ *scope, o *object) []hit { return o.schemaHits(unknown) }
+func wrongType(s *scope, o *object) []hit    { return s.schemaHits(o, mistyped) }
+func unknownField(s *scope, o *object) []hit { return s.schemaHits(o, unknown) }
 
 // validObject reports constraint violations and registry credentials that are not JSON.
 func validObject(s *scope, o *object) []hit {
-	hits := o.schemaHits(invalid)
+	hits := s.schemaHits(o, invalid)
 	if o.id.Kind != kindSecret || !o.root.at("type").is("kubernetes.io/dockerconfigjson") {
 		return hits
 	}
@@ -212,9 +212,12 @@ func validObject(s *scope, o *object) []hit {
 	return hits
 }
 
-func (o *object) schemaHits(of schemaErrorKind) []hit {
+func (s *scope) schemaHits(o *object, of schemaErrorKind) []hit {
+	if !o.validated {
+		o.validated, o.schemaErrors = true, validateSchema(o.id, o.root, s.IsPlaceholder)
+	}
 	var hits []hit
-	for _, f := range o.schemaErrors() {
+	for _, f := range o.schemaErrors {
 		if f.kind == of {
 			hits = append(hits, f.hit)
 		}

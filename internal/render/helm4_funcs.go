@@ -1,6 +1,7 @@
 package render
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"maps"
@@ -46,7 +47,9 @@ func rewriteHelm4Calls(h *helmchart.Chart) (found bool) {
 }
 
 func rewriteCalls(source []byte) (_ []byte, changed bool) {
-	if !helm4Names().Match(source) {
+	// Most templates have neither prefix, and the search for them is far faster than the regular expression.
+	hasPrefix := bytes.Contains(source, []byte("mustTo")) || bytes.Contains(source, []byte("duration"))
+	if !hasPrefix || !helm4Names().Match(source) {
 		return source, false
 	}
 	text, trees := string(source), map[string]*parse.Tree{}
