@@ -111,7 +111,7 @@ need-node:
 
 .PHONY: need-browser
 need-browser:
-	@hack/need chromium
+	@hack/need chromium-headless-shell
 
 $(GOLANGCI_LINT):
 	@echo "building golangci-lint $(GOLANGCI), about 2 minutes, once"

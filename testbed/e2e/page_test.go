@@ -23,8 +23,8 @@ import (
 
 // The browser tests are in web/e2e. This file runs each test file against its own zae stack.
 
-// chromium is the browser that the tests drive: $CHROMIUM, else chromium in PATH.
-var chromium, _ = exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium"))
+// chromium is the browser that the tests drive: $CHROMIUM, else the headless shell, which needs far less CPU time.
+var chromium, _ = exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
 
 // pageHarness adds an ingress proxy and a control server.
 type pageHarness struct {
