@@ -36,7 +36,7 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		return own, own.Code == fault.Registry
 	}
 	if refused, ok := errors.AsType[*refusal](err); ok {
-		return fault.New(fault.Chart, "chart %s: %s", req, refused).WithHint("%s", refused.hint).WithCause(err), refused.oversized
+		return fault.New(fault.Chart, "%s: %s", req.subject(), refused).WithHint("%s", refused.hint).WithCause(err), refused.oversized
 	}
 	if proxy, ok := errors.AsType[*proxyError](err); ok {
 		return registryFault(req, "cannot be reached: %s", proxy).WithHint("allow the registry in the proxy").WithCause(err), isTransient(proxy.status)
@@ -47,13 +47,16 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 	switch {
 	case status == 0:
 		return networkFault(req, err, f.timeout), true
-	case status == http.StatusNotFound || status == http.StatusGone:
-		flt, hint = fault.New(fault.ChartMissing, "chart %s not found", req), "check the chart reference and version"
+	case isMissing(status):
+		flt, hint = fault.New(fault.ChartMissing, "%s not found", req.subject()), "check the chart reference and version"
+		if req.isIndex() {
+			hint = "check the repository URL"
+		}
 	case isDenied(status) && f.keychain != "":
-		flt = fault.New(fault.ChartMissing, "chart %s not found, or access denied", req)
+		flt = fault.New(fault.ChartMissing, "%s not found, or access denied", req.subject())
 		hint = "check the credentials for " + req.ref.Host + " in the --registry-config file"
 	case isDenied(status):
-		flt = fault.New(fault.ChartMissing, "chart %s not found, or not public", req)
+		flt = fault.New(fault.ChartMissing, "%s not found, or not public", req.subject())
 		hint = "charts are pulled anonymously; for a private registry, an admin can set --registry-config"
 	case status == http.StatusTooManyRequests:
 		hint = "the registry is rate limiting; retry later, pin the digest or use a mirror"
@@ -136,7 +139,7 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 }
 
 func registryFault(req request, format string, args ...any) *fault.Fault {
-	return fault.New(fault.Registry, "chart %s: the registry %s %s", req, req.ref.Host, fmt.Sprintf(format, args...))
+	return fault.New(fault.Registry, "%s: the registry %s %s", req.subject(), req.ref.Host, fmt.Sprintf(format, args...))
 }
 
 // statusOf returns the HTTP status in err, or 0.
@@ -148,6 +151,10 @@ func statusOf(err error) int {
 		return e.StatusCode
 	}
 	return 0
+}
+
+func isMissing(status int) bool {
+	return status == http.StatusNotFound || status == http.StatusGone
 }
 
 func isDenied(status int) bool {

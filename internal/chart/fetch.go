@@ -268,6 +268,19 @@ func (req request) key() string {
 	return req.ref.url() + "\x00" + path.Join(req.name, tagOf(req.version))
 }
 
+// isIndex reports whether the request is for a repository's index itself, and not for one of its charts.
+func (req request) isIndex() bool {
+	return req.name == "" && req.ref.Scheme == SchemeHTTPS && path.Base(req.ref.Path) == "index.yaml"
+}
+
+// subject names what is requested, at the start of an error.
+func (req request) subject() string {
+	if req.isIndex() {
+		return "repository index " + req.String()
+	}
+	return "chart " + req.String()
+}
+
 // String returns the reference and version for display.
 func (req request) String() string {
 	if req.name != "" {

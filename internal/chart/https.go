@@ -16,23 +16,13 @@ const userAgent = "zae"
 
 // fetchHTTPS downloads an archive, with a conditional request if it is cached.
 func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (result, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, src.ref.url(), nil)
-	if err != nil {
-		return result{}, badReference("is not a valid URL")
-	}
-	req.Header.Set("User-Agent", userAgent)
-	req.Header.Set("Accept", "*/*")
+	header := map[string]string{"Accept": "*/*"}
 	last, data, conditional := f.cache.newest(known, src)
 	conditional = conditional && (last.ETag != "" || last.LastModified != "")
 	if conditional {
-		if last.ETag != "" {
-			req.Header.Set("If-None-Match", last.ETag)
-		}
-		if last.LastModified != "" {
-			req.Header.Set("If-Modified-Since", last.LastModified)
-		}
+		header["If-None-Match"], header["If-Modified-Since"] = last.ETag, last.LastModified
 	}
-	resp, err := f.get(req)
+	resp, err := f.get(ctx, src.ref, header)
 	if err != nil {
 		return result{}, err
 	}
@@ -61,9 +51,20 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 	return result{body, rec, downloaded}, nil
 }
 
-// get sends a request to an HTTPS repository. If anonymous access fails, it retries with the credentials for that URL.
-// Sending them at once would break presigned URLs. Some servers answer 404 for a private file.
-func (f *Fetcher) get(req *http.Request) (*http.Response, error) {
+// get sends a request to an HTTPS repository, with the headers that are not empty. If anonymous access fails, it retries
+// with the credentials for that URL. Sending them at once would break presigned URLs. Some servers answer 404 for a
+// private file.
+func (f *Fetcher) get(ctx context.Context, ref Reference, header map[string]string) (*http.Response, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, ref.url(), nil)
+	if err != nil {
+		return nil, badReference("is not a valid URL")
+	}
+	req.Header.Set("User-Agent", userAgent)
+	for key, value := range header {
+		if value != "" {
+			req.Header.Set(key, value)
+		}
+	}
 	resp, err := f.transport.client.Do(req)
 	if err != nil || (!isDenied(resp.StatusCode) && resp.StatusCode != http.StatusNotFound) {
 		return resp, err

@@ -97,17 +97,15 @@ func (f *Fetcher) readIndex(ctx context.Context, req request) (entries []indexEn
 
 // streamIndex downloads an index and passes it to parse.
 func (f *Fetcher) streamIndex(ctx context.Context, req request, parse func(io.Reader) error) error {
-	get, err := http.NewRequestWithContext(withResponseLimit(ctx, maxIndex), http.MethodGet, req.ref.url(), nil)
-	if err != nil {
-		return badReference("is not a valid URL")
-	}
-	get.Header.Set("User-Agent", userAgent)
-	get.Header.Set("Accept-Encoding", "gzip")
-	resp, err := f.get(get)
+	resp, err := f.get(withResponseLimit(ctx, maxIndex), req.ref, map[string]string{"Accept-Encoding": "gzip"})
 	if err != nil {
 		return err
 	}
 	defer func() { _ = resp.Body.Close() }()
+	if isMissing(resp.StatusCode) || isDenied(resp.StatusCode) { // the index is missing, not the chart
+		flt, _ := f.explain(request{ref: req.ref}, &statusError{resp.StatusCode})
+		return flt
+	}
 	if resp.StatusCode != http.StatusOK {
 		return &statusError{resp.StatusCode}
 	}

@@ -105,12 +105,7 @@ func (f *Fetcher) indexedSource(ctx context.Context, req request) (request, erro
 func (s *signatureSearch) besideArchive(ctx context.Context) bool {
 	ref := s.source.ref
 	ref.Path += ".prov"
-	get, err := http.NewRequestWithContext(withResponseLimit(ctx, maxSignatureBytes), http.MethodGet, ref.url(), nil)
-	if err != nil {
-		return false
-	}
-	get.Header.Set("User-Agent", userAgent)
-	resp, err := s.f.get(get)
+	resp, err := s.f.get(withResponseLimit(ctx, maxSignatureBytes), ref, nil)
 	if s.failed(err) {
 		return false
 	}
