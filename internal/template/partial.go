@@ -65,6 +65,8 @@ type fieldRecord struct {
 	Object string   `json:"object"`
 	Fields []string `json:"fields,omitempty"`
 	Orphan bool     `json:"orphan,omitempty"`
+	// FormerOwner is true if the instance once owned the whole object. It replaces AnnotationOwner.
+	FormerOwner bool `json:"formerOwner,omitempty"`
 }
 
 // Key returns the key of the label and of the annotation.
@@ -81,6 +83,12 @@ func recordsOf(live manifest.Object) map[FieldOwner]fieldRecord {
 		}
 	}
 	return records
+}
+
+// IsFormerOwner reports whether the instance owns fields of an object that it once owned as a whole.
+func (f FieldOwner) IsFormerOwner(annotations map[string]string) bool {
+	var r fieldRecord
+	return json.Unmarshal([]byte(annotations[f.Key()]), &r) == nil && r.FormerOwner
 }
 
 // Merged is a live object with the fields of an instance.
@@ -109,9 +117,10 @@ func (m Merged) Describe(instance FieldOwner) string {
 // earlier and want no longer sets are removed, unless keepObsolete is set.
 func (f FieldOwner) Merge(live, want manifest.Object, keepObsolete bool) Merged {
 	records, annotations := recordsOf(live), live.Unstructured().GetAnnotations()
+	formerOwner := records[f].FormerOwner || annotations[templates.AnnotationOwner] == string(f)
 	m := merger{
 		before: sets.New(records[f].Fields...), after: sets.New[string](), rivals: map[string]FieldOwner{},
-		adopt: annotations[templates.AnnotationAdopt] == string(f) || annotations[templates.AnnotationOwner] == string(f),
+		adopt: annotations[templates.AnnotationAdopt] == string(f) || formerOwner,
 	}
 	delete(records, f)
 	for other, r := range records {
@@ -126,8 +135,8 @@ func (f FieldOwner) Merge(live, want manifest.Object, keepObsolete bool) Merged 
 	}
 	removeFields("", tree, m.before.Difference(m.after))
 
-	orphan, _ := Orphaned(want.Unstructured().GetAnnotations())                                        // validated by the renderer
-	record, _ := json.Marshal(fieldRecord{f, live.QualifiedID().String(), sets.List(m.after), orphan}) // cannot fail
+	orphan, _ := Orphaned(want.Unstructured().GetAnnotations())                                                     // validated by the renderer
+	record, _ := json.Marshal(fieldRecord{f, live.QualifiedID().String(), sets.List(m.after), orphan, formerOwner}) // cannot fail
 	object.Child(tree, "metadata", "labels")[f.Key()] = "true"
 	object.Child(tree, "metadata", "annotations")[f.Key()] = string(record)
 	m.result.Object = manifest.Object{Tree: tree}

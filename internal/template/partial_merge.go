@@ -13,8 +13,8 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 )
 
-// merger adds the fields of one instance to an object. It needs no schema, because it treats every list as a set,
-// except for a command line.
+// merger adds the fields of one instance to an object. It needs no schema: a list of scalars is one value, and the
+// items of any other list are merged one by one.
 type merger struct {
 	before, after sets.Set[string] // the paths that the instance owns
 	rivals        map[string]FieldOwner
@@ -33,7 +33,7 @@ func (m *merger) merge(path string, live, want any) any {
 			return m.mergeMap(path, fields, want)
 		}
 	case []any:
-		if items, ok := live.([]any); (ok || live == nil) && !isCommandLine(path) {
+		if items, ok := live.([]any); (ok || live == nil) && !isScalarList(slices.Concat(items, want)) {
 			return m.mergeList(path, items, want)
 		}
 	}
@@ -66,6 +66,7 @@ func (m *merger) mergeList(path string, live, want []any) []any {
 	for i, item := range live {
 		positions[itemPath(path, item)] = i
 	}
+	var owned []int // the positions of the instance's own items, in rendered order
 	for _, item := range want {
 		at := itemPath(path, item)
 		i, exists := positions[at]
@@ -75,13 +76,20 @@ func (m *merger) mergeList(path string, live, want []any) []any {
 		}
 		if _, named := nameOf(item); named {
 			live[i] = m.merge(at, live[i], item)
-			continue
-		}
-		if live[i] = item; !exists || m.before.Has(at) {
+		} else if !exists || m.before.Has(at) {
+			live[i] = item
 			m.after.Insert(at)
 		}
+		if m.after.Has(at) && !slices.Contains(owned, i) {
+			owned = append(owned, i)
+		}
 	}
-	return live
+	// Order can matter, so the instance's items take their positions in rendered order. Other items do not move.
+	ordered := slices.Clone(live)
+	for n, position := range slices.Sorted(slices.Values(owned)) {
+		ordered[position] = live[owned[n]]
+	}
+	return ordered
 }
 
 // removeFields removes the paths beneath node and returns its new value. A map or list stays if it holds the entries of
@@ -93,8 +101,8 @@ func removeFields(path string, node any, paths sets.Set[string]) any {
 	switch node := node.(type) {
 	case map[string]any:
 		for key, field := range node {
-			at := keyPath(path, key)
-			if node[key] = removeFields(at, field, paths); paths.Has(at) && (isCommandLine(at) || !hasEntries(node[key])) {
+			at, whole := keyPath(path, key), isScalarList(field)
+			if node[key] = removeFields(at, field, paths); paths.Has(at) && (whole || !hasEntries(node[key])) {
 				delete(node, key)
 			}
 		}
@@ -110,9 +118,11 @@ func removeFields(path string, node any, paths sets.Set[string]) any {
 	return node
 }
 
-// isCommandLine reports whether a list is one value, because the order and repetition of its items matter.
-func isCommandLine(path string) bool {
-	return strings.HasSuffix(path, ".args") || strings.HasSuffix(path, ".command")
+// isScalarList reports whether v is a list with items, none of which is an object. Such a list is one value, as it is by
+// default in Kubernetes, because the order and repetition of its items can matter.
+func isScalarList(v any) bool {
+	items, _ := v.([]any)
+	return len(items) > 0 && len(object.Items(items)) == 0
 }
 
 func hasEntries(v any) bool {

@@ -29,6 +29,8 @@ func TestFieldOwner_MergeAndRelease(t *testing.T) {
 		"inside an item":  {live: "l: [{name: a, p: 1}]", want: "l: [{name: a, q: 2}]", merged: "l: [{name: a, p: 1, q: 2}]", released: "l: [{name: a, p: 1}]"},
 		"other items":     {live: "l: [a, {k: 1}]", want: "l: [b, a, {k: 2}]", merged: "l: [a, {k: 1}, b, {k: 2}]", released: "l: [a, {k: 1}]"},
 		"a command line":  {live: "k: 1", want: "args: [-a, x, -b, x]", merged: "k: 1, args: [-a, x, -b, x]", released: "k: 1"},
+		"any scalar list": {live: "k: 1", want: "weights: [2, 1, 2]", merged: "k: 1, weights: [2, 1, 2]", released: "k: 1"},
+		"an empty list":   {live: "l: [{name: a}]", want: "l: []", merged: "l: [{name: a}]", released: "l: [{name: a}]"},
 		"an empty map":    {live: "m: {}", want: "m: {k: {l: [a]}}", merged: "m: {k: {l: [a]}}", released: "m: {}"},
 		"the same value":  {live: "k: 1", want: "k: 1.0", merged: "k: 1", released: "k: 1"},
 		"an adopted one":  {live: "k: 1", annotations: adopt, want: "k: 2", merged: "k: 2"},
@@ -44,6 +46,7 @@ func TestFieldOwner_MergeAndRelease(t *testing.T) {
 	}
 
 	expect(t, owner.Merge(widget(t, "", "args: [-a, x]"), widget(t, "", "args: [-b, x]"), false).Describe(owner), "spec.args already has another value")
+	expect(t, owner.Merge(widget(t, "", "searches: [a, b]"), widget(t, "", "searches: [b, a]"), false).Describe(owner), "spec.searches already has another value")
 	live := widget(t, "", "k: 1")
 	expect(t, owner.Merge(live, widget(t, "", "k: 2"), false).Describe(owner), "Widget/w: spec.k already has another value", "adopt=ns/a")
 	taken := FieldOwner("ns/b").Merge(widget(t, adopt, ""), live, false).Object
@@ -83,5 +86,29 @@ func TestFieldOwner_InstancesShareAnObject(t *testing.T) {
 		if !reflect.DeepEqual(live.Tree, original.Tree) {
 			t.Fatalf("seed %d: got %s, want %s", seed, toText(live.Tree), toText(original.Tree))
 		}
+	}
+}
+
+func TestFieldOwner_FollowsTheRenderedOrder(t *testing.T) {
+	const owner = FieldOwner("ns/a")
+	live := widget(t, "", "l: [{name: theirs}]")
+	for _, step := range []struct{ want, merged string }{
+		{"l: [{name: a}, {k: 1}], s: [a, b]", "l: [{name: theirs}, {name: a}, {k: 1}], s: [a, b]"},
+		{"l: [{k: 1}, {name: b}, {name: a}], s: [b, a]", "l: [{name: theirs}, {k: 1}, {name: b}, {name: a}], s: [b, a]"},
+		{"l: [{k: 2}, {name: theirs}, {name: a}], s: []", "l: [{name: theirs}, {k: 2}, {name: a}], s: []"},
+	} {
+		live = owner.Merge(live, widget(t, "", step.want), false).Object
+		if got, want := toText(live.Tree["spec"]), toText(widget(t, "", step.merged).Tree["spec"]); got != want {
+			t.Fatalf("rendering %s: got %s, want %s", step.want, got, want)
+		}
+	}
+}
+
+func TestFieldOwner_FormerOwnerNeedsNoOwnerAnnotation(t *testing.T) {
+	const owner = FieldOwner("ns/a")
+	live := owner.Merge(widget(t, "templates.zaentrum.io/instance: ns/a", "k: 1"), widget(t, "", "k: 1"), false).Object
+	delete(object.Child(live.Tree, "metadata", "annotations"), "templates.zaentrum.io/instance")
+	if merged := owner.Merge(live, widget(t, "", "k: 2"), false); len(merged.Conflicts) > 0 || toText(merged.Tree["spec"]) != `{"k":2}` {
+		t.Errorf("got %v with conflicts %v, want k: 2", merged.Tree["spec"], merged.Conflicts)
 	}
 }

@@ -32,6 +32,12 @@ const (
 	annotationObject = markPrefix + "object"
 )
 
+// ownerAnnotations describe an object that an instance owns as a whole.
+var ownerAnnotations = []string{
+	v1alpha1.AnnotationOwner, v1alpha1.AnnotationOwnership, v1alpha1.AnnotationAdopted, addonv1alpha1.AnnotationApplied,
+	annotationObject, annotationIgnore,
+}
+
 // ownership implements apply.Ownership. Only Release uses its fields.
 type ownership struct {
 	instance  metav1.Object
@@ -47,12 +53,12 @@ func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
 func (ownership) Adopts(o apply.Owner, m metav1.Object) bool {
 	key, annotations := o.Namespace+"/"+o.Name, m.GetAnnotations()
 	return annotations[v1alpha1.AnnotationOwner] == key || annotations[v1alpha1.AnnotationAdopt] == key ||
-		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID)
+		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) || template.FieldOwner(key).IsFormerOwner(annotations)
 }
 
-// Release removes the owner and strict labels if the object is to be orphaned. It keeps the owner annotation, so that an
-// instance with the same name can adopt the object again. Data also loses its owner references to the instance's other
-// objects, whose deletion would otherwise garbage collect it.
+// Release removes the owner and strict labels if the object is to be orphaned. It keeps the annotations, so that an
+// instance with the same name can adopt the object again, unless the record of its fields now serves that purpose. Data
+// also loses its owner references to the instance's other objects, whose deletion would otherwise garbage collect it.
 func (w ownership) Release(m metav1.Object) (bool, error) {
 	if w.deleteAll {
 		return false, nil
@@ -68,6 +74,12 @@ func (w ownership) Release(m metav1.Object) (bool, error) {
 	delete(set, v1alpha1.LabelOwner)
 	delete(set, labelStrict)
 	m.SetLabels(set)
+	if annotations := m.GetAnnotations(); template.FieldOwner(annotations[v1alpha1.AnnotationOwner]).IsFormerOwner(annotations) {
+		for _, key := range ownerAnnotations {
+			delete(annotations, key)
+		}
+		m.SetAnnotations(annotations)
+	}
 	if owners := m.GetOwnerReferences(); id.IsData() && len(owners) > 0 {
 		m.SetOwnerReferences(slices.DeleteFunc(owners, func(owner metav1.OwnerReference) bool {
 			return slices.ContainsFunc(w.siblings, func(o manifest.Object) bool { return o.Unstructured().GetUID() == owner.UID })

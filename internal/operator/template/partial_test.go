@@ -2,12 +2,15 @@ package template
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/template"
 )
 
 func TestPartial_Lifecycle(t *testing.T) {
@@ -71,9 +74,15 @@ func TestPartial_ChangingTheOwnershipKeepsTheObject(t *testing.T) {
 	f.instance("x", "value: Object")
 	f.await("x", "Ready")
 	uid := f.field(configMapKind, "c", "metadata", "uid")
-	for _, step := range [][2]string{{"Fields", "[]"}, {"Object", "[c]"}} {
-		f.instance("x", "value: "+step[0])
+	switchTo := func(ownership, owned string) {
+		f.instance("x", "value: "+ownership)
 		f.await("x", "Ready")
-		f.equal([]any{f.field(configMapKind, "c", "metadata", "uid"), f.field(configMapKind, "c", "data", "k"), f.owned(configMapKind)}, []any{uid, step[0], step[1]})
+		f.equal([]any{f.field(configMapKind, "c", "metadata", "uid"), f.field(configMapKind, "c", "data", "k"), f.owned(configMapKind)}, []any{uid, ownership, owned})
 	}
+	switchTo("Fields", "[]")
+	for _, field := range []string{"labels", "annotations"} {
+		marks, _ := f.field(configMapKind, "c", "metadata", field).(map[string]any)
+		f.equal(slices.Collect(maps.Keys(marks)), []string{template.FieldOwner(f.ns + "/x").Key()})
+	}
+	switchTo("Object", "[c]")
 }
