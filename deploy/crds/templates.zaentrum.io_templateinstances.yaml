@@ -590,6 +590,8 @@ spec:
                     type: integer
                   orphan:
                     type: integer
+                  replace:
+                    type: integer
                   unchanged:
                     type: integer
                   update:

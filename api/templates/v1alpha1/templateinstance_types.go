@@ -251,6 +251,7 @@ type Plan struct {
 	Delete    int `json:"delete"`
 	Orphan    int `json:"orphan"`
 	Unchanged int `json:"unchanged"`
+	Replace   int `json:"replace,omitempty"`
 
 	// Changes may be truncated. The counts are always complete.
 	// +listType=atomic
@@ -266,8 +267,10 @@ func (p *Plan) Add(c Change) {
 	switch c.Action {
 	case ActionCreate:
 		p.Create++
-	case ActionUpdate, ActionReplace, ActionRelease:
+	case ActionUpdate, ActionRelease:
 		p.Update++
+	case ActionReplace:
+		p.Replace++
 	case ActionDelete:
 		p.Delete++
 	case ActionOrphan:
@@ -284,7 +287,7 @@ const (
 	ActionUpdate Action = "update"
 	ActionDelete Action = "delete"
 	ActionOrphan Action = "orphan"
-	// ActionReplace deletes and recreates an object. It counts as an update.
+	// ActionReplace deletes and recreates an object.
 	ActionReplace Action = "replace"
 	// ActionRelease removes an instance's fields from an object that it does not own. It counts as an update.
 	ActionRelease Action = "release"

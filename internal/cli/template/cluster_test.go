@@ -96,7 +96,7 @@ func TestClusterCommands(t *testing.T) {
 		diff("small: 10", "small: 20", "  outputs:", "  ignoreFields: [spec.hard]\n  outputs:").expect(t, 0, "0 of 25")
 		diff("small: 10", "small: 20", "  outputs:", "  sync: once\n  outputs:").expect(t, 0, "0 of 25")
 		diff(`"small" .metadata`, `"large" .metadata`).expect(t, 0, "25 of 25", "48 update")
-		diff("name: view", "name: edit").expect(t, 0, "replace RoleBinding/ns-0/tenant-viewers roleRef.name", "24 update")
+		diff("name: view", "name: edit").expect(t, 0, "replace RoleBinding/ns-0/tenant-viewers roleRef.name", "0 add, 0 update, 24 replace, 0 delete")
 		diff("tenant-viewers", "renamed").expect(t, 0, "24 add, 0 update, 24 delete")
 		diff("io/tenant", "io/typo").expect(t, 0, "would be held", "72 delete")
 		diff("small: 10", "tiny: 10").expect(t, 1, "would fail:", "23 instances would fail")

@@ -125,6 +125,7 @@ func (r *diffReport) add(d instanceDiff) {
 	r.Checked++
 	r.Objects.Create += d.Plan.Create
 	r.Objects.Update += d.Plan.Update
+	r.Objects.Replace += d.Plan.Replace
 	r.Objects.Delete += d.Plan.Delete
 	r.Objects.Orphan += d.Plan.Orphan
 	r.Objects.Unchanged += d.Plan.Unchanged

@@ -68,6 +68,9 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	}
 
 	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
+	if plan.Replace > 0 {
+		message += fmt.Sprintf(", %d to replace", plan.Replace)
+	}
 	if plan.Data != nil {
 		message += "; the deletions include " + describeData(plan.Data)
 	}

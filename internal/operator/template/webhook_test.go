@@ -79,7 +79,7 @@ func TestStrict(t *testing.T) {
 	f.instance("role", "value: edit")
 	f.await("role", "Ready")
 	f.instance("role", "value: view", "suspend: true")
-	f.equal(f.await("role", "Planned", "1 to update").Plan.Changes[0].Action, v1alpha1.ActionReplace)
+	f.equal(f.await("role", "Planned", "0 to update", "1 to replace").Plan.Changes[0].Action, v1alpha1.ActionReplace)
 	f.equal(f.field(binding, "team", "roleRef", "name"), "edit")
 	f.instance("role", "value: view")
 	f.await("role", "Ready")
