@@ -14,7 +14,7 @@ import (
 func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
 	t := ui.Table{Indent: "  "}
 	why := "no longer rendered"
-	if plan.Create+plan.Update+plan.Unchanged == 0 { // an uninstall or a teardown
+	if plan.Create+plan.Update+plan.Replace+plan.Unchanged == 0 { // an uninstall or a teardown
 		why = ""
 	}
 	for _, c := range plan.Changes {
@@ -31,12 +31,16 @@ func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
 		}
 	}
 	t.Print(p)
-	p.Omitted(plan.Create + plan.Update + plan.Delete + plan.Orphan - len(plan.Changes))
+	p.Omitted(plan.Create + plan.Update + plan.Replace + plan.Delete + plan.Orphan - len(plan.Changes))
 }
 
 // PrintTemplateSummary prints the last line of a template plan.
 func PrintTemplateSummary(p *ui.Printer, plan *templates.Plan) {
-	line := fmt.Sprintf("plan: %d add, %d update, %d delete, %d orphan, %d keep", plan.Create, plan.Update, plan.Delete, plan.Orphan, plan.Unchanged)
+	line := fmt.Sprintf("plan: %d add, %d update, ", plan.Create, plan.Update)
+	if plan.Replace > 0 {
+		line += fmt.Sprintf("%d replace, ", plan.Replace)
+	}
+	line += fmt.Sprintf("%d delete, %d orphan, %d keep", plan.Delete, plan.Orphan, plan.Unchanged)
 	p.Printf("%s\n", ui.Style(ui.Strong, line))
 }
 
