@@ -3,6 +3,8 @@ package inputs
 import (
 	"bytes"
 	"encoding/json"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -15,7 +17,7 @@ const (
 // chartValue returns the chart's default at path as JSON and subtracts its length from room. It returns "" if the
 // default is missing, null or too long.
 func chartValue(defaults map[string]any, path []string, room *int) string {
-	at := valueAt(defaults, path)
+	at, _ := values.Get(defaults, path)
 	limit := min(maxChartValue, *room)
 	if left := limit; at == nil || !mayFit(at, &left) {
 		return ""
@@ -54,13 +56,4 @@ func mayFit(v any, left *int) bool {
 		}
 	}
 	return *left >= 0
-}
-
-// valueAt follows object keys and returns nil if the path does not exist.
-func valueAt(v any, path []string) any {
-	for _, key := range path {
-		m, _ := v.(map[string]any)
-		v = m[key]
-	}
-	return v
 }

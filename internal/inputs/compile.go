@@ -13,6 +13,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 // document is the schema's URL within the compiler. It is never loaded.
@@ -71,7 +72,7 @@ func compile(g *graph, m *meter) (*compiled, error) {
 	out := &compiled{schema, index{}}
 	out.index.add(schema, false)
 	for _, s := range g.dynamic { // they may be reachable only through a dynamic reference
-		name, _ := s.src.str("$dynamicAnchor")
+		name, _ := s.src.Field("$dynamicAnchor").AsString()
 		if anchored, err := c.Compile(s.base.uri + "#" + name); err == nil {
 			out.index.add(anchored, false)
 		}
@@ -123,16 +124,16 @@ func (e *emitter) ref(s *subschema) string {
 }
 
 func (e *emitter) emit(s *subschema) any {
-	if s.src.kind != kindObject || len(s.src.keys) == 0 {
-		return s.src.raw()
+	if s.src.Kind != values.JSONObject || len(s.src.Keys) == 0 {
+		return s.src.Raw()
 	}
-	out := make(map[string]any, len(s.src.keys)+1)
-	for _, key := range s.src.keys {
+	out := make(map[string]any, len(s.src.Keys)+1)
+	for _, key := range s.src.Keys {
 		if !draft07Keywords[key] {
 			continue
 		}
 		// This validator enforces the content keywords, but Helm's does not.
-		if isContent := key == "contentEncoding" || key == "contentMediaType"; !isContent || s.src.fields[key].kind != kindString {
+		if isContent := key == "contentEncoding" || key == "contentMediaType"; !isContent || s.src.Fields[key].Kind != values.JSONString {
 			out[key] = e.emitField(s, key)
 		}
 	}
@@ -163,7 +164,7 @@ func (e *emitter) checkPatterns(s *subschema) {
 			e.refused = append(e.refused, displayPath(s.pointer()+tail)+": does not match the required format (format)")
 		}
 	}
-	if pattern, ok := s.src.str("pattern"); ok {
+	if pattern, ok := s.src.Field("pattern").AsString(); ok {
 		check("/pattern", pattern)
 	}
 	for _, k := range s.children["patternProperties"] {
@@ -172,13 +173,13 @@ func (e *emitter) checkPatterns(s *subschema) {
 }
 
 func (e *emitter) emitField(s *subschema, key string) any {
-	field := s.src.fields[key]
+	field := s.src.Fields[key]
 	children := s.children[key]
 	if len(children) == 0 {
 		if counts[key] {
 			return clamp(field)
 		}
-		return field.raw()
+		return field.Raw()
 	}
 	emitted := make(map[string]any, len(children))
 	for _, k := range children {
@@ -188,24 +189,24 @@ func (e *emitter) emitField(s *subschema, key string) any {
 			emitted[k.key] = e.emit(k.sub)
 		}
 	}
-	switch field.kind {
-	case kindObject:
+	switch field.Kind {
+	case values.JSONObject:
 		if keywords[key] != dict {
 			return emitted[""]
 		}
-		for _, name := range field.keys { // a list of property names, or an invalid schema
+		for _, name := range field.Keys { // a list of property names, or an invalid schema
 			if _, ok := emitted[name]; !ok {
-				emitted[name] = field.fields[name].raw()
+				emitted[name] = field.Fields[name].Raw()
 			}
 		}
 		return emitted
-	case kindArray:
-		items := make([]any, len(field.items))
-		for i, item := range field.items {
+	case values.JSONArray:
+		items := make([]any, len(field.Items))
+		for i, item := range field.Items {
 			if sub, ok := emitted[strconv.Itoa(i)]; ok {
 				items[i] = sub
 			} else {
-				items[i] = item.raw()
+				items[i] = item.Raw()
 			}
 		}
 		return items
@@ -223,12 +224,12 @@ var counts = map[string]bool{
 // clamp prevents a count from overflowing an int.
 func clamp(n *node) any {
 	const most = 1 << 62
-	if n.kind == kindNumber {
-		if r, ok := new(big.Rat).SetString(n.text); ok && r.IsInt() && r.Cmp(new(big.Rat).SetInt64(most)) > 0 {
+	if n.Kind == values.JSONNumber {
+		if r, ok := new(big.Rat).SetString(n.Text); ok && r.IsInt() && r.Cmp(new(big.Rat).SetInt64(most)) > 0 {
 			return json.Number(strconv.Itoa(most))
 		}
 	}
-	return n.raw()
+	return n.Raw()
 }
 
 // emitVisit hooks the meter into s through a synthetic format, the only callback that the validator makes before it

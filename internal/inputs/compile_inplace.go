@@ -1,34 +1,36 @@
 package inputs
 
+import "zaentrum.io/zae/internal/values"
+
 // emitInPlace returns a document of another dialect than draft-07 with the meter's hooks added. It keeps the structure,
 // because dynamic references depend on it.
 func (e *emitter) emitInPlace(n *node) any {
-	switch n.kind {
-	case kindArray:
-		items := make([]any, len(n.items))
-		for i, item := range n.items {
+	switch n.Kind {
+	case values.JSONArray:
+		items := make([]any, len(n.Items))
+		for i, item := range n.Items {
 			items[i] = e.emitInPlace(item)
 		}
 		return items
-	case kindObject:
+	case values.JSONObject:
 	default:
-		return n.raw()
+		return n.Raw()
 	}
 	s := e.graph.bySrc[n]
-	out := make(map[string]any, len(n.keys)+1)
-	for _, key := range n.keys {
+	out := make(map[string]any, len(n.Keys)+1)
+	for _, key := range n.Keys {
 		switch {
 		case s == nil:
-			out[key] = e.emitInPlace(n.fields[key])
+			out[key] = e.emitInPlace(n.Fields[key])
 		case key == "$schema" || key == "$vocabulary" || key == "regexProperties" || key == subchartsKeyword:
-		case key == "enum" && n.fields[key].kind == kindArray && len(n.fields[key].items) == 0 && s.modern:
+		case key == "enum" && n.Fields[key].Kind == values.JSONArray && len(n.Fields[key].Items) == 0 && s.modern:
 			return false // this validator would allow every value
 		case key == "const" || key == "enum" || key == "default":
-			out[key] = n.fields[key].raw()
+			out[key] = n.Fields[key].Raw()
 		case counts[key]:
-			out[key] = clamp(n.fields[key])
+			out[key] = clamp(n.Fields[key])
 		default:
-			out[key] = e.emitInPlace(n.fields[key])
+			out[key] = e.emitInPlace(n.Fields[key])
 		}
 	}
 	if s != nil && s.target == s {

@@ -3,6 +3,8 @@ package inputs
 import (
 	"slices"
 	"strings"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // condition is a simple test on another property that makes an input required.
@@ -105,23 +107,21 @@ func (d *describer) conditions(v view, at []string) {
 
 // dependencies records the properties that the presence of another one makes required.
 func (d *describer) dependencies(s *subschema, keyword string, at []string) {
-	list := s.src.field(keyword)
+	list := s.src.Field(keyword)
 	if list == nil || (keyword != "dependencies" && !s.modern) {
 		return
 	}
-	for _, name := range list.keys {
+	for _, name := range list.Keys {
 		if !d.spendOnConditions(0) {
 			return
 		}
-		given := condition{path: append(slices.Clone(at), name)}
-		for _, item := range list.fields[name].items {
-			if item.kind == kindString {
-				d.rule(append(slices.Clone(at), item.text), given)
-			}
+		given := condition{path: childPath(at, name)}
+		for required := range list.StringsOf(name) {
+			d.rule(childPath(at, required), given)
 		}
 	}
 	for _, k := range s.children[keyword] {
-		d.require(d.view(k.sub), at, condition{path: append(slices.Clone(at), k.key)})
+		d.require(d.view(k.sub), at, condition{path: childPath(at, k.key)})
 	}
 }
 
@@ -135,9 +135,7 @@ func (d *describer) rule(path []string, c condition) {
 	if !d.spendOnConditions(0) {
 		return
 	}
-	if d.rules == nil {
-		d.rules = map[string][]condition{}
-	}
+
 	if key := pathKey(path); len(d.rules[key]) <= maxConditions {
 		d.rules[key] = append(d.rules[key], c)
 	}
@@ -149,18 +147,14 @@ func (d *describer) require(v view, at []string, c condition) {
 		return
 	}
 	for _, s := range v {
-		if list := s.src.field("required"); list != nil {
-			for _, item := range list.items {
-				if item.kind == kindString {
-					d.rule(append(slices.Clone(at), item.text), c)
-				}
-			}
+		for name := range s.src.StringsOf("required") {
+			d.rule(childPath(at, name), c)
 		}
 		for _, k := range s.children["properties"] {
 			if !d.spendOnConditions(0) {
 				return
 			}
-			d.require(d.view(k.sub), append(slices.Clone(at), k.key), c)
+			d.require(d.view(k.sub), childPath(at, k.key), c)
 		}
 	}
 }
@@ -168,40 +162,35 @@ func (d *describer) require(v view, at []string, c condition) {
 // parseCondition recognizes an "if" schema that tests one property for presence or for a few scalar values.
 func (d *describer) parseCondition(s *subschema, at []string) (condition, bool) {
 	s = s.target
-	if len(at) > maxGroupDepth || !d.spendOnConditions(len(s.src.keys)) || s.src.kind != kindObject {
+	if len(at) > maxGroupDepth || !d.spendOnConditions(len(s.src.Keys)) || s.src.Kind != values.JSONObject {
 		return condition{}, false
 	}
-	for _, key := range s.src.keys {
+	for _, key := range s.src.Keys {
 		switch key {
 		case "properties", "required", "title", "description", "$comment":
 		case "type":
-			if text, _ := s.src.str(key); text != "object" {
+			if text, _ := s.src.Field(key).AsString(); text != "object" {
 				return condition{}, false
 			}
 		default:
 			return condition{}, false
 		}
 	}
-	var names []string
-	if list := s.src.field("required"); list != nil {
-		if len(list.items) > 1 {
-			return condition{}, false
-		}
-		for _, item := range list.items {
-			names = append(names, item.text)
-		}
+	required := s.src.ItemsOf("required")
+	if len(required) > 1 {
+		return condition{}, false
 	}
 	properties := s.children["properties"]
 	switch {
-	case len(properties) == 0 && len(names) == 1:
-		return condition{path: append(slices.Clone(at), names[0])}, true
-	case len(properties) != 1 || (len(names) == 1 && names[0] != properties[0].key):
+	case len(properties) == 0 && len(required) == 1:
+		return condition{path: childPath(at, required[0].Text)}, true
+	case len(properties) != 1 || (len(required) == 1 && required[0].Text != properties[0].key):
 		return condition{}, false
 	}
-	path := append(slices.Clone(at), properties[0].key)
+	path := childPath(at, properties[0].key)
 	inside := properties[0].sub.target
 	// Without "required", the schema also matches when the property is missing.
-	absent := len(names) == 0
+	absent := len(required) == 0
 	if c, ok := d.values(inside, path); ok {
 		c.absent = absent
 		return c, true
@@ -213,17 +202,17 @@ func (d *describer) parseCondition(s *subschema, at []string) (condition, bool) 
 // values recognizes a const or a short enum of scalars.
 func (d *describer) values(s *subschema, path []string) (condition, bool) {
 	c := condition{path: path}
-	for _, key := range s.src.keys {
-		field := s.src.fields[key]
+	for _, key := range s.src.Keys {
+		field := s.src.Fields[key]
 		switch key {
 		case "const":
-			c.values = append(c.values, field.value())
+			c.values = append(c.values, field.Convert(number))
 		case "enum":
-			if len(field.items) > maxOptions {
+			if len(field.Items) > maxOptions {
 				return c, false
 			}
-			for _, item := range field.items {
-				c.values = append(c.values, item.value())
+			for _, item := range field.Items {
+				c.values = append(c.values, item.Convert(number))
 			}
 		case "type", "title", "description", "$comment":
 		default:
@@ -231,6 +220,6 @@ func (d *describer) values(s *subschema, path []string) (condition, bool) {
 		}
 	}
 	plain := !slices.ContainsFunc(c.values, func(v any) bool { return kindOf(v) == TypeJSON && v != nil })
-	both := s.src.field("const") != nil && s.src.field("enum") != nil
+	both := s.src.Field("const") != nil && s.src.Field("enum") != nil
 	return c, plain && !both && len(c.values) > 0
 }

@@ -1,11 +1,11 @@
 package inputs
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/values"
 )
 
 // A group that exceeds one of the first four limits becomes a single JSON input.
@@ -33,7 +33,7 @@ type describer struct {
 }
 
 func newDescriber() *describer {
-	return &describer{views: map[*subschema]view{}, allowsExtra: map[string]bool{}, requiredGroups: map[string]bool{}}
+	return &describer{views: map[*subschema]view{}, rules: map[string][]condition{}, allowsExtra: map[string]bool{}, requiredGroups: map[string]bool{}}
 }
 
 // detail holds the data about an Input that is internal to this package.
@@ -216,8 +216,8 @@ func (d *describer) object(v view, properties []property, at position) error {
 func (d *describer) value(v, more view, at position) error {
 	d.spend(fieldsPerView * (len(v) + len(more)))
 	for _, s := range v {
-		if list := s.src.field("enum"); list != nil {
-			d.spend(fieldsPerView * len(list.items))
+		if list := s.src.Field("enum"); list != nil {
+			d.spend(fieldsPerView * len(list.Items))
 		}
 	}
 	if v.forbidden() {
@@ -274,8 +274,8 @@ func (d *describer) limitText(text string) string {
 
 // fits charges a value against maxText and reports whether it fits.
 func (d *describer) fits(n *node) bool {
-	values, bytes := n.bulk()
-	d.text += 8*values + bytes
+	count, bytes := measureNode(n)
+	d.text += 8*count + bytes
 	return d.text <= maxText
 }
 
@@ -296,13 +296,13 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 		Keys:             at.keys(),
 		Format:           d.limitText(v.text("format")),
 		Pattern:          d.limitText(v.text("pattern")),
-		MinLength:        v.number("minLength"),
-		MaxLength:        v.number("maxLength"),
-		Minimum:          v.number("minimum"),
-		Maximum:          v.number("maximum"),
-		ExclusiveMinimum: v.number("exclusiveMinimum"),
-		ExclusiveMaximum: v.number("exclusiveMaximum"),
-		MultipleOf:       v.number("multipleOf"),
+		MinLength:        v.first("minLength").AsNumber(),
+		MaxLength:        v.first("maxLength").AsNumber(),
+		Minimum:          v.first("minimum").AsNumber(),
+		Maximum:          v.first("maximum").AsNumber(),
+		ExclusiveMinimum: v.first("exclusiveMinimum").AsNumber(),
+		ExclusiveMaximum: v.first("exclusiveMaximum").AsNumber(),
+		MultipleOf:       v.first("multipleOf").AsNumber(),
 	}
 	if !in.Required {
 		in.RequiredWhen = d.limitText(formatConditions(at.when))
@@ -323,7 +323,7 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 		d.secrets = append(d.secrets, v, more)
 	}
 	if n := v.first("default"); n != nil && !in.Secret && !in.HoldsSecrets && d.fits(n) {
-		in.Default = n.value()
+		in.Default = n.Convert(number)
 	}
 	return in
 }
@@ -331,7 +331,7 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 func (d *describer) enumFits(v view) bool {
 	for _, s := range v {
 		for _, keyword := range []string{"const", "enum"} {
-			if n := s.src.field(keyword); n != nil && !d.fits(n) {
+			if n := s.src.Field(keyword); n != nil && !d.fits(n) {
 				return false
 			}
 		}
@@ -342,7 +342,7 @@ func (d *describer) enumFits(v view) bool {
 // first returns the first occurrence of a keyword.
 func (v view) first(keyword string) *node {
 	for _, s := range v {
-		if n := s.src.field(keyword); n != nil {
+		if n := s.src.Field(keyword); n != nil {
 			return n
 		}
 	}
@@ -351,73 +351,48 @@ func (v view) first(keyword string) *node {
 
 func (v view) text(keyword string) string {
 	for _, s := range v {
-		if text, ok := s.src.str(keyword); ok {
+		if text, ok := s.src.Field(keyword).AsString(); ok {
 			return text
 		}
 	}
 	return ""
 }
 
-func (v view) number(keyword string) json.Number {
-	if n := v.first(keyword); n != nil && n.kind == kindNumber {
-		return json.Number(n.text)
-	}
-	return ""
-}
-
 func (v view) isTrue(keyword string) bool {
-	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.isTrue(keyword) })
+	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.Field(keyword).IsTrue() })
 }
 
 // forbidden reports whether the view contains the boolean schema false, which rejects every value.
 func (v view) forbidden() bool {
-	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.kind == kindBool && !s.src.truth })
+	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.IsFalse() })
 }
 
 // required returns the names of an object's required properties.
 func (d *describer) required(v view) map[string]bool {
 	out := map[string]bool{}
 	for _, s := range v {
-		list := s.src.field("required")
-		if list == nil {
-			continue
+		if list := s.src.Field("required"); list != nil {
+			d.spend(len(list.Items))
 		}
-		d.spend(len(list.items))
-		for _, item := range list.items {
-			if item.kind == kindString {
-				out[item.text] = true
-			}
+		for name := range s.src.StringsOf("required") {
+			out[name] = true
 		}
 	}
 	return out
 }
 
-func (v view) requires(name string) bool {
-	return slices.ContainsFunc(v, func(s *subschema) bool {
-		list := s.src.field("required")
-		return list != nil && slices.ContainsFunc(list.items, func(n *node) bool {
-			return n.kind == kindString && n.text == name
-		})
-	})
-}
-
 // declares reports whether name appears in properties or required.
 func (v view) declares(name string) bool {
-	for _, s := range v {
-		for _, k := range s.children["properties"] {
-			if k.key == name {
-				return true
-			}
-		}
-	}
-	return v.requires(name)
+	return slices.ContainsFunc(v, func(s *subschema) bool {
+		isProperty := slices.ContainsFunc(s.children["properties"], func(k child) bool { return k.key == name })
+		return isProperty || slices.Contains(slices.Collect(s.src.StringsOf("required")), name)
+	})
 }
 
 // open reports whether the object has a schema for additional keys.
 func (v view) open() bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool {
-		extra := s.src.field("additionalProperties")
-		return (extra != nil && extra.kind == kindObject) || len(s.children["patternProperties"]) > 0
+		return s.src.Field("additionalProperties").Is(values.JSONObject) || len(s.children["patternProperties"]) > 0
 	})
 }
 
@@ -447,13 +422,13 @@ func isSecretKey(path string) bool {
 // generate returns an input's generator. An unusable one is an error, because the value would silently be missing.
 func (v view) generate(at position) (string, error) {
 	for _, s := range v {
-		n := s.src.field(GenerateKeyword)
+		n := s.src.Field(GenerateKeyword)
 		if n == nil {
 			continue
 		}
 		where := s.pointer() + "/" + GenerateKeyword
 		switch {
-		case n.kind != kindString || (n.text != GenerateBase64 && n.text != GenerateHex):
+		case n.Kind != values.JSONString || (n.Text != values.GenerateBase64 && n.Text != values.GenerateHex):
 			return "", badGenerator(where, "unknown generator")
 		case at.unaddressable:
 			return "", badGenerator(where, "requires a property that can be addressed by a dotted path")
@@ -464,7 +439,7 @@ func (v view) generate(at position) (string, error) {
 			return "", invalid(displayPath(where), "generated values are stored in a Secret, and %s is not a valid Secret key: use only letters, digits, _ and - in property names, and at most %d characters in the path",
 				displayPath(strings.Join(at.path, ".")), maxSecretPath)
 		}
-		return n.text, nil
+		return n.Text, nil
 	}
 	return "", nil
 }

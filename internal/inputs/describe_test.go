@@ -76,7 +76,7 @@ func TestDescribe_MatchesParse(t *testing.T) {
 			t.Fatal(err)
 		}
 		want, got := parse(t, schema), described
-		if fmt.Sprint(want.Inputs(), want.Groups(), want.Warnings(), want.DeclaresPlatform()) != fmt.Sprint(got.Inputs(), got.Groups(), got.Warnings(), got.DeclaresPlatform()) {
+		if fmt.Sprint(want.Inputs(), want.Groups(), want.Warnings(), want.declaresPlatform) != fmt.Sprint(got.Inputs(), got.Groups(), got.Warnings(), got.declaresPlatform) {
 			t.Errorf("Describe and Parse disagree on %s", schema)
 		}
 		if found := got.Validate(map[string]any{"a": 1}); found != nil {

@@ -52,7 +52,7 @@ func newDialect(name string, draft *jsonschema.Draft, more map[string]shape, dyn
 // dialectOf returns the dialect that a document declares. It is draft-07 if $schema is missing or unknown; known is
 // false in the second case.
 func dialectOf(doc *node) (d *dialect, known bool) {
-	uri, declared := doc.str("$schema")
+	uri, declared := doc.Field("$schema").AsString()
 	name := strings.TrimSuffix(strings.TrimPrefix(strings.TrimPrefix(uri, "https://"), "http://"), "#")
 	if d, ok := dialects[name]; ok {
 		return d, true

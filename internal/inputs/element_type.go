@@ -1,5 +1,7 @@
 package inputs
 
+import "zaentrum.io/zae/internal/values"
+
 // TypeAt returns the JSON Schema type at a path of keys (string) and list indexes (int), including inside JSON inputs.
 // It returns TypeJSON if the schema allows several types there, and "" if it does not describe the path.
 func (s *Schema) TypeAt(path []any) string {
@@ -30,7 +32,7 @@ func (d *describer) listOf(v view, kind string) string {
 	var items []*subschema
 	for _, s := range v {
 		for _, k := range s.children["items"] {
-			if s.src.field("items").kind == kindArray || len(s.children["prefixItems"]) > 0 {
+			if s.src.Field("items").Kind == values.JSONArray || len(s.children["prefixItems"]) > 0 {
 				return "" // a tuple
 			}
 			items = append(items, k.sub)
@@ -54,7 +56,7 @@ func (d *describer) mapOf(v view, kind string) string {
 		}
 		for _, keyword := range []string{"additionalProperties", "patternProperties"} {
 			for _, k := range s.children[keyword] {
-				if k.sub.src.kind != kindObject {
+				if k.sub.src.Kind != values.JSONObject {
 					continue // a boolean schema has no type
 				}
 				switch one := d.scalarType([]*subschema{k.sub}); {

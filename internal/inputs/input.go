@@ -2,14 +2,8 @@ package inputs
 
 import "encoding/json"
 
-// GenerateKeyword is the schema keyword that marks a generated input.
+// GenerateKeyword is the schema keyword that marks a generated input. Its value names a generator.
 const GenerateKeyword = "x-zaentrum-generate"
-
-// Values of GenerateKeyword.
-const (
-	GenerateBase64 = "random-base64-32"
-	GenerateHex    = "random-hex-32"
-)
 
 // Input types. TypeJSON covers arrays, maps, and values that can have several types.
 const (

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 const contractSchema = `{
@@ -63,7 +64,7 @@ func TestInputs_ExampleSchema(t *testing.T) {
 	s := parse(t, contractSchema)
 	want := []Input{
 		{Path: "database.url", Group: "database", Type: "string", Title: "Connection URL", Description: "postgres://…", Required: true, RequiredInGroup: true, Secret: true, MinLength: "1"},
-		{Path: "config.key", Group: "config", Type: "string", Title: "Settings encryption key", Required: true, RequiredInGroup: true, Secret: true, Generate: GenerateBase64},
+		{Path: "config.key", Group: "config", Type: "string", Title: "Settings encryption key", Required: true, RequiredInGroup: true, Secret: true, Generate: values.GenerateBase64},
 		{Path: "worker.replicas", Group: "worker", Type: "integer", Title: "Replicas", Default: int64(1), Minimum: "0", Maximum: "4"},
 		{Path: "worker.logLevel", Group: "worker", Type: "string", Title: "Log level", Default: "info", Enum: []any{"debug", "info", "warn"}},
 	}

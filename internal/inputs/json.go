@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -21,107 +22,33 @@ const (
 	maxExponent = 400 // exact arithmetic on larger exponents could exhaust memory
 )
 
-type kind int
-
-const (
-	kindNull kind = iota
-	kindBool
-	kindNumber
-	kindString
-	kindArray
-	kindObject
-)
-
-// node is a JSON value that preserves key order.
-type node struct {
-	kind   kind
-	truth  bool             // of a bool
-	text   string           // of a string; a number as written
-	items  []*node          // of an array
-	keys   []string         // of an object, in document order, each once
-	fields map[string]*node // of an object
-}
+// node is a part of a schema.
+type node = values.JSONNode
 
 // object returns an object with one field, or none if value is nil.
 func object(key string, value *node) *node {
-	n := &node{kind: kindObject, fields: map[string]*node{}}
+	n := &node{Kind: values.JSONObject, Fields: map[string]*node{}}
 	if value != nil {
-		n.set(key, value)
+		n.Set(key, value)
 	}
 	return n
 }
 
-func (n *node) set(key string, value *node) {
-	if n.fields[key] == nil {
-		n.keys = append(n.keys, key)
-	}
-	n.fields[key] = value
-}
-
 // without returns n, or a shallow copy that lacks the key.
-func (n *node) without(key string) *node {
-	if n.field(key) == nil {
+func without(n *node, key string) *node {
+	if n.Field(key) == nil {
 		return n
 	}
 	out := object("", nil)
-	for _, k := range n.keys {
+	for _, k := range n.Keys {
 		if k != key {
-			out.set(k, n.fields[k])
+			out.Set(k, n.Fields[k])
 		}
 	}
 	return out
 }
 
-func (n *node) field(key string) *node {
-	if n == nil || n.kind != kindObject {
-		return nil
-	}
-	return n.fields[key]
-}
-
-func (n *node) str(key string) (string, bool) {
-	if f := n.field(key); f != nil && f.kind == kindString {
-		return f.text, true
-	}
-	return "", false
-}
-
-func (n *node) isTrue(key string) bool {
-	f := n.field(key)
-	return f != nil && f.kind == kindBool && f.truth
-}
-
-// value converts the node to Go values, with numbers as int64 or float64.
-func (n *node) value() any { return n.convert(number) }
-
-// raw is like value, but keeps numbers as json.Number for exact comparison.
-func (n *node) raw() any { return n.convert(func(n json.Number) any { return n }) }
-
-func (n *node) convert(number func(json.Number) any) any {
-	switch n.kind {
-	case kindBool:
-		return n.truth
-	case kindNumber:
-		return number(json.Number(n.text))
-	case kindString:
-		return n.text
-	case kindArray:
-		out := make([]any, len(n.items))
-		for i, item := range n.items {
-			out[i] = item.convert(number)
-		}
-		return out
-	case kindObject:
-		out := make(map[string]any, len(n.keys))
-		for _, key := range n.keys {
-			out[key] = n.fields[key].convert(number)
-		}
-		return out
-	default:
-		return nil
-	}
-}
-
+// number converts the numbers of a schema for Convert: to int64 if they are whole, and otherwise to float64.
 func number(n json.Number) any {
 	if i, err := n.Int64(); err == nil {
 		return i
@@ -144,48 +71,32 @@ func read(text []byte) (*node, error) {
 	if err != nil {
 		return nil, notJSON(text, err)
 	}
-	return newNode(parsed, text, 0)
+	return parsed, checkLimits(parsed, text, 0)
 }
 
-func newNode(parsed *values.JSONNode, text []byte, depth int) (*node, error) {
+// checkLimits rejects deep nesting, numbers with too many digits, and duplicate keys.
+func checkLimits(n *node, text []byte, depth int) error {
 	if depth > maxDepth {
-		return nil, invalid(line(text, int64(parsed.End)), "nested deeper than %d levels", maxDepth)
+		return invalid(line(text, int64(n.End)), "nested deeper than %d levels", maxDepth)
 	}
-	n := &node{}
-	switch v := parsed.Scalar.(type) {
-	case bool:
-		n.kind, n.truth = kindBool, v
-	case string:
-		n.kind, n.text = kindString, v
-	case json.Number:
-		if n.kind, n.text = kindNumber, string(v); !numberInRange(n.text) {
-			return nil, invalid(line(text, int64(parsed.End)), "number has too many digits")
+	if n.Kind == values.JSONNumber && !numberInRange(n.Text) {
+		return invalid(line(text, int64(n.End)), "number has too many digits")
+	}
+	for _, item := range n.Items {
+		if err := checkLimits(item, text, depth+1); err != nil {
+			return err
 		}
 	}
-	if parsed.IsArray {
-		n.kind = kindArray
-	} else if parsed.Fields != nil {
-		n = object("", nil)
-	}
-	for _, item := range parsed.Items {
-		child, err := newNode(item, text, depth+1)
-		if err != nil {
-			return nil, err
-		}
-		n.items = append(n.items, child)
-	}
-	for _, key := range parsed.Keys {
-		field := parsed.Fields[key]
+	for _, key := range n.Keys {
+		field := n.Fields[key]
 		if field.Repeated { // parsers disagree on which one wins
-			return nil, invalid(line(text, int64(field.Offset)), "duplicate key %s", displayKey(key))
+			return invalid(line(text, int64(field.Offset)), "duplicate key %s", displayKey(key))
 		}
-		child, err := newNode(field, text, depth+1)
-		if err != nil {
-			return nil, err
+		if err := checkLimits(field, text, depth+1); err != nil {
+			return err
 		}
-		n.set(key, child)
 	}
-	return n, nil
+	return nil
 }
 
 // numberInRange reports whether exact arithmetic on the number is cheap.
@@ -211,28 +122,24 @@ func magnitude(number string) int {
 	return n
 }
 
-// bulk counts the values and string bytes in the node.
-func (n *node) bulk() (values, bytes int) {
+// measureNode counts the values and string bytes in a node.
+func measureNode(n *node) (count, bytes int) {
 	if n == nil {
 		return 0, 0
 	}
-	values = 1
-	if n.kind == kindString {
-		bytes = len(n.text)
+	count = 1
+	if n.Kind == values.JSONString {
+		bytes = len(n.Text)
 	}
-	inside := func(n *node) {
-		v, b := n.bulk()
-		values += v
-		bytes += b
+	children := slices.Clone(n.Items)
+	for key, field := range n.Fields {
+		children, bytes = append(children, field), bytes+len(key)
 	}
-	for _, item := range n.items {
-		inside(item)
+	for _, child := range children {
+		c, b := measureNode(child)
+		count, bytes = count+c, bytes+b
 	}
-	for _, key := range n.keys {
-		bytes += len(key)
-		inside(n.fields[key])
-	}
-	return values, bytes
+	return count, bytes
 }
 
 func notJSON(text []byte, err error) error {

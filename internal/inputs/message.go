@@ -204,17 +204,17 @@ func (p *problem) message() string {
 		}
 		return fmt.Sprintf("must be at least %d characters long", s.MinLength)
 	case "maxLength":
-		return "must be at most " + count(s.MaxLength, "character") + " long"
+		return "must be at most " + display.Count(s.MaxLength, "character") + " long"
 	case "minItems":
-		return "must have at least " + count(s.MinItems, "item")
+		return "must have at least " + display.Count(s.MinItems, "item")
 	case "maxItems":
-		return "must have at most " + count(s.MaxItems, "item")
+		return "must have at most " + display.Count(s.MaxItems, "item")
 	case "additionalItems":
 		return "has more items than the schema allows (additionalItems)"
 	case "minProperties":
-		return "must have at least " + count(s.MinProperties, "key")
+		return "must have at least " + display.Count(s.MinProperties, "key")
 	case "maxProperties":
-		return "must have at most " + count(s.MaxProperties, "key")
+		return "must have at most " + display.Count(s.MaxProperties, "key")
 	case "propertyNames":
 		return "has a name that the schema does not allow (propertyNames)"
 	case "uniqueItems":
@@ -230,13 +230,6 @@ func (p *problem) message() string {
 	default:
 		return "does not match the schema"
 	}
-}
-
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return strconv.Itoa(n) + " " + what + "s"
 }
 
 // limit formats a number from the schema.
@@ -285,20 +278,15 @@ func dotted(before string, values map[string]any, location []string) string {
 	}
 	var at any = values
 	for i, token := range location {
-		if list, ok := at.([]any); ok {
-			at = nil
-			if n, err := strconv.Atoi(token); err == nil && n >= 0 && n < len(list) {
-				at = list[n]
-			}
+		switch _, isList := at.([]any); {
+		case isList:
 			b.WriteString("[" + displayKey(token) + "]")
-			continue
+		case i > 0:
+			b.WriteString("." + displayKey(token))
+		default:
+			b.WriteString(displayKey(token))
 		}
-		m, _ := at.(map[string]any)
-		at = m[token]
-		if i > 0 {
-			b.WriteByte('.')
-		}
-		b.WriteString(displayKey(token))
+		at = inside(at, token)
 	}
 	return displayPath(b.String())
 }

@@ -78,9 +78,9 @@ func (m *meter) visit(s *subschema, format string) *visit {
 	v := &visit{
 		meter:    m,
 		own:      m.format(format),
-		keywords: len(s.src.keys),
+		keywords: len(s.src.Keys),
 		each:     len(s.children["patternProperties"]) + len(s.children["contains"]) + len(s.children["propertyNames"]),
-		unique:   s.src.isTrue("uniqueItems"),
+		unique:   s.src.Field("uniqueItems").IsTrue(),
 	}
 	for _, keyword := range inPlace {
 		v.inPlace += len(s.children[keyword])
@@ -90,16 +90,16 @@ func (m *meter) visit(s *subschema, format string) *visit {
 	}
 	v.each += len(s.children["unevaluatedProperties"]) + len(s.children["unevaluatedItems"]) + min(len(s.children["prefixItems"]), 1)
 	for _, keyword := range []string{"const", "enum", "required", "dependencies", "dependentRequired", "pattern"} {
-		nodes, bytes := s.src.field(keyword).bulk()
+		nodes, bytes := measureNode(s.src.Field(keyword))
 		v.fixed += nodes + bytes/perByte
 	}
 	v.fixed += len(s.children["properties"]) / perItem
 	for _, keyword := range []string{"multipleOf", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum"} {
-		if n := s.src.field(keyword); n != nil {
-			v.fixed += magnitude(n.text) / 10
+		if n := s.src.Field(keyword); n != nil {
+			v.fixed += magnitude(n.Text) / 10
 		}
 	}
-	if text, ok := s.src.str("pattern"); ok {
+	if text, ok := s.src.Field("pattern").AsString(); ok {
 		v.pattern = measure(text)
 	}
 	for _, k := range s.children["patternProperties"] {

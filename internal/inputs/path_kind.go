@@ -59,16 +59,7 @@ func (s *Schema) PathKind(path []string) PathKind {
 // allowsExtra reports whether the object explicitly allows undeclared keys. Omitting additionalProperties does not
 // count.
 func (v view) allowsExtra() bool {
-	out := false
-	for _, s := range v {
-		switch extra := s.src.field("additionalProperties"); {
-		case extra == nil:
-		case extra.kind == kindBool && !extra.truth:
-			return false
-		default:
-			out = true
-		}
-		out = out || len(s.children["patternProperties"]) > 0
-	}
-	return out
+	return !v.closed() && slices.ContainsFunc(v, func(s *subschema) bool {
+		return s.src.Field("additionalProperties") != nil || len(s.children["patternProperties"]) > 0
+	})
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/values"
 )
 
 // maxPlain limits the number of secrets reported inside lists and maps.
@@ -22,8 +23,8 @@ func (s *Schema) PlainSecrets(values map[string]any) []string {
 }
 
 // PlainSecretValues is like PlainSecrets, but maps each path to its value.
-func (s *Schema) PlainSecretValues(values map[string]any) map[string]any {
-	w, reported := newSecretFinder(), &pathTrie{}
+func (s *Schema) PlainSecretValues(tree map[string]any) map[string]any {
+	w, reported := newSecretFinder(), map[string]any{}
 	if s == nil || s.root == nil || !s.root.secrets {
 		return w.found
 	}
@@ -31,40 +32,13 @@ func (s *Schema) PlainSecretValues(values map[string]any) map[string]any {
 		if !in.Secret || in.Unaddressable {
 			continue
 		}
-		if v := valueAt(values, s.details[i].path); v != nil {
+		if v, _ := values.Get(tree, s.details[i].path); v != nil {
 			w.found[in.Path] = v
-			reported.add(s.details[i].path)
+			values.Set(reported, s.details[i].path, true)
 		}
 	}
-	w.value(values, []*subschema{s.root}, cursor{reported: reported})
+	w.value(tree, []*subschema{s.root}, cursor{reported: reported})
 	return w.found
-}
-
-// pathTrie holds the inputs already reported, so that their contents are not reported again.
-type pathTrie struct {
-	leaf bool
-	keys map[string]*pathTrie
-}
-
-func (t *pathTrie) add(path []string) {
-	for _, key := range path {
-		next := t.keys[key]
-		if next == nil {
-			if next = new(pathTrie); t.keys == nil {
-				t.keys = map[string]*pathTrie{}
-			}
-			t.keys[key] = next
-		}
-		t = next
-	}
-	t.leaf = true
-}
-
-func (t *pathTrie) key(key string) *pathTrie {
-	if t == nil {
-		return nil
-	}
-	return t.keys[key]
 }
 
 // cursor is a location in the values.
@@ -72,7 +46,7 @@ type cursor struct {
 	parent   *cursor // nil at the root
 	step     string
 	depth    int
-	reported *pathTrie
+	reported any  // true at an input that is already reported, and an object at its parents
 	secret   bool // writeOnly, directly or through a parent
 }
 
@@ -87,7 +61,7 @@ func (at *cursor) String() string {
 }
 
 func (at *cursor) key(key string) cursor {
-	return cursor{parent: at, step: "." + key, depth: at.depth + 1, reported: at.reported.key(key), secret: at.secret}
+	return cursor{parent: at, step: "." + key, depth: at.depth + 1, reported: inside(at.reported, key), secret: at.secret}
 }
 
 func (at *cursor) item(i int) cursor {
@@ -120,7 +94,7 @@ func (w *secretFinder) spend(n int) bool {
 }
 
 func (w *secretFinder) value(v any, schemas []*subschema, at cursor) {
-	if v == nil || at.depth > maxDepth || !w.spend(1) || at.reported != nil && at.reported.leaf {
+	if v == nil || at.depth > maxDepth || !w.spend(1) || at.reported == true {
 		return
 	}
 	all := w.apply(v, schemas)
@@ -202,9 +176,7 @@ func (w *secretFinder) property(all view, key string) []*subschema {
 			}
 		}
 		if !matched {
-			for _, k := range s.children["additionalProperties"] {
-				out = append(out, k.sub)
-			}
+			out = append(out, s.under("additionalProperties")...)
 		}
 	}
 	return orUnevaluated(out, all, "unevaluatedProperties")
@@ -216,9 +188,7 @@ func orUnevaluated(found []*subschema, all view, keyword string) []*subschema {
 		return found
 	}
 	for _, s := range all {
-		for _, k := range s.children[keyword] {
-			found = append(found, k.sub)
-		}
+		found = append(found, s.under(keyword)...)
 	}
 	return found
 }
@@ -228,20 +198,16 @@ func (w *secretFinder) item(all view, i int) []*subschema {
 	var out []*subschema
 	for _, s := range all {
 		items := s.children["items"]
-		switch list := s.src.field("items"); {
+		switch list := s.src.Field("items"); {
 		case i < len(s.children["prefixItems"]):
 			out = append(out, s.children["prefixItems"][i].sub)
 		case list == nil:
-		case list.kind != kindArray:
-			for _, k := range items {
-				out = append(out, k.sub)
-			}
+		case list.Kind != values.JSONArray:
+			out = append(out, s.under("items")...)
 		case i < len(items):
 			out = append(out, items[i].sub)
 		default:
-			for _, k := range s.children["additionalItems"] {
-				out = append(out, k.sub)
-			}
+			out = append(out, s.under("additionalItems")...)
 		}
 	}
 	return orUnevaluated(out, all, "unevaluatedItems")
@@ -277,17 +243,17 @@ func (w *secretFinder) rejects(s *subschema, v any, depth int) bool {
 	if depth > maxGroupDepth || !w.spend(1) {
 		return false
 	}
-	if s.src.kind == kindBool {
-		return !s.src.truth
+	if s.src.Kind == values.JSONBool {
+		return !s.src.Bool
 	}
-	if !matchesType(s.src.field("type"), v) {
+	if !matchesType(s.src.Field("type"), v) {
 		return true
 	}
-	if n := s.src.field("const"); n != nil && differs(n, v) {
+	if n := s.src.Field("const"); n != nil && differs(n, v) {
 		return true
 	}
-	if n := s.src.field("enum"); n != nil && n.kind == kindArray && w.spend(len(n.items)) &&
-		!slices.ContainsFunc(n.items, func(n *node) bool { return !differs(n, v) }) {
+	if n := s.src.Field("enum"); n.Is(values.JSONArray) && w.spend(len(n.Items)) &&
+		!slices.ContainsFunc(n.Items, func(n *node) bool { return !differs(n, v) }) {
 		return true
 	}
 	if object, ok := v.(map[string]any); ok && w.rejectsObject(s, object, depth) {
@@ -297,9 +263,9 @@ func (w *secretFinder) rejects(s *subschema, v any, depth int) bool {
 }
 
 func (w *secretFinder) rejectsObject(s *subschema, object map[string]any, depth int) bool {
-	if n := s.src.field("required"); n != nil && w.spend(len(n.items)) {
-		for _, name := range n.items {
-			if _, exists := object[name.text]; !exists && name.kind == kindString {
+	if w.spend(len(s.src.ItemsOf("required"))) {
+		for name := range s.src.StringsOf("required") {
+			if _, exists := object[name]; !exists {
 				return true
 			}
 		}
@@ -315,29 +281,29 @@ func matchesType(n *node, v any) bool {
 	switch {
 	case n == nil:
 		return true
-	case n.kind == kindArray:
-		return slices.ContainsFunc(n.items, func(n *node) bool { return matchesType(n, v) })
-	case n.kind != kindString: // invalid schema
+	case n.Kind == values.JSONArray:
+		return slices.ContainsFunc(n.Items, func(n *node) bool { return matchesType(n, v) })
+	case n.Kind != values.JSONString: // invalid schema
 		return true
 	}
-	return n.text == typeOf(v) || n.text == "integer" && typeOf(v) == "number"
+	return n.Text == typeOf(v) || n.Text == "integer" && typeOf(v) == "number"
 }
 
 // differs reports whether v certainly differs from n. Numbers, lists and objects are compared only by type.
 func differs(n *node, v any) bool {
 	switch v := v.(type) {
 	case nil:
-		return n.kind != kindNull
+		return n.Kind != values.JSONNull
 	case bool:
-		return n.kind != kindBool || n.truth != v
+		return n.Kind != values.JSONBool || n.Bool != v
 	case string:
-		return n.kind != kindString || n.text != v
+		return n.Kind != values.JSONString || n.Text != v
 	case map[string]any:
-		return n.kind != kindObject
+		return n.Kind != values.JSONObject
 	case []any:
-		return n.kind != kindArray
+		return n.Kind != values.JSONArray
 	case int64, float64, json.Number:
-		return n.kind != kindNumber
+		return n.Kind != values.JSONNumber
 	default:
 		return false
 	}

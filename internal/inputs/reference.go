@@ -2,13 +2,14 @@ package inputs
 
 import (
 	"net/url"
-	"strconv"
 	"strings"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // identify records the URI and the anchors of a schema.
 func (g *graph) identify(s *subschema) {
-	id, _ := s.src.str(g.dialect.id)
+	id, _ := s.src.Field(g.dialect.id).AsString()
 	name, isName := strings.CutPrefix(id, "#")
 	if s.base == nil || (id != "" && !isName) {
 		g.addResource(s, id)
@@ -17,11 +18,11 @@ func (g *graph) identify(s *subschema) {
 		s.base.named[name] = s
 	}
 	for _, keyword := range []string{"$anchor", "$dynamicAnchor"} {
-		if name, ok := s.src.str(keyword); ok && g.dialect.modern {
+		if name, ok := s.src.Field(keyword).AsString(); ok && g.dialect.modern {
 			s.base.named[name] = s
 		}
 	}
-	if _, ok := s.src.str("$dynamicAnchor"); ok && g.dialect.modern {
+	if _, ok := s.src.Field("$dynamicAnchor").AsString(); ok && g.dialect.modern {
 		g.dynamic = append(g.dynamic, s)
 	}
 }
@@ -58,15 +59,15 @@ func resolveURI(base, ref string) string {
 // follow resolves one step of a $ref.
 func (g *graph) follow(s *subschema) error {
 	s.target = s
-	field := s.src.field("$ref")
+	field := s.src.Field("$ref")
 	if field == nil {
 		return nil
 	}
-	if field.kind != kindString {
+	if field.Kind != values.JSONString {
 		return invalid(displayPath(s.pointer()), "$ref is not a string")
 	}
 	base := s.base
-	location, fragment, _ := strings.Cut(field.text, "#")
+	location, fragment, _ := strings.Cut(field.Text, "#")
 	if location != "" {
 		uri := resolveURI(base.uri, location)
 		if base = g.resources[uri]; base == nil || uri == "" || uri == document {
@@ -82,7 +83,7 @@ func (g *graph) follow(s *subschema) error {
 	if to == nil {
 		return invalid(displayPath(s.pointer()), "$ref target not found")
 	}
-	if to.kind != kindObject && to.kind != kindBool {
+	if to.Kind != values.JSONObject && to.Kind != values.JSONBool {
 		return invalid(displayPath(s.pointer()), "$ref target is not a schema")
 	}
 	target, err := g.add(to, base, base, fragment)
@@ -107,12 +108,7 @@ func (s *subschema) lookup(fragment string) *node {
 	}
 	n := s.doc
 	for _, token := range strings.Split(fragment, "/")[1:] {
-		token = strings.ReplaceAll(strings.ReplaceAll(token, "~1", "/"), "~0", "~")
-		if i, err := strconv.Atoi(token); err == nil && n != nil && i >= 0 && i < len(n.items) {
-			n = n.items[i]
-		} else {
-			n = n.field(token)
-		}
+		n = n.Child(token)
 	}
 	return n
 }
@@ -121,7 +117,7 @@ func (s *subschema) lookup(fragment string) *node {
 // dynamic reference counts as a static one here; the validator resolves it properly.
 func (g *graph) addModernRefs(s *subschema) error {
 	for _, keyword := range g.dialect.refs {
-		ref := s.doc.field(keyword)
+		ref := s.doc.Field(keyword)
 		if ref == nil {
 			continue
 		}

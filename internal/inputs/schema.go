@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 // Schema is a parsed values.schema.json. It is safe for concurrent use. A nil Schema has no inputs and allows
@@ -21,7 +22,7 @@ type Schema struct {
 	allowsExtra      map[string]bool // see describer
 	requiredGroups   map[string]bool // see describer
 	warnings         []Warning
-	declaresPlatform bool
+	declaresPlatform bool // the schema has the zaentrum key, so the platform values are validated too
 	outline          map[string]any
 
 	mu    sync.Mutex // guards meter during a validation
@@ -45,7 +46,7 @@ func IsDraft07(schema []byte) bool {
 		URI string `json:"$schema"`
 	}
 	_ = json.Unmarshal(schema, &declared) // both report an invalid schema
-	d, _ := dialectOf(object("$schema", &node{kind: kindString, text: declared.URI}))
+	d, _ := dialectOf(object("$schema", &node{Kind: values.JSONString, Text: declared.URI}))
 	return d == draft07
 }
 
@@ -123,10 +124,6 @@ func (s *Schema) Outline() map[string]any {
 	return s.outline
 }
 
-// DeclaresPlatform reports whether the schema declares the zaentrum key, in which case the platform values are
-// validated too.
-func (s *Schema) DeclaresPlatform() bool { return s != nil && s.declaresPlatform }
-
 // Inputs returns a shallow copy of the inputs, depth first in document order.
 func (s *Schema) Inputs() []Input {
 	if s == nil {
@@ -165,5 +162,5 @@ func indexByPath(list []Input) map[string]int {
 
 func badGenerator(place, what string) *fault.Fault {
 	return invalid(displayPath(place), "%s", what).
-		WithHint("use %s or %s on a string", GenerateBase64, GenerateHex)
+		WithHint("use %s or %s on a string", values.GenerateBase64, values.GenerateHex)
 }

@@ -3,6 +3,8 @@ package inputs
 import (
 	"bytes"
 	"encoding/json"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // WithoutSecretDefaults removes the defaults of inputs that are or contain secrets. It returns the schema unchanged if
@@ -72,22 +74,22 @@ type schemaWriter struct {
 }
 
 func (p *schemaWriter) write(n *node) {
-	switch n.kind {
-	case kindNull, kindBool, kindNumber, kindString:
-		p.scalar(n.raw())
-	case kindArray:
+	switch n.Kind {
+	case values.JSONNull, values.JSONBool, values.JSONNumber, values.JSONString:
+		p.scalar(n.Raw())
+	case values.JSONArray:
 		p.out.WriteByte('[')
-		for i, item := range n.items {
+		for i, item := range n.Items {
 			if i > 0 {
 				p.out.WriteByte(',')
 			}
 			p.write(item)
 		}
 		p.out.WriteByte(']')
-	case kindObject:
+	case values.JSONObject:
 		p.out.WriteByte('{')
 		first := true
-		for _, key := range n.keys {
+		for _, key := range n.Keys {
 			if key == "default" && p.drop[n] {
 				p.dropped = true
 				continue
@@ -98,7 +100,7 @@ func (p *schemaWriter) write(n *node) {
 			first = false
 			p.scalar(key)
 			p.out.WriteByte(':')
-			p.write(n.fields[key])
+			p.write(n.Fields[key])
 		}
 		p.out.WriteByte('}')
 	}

@@ -3,6 +3,8 @@ package inputs
 import (
 	"bytes"
 	"slices"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // subchartsKeyword holds the schemas of subcharts by their values key. They describe inputs, but are not validated
@@ -26,10 +28,10 @@ func WithSubcharts(schema []byte, subcharts []Subchart) []byte {
 		described, _ := Describe(sub.Schema) // validation reports an invalid schema
 		if slices.ContainsFunc(described.Inputs(), func(in Input) bool { return in.Secret || in.HoldsSecrets || in.Generate != "" }) {
 			doc, _ := read(sub.Schema)
-			embedded.set(sub.Key, doc)
+			embedded.Set(sub.Key, doc)
 		}
 	}
-	if len(embedded.keys) == 0 {
+	if len(embedded.Keys) == 0 {
 		return schema
 	}
 	doc := object("", nil)
@@ -38,13 +40,13 @@ func WithSubcharts(schema []byte, subcharts []Subchart) []byte {
 		switch {
 		case err != nil || len(schema) > MaxSchemaBytes:
 			return schema
-		case own.kind == kindObject:
+		case own.Kind == values.JSONObject:
 			doc = own
-		case !own.truth:
+		case !own.Bool:
 			return schema
 		}
 	}
-	doc.set(subchartsKeyword, embedded)
+	doc.Set(subchartsKeyword, embedded)
 	w := &schemaWriter{}
 	w.write(doc)
 	return w.out.Bytes()
@@ -52,14 +54,14 @@ func WithSubcharts(schema []byte, subcharts []Subchart) []byte {
 
 // includeSubcharts returns a graph whose root also has the embedded subchart schemas as properties. g is not modified.
 func (g *graph) includeSubcharts() (*graph, error) {
-	embedded := g.root.doc.field(subchartsKeyword)
+	embedded := g.root.doc.Field(subchartsKeyword)
 	if embedded == nil {
 		return g, nil
 	}
 	out := &graph{dialect: g.dialect, all: slices.Clone(g.all)}
 	values := out.synthesize()
-	for _, key := range embedded.keys {
-		sub, err := resolve(embedded.fields[key], nil)
+	for _, key := range embedded.Keys {
+		sub, err := resolve(embedded.Fields[key], nil)
 		if err != nil {
 			return nil, err
 		}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // maxSubschemas limits the number of subschemas, because parts of the compilation take quadratic time.
@@ -39,6 +41,14 @@ func (s *subschema) pointer() string {
 	}
 	slices.Reverse(tails)
 	return strings.Join(tails, "")
+}
+
+// under returns the schemas that a keyword holds.
+func (s *subschema) under(keyword string) (out []*subschema) {
+	for _, k := range s.children[keyword] {
+		out = append(out, k.sub)
+	}
+	return out
 }
 
 // child is a direct subschema. key is its property name or index, if any.
@@ -132,14 +142,14 @@ func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, 
 	g.all = append(g.all, s)
 	g.bySrc[n] = s
 	if g.dialect.modern {
-		s.modern, s.src = true, n.without("$ref")
+		s.modern, s.src = true, without(n, "$ref")
 		g.identify(s)
 		if err := g.addAllChildren(s); err != nil {
 			return nil, err
 		}
 		return s, g.addModernRefs(s)
 	}
-	if n.field("$ref") != nil {
+	if n.Field("$ref") != nil {
 		if base == nil {
 			g.addResource(s, "")
 		}
@@ -158,8 +168,8 @@ func (g *graph) add(n *node, base, parent *subschema, tail string) (*subschema, 
 // addRefSiblings adds the keywords next to a $ref, so that they are checked against the meta-schema as in Helm.
 // References inside them are not followed.
 func (g *graph) addRefSiblings(s *subschema) error {
-	rest := s.doc.without("$ref")
-	if len(rest.keys) == 0 {
+	rest := without(s.doc, "$ref")
+	if len(rest.Keys) == 0 {
 		return nil
 	}
 	_, err := g.addIgnored(rest, s, "")
@@ -170,8 +180,8 @@ func (g *graph) addIgnored(n *node, parent *subschema, tail string) (*subschema,
 	if len(g.all) >= maxSubschemas {
 		return nil, tooMany()
 	}
-	if ref := n.field("$ref"); ref != nil && ref.kind == kindString {
-		n = &node{kind: kindBool, truth: true}
+	if ref := n.Field("$ref"); ref.Is(values.JSONString) {
+		n = &node{Kind: values.JSONBool, Bool: true}
 	}
 	s := &subschema{doc: n, src: n, parent: parent, tail: tail, base: parent.base, children: map[string][]child{}, ignored: true}
 	g.all = append(g.all, s)
@@ -181,12 +191,12 @@ func (g *graph) addIgnored(n *node, parent *subschema, tail string) (*subschema,
 func tooMany() error { return invalid("", "more than %d subschemas", maxSubschemas) }
 
 func (g *graph) addAllChildren(s *subschema) error {
-	for _, key := range s.src.keys {
+	for _, key := range s.src.Keys {
 		shape, ok := g.dialect.keywords[key]
 		if !ok {
 			continue
 		}
-		if err := g.addChildren(s, key, shape, s.src.fields[key]); err != nil {
+		if err := g.addChildren(s, key, shape, s.src.Fields[key]); err != nil {
 			return err
 		}
 	}
@@ -196,18 +206,18 @@ func (g *graph) addAllChildren(s *subschema) error {
 // besideRef returns the effective form of a schema with a $ref. Draft-07 ignores all siblings, but Helm's validator
 // applies const, so that case is rewritten as const plus allOf.
 func besideRef(n *node) *node {
-	fixed := n.field("const")
+	fixed := n.Field("const")
 	if fixed == nil {
 		return n
 	}
 	out := object("const", fixed)
-	out.set("allOf", &node{kind: kindArray, items: []*node{object("$ref", n.fields["$ref"])}})
+	out.Set("allOf", &node{Kind: values.JSONArray, Items: []*node{object("$ref", n.Fields["$ref"])}})
 	return out
 }
 
 func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) error {
 	put := func(key string, n *node, tail string) error {
-		if n.kind != kindObject && n.kind != kindBool {
+		if n.Kind != values.JSONObject && n.Kind != values.JSONBool {
 			return nil // the meta-schema rejects it later
 		}
 		add := func(tail string) (*subschema, error) { return g.add(n, s.base, s, tail) }
@@ -222,14 +232,14 @@ func (g *graph) addChildren(s *subschema, keyword string, shape shape, n *node) 
 		return nil
 	}
 	switch {
-	case shape == dict && n.kind == kindObject:
-		for _, key := range n.keys {
-			if err := put(key, n.fields[key], "/"+escape(key)); err != nil {
+	case shape == dict && n.Kind == values.JSONObject:
+		for _, key := range n.Keys {
+			if err := put(key, n.Fields[key], "/"+escape(key)); err != nil {
 				return err
 			}
 		}
-	case (shape == list || shape == oneOrList) && n.kind == kindArray:
-		for i, item := range n.items {
+	case (shape == list || shape == oneOrList) && n.Kind == values.JSONArray:
+		for i, item := range n.Items {
 			if err := put(strconv.Itoa(i), item, "/"+strconv.Itoa(i)); err != nil {
 				return err
 			}
@@ -284,7 +294,7 @@ func (g *graph) markSecrets() {
 	for _, s := range g.all {
 		if s.target != s {
 			parents[s.target] = append(parents[s.target], s)
-		} else if s.src.isTrue("writeOnly") {
+		} else if s.src.Field("writeOnly").IsTrue() {
 			queue = append(queue, s)
 		}
 		for keyword, children := range s.children {

@@ -3,6 +3,8 @@ package inputs
 import (
 	"encoding/json"
 	"slices"
+
+	"zaentrum.io/zae/internal/values"
 )
 
 // kind returns an input's type. A conditional input is TypeJSON unless all its alternatives agree.
@@ -53,7 +55,7 @@ func (v view) kind(text bool) string {
 func (v view) composed() bool {
 	return slices.ContainsFunc(v, func(s *subschema) bool {
 		return len(s.children["properties"])+len(s.children["patternProperties"])+len(s.children["additionalProperties"])+len(s.children["items"]) > 0 ||
-			s.src.field("required") != nil
+			s.src.Field("required") != nil
 	})
 }
 
@@ -95,20 +97,15 @@ func kindOf(v any) string {
 
 // types returns the declared types without null, or nil if there is no type keyword.
 func (s *subschema) types() []string {
-	n := s.src.field("type")
+	n := s.src.Field("type")
 	if n == nil {
 		return nil
 	}
-	if n.kind == kindString {
-		return []string{n.text}
+	if n.Kind == values.JSONString {
+		return []string{n.Text}
 	}
-	out := []string{}
-	for _, item := range n.items {
-		if item.kind == kindString && item.text != "null" {
-			out = append(out, item.text)
-		}
-	}
-	return out
+	named := slices.AppendSeq([]string{}, s.src.StringsOf("type")) // not nil
+	return slices.DeleteFunc(named, func(name string) bool { return name == "null" })
 }
 
 // common intersects two lists of types.
@@ -129,23 +126,23 @@ func common(a, b []string) []string {
 func (v view) enum() []any {
 	var out []any
 	listed := false
-	keep := func(values []any) {
+	keep := func(allowed []any) {
 		if !listed {
-			out, listed = values, true
+			out, listed = allowed, true
 			return
 		}
-		known := make(map[string]bool, len(values))
-		for _, value := range values {
+		known := make(map[string]bool, len(allowed))
+		for _, value := range allowed {
 			known[canonicalJSON(value)] = true
 		}
 		out = slices.DeleteFunc(out, func(have any) bool { return !known[canonicalJSON(have)] })
 	}
 	for _, s := range v {
-		if n := s.src.field("const"); n != nil {
-			keep([]any{n.value()})
+		if n := s.src.Field("const"); n != nil {
+			keep([]any{n.Convert(number)})
 		}
-		if n := s.src.field("enum"); n != nil && n.kind == kindArray {
-			keep(n.value().([]any))
+		if n := s.src.Field("enum"); n.Is(values.JSONArray) {
+			keep(n.Convert(number).([]any))
 		}
 	}
 	return out

@@ -1,28 +1,16 @@
 package inputs
 
-import (
-	"maps"
-	"slices"
-
-	"zaentrum.io/zae/internal/values"
-)
+import "zaentrum.io/zae/internal/values"
 
 // UnknownKeys returns the sorted, dotted paths in tree that neither the schema nor the outline of values.yaml declares
 // or allows. A chart that declares nothing in either has no unknown keys.
 func (s *Schema) UnknownKeys(tree map[string]any) []string {
 	var unknown []string
-	var walk func(node map[string]any, at []string)
-	walk = func(node map[string]any, at []string) {
-		for _, key := range slices.Sorted(maps.Keys(node)) {
-			path := append(slices.Clone(at), key)
-			if below, _ := node[key].(map[string]any); len(below) > 0 {
-				walk(below, path)
-			} else if s.undeclared(path) && !s.InDefaults(path) && path[0] != "global" {
-				unknown = append(unknown, values.JoinPath(path))
-			}
+	for _, path := range values.LeafPaths(tree) {
+		if s.undeclared(path) && !s.InDefaults(path) && path[0] != "global" {
+			unknown = append(unknown, values.JoinPath(path))
 		}
 	}
-	walk(tree, nil)
 	return unknown
 }
 

@@ -103,7 +103,7 @@ func TestValidate_GoNumberTypes(t *testing.T) {
 
 func TestSchema_NilAllowsEverything(t *testing.T) {
 	var s *Schema
-	if s.Validate(map[string]any{"a": 1}) != nil || s.Inputs() != nil || s.Groups() != nil || s.Warnings() != nil || s.DeclaresPlatform() {
+	if s.Validate(map[string]any{"a": 1}) != nil || s.Inputs() != nil || s.Groups() != nil || s.Warnings() != nil {
 		t.Error("a nil schema asks for something")
 	}
 }

@@ -1,6 +1,8 @@
 package inputs
 
 import (
+	"slices"
+
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -36,9 +38,9 @@ func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 			"declare the property "+v1alpha1.PlatformKey+", or allow additional properties")
 	}
 	for _, s := range g.all {
-		if s.doc.field("$ref") != nil {
+		if s.doc.Field("$ref") != nil {
 			for _, keyword := range []string{"writeOnly", GenerateKeyword} {
-				if s.doc.field(keyword) != nil && (s.target != s || s.src.field(keyword) == nil) {
+				if s.doc.Field(keyword) != nil && (s.target != s || s.src.Field(keyword) == nil) {
 					add(s.pointer()+"/"+keyword, "is ignored next to $ref in draft-07", `move it to the referenced schema, or wrap the $ref: "allOf": [{"$ref": …}]`)
 				}
 			}
@@ -61,10 +63,5 @@ func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 
 // closed reports whether the object has additionalProperties: false.
 func (v view) closed() bool {
-	for _, s := range v {
-		if n := s.src.field("additionalProperties"); n != nil && n.kind == kindBool && !n.truth {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(v, func(s *subschema) bool { return s.src.Field("additionalProperties").IsFalse() })
 }

@@ -14,13 +14,13 @@ import (
 )
 
 // runHelmLint runs helm lint with values that are known to render.
-func (l *linter) runHelmLint(ctx context.Context, vals explore.ValueSet, platform map[string]any) error {
+func (l *linter) runHelmLint(ctx context.Context, vals explore.ValueSet) error {
 	root, remove, err := render.UnpackForHelm(l.name(), l.files)
 	if err != nil {
 		return err
 	}
 	defer remove()
-	all, err := l.opts.Worker.HelmLint(ctx, l.src.Archive, vals.Job(l.name(), platform), root)
+	all, err := l.opts.Worker.HelmLint(ctx, l.src.Archive, vals.Job(l.name(), l.platform), root)
 	if overrun := overrunOf(err); overrun != "" {
 		l.findings.add(report.Finding{Rule: "helm-lint", Message: "helm lint was aborted: " + overrun}, explore.Always)
 		return ctx.Err()

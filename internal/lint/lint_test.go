@@ -157,12 +157,12 @@ func TestDocumentedRules_Markdown(t *testing.T) {
 		t.Fatal("the begin and end markers are missing")
 	}
 	if *update {
-		if err := os.WriteFile(file, []byte(head+begin+rules.Markdown()+end+tail), 0o600); err != nil {
+		if err := os.WriteFile(file, []byte(head+begin+rulesMarkdown()+end+tail), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
-	if old != rules.Markdown() {
+	if old != rulesMarkdown() {
 		t.Error("docs/rules.md is not current: go test ./internal/lint -run Documented -update")
 	}
 }
@@ -378,4 +378,28 @@ func TestIgnore_UnusedNeedsFullCoverage(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
+}
+
+// rulesMarkdown renders the catalog as tables for the documentation.
+func rulesMarkdown() string {
+	var b strings.Builder
+	table := func(guardrails, notices bool) {
+		b.WriteString("| Rule | Severity | Requirement | Why | Fix |\n|---|---|---|---|---|\n")
+		for _, r := range rules.Catalogue() {
+			if r.Guardrail == guardrails && r.Notice == notices {
+				if r.Allowable {
+					r.Severity += " (allowable)"
+				}
+				fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", r.ID, r.Severity, rules.EscapeMarkdown(r.Title), rules.EscapeMarkdown(r.Why), rules.EscapeMarkdown(r.Fix))
+			}
+		}
+	}
+	b.WriteString("## Guardrails\n\nThe operator checks these too. An error refuses the plan, and a chart cannot ignore it.\n")
+	b.WriteString("An admin can turn an allowable rule into a warning with `--allow-rule ID`.\n\n")
+	table(true, false)
+	b.WriteString("\n## Notices\n\nThese appear only in plans and never block an installation.\n\n")
+	table(true, true)
+	b.WriteString("\n## Lint rules\n\nOnly `zae addon lint` reports these.\n\n")
+	table(false, false)
+	return b.String()
 }

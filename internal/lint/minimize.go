@@ -10,8 +10,8 @@ import (
 
 // minimize reduces each finding to the fewest settings that trigger it, and stops when only keep renders remain in the
 // budget. Every reduction is rendered, so the reported inputs always reproduce the finding.
-func (l *linter) minimize(ctx context.Context, platform map[string]any, keep int) error {
-	n := &minimizer{linter: l, platform: platform, keep: keep, known: map[string]int{}}
+func (l *linter) minimize(ctx context.Context, keep int) error {
+	n := &minimizer{linter: l, keep: keep, known: map[string]int{}}
 	for i, r := range l.scenarios {
 		if r.Rendered {
 			n.known[l.space.Values(r).Key()] = i
@@ -34,9 +34,8 @@ func (l *linter) minimize(ctx context.Context, platform map[string]any, keep int
 
 type minimizer struct {
 	*linter
-	platform map[string]any
-	keep     int
-	known    map[string]int // scenario index by value set key
+	keep  int
+	known map[string]int // scenario index by value set key
 }
 
 // shrink drops ever smaller chunks of settings while the finding persists (delta debugging).
@@ -124,7 +123,7 @@ func (n *minimizer) reproduces(ctx context.Context, e *entry, settings []explore
 		return false, nil
 	}
 	at = n.addScenario(r)
-	if _, err := n.checkScenario(ctx, at, n.platform); err != nil {
+	if _, err := n.checkScenario(ctx, at); err != nil {
 		return false, err
 	}
 	n.known[values] = at

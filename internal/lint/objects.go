@@ -13,7 +13,6 @@ import (
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/values"
 )
 
 // checkReferences reports broken references between objects.
@@ -65,9 +64,9 @@ func leaves(o manifest.Object) []leaf {
 }
 
 // checkObjects runs the lint rules on one render.
-func (l *linter) checkObjects(set manifest.Set, g explore.ValueSet, platform map[string]any, index int) {
+func (l *linter) checkObjects(set manifest.Set, g explore.ValueSet, index int) {
 	l.checkLeaks(set, g, index)
-	l.checkReferences(set, platform, index)
+	l.checkReferences(set, l.platform, index)
 	l.checkImages(set, index)
 	for _, o := range set {
 		l.checkHelmAnnotations(o, index)
@@ -79,8 +78,7 @@ func (l *linter) checkObjects(set manifest.Set, g explore.ValueSet, platform map
 
 // checkHelmAnnotations reports helm.sh annotations, which have no effect without a Helm release.
 func (l *linter) checkHelmAnnotations(o manifest.Object, index int) {
-	v, _ := values.Get(o.Tree, []string{"metadata", "annotations"})
-	all, _ := v.(map[string]any)
+	all, _ := fieldValue(o, "metadata.annotations").(map[string]any)
 	for _, key := range slices.Sorted(maps.Keys(all)) {
 		name, ok := strings.CutPrefix(key, "helm.sh/")
 		if !ok {

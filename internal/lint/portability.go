@@ -29,13 +29,13 @@ func (l *linter) checkPortability(ctx context.Context, vals explore.ValueSet) er
 
 // checkReleaseName verifies that the primary Service keeps its name when the addon is installed under a name other than
 // the chart's.
-func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals explore.ValueSet, platform map[string]any) error {
+func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals explore.ValueSet) error {
 	primary := manifest.ID{APIVersion: "v1", Kind: "Service", Name: l.primary()}
 	service, found := base.Objects.Find(primary)
 	if l.remaining() < 1 || !found || !strings.Contains(l.Text[service.Source], "elease") && !l.helpersReadRelease() {
 		return nil // nothing depends on the name
 	}
-	result, _, err := l.runJob(ctx, l.src.Archive, vals.Job("zs-other-name", platform))
+	result, _, err := l.runJob(ctx, l.src.Archive, vals.Job("zs-other-name", l.platform))
 	if err != nil || result == nil {
 		return err
 	}
@@ -114,7 +114,7 @@ var (
 )
 
 // checkVersionStability renders the baseline with a different version and appVersion.
-func (l *linter) checkVersionStability(ctx context.Context, base *worker.Result, vals explore.ValueSet, platform map[string]any) error {
+func (l *linter) checkVersionStability(ctx context.Context, base *worker.Result, vals explore.ValueSet) error {
 	files := slices.Clone(l.files)
 	i := slices.IndexFunc(files, func(f chart.File) bool { return f.Name == source.ChartFile })
 	if i < 0 || len(versionLine().FindAll(files[i].Data, 2)) != 1 {
@@ -126,7 +126,7 @@ func (l *linter) checkVersionStability(ctx context.Context, base *worker.Result,
 	if err != nil {
 		return err
 	}
-	result, err := l.renderValues(ctx, bumped, vals, platform, explore.Always)
+	result, err := l.renderValues(ctx, bumped, vals, l.platform, explore.Always)
 	if result != nil {
 		l.compareIdentities(base.Objects, result.Objects)
 	}

@@ -63,7 +63,7 @@ func fieldHash(scope, path string) uint64 {
 }
 
 // runProbes tries edge-case strings and numbers, using as few scenarios as possible to cover every rendered field.
-func (l *linter) runProbes(ctx context.Context, platform map[string]any) error {
+func (l *linter) runProbes(ctx context.Context) error {
 	left := map[uint64]bool{}
 	for _, v := range l.coverage {
 		maps.Copy(left, v.fields)
@@ -78,7 +78,7 @@ func (l *linter) runProbes(ctx context.Context, platform map[string]any) error {
 		if bestCount == 0 {
 			break
 		}
-		probed, err := l.probeCoverage(ctx, best, platform)
+		probed, err := l.probeCoverage(ctx, best)
 		if err != nil {
 			return err
 		}
@@ -102,38 +102,38 @@ func overlap(a, b map[uint64]bool) int {
 
 // probeCoverage probes a scenario and returns the fields covered. The first call for a scenario also sets all optional
 // inputs. A second call does not, because those inputs can hide the fields that the scenario was chosen for.
-func (l *linter) probeCoverage(ctx context.Context, i int, platform map[string]any) (map[uint64]bool, error) {
+func (l *linter) probeCoverage(ctx context.Context, i int) (map[uint64]bool, error) {
 	v := l.coverage[i]
 	if full, ok := l.space.WithOptionalInputs(l.scenarios[v.scenario]); ok && !v.filled {
 		l.coverage[i].filled = true
 		index := l.addScenario(full)
-		result, err := l.checkScenario(ctx, index, platform)
+		result, err := l.checkScenario(ctx, index)
 		if err != nil {
 			return nil, err
 		}
 		if result != nil {
-			return fieldsOf(result.Objects), l.probe(ctx, index, platform)
+			return fieldsOf(result.Objects), l.probe(ctx, index)
 		}
 	}
 	l.coverage[i].fields = nil
-	return v.fields, l.probe(ctx, v.scenario, platform)
+	return v.fields, l.probe(ctx, v.scenario)
 }
 
 // probe runs every probe on a scenario that renders.
-func (l *linter) probe(ctx context.Context, index int, platform map[string]any) error {
+func (l *linter) probe(ctx context.Context, index int) error {
 	vals := l.space.Values(l.scenarios[index])
-	if err := l.probeQuoting(ctx, vals, platform); err != nil {
+	if err := l.probeQuoting(ctx, vals); err != nil {
 		return err
 	}
-	if err := l.probeLimits(ctx, vals, platform); err != nil {
+	if err := l.probeLimits(ctx, vals); err != nil {
 		return err
 	}
-	return l.probeZeroValues(ctx, l.scenarios[index], platform)
+	return l.probeZeroValues(ctx, l.scenarios[index])
 }
 
 // renderProbe renders values without recording findings, and returns either a result or the render errors.
-func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, platform map[string]any, texts bool) (*worker.Result, []string, error) {
-	job := vals.Job(l.name(), platform)
+func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, texts bool) (*worker.Result, []string, error) {
+	job := vals.Job(l.name(), l.platform)
 	job.Texts = texts
 	result, overrun, err := l.runJob(ctx, l.src.Archive, job)
 	switch {

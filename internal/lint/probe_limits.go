@@ -38,19 +38,19 @@ const (
 const arbitraryString = "An Odd Text"
 
 // probeLimits tries extreme numbers and empty or arbitrary strings wherever the schema allows them.
-func (l *linter) probeLimits(ctx context.Context, vals explore.ValueSet, platform map[string]any) error {
+func (l *linter) probeLimits(ctx context.Context, vals explore.ValueSet) error {
 	above, below := l.rangeTrials()
 	fractions := l.fractionTrials()
 	empty, odd := l.stringTrials(vals)
 	if len(above)+len(below)+len(fractions)+len(empty)+len(odd) == 0 || l.space.Exhausted {
 		return nil
 	}
-	base, problems, err := l.renderProbe(ctx, vals, platform, false)
+	base, problems, err := l.renderProbe(ctx, vals, false)
 	if err != nil || len(problems) > 0 {
 		return err
 	}
-	p := &trialProbe{linter: l, values: vals, platform: platform, base: base.Objects, before: map[string]bool{}}
-	for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(base.Objects, false, platform))) {
+	p := &trialProbe{linter: l, values: vals, base: base.Objects, before: map[string]bool{}}
+	for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(base.Objects, false, l.platform))) {
 		p.before[violationKey(f)] = true
 	}
 	for _, t := range []struct {
@@ -176,10 +176,9 @@ func withTrials(vals explore.ValueSet, trials ...trial) explore.ValueSet {
 // trialProbe applies trials to a value set that renders.
 type trialProbe struct {
 	*linter
-	values   explore.ValueSet
-	platform map[string]any
-	base     manifest.Set
-	before   map[string]bool
+	values explore.ValueSet
+	base   manifest.Set
+	before map[string]bool
 }
 
 // run applies all trials at once, then one at a time if rendering fails.
@@ -212,7 +211,7 @@ func (p *trialProbe) run(ctx context.Context, rule, cause string, trials []trial
 
 // renderTrials reports the fields that the trials make invalid, and returns any render errors.
 func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trials []trial) ([]string, error) {
-	result, problems, err := p.renderProbe(ctx, withTrials(p.values, trials...), p.platform, false)
+	result, problems, err := p.renderProbe(ctx, withTrials(p.values, trials...), false)
 	if err != nil || len(problems) > 0 {
 		return problems, err
 	}

@@ -153,16 +153,16 @@ func (l *linter) firstAccepted(vals explore.ValueSet, s slot, texts []string) (s
 }
 
 // probeQuoting reports strings that the templates do not preserve.
-func (l *linter) probeQuoting(ctx context.Context, vals explore.ValueSet, platform map[string]any) error {
+func (l *linter) probeQuoting(ctx context.Context, vals explore.ValueSet) error {
 	slots := l.slots(vals)
 	if len(slots) == 0 || l.space.Exhausted {
 		return nil
 	}
-	base, problems, err := l.renderProbe(ctx, vals, platform, true)
+	base, problems, err := l.renderProbe(ctx, vals, true)
 	if err != nil || len(problems) > 0 {
 		return err
 	}
-	texts := &quotingProbe{linter: l, platform: platform, values: vals, before: base.Texts}
+	texts := &quotingProbe{linter: l, values: vals, before: base.Texts}
 	broken, err := texts.run(ctx, slots, anyClass)
 	if err != nil || len(broken) == 0 {
 		return err
@@ -219,9 +219,8 @@ func (l *linter) addQuotingFinding(o sink, class int, vals explore.ValueSet) {
 // quotingProbe compares a scenario's output with its output for strings that are special in YAML.
 type quotingProbe struct {
 	*linter
-	platform map[string]any
-	values   explore.ValueSet
-	before   []render.Text
+	values explore.ValueSet
+	before []render.Text
 }
 
 // run renders with one class of probe strings and returns the fields that do not preserve them.
@@ -230,7 +229,7 @@ func (p *quotingProbe) run(ctx context.Context, slots []slot, class int) ([]sink
 	if len(others) == 0 {
 		return nil, nil
 	}
-	result, problems, err := p.renderProbe(ctx, p.values.Replace(others), p.platform, true)
+	result, problems, err := p.renderProbe(ctx, p.values.Replace(others), true)
 	if err != nil {
 		return nil, err
 	}
@@ -263,7 +262,7 @@ func (p *quotingProbe) isolateFailure(ctx context.Context, slots []slot, others 
 		if len(others) > 1 {
 			tried++
 			var err error
-			if _, problems, err = p.renderProbe(ctx, alone, p.platform, true); err != nil {
+			if _, problems, err = p.renderProbe(ctx, alone, true); err != nil {
 				return err
 			}
 		}

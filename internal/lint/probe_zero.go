@@ -38,7 +38,7 @@ func (l *linter) zeroChoices(g explore.ValueSet) []explore.Choice {
 
 // probeZeroValues finds violations in template branches that "" or 0 enables. It sets all inputs at once and bisects if
 // rendering fails.
-func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario, platform map[string]any) error {
+func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario) error {
 	all := slices.DeleteFunc(l.zeroChoices(l.space.Values(r)), func(c explore.Choice) bool { return l.probed["blank\x00"+c.Label] })
 	if len(all) == 0 || l.space.Exhausted {
 		return nil
@@ -53,7 +53,7 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario, platfo
 		with := r
 		with.Picks, with.Extra = l.space.Without(r.Picks, subset), slices.Concat(r.Extra, subset)
 		with.Auxiliary, with.Rendered = true, true
-		result, problems, err := l.renderProbe(ctx, l.space.Values(with), platform, false)
+		result, problems, err := l.renderProbe(ctx, l.space.Values(with), false)
 		if err != nil {
 			return err
 		}
@@ -70,7 +70,7 @@ func (l *linter) probeZeroValues(ctx context.Context, r explore.Scenario, platfo
 			l.probed["blank\x00"+c.Label] = true
 		}
 		index := -1
-		for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(result.Objects, false, platform))) {
+		for _, f := range l.opts.AllowRules.Apply(guard.Check(l.facts(result.Objects, false, l.platform))) {
 			if f.Level != guard.Refuse || fieldRules[f.Rule] || l.isReported(f) {
 				continue
 			}

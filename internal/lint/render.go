@@ -70,7 +70,7 @@ func (l *linter) checkScenarios(ctx context.Context) (base *worker.Result, err e
 			break
 		}
 		l.pending = len(l.scenarios) - i - 1
-		result, err := l.checkScenario(ctx, i, l.platform)
+		result, err := l.checkScenario(ctx, i)
 		switch {
 		case err != nil:
 			return nil, err
@@ -111,22 +111,22 @@ func (l *linter) addScenario(r explore.Scenario) int {
 }
 
 // checkScenario renders a scenario and checks the result.
-func (l *linter) checkScenario(ctx context.Context, index int, platform map[string]any) (*worker.Result, error) {
+func (l *linter) checkScenario(ctx context.Context, index int) (*worker.Result, error) {
 	vals := l.space.Values(l.scenarios[index])
-	result, err := l.renderValues(ctx, l.src.Archive, vals, platform, index)
+	result, err := l.renderValues(ctx, l.src.Archive, vals, l.platform, index)
 	if err != nil || result == nil {
 		return nil, err
 	}
 	l.scenarios[index].Rendered = true
 	l.checkTemplates(result, index)
 	l.addRenderWarnings(result.Warnings, index)
-	l.checkObjects(result.Objects, vals, platform, index)
-	l.checkGuardrails(result.Objects, false, index, platform)
+	l.checkObjects(result.Objects, vals, index)
+	l.checkGuardrails(result.Objects, false, index, l.platform)
 	l.checkFormatting(result.Objects, l.largeIntegers(vals), index)
 	if !l.scenarios[index].Auxiliary {
 		l.recordCoverage(result.Objects, index)
 	}
-	return result, l.checkSecretDependence(ctx, result, vals, platform, index)
+	return result, l.checkSecretDependence(ctx, result, vals, index)
 }
 
 // checkTemplates reports the renderer's notes, and discouraged calls in the templates that produced an object.
@@ -155,14 +155,14 @@ func (l *linter) checkBaseline(ctx context.Context, base *worker.Result) error {
 		enabled bool
 		run     func() error
 	}{
-		{true, func() error { return l.runHelmLint(ctx, vals, l.platform) }},
+		{true, func() error { return l.runHelmLint(ctx, vals) }},
 		{hasBudget, func() error { return l.checkPortability(ctx, vals) }},
-		{hasBudget, func() error { return l.checkVersionStability(ctx, base, vals, l.platform) }},
-		{hasBudget, func() error { return l.checkReleaseName(ctx, base, vals, l.platform) }},
-		{l.previous != nil, func() error { return l.checkUpgrade(ctx, base, l.platform) }},
-		{hasBudget, func() error { return l.minimize(ctx, l.platform, l.remaining()/2) }},
-		{hasBudget, func() error { return l.runProbes(ctx, l.platform) }},
-		{hasBudget, func() error { return l.minimize(ctx, l.platform, 0) }},
+		{hasBudget, func() error { return l.checkVersionStability(ctx, base, vals) }},
+		{hasBudget, func() error { return l.checkReleaseName(ctx, base, vals) }},
+		{l.previous != nil, func() error { return l.checkUpgrade(ctx, base) }},
+		{hasBudget, func() error { return l.minimize(ctx, l.remaining()/2) }},
+		{hasBudget, func() error { return l.runProbes(ctx) }},
+		{hasBudget, func() error { return l.minimize(ctx, 0) }},
 	} {
 		if step.enabled {
 			if err := step.run(); err != nil {

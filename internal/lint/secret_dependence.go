@@ -22,7 +22,7 @@ const (
 )
 
 // checkSecretDependence renders a scenario again with different secrets, if it rendered anything new.
-func (l *linter) checkSecretDependence(ctx context.Context, result *worker.Result, vals explore.ValueSet, platform map[string]any, index int) error {
+func (l *linter) checkSecretDependence(ctx context.Context, result *worker.Result, vals explore.ValueSet, index int) error {
 	if len(vals.Secrets) == 0 || l.remaining() < 1 {
 		return nil
 	}
@@ -35,7 +35,7 @@ func (l *linter) checkSecretDependence(ctx context.Context, result *worker.Resul
 		return nil
 	}
 	changed := l.space.WithOtherSecrets(vals)
-	other, err := l.renderValues(ctx, l.src.Archive, changed, platform, index)
+	other, err := l.renderValues(ctx, l.src.Archive, changed, l.platform, index)
 	if err != nil || other == nil {
 		return err
 	}

@@ -66,13 +66,13 @@ func (l *linter) checkVersionBump(before v1alpha1.PlanChart) {
 const maxCompared = 25
 
 // checkUpgrade compares the objects of both versions, in the previous version's scenarios that are still valid.
-func (l *linter) checkUpgrade(ctx context.Context, base *worker.Result, platform map[string]any) error {
+func (l *linter) checkUpgrade(ctx context.Context, base *worker.Result) error {
 	scenarios, _ := l.previous.Scenarios(maxCompared)
 	for i, r := range scenarios {
 		if i > 0 && (l.opts.MaxRenders <= extraRenders || l.remaining() < 2+rendersPerProbe || l.overruns >= maxOverruns) {
 			break
 		}
-		if err := l.compareScenario(ctx, r, i, base, platform); err != nil {
+		if err := l.compareScenario(ctx, r, i, base); err != nil {
 			return err
 		}
 	}
@@ -80,7 +80,7 @@ func (l *linter) checkUpgrade(ctx context.Context, base *worker.Result, platform
 }
 
 // compareScenario renders both versions with one scenario of the previous version.
-func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index int, base *worker.Result, platform map[string]any) error {
+func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index int, base *worker.Result) error {
 	same := explore.Scenario{Picks: make([]int, len(l.space.Params)), Auxiliary: true, Rendered: true}
 	for _, p := range l.previous.Settings(r) {
 		same.Extra = append(same.Extra, p.Choice)
@@ -89,7 +89,7 @@ func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index 
 	if index > 0 && len(l.space.Validate(current)) > 0 {
 		return nil
 	}
-	result, overrun, err := l.runJob(ctx, l.opts.Against, l.previous.Values(r).Job(l.name(), platform))
+	result, overrun, err := l.runJob(ctx, l.opts.Against, l.previous.Values(r).Job(l.name(), l.platform))
 	switch {
 	case err != nil:
 		return err
@@ -103,7 +103,7 @@ func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index 
 	}
 	if index > 0 {
 		var problems []string
-		if base, problems, err = l.renderProbe(ctx, current, platform, false); err != nil || len(problems) > 0 {
+		if base, problems, err = l.renderProbe(ctx, current, false); err != nil || len(problems) > 0 {
 			return err
 		}
 		index = l.addScenario(same)

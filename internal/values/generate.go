@@ -9,10 +9,10 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Generator names, as exported by package inputs.
+// The names of the generators.
 const (
-	generateBase64 = "random-base64-32"
-	generateHex    = "random-hex-32"
+	GenerateBase64 = "random-base64-32"
+	GenerateHex    = "random-hex-32"
 )
 
 const generatedBytes = 32
@@ -20,15 +20,15 @@ const generatedBytes = 32
 // Generate returns 32 bytes from random, encoded as padded base64 or lowercase hex. The reader must be
 // cryptographically secure.
 func Generate(kind string, random io.Reader) (string, error) {
-	if kind != generateBase64 && kind != generateHex {
+	if kind != GenerateBase64 && kind != GenerateHex {
 		return "", fault.New(fault.Invalid, "unknown generator %q", kind).
-			WithHint("use %s or %s", generateBase64, generateHex)
+			WithHint("use %s or %s", GenerateBase64, GenerateHex)
 	}
 	raw := make([]byte, generatedBytes)
 	if _, err := io.ReadFull(random, raw); err != nil {
 		return "", fmt.Errorf("generate a random value: %w", err)
 	}
-	if kind == generateHex {
+	if kind == GenerateHex {
 		return hex.EncodeToString(raw), nil
 	}
 	return base64.StdEncoding.EncodeToString(raw), nil

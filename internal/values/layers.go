@@ -50,11 +50,7 @@ func (l Layers) Merged() map[string]any {
 			Set(user, path, l.Generated[dotted])
 		}
 	}
-	keep := make(map[string]bool, len(l.Subcharts))
-	for _, name := range l.Subcharts {
-		keep[name] = true
-	}
-	merged := merge(l.Defaults, user, keep, true)
+	merged := merge(l.Defaults, user, l.Subcharts, true)
 	delete(merged, v1alpha1.PlatformKey)
 	if l.Platform != nil {
 		merged[v1alpha1.PlatformKey] = CloneTree(l.Platform)

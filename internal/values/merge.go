@@ -1,5 +1,7 @@
 package values
 
+import "slices"
+
 // Merge returns a deep copy of the chart defaults dst with the user values src applied, as Helm does: objects merge by
 // key and other values replace. A null deletes the key's default; if the key has no default, the null is kept.
 func Merge(dst, src map[string]any) map[string]any {
@@ -8,7 +10,7 @@ func Merge(dst, src map[string]any) map[string]any {
 
 // merge implements two special cases from Helm. Under the subchart keys in keep, nulls are kept so that they can delete
 // the subchart's defaults. If both the value and its default are null, the key is deleted only at the top level.
-func merge(dst, src map[string]any, keep map[string]bool, top bool) map[string]any {
+func merge(dst, src map[string]any, keep []string, top bool) map[string]any {
 	out := CloneTree(dst)
 	for key, v := range src {
 		below, exists := dst[key]
@@ -24,7 +26,7 @@ func merge(dst, src map[string]any, keep map[string]bool, top bool) map[string]a
 			switch {
 			case !ok:
 				out[key] = CloneTree(v)
-			case keep[key]:
+			case slices.Contains(keep, key):
 				out[key] = Overlay(CloneTree(lower), v)
 			default:
 				out[key] = merge(lower, v, nil, false)

@@ -2,6 +2,7 @@ package values
 
 import (
 	"iter"
+	"maps"
 	"slices"
 )
 
@@ -35,4 +36,18 @@ func Strings(tree any) (found []string) {
 		}
 	}
 	return found
+}
+
+// LeafPaths returns the sorted paths of all values that are not objects, and of empty objects.
+func LeafPaths(tree map[string]any) (paths [][]string) {
+	for _, key := range slices.Sorted(maps.Keys(tree)) {
+		below, _ := tree[key].(map[string]any)
+		if len(below) == 0 {
+			paths = append(paths, []string{key})
+		}
+		for _, path := range LeafPaths(below) {
+			paths = append(paths, slices.Concat([]string{key}, path))
+		}
+	}
+	return paths
 }

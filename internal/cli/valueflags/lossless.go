@@ -1,7 +1,6 @@
 package valueflags
 
 import (
-	"encoding/json"
 	"strconv"
 	"strings"
 
@@ -18,7 +17,7 @@ import (
 func decodeJSON(text string) (v any, loss string) {
 	parsed, _ := values.ParseJSON([]byte(text))
 	parsed.Walk(nil, func(path []string, n *values.JSONNode) {
-		if number, ok := n.Scalar.(json.Number); ok && overflows(number.String()) {
+		if n.Kind == values.JSONNumber && overflows(n.Text) {
 			loss = "integer is too large to store exactly"
 		} else if n.Repeated {
 			loss = "duplicate key " + ui.Printable(path[len(path)-1])

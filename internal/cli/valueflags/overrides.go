@@ -32,7 +32,7 @@ func (g *Values) Unmentioned(stored map[string]any) (paths []string) {
 	if g.FromFiles == nil {
 		return nil
 	}
-	for _, path := range LeafPaths(overlay(stored, g.Merged), nil) {
+	for _, path := range values.LeafPaths(overlay(stored, g.Merged)) {
 		if _, set := values.Get(g.Merged, path); !set {
 			paths = append(paths, formatKeys(path))
 		}

@@ -29,7 +29,7 @@ func (g *Values) UnknownPaths(schema *inputs.Schema) []UnknownPath {
 	}
 	var out []UnknownPath
 	known := knownPaths(schema)
-	for _, path := range LeafPaths(g.FromFlags, nil) {
+	for _, path := range values.LeafPaths(g.FromFlags) {
 		if unknownValue(schema, path) && !g.DefaultsUnknown {
 			dotted := formatKeys(path)
 			out = append(out, UnknownPath{g.flagOf(dotted), dotted, NearPath(dotted, known), false})
@@ -57,7 +57,7 @@ func unknownSecret(schema *inputs.Schema, path []string) bool {
 // knownPaths returns the candidates for correcting a mistyped path.
 func knownPaths(schema *inputs.Schema) []string {
 	known := InputPaths(schema, false)
-	for _, path := range LeafPaths(schema.Outline(), nil) {
+	for _, path := range values.LeafPaths(schema.Outline()) {
 		if schema.PathKind(path) == inputs.PathUndeclared && path[0] != v1alpha1.PlatformKey {
 			known = append(known, formatKeys(path))
 		}
@@ -186,7 +186,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 		}
 	}
 	known := knownPaths(schema)
-	for _, path := range LeafPaths(g.FromFiles, nil) {
+	for _, path := range values.LeafPaths(g.FromFiles) {
 		if g.floatForString(schema, path) {
 			out = append(out, values.JoinPath(path)+" is a number, but the chart's default is a string; quote it to keep trailing zeros")
 		}
@@ -201,7 +201,7 @@ func (g *Values) Notes(schema *inputs.Schema) []string {
 			more = append(more, dotted)
 		}
 	}
-	for _, path := range LeafPaths(g.FromFlags, nil) {
+	for _, path := range values.LeafPaths(g.FromFlags) {
 		if schema.PathKind(path) == inputs.PathAllowed && !schema.InDefaults(path) || g.DefaultsUnknown && unknownValue(schema, path) {
 			more = append(more, values.JoinPath(path))
 		}
@@ -263,16 +263,5 @@ func NearPath(path string, known []string) string {
 	return found
 }
 
-// LeafPaths returns the sorted paths of all values that are not objects, and of empty objects.
-func LeafPaths(tree map[string]any, at []string) [][]string {
-	var out [][]string
-	for _, key := range slices.Sorted(maps.Keys(tree)) {
-		path := append(slices.Clone(at), key)
-		if below, ok := tree[key].(map[string]any); ok && len(below) > 0 {
-			out = append(out, LeafPaths(below, path)...)
-			continue
-		}
-		out = append(out, path)
-	}
-	return out
-}
+// LeafPaths is values.LeafPaths.
+func LeafPaths(tree map[string]any, _ []string) [][]string { return values.LeafPaths(tree) }

@@ -168,7 +168,7 @@ func (g *Values) ApplyUnset(tree map[string]any, what string) (map[string]any, e
 		}
 		dotted := formatKeys(path)
 		refusal := fault.New(fault.Usage, "--unset %s: not found in %s; nothing was sent", dotted, what)
-		return nil, SuggestSet(refusal, dotted, "values", cmdutil.Names(LeafPaths(out, nil), formatKeys))
+		return nil, SuggestSet(refusal, dotted, "values", cmdutil.Names(values.LeafPaths(out), formatKeys))
 	}
 	return out, nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values"
 )
 
 // Assignment sets a value at a path.
@@ -50,7 +51,7 @@ func (f *branchFinder) object(path []string, nodes []*source.JSONNode, depth int
 		}
 		f.condition(path, applied, n)
 	}
-	for _, name := range f.plain.propertyNames(applied, nil) {
+	for _, name := range propertyNames(applied, nil) {
 		if sub := propertyNodes(applied, name); source.Keyword(f.plain.apply(sub...), "properties") != nil {
 			f.object(append(path[:len(path):len(path)], name), sub, depth+1)
 		}
@@ -117,7 +118,7 @@ func (f *branchFinder) appendChoice(list []Choice, path []string, tree map[strin
 func (f *branchFinder) satisfy(nodes, parent []*source.JSONNode, path []string, depth int) map[string]any {
 	out := map[string]any{}
 	required := requiredNames(nodes)
-	for _, name := range f.build.propertyNames(nodes, required) {
+	for _, name := range propertyNames(nodes, required) {
 		at := slices.Concat(path, []string{name})
 		own := f.build.apply(propertyNodes(nodes, name)...)
 		all := f.build.apply(append(propertyNodes(nodes, name), propertyNodes(parent, name)...)...)
@@ -143,15 +144,10 @@ func (f *branchFinder) satisfy(nodes, parent []*source.JSONNode, path []string, 
 }
 
 // Flatten returns the leaves of a tree, sorted by path. An empty map is a leaf.
-func Flatten(path []string, tree map[string]any) []Assignment {
-	var out []Assignment
-	for _, name := range slices.Sorted(maps.Keys(tree)) {
-		at := slices.Concat(path, []string{name})
-		if sub, ok := tree[name].(map[string]any); ok && len(sub) > 0 {
-			out = append(out, Flatten(at, sub)...)
-			continue
-		}
-		out = append(out, Assignment{at, tree[name]})
+func Flatten(path []string, tree map[string]any) (out []Assignment) {
+	for _, leaf := range values.LeafPaths(tree) {
+		v, _ := values.Get(tree, leaf)
+		out = append(out, Assignment{slices.Concat(path, leaf), v})
 	}
 	return out
 }

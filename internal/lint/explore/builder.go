@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values"
 )
 
 // builder derives sample values for lists, maps and unions from the schema document. Callers must validate them.
@@ -79,17 +80,8 @@ func (b *builder) apply(nodes ...*source.JSONNode) []*source.JSONNode {
 	return b.doc.Resolve(b.branch, nodes...)
 }
 
-func numberOf(nodes []*source.JSONNode, name string) json.Number {
-	if k := source.Keyword(nodes, name); k != nil {
-		if n, ok := k.Scalar.(json.Number); ok {
-			return n
-		}
-	}
-	return ""
-}
-
 func countOf(nodes []*source.JSONNode, name string, fallback int) int {
-	if n, err := strconv.Atoi(numberOf(nodes, name).String()); err == nil && n >= 0 {
+	if n, err := strconv.Atoi(source.Keyword(nodes, name).AsNumber().String()); err == nil && n >= 0 {
 		return n
 	}
 	return fallback
@@ -146,9 +138,9 @@ func (b *builder) enumValue(enum *source.JSONNode, at string) any {
 }
 
 func (b *builder) string(nodes []*source.JSONNode, at string) (any, bool) {
-	in := inputs.Input{Path: at, Type: inputs.TypeString, MinLength: numberOf(nodes, "minLength"), MaxLength: numberOf(nodes, "maxLength")}
-	in.Format, _ = source.Keyword(nodes, "format").Text()
-	in.Pattern, _ = source.Keyword(nodes, "pattern").Text()
+	in := inputs.Input{Path: at, Type: inputs.TypeString, MinLength: source.Keyword(nodes, "minLength").AsNumber(), MaxLength: source.Keyword(nodes, "maxLength").AsNumber()}
+	in.Format, _ = source.Keyword(nodes, "format").AsString()
+	in.Pattern, _ = source.Keyword(nodes, "pattern").AsString()
 	pattern, err := regexp.Compile(in.Pattern)
 	if err != nil {
 		return nil, false
@@ -163,9 +155,10 @@ func (b *builder) string(nodes []*source.JSONNode, at string) (any, bool) {
 }
 
 func (b *builder) number(nodes []*source.JSONNode, kind, at string) (any, bool) {
+	limit := func(keyword string) json.Number { return source.Keyword(nodes, keyword).AsNumber() }
 	in := inputs.Input{
-		Path: at, Type: kind, Minimum: numberOf(nodes, "minimum"), Maximum: numberOf(nodes, "maximum"), MultipleOf: numberOf(nodes, "multipleOf"),
-		ExclusiveMinimum: numberOf(nodes, "exclusiveMinimum"), ExclusiveMaximum: numberOf(nodes, "exclusiveMaximum"),
+		Path: at, Type: kind, Minimum: limit("minimum"), Maximum: limit("maximum"), MultipleOf: limit("multipleOf"),
+		ExclusiveMinimum: limit("exclusiveMinimum"), ExclusiveMaximum: limit("exclusiveMaximum"),
 	}
 	for _, v := range b.sampler.candidates(in) {
 		if n, whole := v.(int64); whole && in.MultipleOf == "" {
@@ -200,7 +193,7 @@ func (b *builder) described(nodes []*source.JSONNode, depth int) bool {
 		return false
 	case kinds[0] == "array":
 		items := source.Keyword(nodes, "items")
-		return items != nil && (items.IsArray || b.described(b.apply(items), depth+1))
+		return items != nil && (items.Is(values.JSONArray) || b.described(b.apply(items), depth+1))
 	case kinds[0] == "object":
 		extra := source.Keyword(nodes, "additionalProperties")
 		return source.Keyword(nodes, "properties") != nil || source.Keyword(nodes, "patternProperties") != nil || extra != nil && b.described(b.apply(extra), depth+1)
@@ -225,9 +218,9 @@ func (b *builder) array(nodes []*source.JSONNode, at string, depth int) (any, bo
 		switch {
 		case i == 0 && contains != nil:
 			sub = b.apply(contains)
-		case items != nil && items.IsArray && i < len(items.Items):
+		case items.Is(values.JSONArray) && i < len(items.Items):
 			sub = b.apply(items.Items[i])
-		case items != nil && !items.IsArray:
+		case items != nil && !items.Is(values.JSONArray):
 			sub = b.apply(items)
 		}
 		outer := b.item
@@ -245,7 +238,7 @@ func (b *builder) array(nodes []*source.JSONNode, at string, depth int) (any, bo
 func (b *builder) object(nodes []*source.JSONNode, at string, depth int) (any, bool) {
 	out := map[string]any{}
 	required := requiredNames(nodes)
-	for _, name := range b.propertyNames(nodes, required) {
+	for _, name := range propertyNames(nodes, required) {
 		sub := b.apply(propertyNodes(nodes, name)...)
 		isRequired := slices.Contains(required, name)
 		if !isRequired && (!b.full || depth >= fullDepth || b.varies(at+"."+name, true)) {
@@ -285,17 +278,13 @@ func (b *builder) object(nodes []*source.JSONNode, at string, depth int) (any, b
 func requiredNames(nodes []*source.JSONNode) []string {
 	var out []string
 	for _, n := range nodes {
-		for _, item := range n.ItemsOf("required") {
-			if name, ok := item.Text(); ok {
-				out = appendUnique(out, name)
-			}
-		}
+		out = appendUnique(out, slices.Collect(n.StringsOf("required"))...)
 	}
 	return out
 }
 
 // propertyNames returns the declared properties in document order, followed by other required names.
-func (b *builder) propertyNames(nodes []*source.JSONNode, required []string) []string {
+func propertyNames(nodes []*source.JSONNode, required []string) []string {
 	var out []string
 	for _, n := range nodes {
 		if p := n.Fields["properties"]; p != nil {
@@ -318,8 +307,8 @@ func appendUnique(out []string, names ...string) []string {
 func propertyNodes(nodes []*source.JSONNode, name string) []*source.JSONNode {
 	var out []*source.JSONNode
 	for _, n := range nodes {
-		if p := n.Fields["properties"]; p != nil && p.Fields[name] != nil {
-			out = append(out, p.Fields[name])
+		if p := n.Field("properties").Field(name); p != nil {
+			out = append(out, p)
 			continue
 		}
 		matched := false

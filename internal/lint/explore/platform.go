@@ -4,10 +4,7 @@ import "zaentrum.io/zae/internal/values"
 
 // DefaultPlatform returns the values that a default platform passes under the zaentrum key.
 func DefaultPlatform() map[string]any {
-	tree, err := values.Platform(values.DefaultPlatform())
-	if err != nil {
-		return nil
-	}
+	tree, _ := values.Platform(values.DefaultPlatform()) // the default is valid
 	return tree
 }
 

@@ -132,9 +132,7 @@ func (m Sampler) candidates(in inputs.Input) []any {
 
 // enumerated returns every const and enum value for a path, including those in alternatives and conditions.
 func (m Sampler) enumerated(path []string) []any {
-	if m.doc == nil {
-		return nil
-	}
+
 	var out []any
 	for _, declared := range m.doc.Properties(path) {
 		for _, n := range m.doc.Expand(declared) {
@@ -151,9 +149,7 @@ func (m Sampler) enumerated(path []string) []any {
 
 // shapes returns a populated and an empty value for each shape that the schema describes.
 func (m Sampler) shapes(in inputs.Input) []any {
-	if m.doc == nil {
-		return nil
-	}
+
 	nodes := m.doc.Properties(strings.Split(in.Path, "."))
 	b := &builder{doc: m.doc, sampler: m}
 	out := b.candidates(nodes, in.Path)
@@ -167,9 +163,7 @@ func (m Sampler) shapes(in inputs.Input) []any {
 
 // variants returns copies of a populated list or map that each change one enum, boolean or optional property.
 func (m Sampler) variants(in inputs.Input) []Choice {
-	if m.doc == nil {
-		return nil
-	}
+
 	path := strings.Split(in.Path, ".")
 	nodes := m.doc.Properties(path)
 	var out []Choice
@@ -206,7 +200,7 @@ func (m Sampler) nullable(in inputs.Input) bool {
 	nodes := b.apply(m.doc.Properties(strings.Split(in.Path, "."))...)
 	for _, name := range []string{"type", "enum"} {
 		if list := source.Keyword(nodes, name); list != nil && slices.ContainsFunc(list.Items, func(n *source.JSONNode) bool {
-			return n.Value() == nil || n.Scalar == "null" && name == "type"
+			return n.Value() == nil || n.Text == "null" && name == "type"
 		}) {
 			return true
 		}

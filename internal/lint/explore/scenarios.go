@@ -217,7 +217,10 @@ func (s *Space) Settings(r Scenario) []Setting {
 	if r.File != "" {
 		return nil
 	}
-	var out []Setting
+	return s.settings(r)
+}
+
+func (s *Space) settings(r Scenario) (out []Setting) {
 	for i, pick := range r.Picks {
 		if pick > 0 {
 			out = append(out, Setting{i, pick, s.Params[i].choices[pick]})

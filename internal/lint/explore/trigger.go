@@ -16,13 +16,8 @@ func (s *Space) Labels(r Scenario) []string {
 	if r.File != "" {
 		out = append(out, r.File)
 	}
-	for i, pick := range r.Picks {
-		if pick > 0 {
-			out = append(out, s.Params[i].choices[pick].Label)
-		}
-	}
-	for _, c := range r.Extra {
-		out = append(out, c.Label)
+	for _, setting := range s.settings(r) {
+		out = append(out, setting.Choice.Label)
 	}
 	return out
 }

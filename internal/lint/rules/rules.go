@@ -3,6 +3,7 @@ package rules
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"zaentrum.io/zae/internal/guard"
@@ -76,3 +77,8 @@ func RuleByID(id string) (Rule, bool) {
 
 // AuthorNotices are the plan notices that only the chart's author can fix.
 var AuthorNotices = map[string]bool{"resource-requests": true, "primary-readiness": true, "primary-reachable": true}
+
+// EscapeMarkdown escapes text for a Markdown paragraph or table cell.
+func EscapeMarkdown(s string) string {
+	return strings.NewReplacer("|", `\|`, "<", "&lt;", "*", `\*`).Replace(s)
+}

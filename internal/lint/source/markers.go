@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/render"
 )
 
 // Origin is a position in a template.
@@ -87,7 +88,7 @@ func (m *markers) mark(file, text string, named bool) string {
 		if name != MainTree && !named {
 			continue
 		}
-		EachNode(tree.Root, func(n parse.Node) {
+		render.WalkTemplate(tree.Root, func(n parse.Node) {
 			if n, ok := n.(*parse.TextNode); ok {
 				at = append(at, markable(text, int(n.Pos), len(n.Text), name == MainTree)...)
 			}

@@ -2,7 +2,6 @@ package source
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"zaentrum.io/zae/internal/values"
@@ -46,13 +45,7 @@ func (s *SchemaDoc) Pointer(pointer string) *JSONNode {
 		if token == "" {
 			continue
 		}
-		token = strings.ReplaceAll(strings.ReplaceAll(token, "~1", "/"), "~0", "~")
-		next := n.Fields[token]
-		if next == nil {
-			if i, err := strconv.Atoi(token); err == nil && i >= 0 && i < len(n.Items) {
-				next = n.Items[i]
-			}
-		}
+		next := n.Child(token)
 		if next == nil {
 			return n
 		}
@@ -64,24 +57,34 @@ func (s *SchemaDoc) Pointer(pointer string) *JSONNode {
 // applicators are the keywords that apply subschemas to the same value.
 var applicators = []string{"allOf", "anyOf", "oneOf", "if", "then", "else"}
 
-// Expand returns a schema and all subschemas that apply to the same value, following local references.
-func (s *SchemaDoc) Expand(n *JSONNode) []*JSONNode { return s.gather(n, map[*JSONNode]bool{}, nil) }
+// Expand returns schemas and all subschemas that apply to the same value, following local references.
+func (s *SchemaDoc) Expand(nodes ...*JSONNode) []*JSONNode {
+	return s.gather(nodes, func(n *JSONNode) (next []*JSONNode) {
+		for _, key := range applicators {
+			next = append(append(next, n.Fields[key]), n.ItemsOf(key)...)
+		}
+		return next
+	})
+}
 
-func (s *SchemaDoc) gather(n *JSONNode, seen map[*JSONNode]bool, out []*JSONNode) []*JSONNode {
-	if n == nil || n.Fields == nil || seen[n] {
-		return out
-	}
-	seen[n] = true
-	out = append(out, n)
-	if to, ok := n.Fields["$ref"].Text(); ok {
-		out = s.gather(s.Pointer(to), seen, out)
-	}
-	for _, key := range applicators {
-		out = s.gather(n.Fields[key], seen, out)
-		for _, item := range n.ItemsOf(key) {
-			out = s.gather(item, seen, out)
+// gather returns the object schemas that are reachable through $ref and next, depth first and each once.
+func (s *SchemaDoc) gather(nodes []*JSONNode, next func(*JSONNode) []*JSONNode) (out []*JSONNode) {
+	seen := map[*JSONNode]bool{}
+	var visit func(nodes ...*JSONNode)
+	visit = func(nodes ...*JSONNode) {
+		for _, n := range nodes {
+			if !n.Is(values.JSONObject) || seen[n] {
+				continue
+			}
+			seen[n] = true
+			out = append(out, n)
+			if to, ok := n.Fields["$ref"].AsString(); ok {
+				visit(s.Pointer(to))
+			}
+			visit(next(n)...)
 		}
 	}
+	visit(nodes...)
 	return out
 }
 
@@ -93,28 +96,22 @@ func (s *SchemaDoc) Property(path []string) *JSONNode {
 	return nil
 }
 
-// Properties returns every declaration of a path.
-func (s *SchemaDoc) Properties(path []string) []*JSONNode {
-	at := s.Expand(s.Root)
-	var last []*JSONNode
-	for _, key := range path {
-		last = nil
-		seen := map[*JSONNode]bool{}
-		var next []*JSONNode
-		for _, n := range at {
-			properties := n.Fields["properties"]
-			if properties == nil || properties.Fields[key] == nil {
-				continue
-			}
-			last = append(last, properties.Fields[key])
-			next = s.gather(properties.Fields[key], seen, next)
-		}
-		if last == nil {
-			return nil
-		}
-		at = next
+// Properties returns every declaration of a path. s may be nil.
+func (s *SchemaDoc) Properties(path []string) (declared []*JSONNode) {
+	if s == nil {
+		return nil
 	}
-	return last
+	parents := []*JSONNode{s.Root}
+	for _, key := range path {
+		declared = nil
+		for _, n := range s.Expand(parents...) {
+			if property := n.Field("properties").Field(key); property != nil {
+				declared = append(declared, property)
+			}
+		}
+		parents = declared
+	}
+	return declared
 }
 
 // named finds a property by dotted path, even if property names contain dots.
@@ -125,14 +122,10 @@ func (s *SchemaDoc) named(n *JSONNode, path string) *JSONNode {
 			continue
 		}
 		for _, name := range properties.Keys {
-			rest, begins := strings.CutPrefix(path, name)
-			if !begins {
-				continue
-			}
-			if rest == "" {
+			if path == name {
 				return properties.Fields[name]
 			}
-			if below, ok := strings.CutPrefix(rest, "."); ok {
+			if below, ok := strings.CutPrefix(path, name+"."); ok {
 				if found := s.named(properties.Fields[name], below); found != nil {
 					return found
 				}
@@ -148,31 +141,15 @@ var Alternatives = []string{"anyOf", "oneOf"}
 // Resolve expands schemas through $ref, allOf and one branch of each anyOf and oneOf. If branch is negative, anyOf and
 // oneOf are skipped.
 func (s *SchemaDoc) Resolve(branch int, nodes ...*JSONNode) []*JSONNode {
-	var out []*JSONNode
-	seen := map[*JSONNode]bool{}
-	var visit func(n *JSONNode)
-	visit = func(n *JSONNode) {
-		if n == nil || n.Fields == nil || seen[n] {
-			return
-		}
-		seen[n] = true
-		out = append(out, n)
-		if to, ok := n.Fields["$ref"].Text(); ok {
-			visit(s.Pointer(to))
-		}
-		for _, sub := range n.ItemsOf("allOf") {
-			visit(sub)
-		}
+	return s.gather(nodes, func(n *JSONNode) []*JSONNode {
+		next := slices.Clone(n.ItemsOf("allOf"))
 		for _, name := range Alternatives {
 			if list := n.ItemsOf(name); len(list) > 0 && branch >= 0 {
-				visit(list[min(branch, len(list)-1)])
+				next = append(next, list[min(branch, len(list)-1)])
 			}
 		}
-	}
-	for _, n := range nodes {
-		visit(n)
-	}
-	return out
+		return next
+	})
 }
 
 // Keyword returns the first occurrence of a keyword in the schemas, or nil.
@@ -190,7 +167,7 @@ func Types(nodes []*JSONNode) []string {
 	var out []string
 	if t := Keyword(nodes, "type"); t != nil {
 		for _, item := range append([]*JSONNode{t}, t.Items...) {
-			if one, ok := item.Text(); ok && one != "null" {
+			if one, ok := item.AsString(); ok && one != "null" {
 				out = append(out, one)
 			}
 		}

@@ -30,38 +30,3 @@ func ParseTemplate(text string) map[string]*parse.Tree {
 	}
 	return set
 }
-
-// EachNode visits n and its descendants.
-func EachNode(n parse.Node, visit func(parse.Node)) {
-	switch n := n.(type) {
-	case *parse.ListNode:
-		if n != nil {
-			eachOf(n.Nodes, visit)
-		}
-	case *parse.PipeNode:
-		if n != nil {
-			eachOf(n.Cmds, visit)
-		}
-	case *parse.ActionNode:
-		EachNode(n.Pipe, visit)
-	case *parse.TemplateNode:
-		EachNode(n.Pipe, visit)
-	case *parse.IfNode:
-		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
-	case *parse.RangeNode:
-		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
-	case *parse.WithNode:
-		eachOf([]parse.Node{n.Pipe, n.List, n.ElseList}, visit)
-	case *parse.CommandNode:
-		eachOf(n.Args, visit)
-	case *parse.ChainNode:
-		EachNode(n.Node, visit)
-	}
-	visit(n)
-}
-
-func eachOf[N parse.Node](nodes []N, visit func(parse.Node)) {
-	for _, n := range nodes {
-		EachNode(n, visit)
-	}
-}

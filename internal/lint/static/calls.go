@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/render"
 )
 
 // functionRules maps discouraged template functions to their rule.
@@ -57,7 +58,7 @@ const maxTplDepth = 3
 
 // eachName visits the functions in a template and the strings that may name another template, also inside tpl strings.
 func eachName(tree *parse.Tree, depth int, visit func(name string, isFunction bool, offset parse.Pos)) {
-	source.EachNode(tree.Root, func(n parse.Node) {
+	render.WalkTemplate(tree.Root, func(n parse.Node) {
 		switch n := n.(type) {
 		case *parse.IdentifierNode:
 			visit(n.Ident, true, n.Pos)

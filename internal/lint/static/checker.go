@@ -157,7 +157,7 @@ func (s *Checker) checkMisplacedKeywords() {
 			return
 		}
 		for _, keyword := range []string{inputs.GenerateKeyword, "writeOnly"} {
-			if k := n.Fields[keyword]; k != nil && k.Fields == nil && k.Items == nil && k.Scalar != false {
+			if k := n.Fields[keyword]; k != nil && k.Fields == nil && k.Items == nil && !k.IsFalse() {
 				place := "#/" + strings.Join(append(slices.Clone(path), keyword), "/")
 				s.Add(report.Finding{Rule: "secret-lost", File: source.SchemaFile, Path: place, Message: keyword + " has no effect here"}, s.document.Position(k))
 			}
@@ -176,7 +176,7 @@ func (s *Checker) rejectsObjects() bool {
 	}
 	nodes := s.document.Resolve(-1, root)
 	kinds := source.Types(nodes)
-	if root.Scalar == false || source.Keyword(nodes, "type") != nil && !slices.Contains(kinds, "object") {
+	if root.IsFalse() || source.Keyword(nodes, "type") != nil && !slices.Contains(kinds, "object") {
 		s.Add(report.Finding{
 			Rule: "schema-invalid", File: source.SchemaFile, Message: "the schema root must accept an object",
 			Fix: `Set "type": "object" at the root and declare inputs under "properties".`,

@@ -102,11 +102,9 @@ func (s *Checker) checkSecretSchemaDefault(in inputs.Input, path []string) {
 				at := n.Fields["default"]
 				v := at
 				for _, key := range path[i:] {
-					if v != nil {
-						v = v.Fields[key]
-					}
+					v = v.Field(key)
 				}
-				if v == nil || v.Fields == nil && !v.IsArray && (v.Scalar == nil || v.Scalar == "") {
+				if value := v.Value(); value == nil || value == "" {
 					continue
 				}
 				s.Add(report.Finding{
