@@ -73,8 +73,6 @@ func (c *cache) blob(digest string, req request) ([]byte, bool) {
 	return c.store.getBlob(digest)
 }
 
-func (c *cache) putBlob(digest string, data []byte) { c.store.putBlob(digest, data) }
-
 // addRecord makes rec the newest record for key.
 func (c *cache) addRecord(key string, rec record) {
 	c.mu.Lock()

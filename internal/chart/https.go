@@ -46,7 +46,7 @@ func (f *Fetcher) fetchHTTPS(ctx context.Context, src request, known []record) (
 		LastModified: resp.Header.Get("Last-Modified"),
 	}
 	if src.digest == "" || rec.matches(src.digest) {
-		f.cache.putBlob(rec.Archive, body)
+		f.cache.store.putBlob(rec.Archive, body)
 	}
 	return result{body, rec, downloaded}, nil
 }

@@ -4,6 +4,8 @@ import (
 	"net/url"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/validation"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
@@ -13,7 +15,6 @@ var (
 	archivePattern = lazy.Regexp(`(?i)\.(tgz|tar\.gz)$`)
 	// trailingVersion is -X.Y.Z at the end of a file name, with an optional v, pre-release and build.
 	trailingVersion = lazy.Regexp(`-[vV]?[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?(\+[0-9A-Za-z.-]+)?$`)
-	labelPattern    = lazy.Regexp(`^[a-z0-9]([a-z0-9-]*[a-z0-9])?$`)
 )
 
 // DefaultName derives an addon name from a reference: the last path segment in lowercase, without tag, digest, archive
@@ -48,7 +49,7 @@ func CheckName(name string) error {
 		return fault.New(fault.Invalid, "addon name is required")
 	case len(name) > v1alpha1.MaxNameLength:
 		return fault.New(fault.Invalid, "addon name is too long: %d characters, limit is %d", len(name), v1alpha1.MaxNameLength)
-	case !labelPattern().MatchString(name):
+	case len(validation.IsDNS1123Label(name)) > 0:
 		return fault.New(fault.Invalid, "addon name must consist of lowercase letters, digits and hyphens, and start and end with a letter or digit")
 	}
 	return nil

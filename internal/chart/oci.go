@@ -90,7 +90,7 @@ func (f *Fetcher) pullOCI(ctx context.Context, req request, known []record, repo
 	if sum := digestOf(data); sum != rec.Archive {
 		return result{}, registryFault(req, "sent an archive that does not match its manifest").WithHint("push the chart again")
 	}
-	f.cache.putBlob(rec.Archive, data)
+	f.cache.store.putBlob(rec.Archive, data)
 	return result{data, rec, downloaded}, nil
 }
 

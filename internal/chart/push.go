@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/google/go-containerregistry/pkg/authn"
+	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/partial"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
@@ -60,37 +61,22 @@ func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, e
 	if err != nil {
 		return nil, err
 	}
-	t, err := newPushTransport(o)
-	if err != nil {
-		return nil, err
-	}
-	defer t.base.CloseIdleConnections()
-	repo, err := t.loopback.repository(ref)
-	if err != nil {
-		return nil, err
-	}
-	tag := repo.Tag(ref.Tag)
-	keychain := o.Keychain
-	if keychain == nil {
-		keychain = loginKeychain{}
-	}
-	secure := roundTripperFunc(func(req *http.Request) (*http.Response, error) {
-		return t.base.RoundTrip(t.loopback.upgrade(req))
-	})
 	ctx, cancel := context.WithTimeout(ctx, pushTimeout)
 	defer cancel()
-	remoteOptions := []remote.Option{
-		remote.WithContext(ctx), remote.WithTransport(secure), remote.WithUserAgent(userAgent), remote.WithAuthFromKeychain(keychain),
+	target, err := newPushTarget(ctx, ref, o)
+	if err != nil {
+		return nil, err
 	}
+	defer target.close()
 	out := &Pushed{Reference: ref.String() + ":" + ref.Tag, Manifest: digestOf(image.manifest), Archive: a.Digest}
-	if before, err := remote.Head(tag, remoteOptions...); err == nil && before.Digest.String() != out.Manifest {
+	if before, err := remote.Head(target.tag, target.options...); err == nil && before.Digest.String() != out.Manifest {
 		out.Replaced = before.Digest.String()
 	}
 	pushed, err := partial.CompressedToImage(image)
 	if err != nil {
 		return nil, err
 	}
-	if err := remote.Write(tag, pushed, remoteOptions...); err != nil {
+	if err := remote.Write(target.tag, pushed, target.options...); err != nil {
 		return nil, explainPush(ref, err)
 	}
 	return out, nil
@@ -179,8 +165,15 @@ func ociAnnotations(meta *helmchart.Metadata) map[string]string {
 	return out
 }
 
-// newPushTransport allows any address and uses the environment's proxy, because a push runs on the user's own machine.
-func newPushTransport(o PushOptions) (*guardedTransport, error) {
+// pushTarget is a tag and the options for writing to it.
+type pushTarget struct {
+	tag     name.Tag
+	options []remote.Option
+	close   func()
+}
+
+// newPushTarget allows any address and uses the environment's proxy, because a push runs on the user's own machine.
+func newPushTarget(ctx context.Context, ref Reference, o PushOptions) (*pushTarget, error) {
 	t, err := newGuardedTransport(FetcherOptions{AllowLoopback: o.AllowLoopback, roots: o.roots, outside: func(netip.Addr) bool { return true }})
 	if err != nil {
 		return nil, err
@@ -195,5 +188,18 @@ func newPushTransport(o PushOptions) (*guardedTransport, error) {
 		}
 		return o.proxy(req)
 	}
-	return t, nil
+	repo, err := t.loopback.repository(ref)
+	if err != nil {
+		return nil, err
+	}
+	if o.Keychain == nil {
+		o.Keychain = loginKeychain{}
+	}
+	secure := roundTripperFunc(func(req *http.Request) (*http.Response, error) {
+		return t.base.RoundTrip(t.loopback.upgrade(req))
+	})
+	options := []remote.Option{
+		remote.WithContext(ctx), remote.WithTransport(secure), remote.WithUserAgent(userAgent), remote.WithAuthFromKeychain(o.Keychain),
+	}
+	return &pushTarget{repo.Tag(ref.Tag), options, t.base.CloseIdleConnections}, nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 )
@@ -70,10 +71,8 @@ func ParseReference(raw string) (Reference, error) {
 	if utf8.RuneCountInString(raw) > maxReference {
 		return Reference{}, badReference("is longer than 2,048 characters")
 	}
-	for _, r := range raw {
-		if unicode.IsSpace(r) || !unicode.IsPrint(r) {
-			return Reference{}, badReference("has a space or a control character")
-		}
+	if strings.ContainsFunc(raw, unicode.IsSpace) || strings.ContainsFunc(raw, display.IsInvisible) {
+		return Reference{}, badReference("has a space or a control character")
 	}
 	scheme, rest, ok := strings.Cut(raw, "://")
 	switch {
@@ -102,9 +101,9 @@ func parseOCI(rest string) (Reference, error) {
 	if r.Host, err = parseHost(host); err != nil {
 		return Reference{}, err
 	}
-	if i := strings.IndexByte(path[strings.LastIndexByte(path, '/')+1:], ':'); i >= 0 {
-		i += strings.LastIndexByte(path, '/') + 1
-		r.Path, r.Tag = path[:i], path[i+1:]
+	lastSegment := strings.LastIndexByte(path, '/') + 1
+	if name, tag, tagged := strings.Cut(path[lastSegment:], ":"); tagged {
+		r.Path, r.Tag = path[:lastSegment]+name, tag
 		if len(r.Tag) > maxVersion || !tagPattern().MatchString(r.Tag) {
 			return Reference{}, badReference("has an invalid tag: use at most 128 letters, digits, '_', '.' and '-'")
 		}

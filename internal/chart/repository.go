@@ -59,11 +59,7 @@ func IndexReference(repository string) (Reference, error) {
 // fetchIndexed finds a chart in a repository index and downloads it, unless the cached archive has the digest that the
 // index lists.
 func (f *Fetcher) fetchIndexed(ctx context.Context, req request, known []record) (result, error) {
-	entries, err := f.readIndex(ctx, req)
-	if err != nil {
-		return result{}, err
-	}
-	entry, err := selectVersion(entries, req)
+	entry, err := f.findEntry(ctx, req)
 	if err != nil {
 		return result{}, err
 	}
@@ -123,8 +119,12 @@ func (f *Fetcher) streamIndex(ctx context.Context, req request, parse func(io.Re
 	return err
 }
 
-// selectVersion returns the index entry for the requested version. It ignores a leading v, as Helm does.
-func selectVersion(entries []indexEntry, req request) (indexEntry, error) {
+// findEntry downloads an index and returns the entry for the requested version. It ignores a leading v, as Helm does.
+func (f *Fetcher) findEntry(ctx context.Context, req request) (indexEntry, error) {
+	entries, err := f.readIndex(ctx, req)
+	if err != nil {
+		return indexEntry{}, err
+	}
 	var available []string
 	for _, entry := range entries {
 		if len(entry.URLs) == 0 {

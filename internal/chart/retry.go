@@ -8,6 +8,8 @@ import (
 	"net/http"
 	"strconv"
 	"time"
+
+	"zaentrum.io/zae/internal/async"
 )
 
 const (
@@ -89,12 +91,6 @@ func retryAfter(header string, now time.Time) time.Duration {
 }
 
 func sleep(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	async.Sleep(ctx, d)
+	return ctx.Err()
 }

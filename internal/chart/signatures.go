@@ -47,11 +47,15 @@ type signatureSearch struct {
 func (s *signatureSearch) run(ctx context.Context, req request) bool {
 	s.source = req
 	if req.name != "" {
-		source, err := s.f.indexedSource(ctx, req)
+		entry, err := s.f.findEntry(ctx, req)
 		if s.failed(err) {
 			return false
 		}
-		s.source = source
+		ref, err := resolveURL(req.ref, entry.URLs[0])
+		if s.failed(err) {
+			return false
+		}
+		s.source = request{ref: ref, version: cmp.Or(ref.Tag, entry.Version)}
 	}
 	if s.source.ref.Scheme == SchemeOCI {
 		return s.inRegistry(ctx, s.f.cache.records(req.key()))
@@ -85,20 +89,6 @@ func (s *signatureSearch) failed(err error) bool {
 		s.f.pullers.drop(s.repo, s.puller)
 	}
 	return true
-}
-
-// indexedSource returns the location of an archive that a repository index lists.
-func (f *Fetcher) indexedSource(ctx context.Context, req request) (request, error) {
-	entries, err := f.readIndex(ctx, req)
-	if err != nil {
-		return request{}, err
-	}
-	entry, err := selectVersion(entries, req)
-	if err != nil {
-		return request{}, err
-	}
-	ref, err := resolveURL(req.ref, entry.URLs[0])
-	return request{ref: ref, version: cmp.Or(ref.Tag, entry.Version)}, err
 }
 
 // besideArchive reads the provenance file at the archive's URL plus .prov.

@@ -1,6 +1,6 @@
 package chart
 
-import "sync"
+import "sync/atomic"
 
 // Stats are a Fetcher's counters. A fetch shared by several callers counts once.
 type Stats struct {
@@ -17,9 +17,11 @@ type Stats struct {
 
 // Stats returns the current counters without doing I/O.
 func (f *Fetcher) Stats() Stats {
-	f.stats.mu.Lock()
-	s := f.stats.totals
-	f.stats.mu.Unlock()
+	count := &f.stats.fetches
+	s := Stats{
+		Cached: count[cached].Load(), Revalidated: count[revalidated].Load(), Downloaded: count[downloaded].Load(),
+		Stale: count[stale].Load(), Failed: count[failed].Load(), DownloadedBytes: f.stats.downloadedBytes.Load(),
+	}
 	s.Archives, s.Bytes, s.Evicted = f.cache.store.usage()
 	return s
 }
@@ -32,27 +34,17 @@ const (
 	revalidated
 	downloaded
 	stale
+	outcomes // the number of outcomes
 )
 
 type counts struct {
-	mu     sync.Mutex
-	totals Stats
+	fetches         [outcomes]atomic.Int64
+	downloadedBytes atomic.Int64
 }
 
 func (c *counts) count(how outcome, a *Archive) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	switch how {
-	case cached:
-		c.totals.Cached++
-	case revalidated:
-		c.totals.Revalidated++
-	case downloaded:
-		c.totals.Downloaded++
-		c.totals.DownloadedBytes += int64(len(a.Bytes))
-	case stale:
-		c.totals.Stale++
-	default:
-		c.totals.Failed++
+	c.fetches[how].Add(1)
+	if how == downloaded {
+		c.downloadedBytes.Add(int64(len(a.Bytes)))
 	}
 }

@@ -92,7 +92,7 @@ func (c *cache) signature(key string) (s trust.Signature, ok bool) {
 
 func (c *cache) putSignature(key string, s trust.Signature) {
 	data, _ := json.Marshal(s) // strings and bytes always encode
-	c.putBlob(digestOf(data), data)
+	c.store.putBlob(digestOf(data), data)
 	c.addRecord(key, record{Archive: digestOf(data)})
 }
 
