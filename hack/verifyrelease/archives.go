@@ -45,6 +45,10 @@ func unpack(t target, b []byte) (tree, error) {
 	if t.os == "windows" {
 		return fromZip(b)
 	}
+	return fromTarGzip(b)
+}
+
+func fromTarGzip(b []byte) (tree, error) {
 	plain, err := gzip.NewReader(bytes.NewReader(b))
 	if err != nil {
 		return nil, err
@@ -54,18 +58,10 @@ func unpack(t target, b []byte) (tree, error) {
 
 func (r *release) archiveFiles(program string, binary digest) map[string]want {
 	all := map[string]want{program: {binary, 0o755}}
-	for name, d := range r.docs {
-		all[name] = want{d, 0o644}
-	}
-	for name, d := range r.deploy {
-		all["deploy/"+name] = want{d, 0o644}
-	}
-	for name, d := range r.manPages {
-		all["man/"+name] = want{d, 0o644}
-	}
-	for name, d := range r.completions {
-		all["completions/"+name] = want{d, 0o644}
-	}
+	expectFiles(all, "", r.docs)
+	expectFiles(all, "deploy/", r.deploy)
+	expectFiles(all, "man/", r.manPages)
+	expectFiles(all, "completions/", r.completions)
 	return all
 }
 

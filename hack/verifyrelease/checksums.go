@@ -3,7 +3,7 @@ package main
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"io"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -21,27 +21,23 @@ func sum(b []byte) digest {
 }
 
 func digestOf(path string) (digest, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return "", err
-	}
-	defer f.Close()
-	h := sha256.New()
-	if _, err := io.Copy(h, f); err != nil {
-		return "", err
-	}
-	return digest(hex.EncodeToString(h.Sum(nil))), nil
+	b, err := os.ReadFile(path)
+	return sum(b), err
 }
 
-// digests hashes the files in a directory.
-func digests(dir string) (map[string]digest, error) {
-	all := map[string]digest{}
-	return all, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
-			all[name], err = digestOf(filepath.Join(dir, name))
+// readTree returns a value for each file under dir, by its slash-separated path. It omits the files named in skip.
+func readTree[T any](dir string, read func(path string) (T, error), skip ...string) (map[string]T, error) {
+	all := map[string]T{}
+	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && !slices.Contains(skip, name) {
+			all[name], err = read(filepath.Join(dir, name))
 		}
 		return err
 	})
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", dir, err)
+	}
+	return all, nil
 }
 
 // notPublished lists goreleaser's internal files.
@@ -96,12 +92,12 @@ func (r *release) checkChecksums() {
 
 // checkReproducible compares the release with a second build.
 func (r *release) checkReproducible(other string) {
-	first, err := digestTree(r.dir)
+	first, err := readTree(r.dir, digestOf, notPublished...)
 	if err != nil {
 		r.errorf("%v", err)
 		return
 	}
-	second, err := digestTree(other)
+	second, err := readTree(other, digestOf, notPublished...)
 	if err != nil {
 		r.errorf("%v", err)
 		return
@@ -133,21 +129,4 @@ func abs(path string) string {
 		return path
 	}
 	return p
-}
-
-// digestTree hashes all files under dir except goreleaser's internal ones.
-func digestTree(dir string) (map[string]digest, error) {
-	all := map[string]digest{}
-	err := filepath.WalkDir(dir, func(path string, e os.DirEntry, err error) error {
-		if err != nil || e.IsDir() {
-			return err
-		}
-		name, err := filepath.Rel(dir, path)
-		if err != nil || slices.Contains(notPublished, name) {
-			return err
-		}
-		all[name], err = digestOf(path)
-		return err
-	})
-	return all, err
 }

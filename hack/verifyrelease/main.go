@@ -161,13 +161,13 @@ func open(ctx context.Context, source, dist string) (*release, error) {
 			return nil, err
 		}
 	}
-	if r.manPages, err = digests(filepath.Join(source, "dist-docs", "man")); err != nil {
+	if r.manPages, err = readTree(filepath.Join(source, "dist-docs", "man"), digestOf); err != nil {
 		return nil, err
 	}
-	if r.completions, err = digests(filepath.Join(source, "dist-docs", "completions")); err != nil {
+	if r.completions, err = readTree(filepath.Join(source, "dist-docs", "completions"), digestOf); err != nil {
 		return nil, err
 	}
-	if r.deploy, err = digests(filepath.Join(source, "dist-docs", "deploy")); err != nil {
+	if r.deploy, err = readTree(filepath.Join(source, "dist-docs", "deploy"), digestOf); err != nil {
 		return nil, err
 	}
 	if r.page, err = page(source); err != nil {
@@ -183,20 +183,19 @@ func open(ctx context.Context, source, dist string) (*release, error) {
 }
 
 func (r *release) archive(t target) string {
-	ending := ".tar.gz"
 	if t.os == "windows" {
-		ending = ".zip"
+		return r.packageName(t, "zip")
 	}
-	return "zae_" + r.version + "_" + t.String() + ending
+	return r.packageName(t, "tar.gz")
 }
 
-func (r *release) bom(t target) string { return "zae_" + r.version + "_" + t.String() + ".cdx.json" }
+func (r *release) bom(t target) string { return r.packageName(t, "cdx.json") }
 
 func (r *release) packageName(t target, kind string) string {
 	return "zae_" + r.version + "_" + t.String() + "." + kind
 }
 
-func (r *release) image(t target) string { return "zae_" + r.version + "_" + t.String() + ".image.tar" }
+func (r *release) image(t target) string { return r.packageName(t, "image.tar") }
 
 // files lists the published files, except checksums.txt.
 func (r *release) files() []string {

@@ -49,12 +49,8 @@ func (r *release) packageFiles(kind string, binary digest) map[string]want {
 		"usr/share/bash-completion/completions/zae":    {r.completions["zae.bash"], 0o644},
 		"usr/share/fish/vendor_completions.d/zae.fish": {r.completions["zae.fish"], 0o644},
 	}
-	for name, d := range r.deploy {
-		all["usr/share/zae/deploy/"+name] = want{d, 0o644}
-	}
-	for name, d := range r.manPages {
-		all["usr/share/man/man1/"+name] = want{d, 0o644}
-	}
+	expectFiles(all, "usr/share/zae/deploy/", r.deploy)
+	expectFiles(all, "usr/share/man/man1/", r.manPages)
 	return all
 }
 
@@ -118,11 +114,7 @@ func (r *release) apk(_ context.Context, t target, path string) (tree, error) {
 	if err != nil {
 		return nil, err
 	}
-	about, err := gunzip(control)
-	if err != nil {
-		return nil, err
-	}
-	controls, err := fromTar(about)
+	controls, err := fromTarGzip(control)
 	if err != nil {
 		return nil, err
 	}
@@ -140,11 +132,7 @@ func (r *release) apk(_ context.Context, t target, path string) (tree, error) {
 	if v := reported["pkgver"]; !apkVersion.MatchString(v) || strings.NewReplacer("_", "-").Replace(v) != r.version {
 		r.errorf("%s: pkgver is %q", filepath.Base(path), v)
 	}
-	files, err := gunzip(data)
-	if err != nil {
-		return nil, err
-	}
-	return fromTar(files)
+	return fromTarGzip(data)
 }
 
 // apkParts splits an unsigned package into its control and data gzip streams.
@@ -163,13 +151,4 @@ func apkParts(b []byte) (control, data []byte, err error) {
 	}
 	n := len(b) - source.Len()
 	return b[:n], b[n:], nil
-}
-
-func gunzip(b []byte) (io.Reader, error) {
-	in, err := gzip.NewReader(bytes.NewReader(b))
-	if err != nil {
-		return nil, err
-	}
-	in.Multistream(false)
-	return in, nil
 }

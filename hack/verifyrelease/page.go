@@ -10,20 +10,7 @@ import (
 
 // page returns the files of the built settings page by path.
 func page(source string) (map[string][]byte, error) {
-	dir := filepath.Join(source, "web", "dist")
-	all := map[string][]byte{}
-	err := filepath.WalkDir(dir, func(path string, e os.DirEntry, err error) error {
-		if err != nil || e.IsDir() || e.Name() == ".keep" {
-			return err
-		}
-		name, err := filepath.Rel(dir, path)
-		if err != nil {
-			return err
-		}
-		all[filepath.ToSlash(name)], err = os.ReadFile(path)
-		return err
-	})
-	return all, err
+	return readTree(filepath.Join(source, "web", "dist"), os.ReadFile, ".keep")
 }
 
 // checkEmbeddedPage verifies that the binary contains every file of the page verbatim.

@@ -89,6 +89,13 @@ type want struct {
 	mode fs.FileMode
 }
 
+// expectFiles adds files that are not executable, under a path prefix.
+func expectFiles(all map[string]want, prefix string, files map[string]digest) {
+	for name, d := range files {
+		all[prefix+name] = want{d, 0o644}
+	}
+}
+
 // checkTree reports missing, unexpected and mismatched files.
 func (r *release) checkTree(where string, have tree, wanted map[string]want) {
 	for name, w := range wanted {
