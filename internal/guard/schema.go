@@ -230,8 +230,7 @@ type jsonField struct {
 // jsonFields returns a struct's JSON fields, including those of embedded structs.
 func jsonFields(t reflect.Type) []jsonField {
 	var fields []jsonField
-	for i := range t.NumField() {
-		f := t.Field(i)
+	for f := range t.Fields() {
 		switch name, _, _ := strings.Cut(f.Tag.Get("json"), ","); {
 		case f.Anonymous && name == "":
 			fields = append(fields, jsonFields(f.Type)...)

@@ -14,43 +14,36 @@ import (
 
 // structValidators returns the API server's cross-field validations by type.
 func structValidators() map[reflect.Type]validator {
-	out := map[reflect.Type]validator{}
-	for _, w := range []struct {
-		of  any
-		ask validator
-	}{
-		{metav1.LabelSelectorRequirement{}, valuesFitOperator},
-		{corev1.Secret{}, secretKeys},
-		{corev1.ConfigMap{}, configMapKeys},
-		{corev1.PersistentVolumeClaimSpec{}, claimSize},
-		{corev1.ServiceSpec{}, servicePorts},
-		{appsv1.DeploymentSpec{}, deploymentSpec},
-		{appsv1.DeploymentStrategy{}, validateStrategy},
-		{batchv1.JobSpec{}, jobSpec},
-		{batchv1.PodFailurePolicyRule{}, exactlyOne("onExitCodes", "onPodConditions")},
-		{batchv1.PodFailurePolicyOnExitCodesRequirement{}, exitCodes},
-		{corev1.PodSpec{}, podSpec},
-		{corev1.Container{}, containerSpec},
-		{corev1.EnvVar{}, valueOrFrom},
-		{corev1.EnvVarSource{}, exactlyOne("fieldRef", "resourceFieldRef", "secretKeyRef", "configMapKeyRef", "fileKeyRef")},
-		{corev1.EnvFromSource{}, exactlyOne("secretRef", "configMapRef")},
-		{corev1.DownwardAPIVolumeFile{}, downwardFile},
-		{corev1.ResourceFieldSelector{}, resourceField},
-		{corev1.Probe{}, exactlyOne("exec", "httpGet", "tcpSocket", "grpc")},
-		{corev1.LifecycleHandler{}, exactlyOne("exec", "httpGet", "tcpSocket", "sleep")},
-		{corev1.VolumeMount{}, validateMount},
-		{corev1.ProjectedVolumeSource{}, projectedPaths},
-		{corev1.ClusterTrustBundleProjection{}, exactlyOne("name", "signerName")},
-		{corev1.ResourceRequirements{}, resources},
-		{corev1.SeccompProfile{}, localhostProfile},
-		{corev1.AppArmorProfile{}, localhostProfile},
-		{corev1.NodeSelectorRequirement{}, valuesFitOperator},
-		{corev1.Toleration{}, toleration},
-		{corev1.TopologySpreadConstraint{}, validateSpread},
-	} {
-		out[reflect.TypeOf(w.of)] = w.ask
+	return map[reflect.Type]validator{
+		reflect.TypeFor[metav1.LabelSelectorRequirement]():                valuesFitOperator,
+		reflect.TypeFor[corev1.Secret]():                                  secretKeys,
+		reflect.TypeFor[corev1.ConfigMap]():                               configMapKeys,
+		reflect.TypeFor[corev1.PersistentVolumeClaimSpec]():               claimSize,
+		reflect.TypeFor[corev1.ServiceSpec]():                             servicePorts,
+		reflect.TypeFor[appsv1.DeploymentSpec]():                          deploymentSpec,
+		reflect.TypeFor[appsv1.DeploymentStrategy]():                      validateStrategy,
+		reflect.TypeFor[batchv1.JobSpec]():                                jobSpec,
+		reflect.TypeFor[batchv1.PodFailurePolicyRule]():                   exactlyOne("onExitCodes", "onPodConditions"),
+		reflect.TypeFor[batchv1.PodFailurePolicyOnExitCodesRequirement](): exitCodes,
+		reflect.TypeFor[corev1.PodSpec]():                                 podSpec,
+		reflect.TypeFor[corev1.Container]():                               containerSpec,
+		reflect.TypeFor[corev1.EnvVar]():                                  valueOrFrom,
+		reflect.TypeFor[corev1.EnvVarSource]():                            exactlyOne("fieldRef", "resourceFieldRef", "secretKeyRef", "configMapKeyRef", "fileKeyRef"),
+		reflect.TypeFor[corev1.EnvFromSource]():                           exactlyOne("secretRef", "configMapRef"),
+		reflect.TypeFor[corev1.DownwardAPIVolumeFile]():                   downwardFile,
+		reflect.TypeFor[corev1.ResourceFieldSelector]():                   resourceField,
+		reflect.TypeFor[corev1.Probe]():                                   exactlyOne("exec", "httpGet", "tcpSocket", "grpc"),
+		reflect.TypeFor[corev1.LifecycleHandler]():                        exactlyOne("exec", "httpGet", "tcpSocket", "sleep"),
+		reflect.TypeFor[corev1.VolumeMount]():                             validateMount,
+		reflect.TypeFor[corev1.ProjectedVolumeSource]():                   projectedPaths,
+		reflect.TypeFor[corev1.ClusterTrustBundleProjection]():            exactlyOne("name", "signerName"),
+		reflect.TypeFor[corev1.ResourceRequirements]():                    resources,
+		reflect.TypeFor[corev1.SeccompProfile]():                          localhostProfile,
+		reflect.TypeFor[corev1.AppArmorProfile]():                         localhostProfile,
+		reflect.TypeFor[corev1.NodeSelectorRequirement]():                 valuesFitOperator,
+		reflect.TypeFor[corev1.Toleration]():                              toleration,
+		reflect.TypeFor[corev1.TopologySpreadConstraint]():                validateSpread,
 	}
-	return out
 }
 
 func exactlyOne(fields ...string) validator {

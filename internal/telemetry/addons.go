@@ -1,6 +1,7 @@
 package telemetry
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -101,10 +102,7 @@ type sums struct {
 }
 
 func (s *sums) add(a *v1alpha1.ZaentrumAddon) v1alpha1.Phase {
-	phase := a.Status.Phase
-	if phase == "" {
-		phase = noPhase
-	}
+	phase := cmp.Or(a.Status.Phase, noPhase)
 	s.phases[phase]++
 	p := a.Status.Plan
 	if p == nil {

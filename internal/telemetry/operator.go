@@ -44,24 +44,18 @@ func NewOperator(o OperatorOptions) (*Operator, error) {
 	if o.Registerer == nil {
 		o.Registerer = prometheus.NewRegistry()
 	}
-	byKind := func(name, help string) *prometheus.CounterVec {
-		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, []string{"kind"})
-	}
-	counter := func(name, help string) prometheus.Counter {
-		return prometheus.NewCounter(prometheus.CounterOpts{Name: name, Help: help})
-	}
 	t := &Operator{
 		tracing: o.Tracing, addons: &addons{},
 		steps: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name: "zae_step_duration_seconds", Help: "Duration of reconcile steps, by step and result.", Buckets: stepBuckets,
 		}, []string{"step", "result"}),
-		applied:        byKind("zae_objects_applied_total", "Objects created or changed, by kind."),
-		pruned:         byKind("zae_objects_pruned_total", "Objects deleted because the chart no longer renders them, by kind."),
-		reruns:         byKind("zae_objects_rerun_total", "Jobs recreated because they changed."),
-		drifts:         byKind("zae_drift_corrections_total", "Objects restored after an external change or deletion, by kind."),
-		saved:          counter("zae_apply_requests_saved_total", "Apply requests skipped because the object was up to date."),
-		skippedRenders: counter("zae_settled_looks_total", "Reconciles that skipped rendering because no input had changed."),
-		statusWrites:   counter("zae_status_writes_total", "Writes of an addon's status."),
+		applied:        newCounterVec("zae_objects_applied_total", "Objects created or changed, by kind.", "kind"),
+		pruned:         newCounterVec("zae_objects_pruned_total", "Objects deleted because the chart no longer renders them, by kind.", "kind"),
+		reruns:         newCounterVec("zae_objects_rerun_total", "Jobs recreated because they changed.", "kind"),
+		drifts:         newCounterVec("zae_drift_corrections_total", "Objects restored after an external change or deletion, by kind.", "kind"),
+		saved:          newCounter("zae_apply_requests_saved_total", "Apply requests skipped because the object was up to date."),
+		skippedRenders: newCounter("zae_settled_looks_total", "Reconciles that skipped rendering because no input had changed."),
+		statusWrites:   newCounter("zae_status_writes_total", "Writes of an addon's status."),
 	}
 	for _, step := range append([]engine.Step{stepFetch}, engine.Steps...) {
 		for _, result := range []string{resultOK, resultFailed} {
@@ -98,6 +92,13 @@ const (
 	resultFailed = "failed"
 )
 
+func resultOf(err error) string {
+	if err != nil {
+		return resultFailed
+	}
+	return resultOK
+}
+
 // Step starts timing a reconcile step.
 func (t *Operator) Step(ctx context.Context, step engine.Step) (end func(error)) {
 	start := time.Now()
@@ -106,11 +107,7 @@ func (t *Operator) Step(ctx context.Context, step engine.Step) (end func(error))
 		if errors.Is(err, context.Canceled) {
 			return // shutting down
 		}
-		result := resultOK
-		if err != nil {
-			result = resultFailed
-		}
-		t.steps.WithLabelValues(string(step), result).Observe(now.Sub(start).Seconds())
+		t.steps.WithLabelValues(string(step), resultOf(err)).Observe(now.Sub(start).Seconds())
 		spanOf(ctx).step(string(step), start, now, err)
 	}
 }

@@ -44,29 +44,19 @@ const (
 func NewPortal() *Portal {
 	registry := prometheus.NewRegistry()
 	p := &Portal{
-		serve: promhttp.HandlerFor(registry, promhttp.HandlerOpts{}),
-		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_requests_total", Help: "HTTP requests, by route and status.",
-		}, []string{"route", "status"}),
+		serve:    promhttp.HandlerFor(registry, promhttp.HandlerOpts{}),
+		requests: newCounterVec("zae_portal_requests_total", "HTTP requests, by route and status.", "route", "status"),
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name: "zae_portal_request_seconds", Help: "HTTP request duration, by route.",
 			Buckets: []float64{.005, .02, .1, .5, 2, 10, 30},
 		}, []string{"route"}),
-		registrations: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_registrations_total", Help: "Attempts to register a chart addon, by result.",
-		}, []string{"result"}),
+		registrations: newCounterVec("zae_portal_registrations_total", "Attempts to register a chart addon, by result.", "result"),
 		streams: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "zae_portal_event_streams", Help: "Open event streams.",
 		}),
-		streamEnds: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_event_streams_ended_total", Help: "Closed event streams, by reason.",
-		}, []string{"reason"}),
-		proxied: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_proxied_total", Help: "Requests proxied to apps, by route and result.",
-		}, []string{"route", "result"}),
-		proxying: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "zae_portal_proxying", Help: "Proxied requests in flight, including streams and WebSockets, by route.",
-		}, []string{"route"}),
+		streamEnds: newCounterVec("zae_portal_event_streams_ended_total", "Closed event streams, by reason.", "reason"),
+		proxied:    newCounterVec("zae_portal_proxied_total", "Requests proxied to apps, by route and result.", "route", "result"),
+		proxying:   newGaugeVec("zae_portal_proxying", "Proxied requests in flight, including streams and WebSockets, by route.", "route"),
 	}
 	p.registering = prometheus.NewGauge(prometheus.GaugeOpts{
 		Name: "zae_portal_registering", Help: "1 if this replica is the leader for addon registration, otherwise 0.",
@@ -84,12 +74,7 @@ func NewPortal() *Portal {
 }
 
 // Registering records whether this replica is the registration leader.
-func (p *Portal) Registering(leader bool) {
-	p.registering.Set(0)
-	if leader {
-		p.registering.Set(1)
-	}
-}
+func (p *Portal) Registering(leader bool) { p.registering.Set(oneIf(leader)) }
 
 // Request records a completed request. route must be a pattern, not a URL.
 func (p *Portal) Request(route string, status int, took time.Duration) {

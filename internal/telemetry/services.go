@@ -30,9 +30,7 @@ type Services struct{ events *prometheus.CounterVec }
 
 // NewServices registers the metrics with r, unless r is nil.
 func NewServices(r prometheus.Registerer, charts func() chart.Stats, snapshot ServiceSnapshot) (*Services, error) {
-	s := &Services{prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "zae_service_events_total", Help: "Events recorded for services and capabilities, by reason.",
-	}, []string{"reason"})}
+	s := &Services{newCounterVec("zae_service_events_total", "Events recorded for services and capabilities, by reason.", "reason")}
 	if r == nil {
 		return s, nil
 	}
@@ -63,11 +61,7 @@ func (c serviceCollector) Collect(ch chan<- prometheus.Metric) {
 		collectBackups(ch, s)
 	}
 	for _, c := range capabilities {
-		var ready float64
-		if c.Status.Ready {
-			ready = 1
-		}
-		ch <- sample(capabilityReady, prometheus.GaugeValue, ready, c.Name, c.Status.Provenance, c.Status.InstalledChartVersion)
+		ch <- sample(capabilityReady, prometheus.GaugeValue, oneIf(c.Status.Ready), c.Name, c.Status.Provenance, c.Status.InstalledChartVersion)
 		ch <- sample(capabilityConsumers, prometheus.GaugeValue, float64(c.Status.Consumers), c.Name)
 	}
 }
@@ -77,7 +71,7 @@ func collectBackups(ch chan<- prometheus.Metric, s *services.Service) {
 		return
 	}
 	status := cmp.Or(s.Status.Backup, &services.BackupStatus{})
-	var last, healthy float64
+	var last float64
 	if status.LastSuccessfulAt != nil {
 		last = float64(status.LastSuccessfulAt.Unix())
 	}
@@ -86,8 +80,5 @@ func collectBackups(ch chan<- prometheus.Metric, s *services.Service) {
 		ch <- sample(backupDue, prometheus.GaugeValue, float64(status.DueAt.Unix()), s.Namespace, s.Name)
 	}
 	c := cmp.Or(meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp), &metav1.Condition{Reason: "NotStarted"})
-	if c.Status == metav1.ConditionTrue {
-		healthy = 1
-	}
-	ch <- sample(backupHealthy, prometheus.GaugeValue, healthy, s.Namespace, s.Name, c.Reason)
+	ch <- sample(backupHealthy, prometheus.GaugeValue, oneIf(c.Status == metav1.ConditionTrue), s.Namespace, s.Name, c.Reason)
 }

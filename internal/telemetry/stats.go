@@ -64,3 +64,23 @@ func (w workerStats) Collect(ch chan<- prometheus.Metric) {
 	ch <- sample(renderMax, prometheus.GaugeValue, float64(s.Max))
 	ch <- sample(renderWaiting, prometheus.GaugeValue, float64(s.Waiting))
 }
+
+func newCounter(name, help string) prometheus.Counter {
+	return prometheus.NewCounter(prometheus.CounterOpts{Name: name, Help: help})
+}
+
+func newCounterVec(name, help string, labels ...string) *prometheus.CounterVec {
+	return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, labels)
+}
+
+func newGaugeVec(name, help string, labels ...string) *prometheus.GaugeVec {
+	return prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: name, Help: help}, labels)
+}
+
+// oneIf returns the value of a boolean gauge.
+func oneIf(condition bool) float64 {
+	if condition {
+		return 1
+	}
+	return 0
+}

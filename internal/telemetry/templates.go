@@ -29,13 +29,11 @@ type Templates struct {
 // NewTemplates returns metrics that the caller must register. charts and workers are called on each scrape.
 func NewTemplates(charts func() chart.Stats, workers func() worker.Stats) *Templates {
 	t := &Templates{
-		objects: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_template_objects_total", Help: "Objects applied, reverted, pruned or orphaned, by action and kind.",
-		}, []string{"action", "kind"}),
+		objects: newCounterVec("zae_template_objects_total", "Objects applied, reverted, pruned or orphaned, by action and kind.", "action", "kind"),
 		renders: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name: "zae_template_render_duration_seconds", Help: "Duration of renders, by result.", Buckets: stepBuckets,
 		}, []string{"result"}),
-		denials: prometheus.NewCounter(prometheus.CounterOpts{Name: "zae_template_admission_denials_total", Help: "Requests denied by strict sync."}),
+		denials: newCounter("zae_template_admission_denials_total", "Requests denied by strict sync."),
 	}
 	t.all = []prometheus.Collector{t.objects, t.renders, t.denials, chartStats{charts}, workerStats{workers}}
 	return t
@@ -75,11 +73,7 @@ func (t *Templates) Collect(ch chan<- prometheus.Metric) {
 
 // Rendered records one render.
 func (t *Templates) Rendered(took time.Duration, err error) {
-	result := resultOK
-	if err != nil {
-		result = resultFailed
-	}
-	t.renders.WithLabelValues(result).Observe(took.Seconds())
+	t.renders.WithLabelValues(resultOf(err)).Observe(took.Seconds())
 }
 
 // Changed counts the objects on which an action was taken.

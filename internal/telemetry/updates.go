@@ -19,12 +19,8 @@ type updateMetrics struct {
 
 func newUpdateMetrics(registry *prometheus.Registry) *updateMetrics {
 	m := &updateMetrics{
-		outcomes: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "zae_portal_auto_updates_total", Help: "Automatic addon updates, by outcome.",
-		}, []string{"outcome"}),
-		review: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "zae_portal_update_needs_review", Help: "1 for each addon whose automatic update is waiting for review.",
-		}, []string{"name", "reason"}),
+		outcomes: newCounterVec("zae_portal_auto_updates_total", "Automatic addon updates, by outcome.", "outcome"),
+		review:   newGaugeVec("zae_portal_update_needs_review", "1 for each addon whose automatic update is waiting for review.", "name", "reason"),
 	}
 	registry.MustRegister(m.outcomes, m.review)
 	// An alert on an increase misses a series that starts at 1.

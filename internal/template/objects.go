@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -46,7 +47,7 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 			params.markSensitive(o)
 		}
 	}
-	slices.SortStableFunc(set, func(a, b manifest.Object) int { return applyRank(a) - applyRank(b) })
+	slices.SortStableFunc(set, func(a, b manifest.Object) int { return Stage(a.ID()) - Stage(b.ID()) })
 	return nil
 }
 
@@ -86,26 +87,25 @@ func definedKinds(o manifest.Object) map[schema.GroupVersionKind]bool {
 	if o.ID().GVK() != crdKind {
 		return nil
 	}
-	spec, _ := o.Tree["spec"].(map[string]any)
+	spec := object.Map(o.Tree["spec"])
 	group, _ := spec["group"].(string)
 	kind, _, _ := unstructured.NestedString(spec, "names", "kind")
-	versions, _ := spec["versions"].([]any)
 	kinds := map[schema.GroupVersionKind]bool{}
-	for _, item := range versions {
-		version, _ := item.(map[string]any)
-		if served, _ := version["served"].(bool); served {
+	for _, version := range object.Items(spec["versions"]) {
+		if version["served"] == true {
 			kinds[schema.GroupVersionKind{Group: group, Version: toText(version["name"]), Kind: kind}] = spec["scope"] != "Cluster"
 		}
 	}
 	return kinds
 }
 
-// applyRank puts namespaces and CRDs first and instances last. Other objects keep the order of the template.
-func applyRank(o manifest.Object) int {
-	switch o.ID().GVK() {
-	case namespaceKind, crdKind:
+// Stage orders objects by dependency: namespaces and CRDs first, and instances last. Objects are applied in that order
+// and deleted in reverse.
+func Stage(id manifest.ID) int {
+	switch id.GVK().GroupKind() {
+	case namespaceKind.GroupKind(), crdKind.GroupKind():
 		return 0
-	case instanceKind:
+	case instanceKind.GroupKind():
 		return 2
 	default:
 		return 1

@@ -200,14 +200,11 @@ func lintSource(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) 
 
 // repoPath returns name relative to GITHUB_WORKSPACE or the working directory, or "" if it is outside both.
 func repoPath(a *cmdutil.App, name string) string {
-	cwd, err := os.Getwd()
+	abs, err := filepath.Abs(name)
 	if err != nil {
 		return ""
 	}
-	abs := name
-	if !filepath.IsAbs(abs) {
-		abs = filepath.Join(cwd, name)
-	}
+	cwd, _ := os.Getwd() // an empty root is skipped
 	for _, root := range []string{a.Env("GITHUB_WORKSPACE"), cwd} {
 		if rel, err := filepath.Rel(root, abs); err == nil && root != "" && filepath.IsLocal(rel) {
 			return filepath.ToSlash(rel)

@@ -85,7 +85,6 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 		if g.FromFiles, err = g.ApplyUnset(g.FromFiles, "the --values files"); err != nil {
 			return nil, err
 		}
-		g.Merged, g.FromFlags = nil, nil
 		g.Layer(parsed.Set)
 	}
 	pool, err := a.NewWorkers(defaultRenderMemory, 1)

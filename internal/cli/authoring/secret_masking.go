@@ -248,10 +248,8 @@ func (c *offlineChart) schemaSecrets() map[string]string {
 
 // secrets returns the values of all secret inputs, including placeholders.
 func (c *offlineChart) secrets() map[string]string {
-	out := maps.Clone(c.values.Secrets)
-	if out == nil {
-		out = map[string]string{}
-	}
+	out := map[string]string{}
+	maps.Copy(out, c.values.Secrets)
 	for path, text := range c.placeholders {
 		if in, _ := c.schema.Input(path); in.Secret {
 			out[path] = text

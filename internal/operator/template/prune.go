@@ -26,7 +26,7 @@ func (p *pass) classify(ctx context.Context) (template.Removal, error) {
 	}
 	slices.SortFunc(objects, func(a, b manifest.Object) int {
 		x, y := a.QualifiedID(), b.QualifiedID()
-		return cmp.Or(cmp.Compare(stage(x), stage(y)), manifest.CompareIDs(x, y))
+		return cmp.Or(cmp.Compare(template.Stage(x), template.Stage(y)), manifest.CompareIDs(x, y))
 	})
 	if err := p.loadFamily(ctx); err != nil {
 		return template.Removal{}, err
@@ -80,18 +80,6 @@ func exceptKindsOf(objects manifest.Set, ids []manifest.ID) manifest.Set {
 	return slices.DeleteFunc(objects, func(o manifest.Object) bool {
 		return slices.ContainsFunc(ids, func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() })
 	})
-}
-
-// stage orders objects by dependency. Higher stages are deleted first.
-func stage(id manifest.ID) int {
-	switch id.GVK().GroupKind().String() {
-	case "Namespace", "CustomResourceDefinition.apiextensions.k8s.io":
-		return 0
-	case instanceKind.GroupKind().String():
-		return 2
-	default:
-		return 1
-	}
 }
 
 // prune removes obsolete objects, unless the brake holds them. Data waits for its grace period.

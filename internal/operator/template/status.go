@@ -205,9 +205,4 @@ func summarize[T fmt.Stringer](items []T) string {
 	return fault.JoinFirst(names)
 }
 
-func countObjects(n int) string {
-	if n == 1 {
-		return "1 object"
-	}
-	return fmt.Sprintf("%d objects", n)
-}
+func countObjects(n int) string { return display.Count(n, "object") }

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/template"
 )
 
 // errFinalized ends a pass that has no status to write, because the teardown is complete.
@@ -57,9 +58,9 @@ func (p *pass) teardown(ctx context.Context) error {
 		}
 		current := 0
 		for _, o := range p.observed.Owned {
-			current = max(current, stage(o.ID()))
+			current = max(current, template.Stage(o.ID()))
 		}
-		objects := slices.DeleteFunc(removal.Deletes, func(o manifest.Object) bool { return stage(o.ID()) < current })
+		objects := slices.DeleteFunc(removal.Deletes, func(o manifest.Object) bool { return template.Stage(o.ID()) < current })
 		if len(objects) == 0 {
 			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
 		}
