@@ -1079,6 +1079,10 @@ components:
             applied.
           format: date-time
           type: string
+        rollingOut:
+          description: RollingOut is true if Reason only reports a step of a normal
+            rollout, such as the number of updated pods.
+          type: boolean
       required:
       - name
       - kind
@@ -2153,9 +2157,16 @@ components:
         missing:
           description: Whether a required input, or its whole group, has no value.
           type: boolean
+        missingSecret:
+          description: The name of a Secret in valuesFrom that does not exist.
+          type: string
         path:
           description: The path of the value. Empty for an error about the whole document.
           type: string
+        withheld:
+          description: Whether a template failed, and its own message is withheld
+            because it may contain values.
+          type: boolean
       required:
       - path
       - message
@@ -2268,6 +2279,10 @@ components:
         type:
           description: about:blank
           type: string
+        unknownEndpoint:
+          description: Whether the server lacks the endpoint, rather than the object.
+            Set only if code is "not-found".
+          type: boolean
       required:
       - type
       - title

@@ -415,6 +415,10 @@ type Component struct {
 	// +optional
 	Failing bool `json:"failing,omitempty"`
 
+	// RollingOut is true if Reason only reports a step of a normal rollout, such as the number of updated pods.
+	// +optional
+	RollingOut bool `json:"rollingOut,omitempty"`
+
 	// RestartedAt is the time of the last restart request that was applied.
 	// +optional
 	RestartedAt *metav1.Time `json:"restartedAt,omitempty"`

@@ -189,6 +189,10 @@ spec:
                         that was applied.
                       format: date-time
                       type: string
+                    rollingOut:
+                      description: RollingOut is true if Reason only reports a step
+                        of a normal rollout, such as the number of updated pods.
+                      type: boolean
                   required:
                   - desired
                   - kind

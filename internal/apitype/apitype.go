@@ -4,6 +4,8 @@
 package apitype
 
 import (
+	"cmp"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -249,6 +251,14 @@ func (a *AddonChart) PlanCurrent() bool {
 	return a.Generation > 0 && a.ObservedGeneration >= a.Generation
 }
 
+// Summary returns PlanSummary, or computes it if the server sent none. It is empty without a plan.
+func (a *AddonChart) Summary() *plan.Summary {
+	if a.PlanSummary != nil {
+		return a.PlanSummary
+	}
+	return cmp.Or(plan.Summarize(a.Plan), &plan.Summary{})
+}
+
 // ValuesSecrets is the response to GET /api/portal/addon-charts/{name}/values-secrets.
 type ValuesSecrets struct {
 	Name string `json:"name"`
@@ -361,6 +371,8 @@ type Problem struct {
 	Message string `json:"message,omitempty"`
 	// A stable, machine-readable error code.
 	Code string `json:"code"`
+	// Whether the server lacks the endpoint, rather than the object. Set only if code is "not-found".
+	UnknownEndpoint bool `json:"unknownEndpoint,omitempty"`
 	// How to fix the problem.
 	Hint string `json:"hint,omitempty"`
 	// Why the feature is unavailable. Set only if code is "unavailable".

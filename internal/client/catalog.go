@@ -2,34 +2,31 @@ package client
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"net/url"
 	"strconv"
-	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/fault"
 )
 
 // SearchCatalog lists up to limit addon charts that match all the words.
 func (c *Client) SearchCatalog(ctx context.Context, words string, limit int) (*Response[apitype.Catalog], error) {
 	query := url.Values{"q": {words}, "limit": {strconv.Itoa(limit)}}
 	got, err := call[apitype.Catalog](ctx, c, request{method: http.MethodGet, path: apitype.PathCatalog, query: query})
-	return got, explainMissingRoute(err, "an addon catalog")
+	return got, explainMissingEndpoint(err, "an addon catalog", upgradeHint)
 }
 
 // CatalogChart describes the chart NAME or SOURCE/NAME. An empty version selects the latest one.
 func (c *Client) CatalogChart(ctx context.Context, name, version string) (*Response[apitype.CatalogChart], error) {
 	query := url.Values{"name": {name}, "version": {version}}
 	got, err := call[apitype.CatalogChart](ctx, c, request{method: http.MethodGet, path: apitype.PathCatalogChart, query: query})
-	return got, explainMissingRoute(err, "an addon catalog")
+	return got, explainMissingEndpoint(err, "an addon catalog", upgradeHint)
 }
 
 // Updates makes the server check the registries for newer versions of the installed addons.
 func (c *Client) Updates(ctx context.Context) (*Response[apitype.Updates], error) {
 	got, err := call[apitype.Updates](ctx, c, request{method: http.MethodGet, path: apitype.PathUpdates})
-	return got, explainMissingRoute(err, "checking all addons for updates")
+	return got, explainMissingEndpoint(err, "checking all addons for updates", upgradeHint)
 }
 
 // SetAutoUpdate replaces the addon's policy for automatic updates. A nil policy turns them off.
@@ -39,13 +36,5 @@ func (c *Client) SetAutoUpdate(ctx context.Context, name string, policy *apitype
 		r.method, r.body = http.MethodPut, *policy
 	}
 	got, err := call[apitype.WriteAnswer](ctx, c, r)
-	return got, explainMissingRoute(err, "automatic updates")
-}
-
-// explainMissingRoute reports the 404 of an older server as fault.Unavailable.
-func explainMissingRoute(err error, feature string) error {
-	if errors.Is(err, errors.ErrUnsupported) || (fault.CodeOf(err) == fault.NotFound && strings.Contains(err.Error(), "no such endpoint")) {
-		return fault.New(fault.Unavailable, "this server does not support %s", feature).WithHint("upgrade zae in the cluster").WithCause(err)
-	}
-	return err
+	return got, explainMissingEndpoint(err, "automatic updates", upgradeHint)
 }

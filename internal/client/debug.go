@@ -57,29 +57,19 @@ func (c *Client) Logs(ctx context.Context, name string, o LogOptions) (*Response
 func (c *Client) Restart(ctx context.Context, name, component string) (*Response[apitype.RestartAnswer], error) {
 	body := apitype.RestartRequest{Component: component}
 	got, err := call[apitype.RestartAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/restart", body: body})
-	return got, explainMissingEndpoint(err, "restarts", "upgrade zae in the cluster, or use kubectl rollout restart in the platform's namespace")
+	return got, explainMissingEndpoint(err, "restarts", upgradeHint+", or use kubectl rollout restart in the platform's namespace")
 }
 
 // Rerun requests another run of a finished Job.
 func (c *Client) Rerun(ctx context.Context, name, job string) (*Response[apitype.RestartAnswer], error) {
 	body := apitype.RerunRequest{Job: job}
 	got, err := call[apitype.RestartAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/rerun", body: body})
-	return got, explainMissingEndpoint(err, "reruns", "upgrade zae in the cluster")
+	return got, explainMissingEndpoint(err, "reruns", upgradeHint)
 }
 
 func explainNoLogs(err error, name string) error {
 	command := "kubectl logs --selector " + v1alpha1.LabelAddon + "=" + name + " --all-containers --prefix"
-	return explainMissingEndpoint(err, "logs", "upgrade zae in the cluster, or run this in the platform's namespace: "+command)
-}
-
-// explainMissingEndpoint replaces the error from a server that lacks an endpoint with one that wraps
-// errors.ErrUnsupported. A missing object has the same code, so only the message tells them apart.
-func explainMissingEndpoint(err error, feature, hint string) error {
-	missing := errors.Is(err, errors.ErrUnsupported) || (fault.CodeOf(err) == fault.NotFound && fault.From(err).Message == "no such endpoint")
-	if !missing {
-		return err
-	}
-	return fault.New(fault.Unavailable, "this server does not support %s", feature).WithHint("%s", hint).WithCause(errors.ErrUnsupported)
+	return explainMissingEndpoint(err, "logs", upgradeHint+", or run this in the platform's namespace: "+command)
 }
 
 // FollowLogs calls onLogs with recent and new lines until it fails, the followed Job finishes, the addon is deleted

@@ -77,3 +77,27 @@ func TestDebugCalls_OlderServer(t *testing.T) {
 		}
 	}
 }
+
+func TestUnknownEndpoint_DiffersFromUnknownObject(t *testing.T) {
+	t.Parallel()
+	for fields, want := range map[string]fault.Code{
+		`"detail":"reworded","unknownEndpoint":true`:  fault.Unavailable,
+		`"detail":"no such endpoint"`:                 fault.Unavailable,
+		`"detail":"there is nothing at this address"`: fault.Unavailable,
+		`"detail":"reworded"`:                         fault.NotFound,
+	} {
+		c := clientOfHandler(t, func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", apitype.ProblemType)
+			w.WriteHeader(http.StatusNotFound)
+			_, _ = fmt.Fprintf(w, `{"code":"not-found",%s}`, fields)
+		})
+		_, preview := c.Preview(t.Context(), apitype.PreviewRequest{Name: "example"})
+		_, logs := c.Logs(t.Context(), "example", LogOptions{})
+		_, updates := c.Updates(t.Context())
+		for call, err := range map[string]error{"Preview": preview, "Logs": logs, "Updates": updates} {
+			if got := fault.CodeOf(err); got != want {
+				t.Errorf("%s after a 404 with %s: got %s, want %s", call, fields, got, want)
+			}
+		}
+	}
+}

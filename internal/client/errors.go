@@ -54,7 +54,27 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 	if traceID().MatchString(p.Trace) {
 		f = f.WithTrace(p.Trace)
 	}
+	if code == fault.NotFound && (p.UnknownEndpoint || slices.Contains(legacyUnknownEndpoint, p.Detail)) {
+		f = f.WithCause(errUnknownEndpoint)
+	}
 	return f
+}
+
+// errUnknownEndpoint is the cause of a 404 from a zae server that lacks the endpoint.
+var errUnknownEndpoint = errors.New("unknown endpoint")
+
+// legacyUnknownEndpoint lists what the releases without Problem.UnknownEndpoint respond instead.
+var legacyUnknownEndpoint = []string{"no such endpoint", "there is nothing at this address"}
+
+const upgradeHint = "upgrade zae in the cluster"
+
+// explainMissingEndpoint replaces the error from a server that lacks an endpoint with a fault.Unavailable that wraps
+// errors.ErrUnsupported.
+func explainMissingEndpoint(err error, feature, hint string) error {
+	if !errors.Is(err, errUnknownEndpoint) && !errors.Is(err, errors.ErrUnsupported) {
+		return err
+	}
+	return fault.New(fault.Unavailable, "this server does not support %s", feature).WithHint("%s", hint).WithCause(errors.ErrUnsupported)
 }
 
 func (c *Client) transportError(ctx context.Context, err error) error {

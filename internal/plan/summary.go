@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/lazy"
 )
 
 // Summary is a plan as clients display it. A stored plan has only messages, which are interpreted here and nowhere else.
@@ -29,6 +30,18 @@ type ValuesError struct {
 	Message string `json:"message"`
 	// Whether a required input, or its whole group, has no value.
 	Missing bool `json:"missing,omitempty"`
+	// The name of a Secret in valuesFrom that does not exist.
+	MissingSecret string `json:"missingSecret,omitempty"`
+	// Whether a template failed, and its own message is withheld because it may contain values.
+	Withheld bool `json:"withheld,omitempty"`
+}
+
+// String returns the error as the plan has it.
+func (e ValuesError) String() string {
+	if e.Path == "" {
+		return e.Message
+	}
+	return e.Path + ": " + e.Message
 }
 
 // Notice is a violation or a warning.
@@ -56,15 +69,28 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 		}
 	}
 	for _, text := range p.ValuesErrors {
-		path, message, found := strings.Cut(text, ": ")
-		missing := strings.HasPrefix(message, "is required") || message == "must not be empty"
-		if isPath := found && (missing || !strings.Contains(path, " ")); !isPath {
-			path, message = "", text
-		}
-		s.ValuesErrors = append(s.ValuesErrors, ValuesError{path, message, missing})
+		s.ValuesErrors = append(s.ValuesErrors, parseValuesError(text))
 	}
 	return s
 }
+
+var secretNotFound = lazy.Regexp(`^valuesFrom\[\d+\]: Secret/(\S+) not found$`)
+
+func parseValuesError(text string) ValuesError {
+	path, message, found := strings.Cut(text, ": ")
+	missing := strings.HasPrefix(message, "is required") || message == "must not be empty"
+	if isPath := found && (missing || !strings.Contains(path, " ")); !isPath {
+		path, message = "", text
+	}
+	e := ValuesError{Path: path, Message: message, Missing: missing, Withheld: IsTemplateError(text) && !found}
+	if match := secretNotFound().FindStringSubmatch(text); match != nil {
+		e.MissingSecret = match[1]
+	}
+	return e
+}
+
+// IsTemplateError reports whether a values error came from a template, whose message may be withheld.
+func IsTemplateError(text string) bool { return strings.HasPrefix(text, "template error") }
 
 // violations pairs violations with their findings. Both lists have the same order, but either may be truncated.
 func violations(p *v1alpha1.Plan) (all []Notice) {

@@ -107,10 +107,17 @@ func TestSummarize_ValuesErrors(t *testing.T) {
 	t.Parallel()
 	got := Summarize(&v1alpha1.Plan{ValuesErrors: []string{
 		"database.url: is required", "a key: must not be empty", "list[0].a: must be a string", "template error at a/b.yaml:1:2", "the values: are wrong",
+		"template error in a/b.yaml: no luck", "valuesFrom[0]: Secret/a.b not found", "valuesFrom[1]: ConfigMap/c not found",
 	}}).ValuesErrors
 	want := []ValuesError{
-		{"database.url", "is required", true}, {"a key", "must not be empty", true}, {"list[0].a", "must be a string", false},
-		{"", "template error at a/b.yaml:1:2", false}, {"", "the values: are wrong", false},
+		{Path: "database.url", Message: "is required", Missing: true},
+		{Path: "a key", Message: "must not be empty", Missing: true},
+		{Path: "list[0].a", Message: "must be a string"},
+		{Message: "template error at a/b.yaml:1:2", Withheld: true},
+		{Message: "the values: are wrong"},
+		{Message: "template error in a/b.yaml: no luck"},
+		{Path: "valuesFrom[0]", Message: "Secret/a.b not found", MissingSecret: "a.b"},
+		{Path: "valuesFrom[1]", Message: "ConfigMap/c not found"},
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)

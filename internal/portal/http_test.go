@@ -207,3 +207,13 @@ func TestServer_LimitsHeaderSize(t *testing.T) {
 		t.Errorf("got %q", buf[:n])
 	}
 }
+
+func TestNotFound_MarksUnknownEndpoint(t *testing.T) {
+	t.Parallel()
+	b := newClusterlessFixture(t)
+	for path, want := range map[string]bool{"/api/portal/later-feature": true, apitype.PathAddons + "/missing/setup": false} {
+		if p := b.expectProblem(b.do(http.MethodGet, path, nil), 404, "not-found"); p.UnknownEndpoint != want {
+			t.Errorf("GET %s: unknownEndpoint = %t, want %t", path, p.UnknownEndpoint, want)
+		}
+	}
+}

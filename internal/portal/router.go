@@ -115,7 +115,7 @@ func (s *Server) mux(routes []route) *http.ServeMux {
 }
 
 func (s *Server) notFound(w http.ResponseWriter, r *http.Request) {
-	httpx.WriteProblem(s.log, w, r, fault.New(fault.NotFound, "no such endpoint"))
+	httpx.WriteProblem(s.log, w, r, httpx.ErrUnknownEndpoint)
 }
 
 // router rejects CONNECT, TRACE and cross-origin writes, and dispatches the rest. Requests to apps bypass the mux,

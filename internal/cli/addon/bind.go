@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -65,13 +64,11 @@ func (ch *change) waitForPlan(ctx context.Context) (*client.Response[apitype.Add
 }
 
 func lacksBindingSecret(doc *apitype.AddonChart) bool {
-	if doc.Plan == nil {
-		return false
-	}
-	problems := strings.Join(doc.Plan.ValuesErrors, "\n")
-	for path, ref := range doc.SecretRefs {
-		if isBound(doc, path) && strings.Contains(problems, ref.Name+" not found") {
-			return true
+	for _, problem := range doc.Summary().ValuesErrors {
+		for path, ref := range doc.SecretRefs {
+			if ref.Name == problem.MissingSecret && isBound(doc, path) {
+				return true
+			}
 		}
 	}
 	return false

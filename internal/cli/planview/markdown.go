@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
@@ -58,12 +59,9 @@ func violationRows(m *markdown, findings []guard.Finding) [][]string {
 
 func valuesRows(m *markdown, v *View) [][]string {
 	shown := map[string]bool{}
-	return rows(v.Doc.Plan.ValuesErrors, func(text string) []string {
-		var hints []string
-		for _, hint := range ui.NonEmpty(append(v.inputHints(text, shown), v.templateErrorHint(text))...) {
-			hints = append(hints, m.code(hint))
-		}
-		return []string{m.code(text), ui.OrDash(strings.Join(hints, "<br>"))}
+	return rows(v.summary().ValuesErrors, func(problem addonplan.ValuesError) []string {
+		hints := ui.NonEmpty(append(v.inputHints(problem, shown), v.templateErrorHint(problem))...)
+		return []string{m.code(problem.String()), ui.OrDash(strings.Join(cmdutil.Names(hints, m.code), "<br>"))}
 	})
 }
 

@@ -14,11 +14,8 @@ var opRoles = map[string]ui.Role{addonplan.OpAdd: ui.Good, addonplan.OpDelete: u
 
 // summary returns the server's summary of the plan. An offline plan, the platform's API and older servers have none.
 func (v *View) summary() *addonplan.Summary {
-	if v.Doc.PlanSummary != nil {
-		return v.Doc.PlanSummary
-	}
 	if v.computed == nil {
-		v.computed = cmp.Or(addonplan.Summarize(v.Doc.Plan), &addonplan.Summary{})
+		v.computed = v.Doc.Summary()
 	}
 	return v.computed
 }

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint"
+	addonplan "zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -28,9 +29,9 @@ func (v *View) Refusal() error {
 	}
 	lines := v.violationDetails()
 	shown := map[string]bool{}
-	for _, text := range plan.ValuesErrors {
-		lines = append(lines, ui.Detail{Message: text, Fix: v.templateErrorHint(text)})
-		for _, hint := range v.inputHints(text, shown) {
+	for _, problem := range v.summary().ValuesErrors {
+		lines = append(lines, ui.Detail{Message: problem.String(), Fix: v.templateErrorHint(problem)})
+		for _, hint := range v.inputHints(problem, shown) {
 			lines = append(lines, ui.Detail{Message: "  " + hint})
 		}
 	}
@@ -51,10 +52,10 @@ func (v *View) violationDetails() (details []ui.Detail) {
 }
 
 // templateErrorHint explains why a template's message was withheld and how to see it. It is empty for other errors.
-func (v *View) templateErrorHint(text string) string {
+func (v *View) templateErrorHint(problem addonplan.ValuesError) string {
 	const why = "the chart's error message is hidden because it may contain "
 	switch {
-	case !IsTemplateError(text) || strings.Contains(text, ": "):
+	case !problem.Withheld:
 		return ""
 	case v.Rendered:
 		return why + "a secret"
@@ -67,8 +68,8 @@ func (v *View) templateErrorHint(text string) string {
 }
 
 // inputHints returns a hint for each input that a values error concerns, unless it is already in shown.
-func (v *View) inputHints(valuesError string, shown map[string]bool) []string {
-	path, _, _ := strings.Cut(valuesError, ": ")
+func (v *View) inputHints(problem addonplan.ValuesError, shown map[string]bool) []string {
+	path, _, _ := strings.Cut(problem.String(), ": ") // Path is empty for some keys with spaces
 	var hints []string
 	for _, in := range v.Inputs {
 		if !shown[in.Path] && (in.Path == path || v.missing(in) && strings.HasPrefix(in.Path, path+".")) {
@@ -130,4 +131,4 @@ func (v *View) FlagFor(in inputs.Input) []string {
 }
 
 // IsTemplateError reports whether a values error came from a template, whose message may be withheld.
-func IsTemplateError(text string) bool { return strings.HasPrefix(text, "template error") }
+func IsTemplateError(text string) bool { return addonplan.IsTemplateError(text) }

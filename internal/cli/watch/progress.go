@@ -8,7 +8,6 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 // Progress prints an addon's progress: redrawn in place on a terminal, otherwise one line or event per change.
@@ -182,15 +181,12 @@ func ActiveJobs(doc *apitype.AddonChart) int {
 	return n
 }
 
-// rolloutStep matches the component reasons that report normal rollout progress rather than a problem.
-var rolloutStep = lazy.Regexp(`^(\d+ of \d+ pods (updated|available)|the rollout has not started|old pods (left|terminating): \d+)$`)
-
 func componentText(c v1alpha1.Component) string {
 	text := fmt.Sprintf("%d/%d ready", c.Ready, c.Desired)
 	switch {
 	case c.Reason == "":
 		return text
-	case rolloutStep().MatchString(c.Reason):
+	case c.RollingOut:
 		return text + ", rolling out"
 	default:
 		return text + ", " + c.Reason

@@ -34,6 +34,9 @@ func StatusOf(err error) int {
 	return fault.CodeOf(err).Meaning().HTTP
 }
 
+// ErrUnknownEndpoint is the error for a path that no route matches.
+var ErrUnknownEndpoint = fault.New(fault.NotFound, "no such endpoint")
+
 // AddonNotFound is the error for a missing chart addon.
 func AddonNotFound(name string) error {
 	return fault.New(fault.NotFound, "chart addon %s not found", Sanitize(name)).WithHint("run zae addon list to see installed addons")
