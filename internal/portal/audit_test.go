@@ -131,7 +131,7 @@ func TestAudit_LifecycleOmitsValues(t *testing.T) {
 		entry("patchAddonChart", "done", "", 202, first, second, "a.key", "b.url", "empty", "list", "new", "worker.replicas"),
 		entry("createAddonChart", "done", "", 202, nil, first, "a.key", "b.url", "empty", "list", "worker.level", "worker.replicas"),
 	}
-	want[0].Summary, want[3].Summary = "values kept", "version 1.3.0"
+	want[0].Summary, want[3].Summary = "values kept", "applies version 1.3.0"
 	want[4].Summary = "version 1.2.0 to 1.3.0; changed: a.key, b.url, empty, list, new, worker.replicas"
 	want[5].Summary = "chart " + exampleRef + " 1.2.0; changed: a.key, b.url, empty, list, worker.level, worker.replicas"
 	if diff := cmp.Diff(want, got.Entries, cmpopts.IgnoreFields(apitype.AuditEntry{}, "ID", "Time", "Trace")); diff != "" {

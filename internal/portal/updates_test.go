@@ -366,3 +366,25 @@ func TestUpdates_OnlyTheCheckContactsTheRegistry(t *testing.T) {
 	u.expect(http.MethodGet, apitype.PathCatalog+"?q=example", nil, http.StatusOK, &catalog)
 	u.expectProblem(u.do(http.MethodGet, apitype.PathCatalogChart+"?name=example", nil), http.StatusNotFound, "not-found")
 }
+
+func TestUpdates_KeepPreviousVersionWhileUndecided(t *testing.T) {
+	t.Parallel()
+	u := newUpdateFixture(t, time.Hour)
+	u.publish("1.3.0", v1alpha1.Plan{})
+	u.optIn(`{"range":"^1"}`)
+	u.run()
+	u.waitChart("1.3.0", digestOfVersion("1.3.0"))
+	u.apply(v1alpha1.PhaseInstalling)
+	u.eventually("the list has the applied version", func() error {
+		var list apitype.Addons
+		if u.expect(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &list); list.Addons[0].DeployedVersion != "1.3.0" {
+			return fmt.Errorf("got %+v", list.Addons[0])
+		}
+		return nil
+	})
+	var updates apitype.Updates
+	u.expect(http.MethodGet, apitype.PathUpdates, nil, http.StatusOK, &updates)
+	if got := updates.Addons[0]; got.DeployedVersion != "1.2.0" || got.Update.Version != "1.3.0" || got.Update.State != apitype.UpdateInstalling {
+		t.Errorf("got %s to %+v, want 1.2.0 to 1.3.0, installing", got.DeployedVersion, got.Update)
+	}
+}

@@ -2,6 +2,7 @@ package addons
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -44,6 +45,8 @@ type openRequest struct {
 	since      time.Time
 	retryAt    time.Time
 	lastError  string
+	// lastFailure is the last problem of a component. A crashing container is briefly ready after each restart.
+	lastFailure string
 }
 
 // RunAtomic carries out atomic requests until ctx is done. It sends no requests while none is open.
@@ -150,7 +153,7 @@ func (c *atomicController) step(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 func (c *atomicController) observe(ctx context.Context, a *v1alpha1.ZaentrumAddon, state *openRequest) (observation, error) {
 	seen := observation{progress: progressOf(a, "")}
 	if a.Status.ObservedGeneration >= a.Generation {
-		seen.message = unhealthyReason(a)
+		seen.message = state.explain(a)
 	}
 	if seen.progress == healthy {
 		registered, err := c.RegistrationOf(ctx, a.Name)
@@ -164,6 +167,20 @@ func (c *atomicController) observe(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	}
 	seen.lasted = c.Now().Sub(state.since)
 	return seen, nil
+}
+
+// explain returns unhealthyReason, followed by the last problem of a component unless the reason names it.
+func (state *openRequest) explain(a *v1alpha1.ZaentrumAddon) string {
+	for _, c := range slices.Backward(a.Status.Components) {
+		if c.Failing {
+			state.lastFailure = c.Kind + "/" + c.Name + ": " + c.Reason
+		}
+	}
+	reason := unhealthyReason(a)
+	if progressOf(a, "") != rollingOut || strings.Contains(reason, state.lastFailure) {
+		return reason
+	}
+	return reason + "; last failure: " + state.lastFailure
 }
 
 // unhealthyReason explains why an addon is not healthy. It avoids the status message, which also lists pending deletions

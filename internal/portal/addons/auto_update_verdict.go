@@ -7,7 +7,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -70,10 +69,7 @@ func judgePlan(deployed *v1alpha1.Plan, preview *apitype.AddonChart) (reason, de
 func wasReverted(a *v1alpha1.ZaentrumAddon, version string) bool {
 	same := func(other string) bool { return strings.TrimPrefix(other, "v") == strings.TrimPrefix(version, "v") }
 	return slices.ContainsFunc(updateStatusOf(a).Tried, same) || slices.ContainsFunc(a.Status.History, func(revision v1alpha1.Installation) bool {
-		if chart.IsFullVersion(revision.Chart.Version) {
-			return same(revision.Chart.Version)
-		}
-		return same(revision.ChartVersion)
+		return same(versionOf(revision))
 	})
 }
 

@@ -158,7 +158,7 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 			continue
 		}
 		item, check := &items[i], s.published.get(from)
-		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: deployed, Update: s.updateOf(a), Skip: upgradeObstacle(a)}
+		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: cmp.Or(versionBeforeUpdate(a), deployed), Update: s.updateOf(a), Skip: upgradeObstacle(a)}
 		if check.err != nil {
 			item.Error = check.err.Error()
 		} else if item.Update != nil && check.catalog != nil {
@@ -172,6 +172,24 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 	out.Addons = slices.DeleteFunc(items, func(item apitype.OutdatedAddon) bool { return item.Update == nil && item.Error == "" })
 	slices.SortFunc(out.Addons, func(a, b apitype.OutdatedAddon) int { return cmp.Compare(a.Name, b.Name) })
 	return out, nil
+}
+
+// versionBeforeUpdate returns the version that an undecided automatic update would roll back to, or "" if there is no
+// such update.
+func versionBeforeUpdate(a *v1alpha1.ZaentrumAddon) string {
+	if !a.AtomicPending() || !updateStatusOf(a).is(apitype.AutoUpdateStarted) {
+		return ""
+	}
+	revision, _ := rollbackTarget(a, a.AtomicRequest().Revision) // empty if it has left the history
+	return versionOf(revision)
+}
+
+// versionOf returns a revision's version as its registry lists it. A tag need not match the version in Chart.yaml.
+func versionOf(revision v1alpha1.Installation) string {
+	if chart.IsFullVersion(revision.Chart.Version) {
+		return revision.Chart.Version
+	}
+	return revision.ChartVersion
 }
 
 // upgradeObstacle explains why only a command that names the addon may upgrade it, or returns "".

@@ -41,8 +41,10 @@ func stateChanges(before, after *apitype.AuditState) []string {
 		return []string{strings.TrimSpace("chart " + after.Chart.Ref + " " + after.Chart.Version)}
 	case before.Chart.Version != after.Chart.Version:
 		return []string{"version " + before.Chart.Version + " to " + after.Chart.Version}
-	case after.Chart.Version != "":
-		return []string{"version " + after.Chart.Version}
+	case after.Chart.Version == "":
+		return nil
+	case before.Suspended && !after.Suspended:
+		return []string{"applies version " + after.Chart.Version}
 	}
-	return nil
+	return []string{"stays at version " + after.Chart.Version}
 }
