@@ -290,7 +290,7 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	applied := addon.Status.LastAppliedChart
 	desired := store.Registration{
 		Source:   store.SourceChart,
-		Chart:    store.Chart{Ref: applied.Ref, Version: applied.Version, Digest: applied.Digest},
+		Chart:    store.Chart{Ref: v1alpha1.HideQuery(applied.Ref), Version: applied.Version, Digest: applied.Digest},
 		Place:    appmanifest.Place{ProxyURL: address, Workload: primary, PublicOrigin: r.svc.PublicOrigin},
 		Manifest: manifest, At: r.svc.Now(),
 	}
