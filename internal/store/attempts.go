@@ -2,7 +2,6 @@ package store
 
 import (
 	"context"
-	"database/sql"
 	"time"
 )
 
@@ -36,13 +35,6 @@ func (s *sqlStore) Attempts(ctx context.Context) (map[string]Attempt, error) {
 }
 
 func (s *sqlStore) attempts(ctx context.Context, where string, args ...any) (map[string]Attempt, error) {
-	all := map[string]Attempt{}
-	_, err := rowsOf(ctx, s, "SELECT addon, revision, registered, since FROM registration_attempts "+where, func(r *sql.Rows) (key string, err error) {
-		var revision string
-		var registered, since int64
-		err = r.Scan(&key, &revision, &registered, &since)
-		all[key] = Attempt{Revision: revision, Registered: registered == 1, Since: time.UnixMilli(since).UTC()}
-		return key, err
-	}, func(key string) string { return key }, args...)
-	return all, err
+	fields := func(a *Attempt) []any { return []any{&a.Revision, &a.Registered, (*millis)(&a.Since)} }
+	return rowsByKey(ctx, s, "SELECT addon, revision, registered, since FROM registration_attempts "+where, fields, args...)
 }

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -62,7 +63,7 @@ func (s *sqlStore) AddAudit(ctx context.Context, e AuditEntry) (int64, error) {
 		_, err := tx.ExecContext(ctx, `INSERT INTO audit
 			(id, at, subject, client, username, verb, addon, outcome, code, status, trace, changes)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)`,
-			id, e.At.UnixMilli(), e.Subject, e.Client, e.Username, e.Verb, e.Addon, string(e.Outcome), e.Code, e.Status, e.Trace, changesOf(e))
+			id, e.At.UnixMilli(), e.Subject, e.Client, e.Username, e.Verb, e.Addon, string(e.Outcome), e.Code, e.Status, e.Trace, cmp.Or(string(e.Changes), "{}"))
 		return err
 	})
 	return id, err
@@ -71,19 +72,12 @@ func (s *sqlStore) AddAudit(ctx context.Context, e AuditEntry) (int64, error) {
 func (s *sqlStore) EndAudit(ctx context.Context, e AuditEntry) error {
 	return s.updateUnserialized(ctx, func(ctx context.Context, tx querier) error {
 		_, err := tx.ExecContext(ctx, "UPDATE audit SET addon = $1, outcome = $2, code = $3, status = $4, changes = $5 WHERE id = $6",
-			e.Addon, string(e.Outcome), e.Code, e.Status, changesOf(e), e.ID)
+			e.Addon, string(e.Outcome), e.Code, e.Status, cmp.Or(string(e.Changes), "{}"), e.ID)
 		return err
 	})
 }
 
-func changesOf(e AuditEntry) string {
-	if len(e.Changes) == 0 {
-		return "{}"
-	}
-	return string(e.Changes)
-}
-
-func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) (all []AuditEntry, err error) {
+func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error) {
 	where, args := []string{"1 = 1"}, []any{}
 	if q.Addon != "" {
 		args = append(args, q.Addon)
@@ -94,37 +88,22 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) (all []AuditEntry, e
 		where = append(where, fmt.Sprintf("id < $%d", len(args)))
 	}
 	args = append(args, q.Limit)
-	err = s.query(ctx, func(ctx context.Context, db querier) error {
-		rows, err := db.QueryContext(ctx, `SELECT id, at, subject, client, username, verb, addon, outcome, code, status, trace, changes
-			FROM audit WHERE `+strings.Join(where, " AND ")+fmt.Sprintf(" ORDER BY id DESC LIMIT $%d", len(args)), args...)
-		all, err = collect(rows, err, func(r *sql.Rows) (e AuditEntry, err error) {
-			var at int64
-			var changes string
-			err = r.Scan(&e.ID, &at, &e.Subject, &e.Client, &e.Username, &e.Verb, &e.Addon, (*string)(&e.Outcome), &e.Code, &e.Status, &e.Trace, &changes)
-			e.At, e.Changes = time.UnixMilli(at).UTC(), []byte(changes)
-			return e, err
-		})
-		return err
-	})
-	return all, err
+	query := `SELECT id, at, subject, client, username, verb, addon, outcome, code, status, trace, changes
+		FROM audit WHERE ` + strings.Join(where, " AND ") + fmt.Sprintf(" ORDER BY id DESC LIMIT $%d", len(args))
+	return rowsOf(ctx, s, query, func(r *sql.Rows) (e AuditEntry, err error) {
+		err = r.Scan(&e.ID, (*millis)(&e.At), &e.Subject, &e.Client, &e.Username, &e.Verb, &e.Addon, &e.Outcome, &e.Code, &e.Status, &e.Trace, &e.Changes)
+		return e, err
+	}, args...)
 }
 
 func (s *sqlStore) TrimAudit(ctx context.Context, before time.Time, limit int) error {
 	return s.updateUnserialized(ctx, func(ctx context.Context, tx querier) error {
-		for _, trim := range []struct {
-			statement string
-			args      []any
-		}{
-			{"DELETE FROM audit WHERE at < $1", []any{before.UnixMilli()}},
+		return execAll(ctx, tx,
+			stmt("DELETE FROM audit WHERE at < $1", before.UnixMilli()),
 			// Trim forbidden entries first, so that unauthorized callers cannot push out real writes.
-			{`DELETE FROM audit WHERE outcome = $1 AND id <=
-				(SELECT id FROM audit WHERE outcome = $1 ORDER BY id DESC LIMIT 1 OFFSET $2)`, []any{string(AuditForbidden), limit / 10}},
-			{"DELETE FROM audit WHERE id <= (SELECT id FROM audit ORDER BY id DESC LIMIT 1 OFFSET $1)", []any{limit}},
-		} {
-			if _, err := tx.ExecContext(ctx, trim.statement, trim.args...); err != nil {
-				return fmt.Errorf("database: audit: %w", err)
-			}
-		}
-		return nil
+			stmt(`DELETE FROM audit WHERE outcome = $1 AND id <=
+				(SELECT id FROM audit WHERE outcome = $1 ORDER BY id DESC LIMIT 1 OFFSET $2)`, string(AuditForbidden), limit/10),
+			stmt("DELETE FROM audit WHERE id <= (SELECT id FROM audit ORDER BY id DESC LIMIT 1 OFFSET $1)", limit),
+		)
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -86,12 +87,8 @@ func isConnectionError(err error) bool {
 		// Connection exception; server shutting down, crashed or starting; idle transaction timeout.
 		return sqlStateClass(dbErr) == "08" || strings.HasPrefix(dbErr.Code, "57P") || dbErr.Code == "25P03"
 	}
-	for _, target := range []error{driver.ErrBadConn, pgconn.ErrConnClosed, sql.ErrConnDone, io.EOF, io.ErrUnexpectedEOF, net.ErrClosed} {
-		if errors.Is(err, target) {
-			return true
-		}
-	}
-	return false
+	lost := []error{driver.ErrBadConn, pgconn.ErrConnClosed, sql.ErrConnDone, io.EOF, io.ErrUnexpectedEOF, net.ErrClosed}
+	return slices.ContainsFunc(lost, func(target error) bool { return errors.Is(err, target) })
 }
 
 // isPoolerError reports a duplicate or missing prepared statement, which means that a pooler switched to another server

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -48,11 +47,8 @@ func (s *sqlStore) addons(ctx context.Context, where string, args ...any) (all [
 		rows, err := tx.QueryContext(ctx, `SELECT key, source, chart_ref, chart_version, chart_digest, address, title,
 			version, manifest, registered_at FROM addons `+where, args...)
 		all, err = collect(rows, err, func(r *sql.Rows) (a Addon, err error) {
-			var doc string
-			var at int64
-			err = r.Scan(&a.Key, (*string)(&a.Source), &a.Chart.Ref, &a.Chart.Version, &a.Chart.Digest, &a.Address, &a.Title,
-				&a.Version, &doc, &at)
-			a.Manifest, a.RegisteredAt = []byte(doc), time.UnixMilli(at).UTC()
+			err = r.Scan(&a.Key, &a.Source, &a.Chart.Ref, &a.Chart.Version, &a.Chart.Digest, &a.Address, &a.Title,
+				&a.Version, &a.Manifest, (*millis)(&a.RegisteredAt))
 			return a, err
 		})
 		if err != nil {
@@ -64,8 +60,7 @@ func (s *sqlStore) addons(ctx context.Context, where string, args ...any) (all [
 		}
 		return err
 	})
-	sortByKey(all, func(a Addon) string { return a.Key })
-	return all, err
+	return sortedBy(all, func(a Addon) string { return a.Key }), err
 }
 
 func componentsOf(ctx context.Context, tx querier, where string, args ...any) (map[string][]appmanifest.Component, error) {
@@ -80,9 +75,20 @@ func componentsOf(ctx context.Context, tx querier, where string, args ...any) (m
 	return all, err
 }
 
-// sortByKey sorts bytewise, independent of the database's collation.
-func sortByKey[T any](all []T, key func(T) string) {
+// sortedBy sorts in place, bytewise, independent of the database's collation.
+func sortedBy[T any](all []T, key func(T) string) []T {
 	slices.SortFunc(all, func(a, b T) int { return strings.Compare(key(a), key(b)) })
+	return all
+}
+
+// millis scans a time that is stored as Unix milliseconds.
+type millis time.Time
+
+func (t *millis) Scan(value any) error {
+	var n sql.NullInt64
+	err := n.Scan(value)
+	*t = millis(time.UnixMilli(n.Int64).UTC())
+	return err
 }
 
 func scanComponent(r *sql.Rows) (addon string, c appmanifest.Component, err error) {
@@ -99,99 +105,85 @@ func scanComponent(r *sql.Rows) (addon string, c appmanifest.Component, err erro
 	return addon, c, nil
 }
 
-// rowsOf runs a query and sorts the result by key.
-func rowsOf[T any](ctx context.Context, s *sqlStore, query string, scan func(*sql.Rows) (T, error), key func(T) string, args ...any) (all []T, err error) {
+// rowsOf runs a query and scans its rows.
+func rowsOf[T any](ctx context.Context, s *sqlStore, query string, scan func(*sql.Rows) (T, error), args ...any) (all []T, err error) {
 	err = s.query(ctx, func(ctx context.Context, q querier) error {
 		rows, err := q.QueryContext(ctx, query, args...)
 		all, err = collect(rows, err, scan)
 		return err
 	})
-	sortByKey(all, key)
+	return all, err
+}
+
+// rowsByKey runs a query whose first column is a key. fields returns the destinations of the other columns.
+func rowsByKey[T any](ctx context.Context, s *sqlStore, query string, fields func(*T) []any, args ...any) (map[string]T, error) {
+	all := map[string]T{}
+	_, err := rowsOf(ctx, s, query, func(r *sql.Rows) (key string, err error) {
+		var row T
+		err = r.Scan(append([]any{&key}, fields(&row)...)...)
+		all[key] = row
+		return key, err
+	}, args...)
 	return all, err
 }
 
 func (s *sqlStore) Sources(ctx context.Context) (map[string]Source, error) {
-	all := map[string]Source{}
-	_, err := rowsOf(ctx, s, "SELECT key, source FROM addons", func(r *sql.Rows) (key string, err error) {
-		var source string
-		err = r.Scan(&key, &source)
-		all[key] = Source(source)
-		return key, err
-	}, func(key string) string { return key })
-	return all, err
-}
-
-func (s *sqlStore) Apps(ctx context.Context) ([]App, error) {
-	return rowsOf(ctx, s, `SELECT key, COALESCE(addon, ''), proxy_key, proxy_url, base_url, title, description, icon FROM apps`,
-		scanApp, keyOfApp)
-}
-
-func scanApp(r *sql.Rows) (a App, err error) {
-	err = r.Scan(&a.Key, &a.Addon, &a.ProxyKey, &a.ProxyURL, &a.BaseURL, &a.Title, &a.Description, &a.Icon)
-	return a, err
-}
-
-func keyOfApp(a App) string { return a.Key }
-
-func (s *sqlStore) Tiles(ctx context.Context) ([]appmanifest.TileRow, error) {
-	return rowsOf(ctx, s, `SELECT key, app, title, description, icon, target, space_key, space_title, space_ord, ord FROM tiles`,
-		func(r *sql.Rows) (t appmanifest.TileRow, err error) {
-			err = r.Scan(&t.Key, &t.App, &t.Title, &t.Description, &t.Icon, &t.Target, &t.Space.Key, &t.Space.Title,
-				&t.Space.Ord, &t.Ord)
-			return t, err
-		}, func(t appmanifest.TileRow) string { return t.Key })
-}
-
-func (s *sqlStore) Slots(ctx context.Context) ([]appmanifest.SlotRow, error) {
-	return rowsOf(ctx, s, `SELECT key, app, slot, kind, label, icon, url, ord FROM slots`,
-		func(r *sql.Rows) (sl appmanifest.SlotRow, err error) {
-			err = r.Scan(&sl.Key, &sl.App, &sl.Slot, &sl.Kind, &sl.Label, &sl.Icon, &sl.URL, &sl.Ord)
-			return sl, err
-		}, func(sl appmanifest.SlotRow) string { return sl.Key })
-}
-
-func (s *sqlStore) Failure(ctx context.Context, key string) (*Failure, error) {
-	var f *Failure
-	err := s.query(ctx, func(ctx context.Context, q querier) error {
-		var message string
-		var since int64
-		err := q.QueryRowContext(ctx, "SELECT message, since FROM registration_errors WHERE addon = $1", key).Scan(&message, &since)
-		if errors.Is(err, sql.ErrNoRows) {
-			return nil
-		}
-		f = &Failure{Message: message, Since: time.UnixMilli(since).UTC()}
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	return f, nil
-}
-
-func (s *sqlStore) Failures(ctx context.Context) (map[string]Failure, error) {
-	all := map[string]Failure{}
-	_, err := rowsOf(ctx, s, "SELECT addon, message, since FROM registration_errors", func(r *sql.Rows) (key string, err error) {
-		var f Failure
-		var since int64
-		err = r.Scan(&key, &f.Message, &since)
-		f.Since = time.UnixMilli(since).UTC()
-		all[key] = f
-		return key, err
-	}, func(key string) string { return key })
-	return all, err
+	return rowsByKey(ctx, s, "SELECT key, source FROM addons", func(source *Source) []any { return []any{source} })
 }
 
 func (s *sqlStore) App(ctx context.Context, key string) (*App, error) {
-	found, err := rowsOf(ctx, s, `SELECT key, COALESCE(addon, ''), proxy_key, proxy_url, base_url, title, description, icon FROM apps
-		WHERE key = $1 OR proxy_key = $1`, scanApp, keyOfApp, key)
+	found, err := s.apps(ctx, "WHERE key = $1 OR proxy_key = $1", key)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
 	// Register keeps keys and proxy keys distinct. If they ever collide, the app's own key wins.
-	for i := range found {
-		if found[i].Key == key {
-			return &found[i], nil
-		}
+	own := slices.IndexFunc(found, func(a App) bool { return a.Key == key })
+	return &found[max(own, 0)], nil
+}
+
+func (s *sqlStore) Apps(ctx context.Context) ([]App, error) { return s.apps(ctx, "") }
+
+func (s *sqlStore) apps(ctx context.Context, where string, args ...any) ([]App, error) {
+	all, err := rowsOf(ctx, s, `SELECT key, COALESCE(addon, ''), proxy_key, proxy_url, base_url, title, description, icon FROM apps `+where,
+		func(r *sql.Rows) (a App, err error) {
+			err = r.Scan(&a.Key, &a.Addon, &a.ProxyKey, &a.ProxyURL, &a.BaseURL, &a.Title, &a.Description, &a.Icon)
+			return a, err
+		}, args...)
+	return sortedBy(all, func(a App) string { return a.Key }), err
+}
+
+func (s *sqlStore) Tiles(ctx context.Context) ([]appmanifest.TileRow, error) {
+	all, err := rowsOf(ctx, s, `SELECT key, app, title, description, icon, target, space_key, space_title, space_ord, ord FROM tiles`,
+		func(r *sql.Rows) (t appmanifest.TileRow, err error) {
+			err = r.Scan(&t.Key, &t.App, &t.Title, &t.Description, &t.Icon, &t.Target, &t.Space.Key, &t.Space.Title,
+				&t.Space.Ord, &t.Ord)
+			return t, err
+		})
+	return sortedBy(all, func(t appmanifest.TileRow) string { return t.Key }), err
+}
+
+func (s *sqlStore) Slots(ctx context.Context) ([]appmanifest.SlotRow, error) {
+	all, err := rowsOf(ctx, s, `SELECT key, app, slot, kind, label, icon, url, ord FROM slots`,
+		func(r *sql.Rows) (sl appmanifest.SlotRow, err error) {
+			err = r.Scan(&sl.Key, &sl.App, &sl.Slot, &sl.Kind, &sl.Label, &sl.Icon, &sl.URL, &sl.Ord)
+			return sl, err
+		})
+	return sortedBy(all, func(sl appmanifest.SlotRow) string { return sl.Key }), err
+}
+
+func (s *sqlStore) Failure(ctx context.Context, key string) (*Failure, error) {
+	all, err := s.failures(ctx, "WHERE addon = $1", key)
+	if f, found := all[key]; found && err == nil {
+		return &f, nil
 	}
-	return &found[0], nil
+	return nil, err
+}
+
+func (s *sqlStore) Failures(ctx context.Context) (map[string]Failure, error) {
+	return s.failures(ctx, "")
+}
+
+func (s *sqlStore) failures(ctx context.Context, where string, args ...any) (map[string]Failure, error) {
+	fields := func(f *Failure) []any { return []any{&f.Message, (*millis)(&f.Since)} }
+	return rowsByKey(ctx, s, "SELECT addon, message, since FROM registration_errors "+where, fields, args...)
 }

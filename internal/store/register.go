@@ -30,20 +30,13 @@ func (s *sqlStore) Register(ctx context.Context, r Registration) error {
 		if err := checkOwner(ctx, tx, r, owner); err != nil {
 			return err
 		}
-		// This cascades to the addon's other rows.
-		if _, err := tx.ExecContext(ctx, "DELETE FROM addons WHERE key = $1", key); err != nil {
-			return fmt.Errorf("database: %w", err)
+		if err := execAll(ctx, tx, deleteAddon(key)); err != nil {
+			return err
 		}
 		if err := checkKeysFree(ctx, tx, rows); err != nil {
 			return err
 		}
-		if err := insertAddon(ctx, tx, r, rows.App, doc); err != nil {
-			return err
-		}
-		if err := insertRows(ctx, tx, key, rows); err != nil {
-			return err
-		}
-		if err := clearFailure(ctx, tx, key); err != nil || !r.DryRun {
+		if err := execAll(ctx, tx, append(inserts(r, rows, doc), clearFailure(key))...); err != nil || !r.DryRun {
 			return err
 		}
 		return errDryRun
@@ -123,69 +116,47 @@ func checkKeysFree(ctx context.Context, tx querier, rows appmanifest.Rows) error
 	return nil
 }
 
-func insertAddon(ctx context.Context, tx querier, r Registration, app appmanifest.App, doc []byte) error {
-	address := ""
+// inserts returns the statements that store an addon and its rows. doc is its manifest.
+func inserts(r Registration, rows appmanifest.Rows, doc []byte) []statement {
+	key, address := rows.App.Key, ""
 	if r.Source == SourceAddress {
 		address = r.Place.ProxyURL
 	}
-	_, err := tx.ExecContext(ctx, `INSERT INTO addons
-		(key, source, chart_ref, chart_version, chart_digest, address, title, version, manifest, registered_at)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-		app.Key, string(r.Source), r.Chart.Ref, r.Chart.Version, r.Chart.Digest, address, app.Title, r.Manifest.Version,
-		string(doc), r.At.UnixMilli())
-	if err != nil {
-		return fmt.Errorf("database: addon %s: %w", app.Key, err)
-	}
-	return nil
-}
-
-func insertRows(ctx context.Context, tx querier, key string, rows appmanifest.Rows) error {
-	if err := insertApp(ctx, tx, &key, rows.App); err != nil {
-		return err
+	all := []statement{
+		stmt(`INSERT INTO addons (key, source, chart_ref, chart_version, chart_digest, address, title, version, manifest, registered_at)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
+			key, string(r.Source), r.Chart.Ref, r.Chart.Version, r.Chart.Digest, address, rows.App.Title, r.Manifest.Version,
+			string(doc), r.At.UnixMilli()),
+		insertApp(&key, rows.App),
 	}
 	for _, t := range rows.Tiles {
-		_, err := tx.ExecContext(ctx, `INSERT INTO tiles
-			(key, addon, app, title, description, icon, target, space_key, space_title, space_ord, ord)
+		all = append(all, stmt(`INSERT INTO tiles (key, addon, app, title, description, icon, target, space_key, space_title, space_ord, ord)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)`,
-			t.Key, key, t.App, t.Title, t.Description, t.Icon, t.Target, t.Space.Key, t.Space.Title, t.Space.Ord, t.Ord)
-		if err != nil {
-			return fmt.Errorf("database: tile %s: %w", t.Key, err)
-		}
+			t.Key, key, t.App, t.Title, t.Description, t.Icon, t.Target, t.Space.Key, t.Space.Title, t.Space.Ord, t.Ord))
 	}
 	for _, sl := range rows.Slots {
-		_, err := tx.ExecContext(ctx, `INSERT INTO slots (key, addon, app, slot, kind, label, icon, url, ord)
+		all = append(all, stmt(`INSERT INTO slots (key, addon, app, slot, kind, label, icon, url, ord)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`,
-			sl.Key, key, sl.App, sl.Slot, sl.Kind, sl.Label, sl.Icon, sl.URL, sl.Ord)
-		if err != nil {
-			return fmt.Errorf("database: slot %s: %w", sl.Key, err)
-		}
+			sl.Key, key, sl.App, sl.Slot, sl.Kind, sl.Label, sl.Icon, sl.URL, sl.Ord))
 	}
 	for i, c := range rows.Components {
-		topics, err := json.Marshal(append([]string{}, c.Topics...))
-		if err != nil {
-			return fmt.Errorf("database: component %s: %w", c.Name, err)
-		}
-		_, err = tx.ExecContext(ctx, `INSERT INTO components (addon, name, workload, role, summary, topics, ord)
+		topics, _ := json.Marshal(append([]string{}, c.Topics...)) // strings always encode
+		all = append(all, stmt(`INSERT INTO components (addon, name, workload, role, summary, topics, ord)
 			VALUES ($1, $2, $3, $4, $5, $6, $7)`,
-			key, c.Name, c.Workload, c.Role, c.Summary, string(topics), i)
-		if err != nil {
-			return fmt.Errorf("database: component %s: %w", c.Name, err)
-		}
+			key, c.Name, c.Workload, c.Role, c.Summary, string(topics), i))
 	}
-	return nil
+	return all
 }
 
 // insertApp inserts an app. addon is nil for a manually registered one.
-func insertApp(ctx context.Context, tx querier, addon *string, a appmanifest.App) error {
-	_, err := tx.ExecContext(ctx, `INSERT INTO apps
-		(key, addon, proxy_key, proxy_url, base_url, title, description, icon)
+func insertApp(addon *string, a appmanifest.App) statement {
+	return stmt(`INSERT INTO apps (key, addon, proxy_key, proxy_url, base_url, title, description, icon)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`,
 		a.Key, addon, a.ProxyKey, a.ProxyURL, a.BaseURL, a.Title, a.Description, a.Icon)
-	if err != nil {
-		return fmt.Errorf("database: app %s: %w", a.Key, err)
-	}
-	return nil
 }
+
+// deleteAddon cascades to the addon's other rows.
+func deleteAddon(key string) statement { return stmt("DELETE FROM addons WHERE key = $1", key) }
 
 func (s *sqlStore) Remove(ctx context.Context, key string, source Source) ([]string, error) {
 	removed := []string{}
@@ -195,24 +166,17 @@ func (s *sqlStore) Remove(ctx context.Context, key string, source Source) ([]str
 		if err != nil {
 			return err
 		}
+		var deletes []statement
 		if owner == ownerFor(source) {
 			if removed, err = keysOf(ctx, tx, key); err != nil {
 				return err
 			}
-			if _, err := tx.ExecContext(ctx, "DELETE FROM addons WHERE key = $1", key); err != nil {
-				return fmt.Errorf("database: %w", err)
-			}
+			deletes = append(deletes, deleteAddon(key), clearFailure(key))
 		}
-		if source == SourceChart {
-			if _, err := tx.ExecContext(ctx, "DELETE FROM registration_attempts WHERE addon = $1", key); err != nil {
-				return fmt.Errorf("database: %w", err)
-			}
+		if source == SourceChart { // a chart addon whose name is taken has only these rows
+			deletes = append(deletes, stmt("DELETE FROM registration_attempts WHERE addon = $1", key), clearFailure(key))
 		}
-		// A chart addon whose name is taken has a recorded registration failure but no other rows.
-		if owner == ownerFor(source) || source == SourceChart {
-			return clearFailure(ctx, tx, key)
-		}
-		return nil
+		return execAll(ctx, tx, deletes...)
 	})
 	if err != nil {
 		return nil, err
@@ -289,10 +253,7 @@ func (s *sqlStore) PutApp(ctx context.Context, app appmanifest.App) error {
 		if owner != Unowned && owner != OwnedByManualApp {
 			return fault.New(fault.NameTaken, "the name %s is used by an addon", app.Key).WithHint("remove that addon, or choose another name")
 		}
-		if _, err := tx.ExecContext(ctx, "DELETE FROM apps WHERE key = $1", app.Key); err != nil {
-			return fmt.Errorf("database: %w", err)
-		}
-		return insertApp(ctx, tx, nil, app)
+		return execAll(ctx, tx, stmt("DELETE FROM apps WHERE key = $1", app.Key), insertApp(nil, app))
 	})
 }
 
@@ -303,12 +264,9 @@ func (s *sqlStore) Fail(ctx context.Context, key, message string, at time.Time) 
 }
 
 func (s *sqlStore) Clear(ctx context.Context, key string) error {
-	return s.update(ctx, func(ctx context.Context, tx querier) error { return clearFailure(ctx, tx, key) })
+	return s.update(ctx, func(ctx context.Context, tx querier) error { return execAll(ctx, tx, clearFailure(key)) })
 }
 
-func clearFailure(ctx context.Context, q querier, key string) error {
-	if _, err := q.ExecContext(ctx, "DELETE FROM registration_errors WHERE addon = $1", key); err != nil {
-		return fmt.Errorf("database: clear the registration failure of %s: %w", key, err)
-	}
-	return nil
+func clearFailure(key string) statement {
+	return stmt("DELETE FROM registration_errors WHERE addon = $1", key)
 }

@@ -29,10 +29,10 @@ func openSQLite(path string) (*sqlStore, error) {
 	} else {
 		// Create the file as private. SQLite copies its mode to the WAL and shared memory files.
 		f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
-		if err != nil {
-			return nil, fault.New(fault.Database, "database: %s", err).WithCause(err)
+		if err == nil {
+			err = f.Close()
 		}
-		if err := f.Close(); err != nil {
+		if err != nil {
 			return nil, fault.New(fault.Database, "database: %s", err).WithCause(err)
 		}
 	}

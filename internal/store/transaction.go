@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"database/sql"
+	"fmt"
 	"math/rand/v2"
 	"sync"
 	"time"
@@ -124,9 +125,25 @@ func backoff(ctx context.Context, attempt int) bool {
 	return async.Sleep(ctx, time.Duration(1+rand.IntN(10<<min(attempt, 6)))*time.Millisecond)
 }
 
-func (s *sqlStore) exec(ctx context.Context, statement string, args ...any) error {
-	return s.update(ctx, func(ctx context.Context, tx querier) error {
-		_, err := tx.ExecContext(ctx, statement, args...)
-		return err
-	})
+// exec runs one statement in a serializable transaction.
+func (s *sqlStore) exec(ctx context.Context, query string, args ...any) error {
+	return s.update(ctx, func(ctx context.Context, tx querier) error { return execAll(ctx, tx, stmt(query, args...)) })
+}
+
+// statement is SQL that returns no rows, with its arguments.
+type statement struct {
+	query string
+	args  []any
+}
+
+func stmt(query string, args ...any) statement { return statement{query, args} }
+
+// execAll runs statements in order, and stops at the first error.
+func execAll(ctx context.Context, tx querier, statements ...statement) error {
+	for _, s := range statements {
+		if _, err := tx.ExecContext(ctx, s.query, s.args...); err != nil {
+			return fmt.Errorf("database: %w", err)
+		}
+	}
+	return nil
 }

@@ -1,6 +1,7 @@
 package appmanifest
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -234,16 +235,17 @@ func targetProblem(target string) string {
 	case target == "":
 		return ""
 	case strings.HasPrefix(target, "#"):
-		if !utf8.ValidString(target) || strings.ContainsFunc(target, display.IsControl) {
-			return "must not contain control characters"
-		}
-		return ""
+		return controlProblem(target)
 	}
 	path, fragment, _ := strings.Cut(target, "#")
 	if reason := PathProblem(path); reason != "" {
 		return "must be a hash route or a path inside the console: " + reason
 	}
-	if strings.ContainsFunc(fragment, display.IsControl) {
+	return controlProblem(fragment)
+}
+
+func controlProblem(text string) string {
+	if !utf8.ValidString(text) || strings.ContainsFunc(text, display.IsControl) {
 		return "must not contain control characters"
 	}
 	return ""
@@ -257,13 +259,7 @@ func urlProblem(raw string) string {
 	}
 	if strings.HasPrefix(raw, "/") {
 		path, fragment, _ := strings.Cut(raw, "#")
-		if reason := PathProblem(path); reason != "" {
-			return reason
-		}
-		if strings.ContainsFunc(fragment, display.IsControl) {
-			return "must not contain control characters"
-		}
-		return ""
+		return cmp.Or(PathProblem(path), controlProblem(fragment))
 	}
 	if strings.ContainsFunc(raw, display.IsControl) || strings.Contains(raw, `\`) {
 		return "must not contain control characters or backslashes"
