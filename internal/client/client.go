@@ -19,6 +19,7 @@ import (
 	"mime"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -204,14 +205,11 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 	if err != nil {
 		return nil, nil, err
 	}
-	start := time.Now()
-	res, err := c.http.Do(req)
+	res, err := c.roundTrip(req)
 	if err != nil {
-		c.debug(req, "no response", start)
 		return nil, nil, markAmbiguous(err, c.transportError(ctx, err))
 	}
 	defer func() { _ = res.Body.Close() }()
-	c.debug(req, fmt.Sprint(res.StatusCode), start)
 	raw, err := c.read(ctx, r, res)
 	if err != nil {
 		if ctx.Err() != nil {
@@ -266,25 +264,20 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 	if err != nil {
 		return nil, fault.New(fault.Internal, "cannot build the request for %s %s", r.method, r.path).WithCause(err)
 	}
-	req.Header.Set("Accept", firstNonBlank(r.accept, "application/json")+", "+apitype.ProblemType)
+	req.Header.Set("Accept", cmp.Or(r.accept, "application/json")+", "+apitype.ProblemType)
 	req.Header.Set(apitype.HeaderShapes, apitype.ShapesNative)
-	if r.lastEvent != "" {
-		req.Header.Set("Last-Event-ID", r.lastEvent)
-	}
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
 	if token != "" {
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
-	if r.key != "" {
-		req.Header.Set(apitype.HeaderIdempotencyKey, r.key)
-	}
-	if r.ifMatch != "" {
-		req.Header.Set("If-Match", r.ifMatch)
-	}
-	if c.o.UserAgent != "" {
-		req.Header.Set("User-Agent", c.o.UserAgent)
+	for name, value := range map[string]string{
+		"Last-Event-ID": r.lastEvent, apitype.HeaderIdempotencyKey: r.key, "If-Match": r.ifMatch, "User-Agent": c.o.UserAgent,
+	} {
+		if value != "" {
+			req.Header.Set(name, value)
+		}
 	}
 	return req, nil
 }
@@ -333,14 +326,22 @@ func (c *Client) readBody(what string, body io.Reader, limit int64) ([]byte, err
 	return raw, nil
 }
 
-func (c *Client) debug(req *http.Request, status string, start time.Time) {
+// roundTrip sends a request and reports it to Options.Debug.
+func (c *Client) roundTrip(req *http.Request) (*http.Response, error) {
+	start := time.Now()
+	res, err := c.http.Do(req)
 	if c.o.Debug != nil {
+		status := "no response"
+		if err == nil {
+			status = strconv.Itoa(res.StatusCode)
+		}
 		line := fmt.Sprintf("%s %s %s %s", req.Method, req.URL.RequestURI(), status, time.Since(start).Round(time.Millisecond))
 		if here, ok := trace.Parse(req.Header.Get(trace.HeaderParent)); ok {
 			line += " trace " + here.ID()
 		}
 		c.o.Debug(line)
 	}
+	return res, err
 }
 
 // ValidToken reports whether token is non-empty and valid in a header.

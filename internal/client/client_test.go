@@ -341,7 +341,7 @@ func TestClient_RequestFormat(t *testing.T) {
 			_, err := c.Patch(ctx, "x", apitype.PatchRequest{Suspend: &suspend, Values: &empty})
 			return err
 		},
-		func() error { _, err := c.Delete(ctx, "x", true, 0); return err },
+		func() error { _, err := c.Remove(ctx, "x", RemoveOptions{KeepValues: true}); return err },
 		func() error { _, err := c.List(ctx); return err },
 	} {
 		if err := call(); err != nil {

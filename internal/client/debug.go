@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -122,8 +123,8 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 		case time.Since(start) > maxBackoff: // short streams back off, because each one is audited
 			failures = 0
 		}
-		if err := sleep(ctx, min(time.Second/4<<failures, maxBackoff)); err != nil {
-			return err
+		if !async.Sleep(ctx, min(time.Second/4<<failures, maxBackoff)) {
+			return context.Cause(ctx)
 		}
 		failures, opened = min(failures+1, maxLogFailures), true
 	}

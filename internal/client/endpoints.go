@@ -3,11 +3,9 @@ package client
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"net/url"
 	"strconv"
-	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -95,15 +93,6 @@ func (c *Client) Patch(ctx context.Context, name string, body apitype.PatchReque
 	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPatch, path: addonPath(name), body: body})
 }
 
-// Delete deletes and unregisters the addon. If generation is not 0 and does not match, it fails with fault.Conflict.
-func (c *Client) Delete(ctx context.Context, name string, keepValues bool, generation int64) (*Response[apitype.DeleteAnswer], error) {
-	query := url.Values{"keepValues": {fmt.Sprint(keepValues)}}
-	if generation != 0 {
-		query.Set("generation", fmt.Sprint(generation))
-	}
-	return call[apitype.DeleteAnswer](ctx, c, request{method: http.MethodDelete, path: addonPath(name), query: query})
-}
-
 // List returns all addons, whether installed from a chart or registered by address.
 func (c *Client) List(ctx context.Context) (*Response[apitype.Addons], error) {
 	return call[apitype.Addons](ctx, c, request{method: http.MethodGet, path: apitype.PathAddons})
@@ -146,6 +135,11 @@ func (c *Client) Audit(ctx context.Context, addon string, before int64, limit in
 	return call[apitype.Audit](ctx, c, request{method: http.MethodGet, path: apitype.PathAudit, query: query})
 }
 
+// Me returns the caller as the server sees them.
+func (c *Client) Me(ctx context.Context) (*Response[apitype.Me], error) {
+	return call[apitype.Me](ctx, c, request{method: http.MethodGet, path: apitype.PathMe})
+}
+
 // Apps reads all registered apps.
 func (c *Client) Apps(ctx context.Context) (*Response[apitype.Apps], error) {
 	got, err := call[apitype.Apps](ctx, c, request{method: http.MethodGet, path: apitype.PathApps})
@@ -153,27 +147,6 @@ func (c *Client) Apps(ctx context.Context) (*Response[apitype.Apps], error) {
 		return c.appsFromList(ctx)
 	}
 	return got, err
-}
-
-// Tiles lists the launchpad tiles in display order.
-func (c *Client) Tiles(ctx context.Context) (*Response[apitype.Tiles], error) {
-	return call[apitype.Tiles](ctx, c, request{method: http.MethodGet, path: apitype.PathTiles})
-}
-
-// Slots lists the entries for one slot, or for all slots if slot is empty.
-func (c *Client) Slots(ctx context.Context, slot string) (*Response[apitype.Slots], error) {
-	r := request{method: http.MethodGet, path: apitype.PathSlots}
-	if slot != "" {
-		r.query = url.Values{"slot": {slot}}
-	}
-	return call[apitype.Slots](ctx, c, r)
-}
-
-// Setup returns an addon's setup checklist. It fails with fault.NotFound if the addon is not registered or has no
-// checklist. An unresponsive addon is not an error; its state is unknown.
-func (c *Client) Setup(ctx context.Context, name string) (*Response[apitype.Setup], error) {
-	path := strings.Replace(apitype.PathSetup, "{name}", url.PathEscape(name), 1)
-	return call[apitype.Setup](ctx, c, request{method: http.MethodGet, path: path})
 }
 
 // Spaces lists the launchpad sections.

@@ -85,8 +85,7 @@ func (c *Client) transportError(ctx context.Context, err error) error {
 		return c.unreachable("did not respond within %s", c.o.Timeout).WithCause(err)
 	}
 	why := err
-	var ue *url.Error
-	if errors.As(err, &ue) { // its message repeats the method and URL
+	if ue, ok := errors.AsType[*url.Error](err); ok { // its message repeats the method and URL
 		why = ue.Err
 	}
 	return fault.New(fault.Unreachable, "%s cannot be reached: %s", c.o.Instance, display.Truncate(why.Error(), maxText)).WithCause(err)

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
-	"strconv"
 	"time"
 )
 
@@ -52,14 +51,11 @@ func (c *Client) fetch(ctx context.Context, r request) (*RawResponse, error) {
 	if err != nil {
 		return nil, err
 	}
-	start := time.Now()
-	res, err := c.http.Do(req)
+	res, err := c.roundTrip(req)
 	if err != nil {
-		c.debug(req, "no response", start)
 		return nil, c.transportError(ctx, err)
 	}
 	defer func() { _ = res.Body.Close() }()
-	c.debug(req, strconv.Itoa(res.StatusCode), start)
 	body, err := c.readBody(r.method+" "+r.path, res.Body, maxFetch)
 	if err != nil {
 		return nil, err

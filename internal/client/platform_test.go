@@ -89,7 +89,7 @@ func TestPlatform_DryRunIsNeverSent(t *testing.T) {
 func TestPlatform_ChecksGenerationAndNeverRetries(t *testing.T) {
 	t.Parallel()
 	c, writes := unidentifiedClient(t, http.NotFound)
-	_, err := c.Delete(t.Context(), "example", false, 6)
+	_, err := c.Remove(t.Context(), "example", RemoveOptions{Generation: 6})
 	wantFault(t, err, fault.Conflict)
 	_, err = c.Create(t.Context(), apitype.CreateRequest{Name: "example", Generation: new(int64)})
 	wantFault(t, err, fault.Conflict)

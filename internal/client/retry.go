@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"time"
 
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -45,7 +46,7 @@ func (c *Client) sendWithRetry(ctx context.Context, r request) (json.RawMessage,
 			return raw, header, err
 		}
 		pause := retryDelay << sent
-		if time.Since(start)+pause > c.o.Timeout || sleep(ctx, pause) != nil {
+		if time.Since(start)+pause > c.o.Timeout || !async.Sleep(ctx, pause) {
 			return nil, nil, err
 		}
 	}

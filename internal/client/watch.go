@@ -7,11 +7,12 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"strconv"
+	"slices"
 	"strings"
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -69,8 +70,8 @@ type watcher[T any] struct {
 func (w *watcher[T]) run(ctx context.Context) error {
 	pause, failures := time.Duration(0), 0
 	for failures < maxFailures && !w.c.knownPlatform() {
-		if err := sleep(ctx, pause); err != nil {
-			return err
+		if !async.Sleep(ctx, pause) {
+			return context.Cause(ctx)
 		}
 		gotEvent, end, err := w.stream(ctx)
 		switch {
@@ -122,8 +123,8 @@ func (w *watcher[T]) poll(ctx context.Context) error {
 		default:
 			failed++
 		}
-		if err := sleep(ctx, w.interval); err != nil {
-			return err
+		if !async.Sleep(ctx, w.interval) {
+			return context.Cause(ctx)
 		}
 	}
 }
@@ -141,17 +142,14 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	if err != nil {
 		return false, "", err
 	}
-	start := time.Now()
-	res, err := w.c.http.Do(req)
+	res, err := w.c.roundTrip(req)
 	if err != nil {
-		w.c.debug(req, "no response", start)
 		if errors.Is(context.Cause(limited), errIdle) {
 			return false, "", errNoStream
 		}
 		return false, "", w.c.transportError(ctx, err)
 	}
 	defer func() { _ = res.Body.Close() }()
-	w.c.debug(req, strconv.Itoa(res.StatusCode), start)
 	if res.StatusCode != http.StatusOK || mediaType(res) != apitype.EventStreamType {
 		return false, "", w.handleNonStream(ctx, r, res, token)
 	}
@@ -267,22 +265,5 @@ func readEvents(from io.Reader, handle func(kind, id string, data []byte) error)
 }
 
 func isTransient(err error) bool {
-	switch fault.CodeOf(err) {
-	case fault.Unreachable, fault.Cluster, fault.RateLimited, fault.Busy, fault.SignIn:
-		return true
-	default:
-		return false
-	}
-}
-
-func sleep(ctx context.Context, pause time.Duration) error {
-	if pause <= 0 && ctx.Err() == nil {
-		return nil
-	}
-	select {
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	case <-time.After(pause):
-		return nil
-	}
+	return slices.Contains([]fault.Code{fault.Unreachable, fault.Cluster, fault.RateLimited, fault.Busy, fault.SignIn}, fault.CodeOf(err))
 }

@@ -2,6 +2,7 @@ package portal_test
 
 import (
 	"context"
+	"net/http"
 	"testing"
 
 	"zaentrum.io/zae/internal/apitype"
@@ -25,14 +26,13 @@ func TestClient_RegistrationEndpoints(t *testing.T) {
 	}
 	apps, err := c.Apps(ctx)
 	b.must(err)
-	tiles, err := c.Tiles(ctx)
-	b.must(err)
-	all, err := c.Slots(ctx, "")
-	b.must(err)
-	none, err := c.Slots(ctx, "elsewhere")
-	b.must(err)
-	if len(apps.Doc.Apps) != 1 || len(tiles.Doc.Tiles) != 1 || len(all.Doc.Slots) != 1 || len(none.Doc.Slots) != 0 || apps.ETag == "" {
-		t.Errorf("%+v, %+v, %+v, %+v", apps.Doc, tiles.Doc, all.Doc, none.Doc)
+	var tiles apitype.Tiles
+	var all, none apitype.Slots
+	b.expect(http.MethodGet, apitype.PathTiles, nil, http.StatusOK, &tiles)
+	b.expect(http.MethodGet, apitype.PathSlots, nil, http.StatusOK, &all)
+	b.expect(http.MethodGet, apitype.PathSlots+"?slot=elsewhere", nil, http.StatusOK, &none)
+	if len(apps.Doc.Apps) != 1 || len(tiles.Tiles) != 1 || len(all.Slots) != 1 || len(none.Slots) != 0 || apps.ETag == "" {
+		t.Errorf("%+v, %+v, %+v, %+v", apps.Doc, tiles, all, none)
 	}
 	if _, err := c.AddAddress(ctx, apitype.AddressRequest{ProxyURL: p.server.URL}); fault.CodeOf(err) != fault.Invalid { // an IP address
 		t.Errorf("got %v", err)

@@ -1,7 +1,6 @@
 package portal_test
 
 import (
-	"context"
 	"io"
 	"net/http"
 	"strings"
@@ -11,8 +10,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/client"
-	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/store/appmanifest"
 )
@@ -53,18 +50,7 @@ func TestSetup_ReadsChecklist(t *testing.T) {
 	if r := app.last(); r.RequestURI != "/api/setup" || r.Header.Get("Authorization") != "Bearer "+b.token || r.Header.Get("X-Forwarded-Prefix") != apiBase || r.Host != "example" {
 		t.Errorf("the addon got %s %s %v", r.Host, r.RequestURI, r.Header)
 	}
-	instance, err := client.ParseInstance(b.url)
-	b.must(err)
-	c := client.New(client.Options{Instance: instance, Bearer: func(context.Context) (string, error) { return b.token, nil }})
-	defer c.Close()
-	answer, err := c.Setup(t.Context(), "example")
-	b.must(err)
-	if diff := cmp.Diff(want, answer.Doc); diff != "" {
-		t.Error(diff)
-	}
-	if _, err := c.Setup(t.Context(), "missing"); fault.CodeOf(err) != fault.NotFound {
-		t.Errorf("%v", err)
-	}
+	b.expectProblem(b.do("GET", "/api/portal/addons/missing/setup", nil), 404, "not-found")
 	viewer := b.issuer.token(map[string]any{"realm_access": nil})
 	b.expectProblem(b.do("GET", "/api/portal/addons/example/setup", nil, bearer(viewer)), 403, "forbidden")
 	b.expectProblem(b.do("GET", "/api/portal/addons/example/setup", nil, bearer("")), 401, "no-bearer")

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"strings"
@@ -46,10 +47,7 @@ func ParseClaims(token string) (Claims, bool) {
 		return Claims{}, false
 	}
 	out := Claims{
-		Issuer: c.Issuer, Subject: c.Subject, User: c.User, Name: c.Name, Email: c.Email, Client: c.Azp, Roles: c.Realm.Roles,
-	}
-	if out.Client == "" {
-		out.Client = c.Client
+		Issuer: c.Issuer, Subject: c.Subject, User: c.User, Name: c.Name, Email: c.Email, Client: cmp.Or(c.Azp, c.Client), Roles: c.Realm.Roles,
 	}
 	if c.Expires != nil {
 		if at, err := c.Expires.Float64(); err == nil && at > 0 && at < 1<<40 {

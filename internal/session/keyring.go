@@ -128,12 +128,10 @@ func (p *timedKeyring) call(ctx context.Context, do func() error) error {
 	}
 	answer := make(chan error, 1)
 	go func() { answer <- do() }()
-	timer := time.NewTimer(p.timeout)
-	defer timer.Stop()
 	select {
 	case err := <-answer:
 		return err
-	case <-timer.C:
+	case <-time.After(p.timeout):
 		p.timedOut = true
 		return errKeyringTimeout
 	case <-ctx.Done():

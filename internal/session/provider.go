@@ -6,6 +6,7 @@ package session
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -42,12 +43,8 @@ type HTTPConfig struct {
 // client returns a client that does not follow redirects, which could leak a token. Cancelling ctx aborts its requests,
 // even those that a library makes with another context.
 func (w HTTPConfig) client(ctx context.Context) *http.Client {
-	if w.Transport == nil {
-		w.Transport = http.DefaultTransport
-	}
-	if w.Timeout <= 0 {
-		w.Timeout = callTimeout
-	}
+	w.Transport = cmp.Or(w.Transport, http.DefaultTransport)
+	w.Timeout = cmp.Or(max(w.Timeout, 0), callTimeout)
 	return &http.Client{
 		Transport: guardedTransport{ctx: ctx, w: w},
 		CheckRedirect: func(*http.Request, []*http.Request) error {
@@ -179,10 +176,7 @@ func fetchMetadata(ctx context.Context, w HTTPConfig, issuer string) (metadata, 
 	if res.StatusCode != http.StatusOK {
 		return doc, fault.New(fault.Unreachable, "discovery failed: issuer %s returned status %d", issuer, res.StatusCode)
 	}
-	text, err := io.ReadAll(res.Body)
-	if err != nil {
-		return doc, unreachable(ctx, issuer, err)
-	}
+	text, _ := io.ReadAll(res.Body) // guardedTransport has buffered it
 	if err := json.Unmarshal(text, &doc); err != nil {
 		return doc, fault.New(fault.Unreachable, "issuer %s returned an invalid discovery document", issuer).WithCause(err)
 	}
@@ -261,8 +255,7 @@ func (p *Provider) pollDevice(ctx context.Context, da *oauth2.DeviceAuthResponse
 
 // isOutage reports whether a token request failed in the network or with a temporary error.
 func isOutage(err error) bool {
-	var re *oauth2.RetrieveError
-	if errors.As(err, &re) {
+	if re, ok := errors.AsType[*oauth2.RetrieveError](err); ok {
 		return isTransient(re.ErrorCode, statusOf(re))
 	}
 	return errors.As(err, new(*url.Error))
@@ -408,8 +401,7 @@ func unreachable(ctx context.Context, issuer string, err error) error {
 		return fault.New(fault.Unreachable, "issuer %s points to a URL that is not https", issuer).WithCause(err)
 	}
 	why := "invalid response"
-	var ue *url.Error
-	if errors.As(err, &ue) {
+	if ue, ok := errors.AsType[*url.Error](err); ok {
 		why = ue.Err.Error()
 		if ue.Timeout() || errors.Is(err, context.DeadlineExceeded) { // waiting for the headers or the body
 			why = "timed out"

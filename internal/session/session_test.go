@@ -573,7 +573,7 @@ func TestStore_CancelWhileLocked(t *testing.T) {
 	t.Parallel()
 	s := NewStore(t.TempDir())
 	ctx, cancel := context.WithCancelCause(t.Context())
-	err := s.withWriteLock(t.Context(), func() error {
+	err := s.edit(t.Context(), false, func(document) error {
 		cancel(fault.New(fault.Interrupted, "interrupted"))
 		_, err := NewStore(s.dir).Save(ctx, Session{})
 		return err

@@ -128,24 +128,14 @@ type document struct {
 }
 
 // Get returns the newest session of an instance, without reading its tokens from the keyring.
-func (s *Store) Get(instance string) (Session, bool, error) {
+func (s *Store) Get(instance string) (newest Session, found bool, _ error) {
 	doc, err := s.read()
-	if err != nil {
-		return Session{}, false, err
-	}
-	found, ok := newest(doc, instance)
-	return found, ok, nil
-}
-
-func newest(doc document, instance string) (Session, bool) {
-	var found Session
-	ok := false
 	for _, sess := range doc.Sessions {
-		if sess.Instance == instance && (!ok || sess.SignedIn.After(found.SignedIn)) {
-			found, ok = sess, true
+		if sess.Instance == instance && (!found || sess.SignedIn.After(newest.SignedIn)) {
+			newest, found = sess, true
 		}
 	}
-	return found, ok
+	return newest, found, err
 }
 
 // List returns the sessions in the order they were saved, without reading the keyring.
@@ -197,11 +187,7 @@ func (s *Store) keyringError(sess Session, err error) error {
 func (s *Store) Save(ctx context.Context, sess Session) (Location, error) {
 	sess.InKeyring = s.keyring != nil && !s.fileOnly
 	var loc Location
-	err := s.withWriteLock(ctx, func() error {
-		doc, err := s.read()
-		if err != nil {
-			return err
-		}
+	err := s.edit(ctx, false, func(doc document) error {
 		pending, err := s.begin()
 		if err != nil {
 			return err
@@ -219,11 +205,7 @@ var errReplaced = errors.New("session no longer exists")
 // saveRefreshed replaces a session with its refreshed version, if it still exists. pending may be nil.
 func (s *Store) saveRefreshed(ctx context.Context, sess Session, pending *atomicfile.Pending) (Location, error) {
 	var loc Location
-	err := s.withLock(ctx, writeLockName, writeLockWait, s.usesKeyring(sess), func() error {
-		doc, err := s.read()
-		if err != nil {
-			return err
-		}
+	err := s.edit(ctx, s.usesKeyring(sess), func(doc document) (err error) {
 		if !slices.ContainsFunc(doc.Sessions, sess.sameSignIn) {
 			return errReplaced
 		}
@@ -287,11 +269,7 @@ func (s *Store) Delete(ctx context.Context, instance string) ([]Session, error) 
 		return nil, err
 	}
 	var deleted []Session
-	err = s.withWriteLock(ctx, func() error {
-		doc, err := s.read()
-		if err != nil {
-			return err
-		}
+	err = s.edit(ctx, false, func(doc document) (err error) {
 		kept := slices.DeleteFunc(slices.Clone(doc.Sessions), func(sess Session) bool { return sess.Instance == instance })
 		if len(kept) == len(doc.Sessions) {
 			return nil
@@ -396,11 +374,7 @@ func (s *Store) setKeyringEntry(ctx context.Context, sess Session) error {
 
 // drop removes a session unless a newer sign-in has replaced it.
 func (s *Store) drop(ctx context.Context, sess Session) error {
-	return s.withWriteLock(ctx, func() error {
-		doc, err := s.read()
-		if err != nil {
-			return err
-		}
+	return s.edit(ctx, false, func(doc document) error {
 		if !slices.ContainsFunc(doc.Sessions, sess.sameSignIn) {
 			return nil
 		}
@@ -416,9 +390,15 @@ func (s *Store) withRefreshLock(ctx context.Context, sess Session, do func() err
 	return s.withLock(ctx, refreshLockName, refreshLockWait, s.usesKeyring(sess), do)
 }
 
-// withWriteLock runs do under the write lock. do must not take longer than a keyring call.
-func (s *Store) withWriteLock(ctx context.Context, do func() error) error {
-	return s.withLock(ctx, writeLockName, writeLockWait, false, do)
+// edit reads the file and runs do under the write lock. do must not take longer than a keyring call.
+func (s *Store) edit(ctx context.Context, lockOptional bool, do func(document) error) error {
+	return s.withLock(ctx, writeLockName, writeLockWait, lockOptional, func() error {
+		doc, err := s.read()
+		if err != nil {
+			return err
+		}
+		return do(doc)
+	})
 }
 
 // withLock runs do under a file lock. An optional lock is skipped if its file cannot be created: that risks losing the

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/oauth2"
 
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/atomicfile"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -65,14 +66,8 @@ func (b TokenSource) Token(ctx context.Context, instance string) (string, error)
 	if sess, ok := b.Store.unsavedSession(instance); ok && b.validFor(sess, sess.refreshMargin()) {
 		return sess.AccessToken, nil
 	}
-	sess, ok, err := b.Store.Get(instance)
+	sess, err := b.load(ctx, instance)
 	if err != nil {
-		return "", err
-	}
-	if !ok {
-		return "", notSignedIn(instance)
-	}
-	if sess, err = b.Store.loadTokens(ctx, sess); err != nil {
 		return "", err
 	}
 	if b.validFor(sess, sess.refreshMargin()) {
@@ -95,27 +90,29 @@ func (b TokenSource) Token(ctx context.Context, instance string) (string, error)
 // CachedToken returns the stored access token, or "" if it is missing or expired. It never refreshes, for callers that
 // cannot wait or may be killed mid-request.
 func (b TokenSource) CachedToken(ctx context.Context, instance string) string {
-	sess, ok, err := b.Store.Get(instance)
-	if err != nil || !ok {
-		return ""
-	}
-	if sess, err = b.Store.loadTokens(ctx, sess); err != nil || !b.validFor(sess, 0) {
+	sess, err := b.load(ctx, instance)
+	if err != nil || !b.validFor(sess, 0) {
 		return ""
 	}
 	return sess.AccessToken
 }
 
+// load returns the newest session of an instance, with its tokens.
+func (b TokenSource) load(ctx context.Context, instance string) (Session, error) {
+	sess, ok, err := b.Store.Get(instance)
+	if err != nil {
+		return sess, err
+	}
+	if !ok {
+		return sess, notSignedIn(instance)
+	}
+	return b.Store.loadTokens(ctx, sess)
+}
+
 // refresh rereads the session and refreshes it if still needed. The caller must hold the refresh lock.
 func (b TokenSource) refresh(ctx context.Context, instance string) (string, error) {
-	doc, err := b.Store.read()
+	sess, err := b.load(ctx, instance)
 	if err != nil {
-		return "", err
-	}
-	sess, ok := newest(doc, instance)
-	if !ok {
-		return "", notSignedIn(instance)
-	}
-	if sess, err = b.Store.loadTokens(ctx, sess); err != nil {
 		return "", err
 	}
 	switch {
@@ -190,28 +187,15 @@ func (b TokenSource) exchange(ctx context.Context, sess Session) (*Provider, *oa
 // withGrace returns a context that outlives the cancellation of ctx by the grace period. A refresh token is used up
 // once the issuer receives it, so dropping the response would lose the session.
 func (b TokenSource) withGrace(ctx context.Context, issuer string) (context.Context, func()) {
-	out, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
-	stop := context.AfterFunc(ctx, func() {
-		cause := context.Cause(ctx)
-		if errors.Is(cause, context.DeadlineExceeded) {
-			cancel(cause) // timeouts get no grace period
-			return
+	return async.WithGrace(ctx, func() time.Duration {
+		if errors.Is(context.Cause(ctx), context.DeadlineExceeded) {
+			return 0 // timeouts get no grace period
 		}
 		if b.OnGracePeriod != nil {
 			b.OnGracePeriod(issuer, b.grace())
 		}
-		late := time.NewTimer(b.grace())
-		defer late.Stop()
-		select {
-		case <-late.C:
-			cancel(cause)
-		case <-out.Done():
-		}
+		return b.grace()
 	})
-	return out, func() {
-		stop()
-		cancel(nil)
-	}
 }
 
 func (b TokenSource) grace() time.Duration { return cmp.Or(b.Grace, defaultGrace) }

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -119,7 +120,7 @@ func (ch *change) removeFailed(ctx context.Context) error {
 	}
 	ch.a.Err.Printf("%s did not become Ready; removing it and keeping its values\n", ch.name)
 	// Values are kept because a Job may already have encrypted external data with a generated key.
-	if _, err := ch.c.Delete(ctx, ch.name, true, ch.generation); err != nil {
+	if _, err := ch.c.Remove(ctx, ch.name, client.RemoveOptions{KeepValues: true, Generation: ch.generation}); err != nil {
 		return err
 	}
 	return waitDeleted(ctx, ch.a, ch.c, ch.name, ch.flags.timeout)

@@ -93,7 +93,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) erro
 func (k *checker) remove(ctx context.Context, c *client.Client, name string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), k.a.Timing.Revert)
 	defer cancel()
-	if _, err := c.Delete(ctx, name, false, 0); err != nil && fault.CodeOf(err) != fault.NotFound {
+	if _, err := c.Remove(ctx, name, client.RemoveOptions{}); err != nil && fault.CodeOf(err) != fault.NotFound {
 		k.a.Err.Printf("cannot remove the temporary addon %s: %s\n", name, err)
 		k.a.Err.Printf("to remove it: zae addon remove %s\n", name)
 	}

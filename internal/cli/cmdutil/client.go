@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/cli/configfile"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
@@ -186,20 +187,7 @@ func SessionToken(ctx context.Context, b session.TokenSource, i client.Instance)
 // WriteContext returns a context that outlives ctx by a grace period. An interrupted write should finish, because one
 // with an unknown outcome cannot be reverted safely.
 func (a *App) WriteContext(ctx context.Context) (context.Context, func()) {
-	out, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
-	stop := context.AfterFunc(ctx, func() {
-		t := time.NewTimer(a.Timing.WriteGrace)
-		defer t.Stop()
-		select {
-		case <-t.C:
-			cancel(context.Cause(ctx))
-		case <-out.Done():
-		}
-	})
-	return out, func() {
-		stop()
-		cancel(nil)
-	}
+	return async.WithGrace(ctx, func() time.Duration { return a.Timing.WriteGrace })
 }
 
 // MayHaveApplied reports whether a write may have taken effect despite err.
