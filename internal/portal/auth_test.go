@@ -242,9 +242,7 @@ func TestNew_RejectsInvalidOptions(t *testing.T) {
 	t.Parallel()
 	db := newClusterlessFixture(t).db
 	for name, o := range map[string]portal.Options{
-		"no registry":           {},
-		"a symmetric algorithm": {Store: db, Auth: auth.Config{Algorithms: []string{"HS256"}}},
-		"no signature":          {Store: db, Auth: auth.Config{Algorithms: []string{"none"}}},
+		"no registry": {},
 		"an issuer that is invalid": {
 			Store: db, Auth: auth.Config{Issuer: "example.org"},
 		},

@@ -68,7 +68,7 @@ func (s *Server) startTrace(w http.ResponseWriter, r *http.Request) (*http.Reque
 		parent, _ = trace.Parse(values[0])
 	}
 	tracing := s.o.Tracing
-	if isProbe(r) {
+	if isProbe(r.URL.Path) {
 		tracing = nil
 	}
 	span, end := tracing.Request(r.Context(), parent)
@@ -78,13 +78,7 @@ func (s *Server) startTrace(w http.ResponseWriter, r *http.Request) (*http.Reque
 	return r.WithContext(trace.With(r.Context(), span)), end
 }
 
-func isProbe(r *http.Request) bool {
-	switch r.URL.Path {
-	case "/healthz", "/readyz", "/metrics":
-		return true
-	}
-	return false
-}
+func isProbe(path string) bool { return path == "/healthz" || path == "/readyz" || path == "/metrics" }
 
 func routeOf(r *http.Request) string {
 	if r.Pattern == "" || r.Pattern == "/" {
@@ -101,7 +95,7 @@ func (s *Server) recordRequest(o *httpx.Recorder, r *http.Request, took time.Dur
 		s.metrics.Request(route, o.Status, took)
 	}
 	level := slog.LevelInfo
-	if isProbe(r) {
+	if isProbe(r.URL.Path) {
 		level = slog.LevelDebug
 	}
 	attrs := []slog.Attr{

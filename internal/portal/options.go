@@ -2,10 +2,8 @@ package portal
 
 import (
 	"cmp"
-	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"log/slog"
 	"net"
@@ -101,8 +99,6 @@ type Options struct {
 	Log     *slog.Logger
 	// Now defaults to time.Now.
 	Now func() time.Time
-	// Random generates Secret names. It defaults to crypto/rand.
-	Random io.Reader
 }
 
 // Scheme returns the types that Options.Client must know.
@@ -155,7 +151,6 @@ func (o *Options) setDefaults() {
 	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	o.Auth.Log = o.Log
-	o.Random = cmp.Or(o.Random, rand.Reader)
 	if o.Now == nil {
 		o.Now = time.Now
 	}

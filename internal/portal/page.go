@@ -2,6 +2,7 @@ package portal
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/base64"
@@ -91,30 +92,26 @@ func newPageFile(body []byte, media string, immutable bool) pageFile {
 	return f
 }
 
-// pageMedia returns a file's media type. Common types are fixed, so that they do not depend on the host's MIME table.
+// commonMedia fixes the usual media types, so that they do not depend on the host's MIME table.
+var commonMedia = map[string]string{
+	".css":         "text/css; charset=utf-8",
+	".html":        "text/html; charset=utf-8",
+	".js":          "text/javascript; charset=utf-8",
+	".json":        "application/json",
+	".map":         "application/json",
+	".mjs":         "text/javascript; charset=utf-8",
+	".svg":         "image/svg+xml",
+	".txt":         textPlain,
+	".webmanifest": "application/manifest+json",
+	".woff2":       "font/woff2",
+}
+
 func pageMedia(name string) string {
-	switch path.Ext(name) {
-	case ".html":
-		return "text/html; charset=utf-8"
-	case ".js", ".mjs":
-		return "text/javascript; charset=utf-8"
-	case ".css":
-		return "text/css; charset=utf-8"
-	case ".svg":
-		return "image/svg+xml"
-	case ".json", ".map":
-		return "application/json"
-	case ".webmanifest":
-		return "application/manifest+json"
-	case ".woff2":
-		return "font/woff2"
-	case ".txt":
-		return textPlain
-	}
-	if media := mime.TypeByExtension(path.Ext(name)); media != "" {
+	extension := path.Ext(name)
+	if media, common := commonMedia[extension]; common {
 		return media
 	}
-	return "application/octet-stream"
+	return cmp.Or(mime.TypeByExtension(extension), "application/octet-stream")
 }
 
 // pagePolicy returns a Content-Security-Policy that allows only the page's own files, the API and the issuer. It

@@ -47,9 +47,7 @@ func (l *rateLimiter) limiterFor(key string) *rate.Limiter {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if known, ok := l.callers.Get(key); ok {
-		if limiter, ok := known.(*rate.Limiter); ok {
-			return limiter
-		}
+		return known.(*rate.Limiter)
 	}
 	limiter := rate.NewLimiter(l.limit, l.burst)
 	l.callers.Add(key, limiter)
@@ -57,10 +55,5 @@ func (l *rateLimiter) limiterFor(key string) *rate.Limiter {
 }
 
 func isWriteMethod(method string) bool {
-	switch method {
-	case http.MethodGet, http.MethodHead, http.MethodOptions:
-		return false
-	default:
-		return true
-	}
+	return method != http.MethodGet && method != http.MethodHead && method != http.MethodOptions
 }

@@ -42,7 +42,7 @@ type parameter struct{ name, description string }
 
 // problems returns the sorted error codes that the endpoint can return.
 func (r route) problems() []fault.Code {
-	if r.path == "/healthz" || r.path == "/readyz" || r.path == "/metrics" {
+	if isProbe(r.path) {
 		return r.codes
 	}
 	all := append([]fault.Code{fault.Internal}, r.codes...)

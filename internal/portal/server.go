@@ -58,7 +58,7 @@ func New(o Options) (*Server, error) {
 		o: o, log: o.Log, metrics: telemetry.NewPortal(), crossOrigin: http.NewCrossOriginProtection(),
 		rates:   newRateLimiter(o.WritesPerSecond, o.WriteBurst, o.Now),
 		audit:   &audit.Logger{Store: o.Store, Limits: o.Audit, Log: o.Log, Now: o.Now},
-		keys:    &idempotency.Keys{Store: o.Store, RequestTimeout: o.RequestTimeout, Log: o.Log, Now: o.Now, Random: o.Random},
+		keys:    &idempotency.Keys{Store: o.Store, RequestTimeout: o.RequestTimeout, Log: o.Log, Now: o.Now},
 		cluster: &cluster.Client{API: o.Client, Namespace: o.Namespace, PlatformServices: o.PlatformServices, Log: o.Log, Now: o.Now},
 	}
 	origin, err := s.trustPublicOrigin()
@@ -81,7 +81,7 @@ func New(o Options) (*Server, error) {
 	if s.catalog, err = catalog.New(o.CatalogSources, fetch, o.Now); err != nil {
 		return nil, err
 	}
-	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Now: o.Now, Random: o.Random}
+	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Now: o.Now}
 	s.events = sse.NewHub(sse.Options{
 		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
 		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,

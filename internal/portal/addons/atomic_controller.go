@@ -258,14 +258,13 @@ func (c *atomicController) advance(ctx context.Context, a *v1alpha1.ZaentrumAddo
 			}
 			return nil
 		},
-		change: func(live *v1alpha1.ZaentrumAddonSpec) error {
+		change: func(live *v1alpha1.ZaentrumAddonSpec) {
 			if spec != nil {
 				live.Chart, live.ValuesFrom = spec.Chart, spec.ValuesFrom
 				if v1alpha1.ValuesDigest(live.Values) != v1alpha1.ValuesDigest(spec.Values) {
 					live.Values = spec.Values
 				}
 			}
-			return nil
 		},
 		stamp: func(r *cluster.Resource, generation int64) {
 			next.Current = generation

@@ -122,7 +122,7 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 	audit.From(c.WriteCtx).SetNote(strings.TrimSuffix("range "+in.Range+"; window "+in.Window, "; window "))
 	policy, _ := json.Marshal(in) // cannot fail
 	return s.write(c, mutation{
-		name: c.Name, change: keepSpec,
+		name: c.Name,
 		validate: func(a *v1alpha1.ZaentrumAddon) error {
 			if from := originOf(a); from.Repo == "" && !isOCI(from.Chart) {
 				return httpx.Invalid("cannot update addon %s automatically: %s", a.Name, noteOneVersion).WithHint("install it from a repository, with --repo")
@@ -143,9 +143,7 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 // is finished and a failed version is not tried again.
 func (s *Service) DisableAutoUpdate(c *httpx.Call, _ httpx.Empty) (apitype.WriteAnswer, error) {
 	return s.write(c, mutation{
-		name: c.Name, change: keepSpec,
+		name:     c.Name,
 		annotate: func(r *cluster.Resource) { r.SetAnnotation(v1alpha1.AnnotationAutoUpdate, "") },
 	})
 }
-
-func keepSpec(*v1alpha1.ZaentrumAddonSpec) error { return nil }

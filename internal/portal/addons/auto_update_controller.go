@@ -263,9 +263,8 @@ func (c *updateController) start(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 			}
 			return nil
 		},
-		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			spec.Chart = v1alpha1.ChartSource{Ref: planned.Chart.Ref, Version: planned.Chart.Version, Digest: planned.Plan.Chart.Digest}
-			return nil
 		},
 		annotate: func(r *cluster.Resource) {
 			originOf(a).record(r, planned.Chart.Ref)
@@ -286,11 +285,10 @@ func (c *updateController) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	unpin := status.Unpin && result.Outcome == apitype.AutoUpdateInstalled && a.Generation == status.Generation
 	return c.report(ctx, a, updateStatus{Last: result, Tried: status.Tried}, mutation{
 		generation: &a.Generation,
-		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			if unpin {
 				spec.Chart.Digest = ""
 			}
-			return nil
 		},
 	})
 }
@@ -299,7 +297,7 @@ func (c *updateController) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon
 func (c *updateController) hold(ctx context.Context, a *v1alpha1.ZaentrumAddon, result *apitype.AutoUpdateResult) error {
 	status := updateStatusOf(a)
 	status.Generation = a.Generation
-	m := mutation{generation: &a.Generation, change: keepSpec}
+	m := mutation{generation: &a.Generation}
 	if last := status.Last; last != nil && last.Version == result.Version && last.Reason == result.Reason {
 		last.Message = result.Message
 		return c.store(ctx, a, status, m)
@@ -314,7 +312,7 @@ func (c *updateController) forgetReview(ctx context.Context, a *v1alpha1.Zaentru
 	if !needsReview(status.Last) {
 		return nil
 	}
-	return c.store(ctx, a, updateStatus{Tried: status.Tried}, mutation{generation: &a.Generation, change: keepSpec})
+	return c.store(ctx, a, updateStatus{Tried: status.Tried}, mutation{generation: &a.Generation})
 }
 
 var errUpdateChanged = fault.New(fault.Conflict, "the addon's automatic update has changed")

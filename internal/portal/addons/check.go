@@ -61,13 +61,9 @@ func (s *Service) Check(c *httpx.Call, _ httpx.Empty) (apitype.Checks, error) {
 // operatorCheck infers liveness from the operator's Lease, which it renews even when idle.
 func (s *Service) operatorCheck(ctx context.Context, addons []*v1alpha1.ZaentrumAddon) apitype.PartCheck {
 	out := apitype.PartCheck{Name: "operator", State: apitype.CheckUnknown}
-	var waiting []string
-	for _, a := range addons {
-		if a.DeletionTimestamp == nil && a.Status.ObservedGeneration < a.Generation {
-			waiting = append(waiting, a.Name)
-		}
-	}
-	slices.Sort(waiting)
+	waiting := namesOf(addons, func(a *v1alpha1.ZaentrumAddon) bool {
+		return a.DeletionTimestamp == nil && a.Status.ObservedGeneration < a.Generation
+	})
 	lease := &coordinationv1.Lease{}
 	err := s.Cluster.API.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: operatorLease}, lease)
 	switch {
@@ -100,13 +96,7 @@ func (s *Service) operatorCheck(ctx context.Context, addons []*v1alpha1.Zaentrum
 // operatorProblems lists what keeps a running operator from managing addons.
 func operatorProblems(addons []*v1alpha1.ZaentrumAddon) (problems []string) {
 	report := func(format string, affected func(*v1alpha1.ZaentrumAddon) bool) {
-		var names []string
-		for _, a := range addons {
-			if affected(a) {
-				names = append(names, a.Name)
-			}
-		}
-		if slices.Sort(names); len(names) > 0 {
+		if names := namesOf(addons, affected); len(names) > 0 {
 			problems = append(problems, fmt.Sprintf(format, fault.JoinFirst(names)))
 		}
 	}
@@ -114,6 +104,17 @@ func operatorProblems(addons []*v1alpha1.ZaentrumAddon) (problems []string) {
 	report("the CRD rejects the status of %s: install zae's CRD, or run the operator with --compat=platform", hasReason(v1alpha1.ReasonStatusRejected))
 	report("cannot decode the resource of %s", (*v1alpha1.ZaentrumAddon).Undecodable)
 	return problems
+}
+
+// namesOf returns the sorted names of the addons that match.
+func namesOf(addons []*v1alpha1.ZaentrumAddon, match func(*v1alpha1.ZaentrumAddon) bool) (names []string) {
+	for _, a := range addons {
+		if match(a) {
+			names = append(names, a.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 func hasReason(reason string) func(*v1alpha1.ZaentrumAddon) bool {
@@ -127,35 +128,24 @@ func holder(l *coordinationv1.Lease) string { return ptr.Deref(l.Spec.HolderIden
 // registryChecks reports the result of the operator's last pull from each registry. The operator pulls at least every
 // five minutes.
 func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
-	type found struct{ pulled, failing []string }
-	hosts := map[string]*found{}
+	hosts := map[string][]*v1alpha1.ZaentrumAddon{}
 	for _, a := range addons {
-		ref, err := chart.ParseReference(a.Spec.Chart.Ref)
-		if err != nil || a.Status.Phase == "" {
-			continue
+		if ref, err := chart.ParseReference(a.Spec.Chart.Ref); err == nil && a.Status.Phase != "" {
+			hosts[ref.Host] = append(hosts[ref.Host], a)
 		}
-		if hosts[ref.Host] == nil {
-			hosts[ref.Host] = &found{}
-		}
-		f := hosts[ref.Host]
-		switch {
-		case registryFailed(a):
-			f.failing = append(f.failing, a.Name)
-		case a.Status.Plan != nil && a.Status.ObservedGeneration == a.Generation:
-			f.pulled = append(f.pulled, a.Name)
-		}
+	}
+	isPlanned := func(a *v1alpha1.ZaentrumAddon) bool {
+		return a.Status.Plan != nil && a.Status.ObservedGeneration == a.Generation
 	}
 	var out []apitype.PartCheck
 	for _, host := range slices.Sorted(maps.Keys(hosts)) {
-		f := hosts[host]
-		slices.Sort(f.failing)
-		slices.Sort(f.pulled)
+		failing, pulled := namesOf(hosts[host], registryFailed), namesOf(hosts[host], isPlanned)
 		item := apitype.PartCheck{Name: "registry", About: host}
 		switch {
-		case len(f.failing) > 0:
-			item.State, item.Note = apitype.CheckFailed, "last pull failed for "+fault.JoinFirst(f.failing)
-		case len(f.pulled) > 0:
-			item.State, item.Note = apitype.CheckOK, "last pull succeeded for "+fault.JoinFirst(f.pulled)
+		case len(failing) > 0:
+			item.State, item.Note = apitype.CheckFailed, "last pull failed for "+fault.JoinFirst(failing)
+		case len(pulled) > 0:
+			item.State, item.Note = apitype.CheckOK, "last pull succeeded for "+fault.JoinFirst(pulled)
 		default:
 			item.State, item.Note = apitype.CheckUnknown, "no addon from this registry has been planned"
 		}

@@ -74,9 +74,8 @@ func (s *Service) createMutation(c *httpx.Call, in apitype.CreateRequest) (mutat
 			}
 			return rejectPlainSecrets(addon, source.Ref, in.Values)
 		},
-		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			spec.Chart, spec.Values, spec.Suspend = source, tree, true
-			return nil
 		},
 		annotate: func(r *cluster.Resource) {
 			from.record(r, source.Ref)

@@ -68,27 +68,16 @@ func (d deletion) retention(addon *v1alpha1.ZaentrumAddon) retention {
 }
 
 func parseDeletion(c *httpx.Call) (d deletion, err error) {
-	keepValues, err := queryBool(c, "keepValues")
+	keepValues, err := httpx.BoolParam(c.Request.URL.Query(), "keepValues")
 	if err != nil {
 		return d, err
 	}
 	d.keepValues = ptr.Deref(keepValues, false)
-	if d.keepData, err = queryBool(c, "keepData"); err != nil {
+	if d.keepData, err = httpx.BoolParam(c.Request.URL.Query(), "keepData"); err != nil {
 		return d, err
 	}
 	d.generation, err = queryGeneration(c)
 	return d, err
-}
-
-func queryBool(c *httpx.Call, name string) (*bool, error) {
-	values := c.Request.URL.Query()[name]
-	switch {
-	case len(values) == 0:
-		return nil, nil
-	case values[0] == "true" || values[0] == "false":
-		return new(values[0] == "true"), nil
-	}
-	return nil, httpx.Malformed("%s must be true or false", name)
 }
 
 func queryGeneration(c *httpx.Call) (*int64, error) {

@@ -35,7 +35,7 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 // Document returns the API representation of an addon.
 func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.AddonChart, error) {
 	out := apitype.AddonChart{
-		Name: a.Name, Chart: cluster.APIChart(a.Spec.Chart), Suspended: a.Spec.Suspend, Deleting: a.DeletionTimestamp != nil,
+		Name: a.Name, Chart: apitype.Chart(a.Spec.Chart), Suspended: a.Spec.Suspend, Deleting: a.DeletionTimestamp != nil,
 		Phase: a.Status.Phase, Message: cmp.Or(a.SpecError, a.StatusError, a.Status.Message),
 		Generation: a.Generation, ObservedGeneration: a.Status.ObservedGeneration,
 		Plan: a.Status.Plan, Components: nonNil(a.Status.Components), Jobs: nonNil(a.Status.Jobs), LastAppliedChart: a.Status.LastAppliedChart,
@@ -99,7 +99,7 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, erro
 		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
 		Metadata: apitype.ResourceMeta{Name: a.Name, Namespace: a.Namespace},
 		Spec: apitype.ResourceSpec{
-			Chart: cluster.APIChart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend,
+			Chart: apitype.Chart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend,
 			RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 		},
 	}

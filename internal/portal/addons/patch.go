@@ -71,7 +71,7 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 			}
 			return rejectPlainSecrets(addon, source.Ref, *in.Values)
 		},
-		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			// Suspend by default, so that a new chart or an adoption can be reviewed before it is applied.
 			spec.Suspend = staySuspended || ptr.Deref(in.Suspend, spec.Suspend || source != spec.Chart || adopt != "")
 			spec.Chart = source
@@ -81,7 +81,6 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 			if in.ValuesFrom != nil {
 				spec.ValuesFrom = *in.ValuesFrom
 			}
-			return nil
 		},
 		annotate: func(r *cluster.Resource) {
 			from.record(r, source.Ref)
@@ -143,9 +142,7 @@ func patchedSource(old v1alpha1.ChartSource, in apitype.PatchRequest) (v1alpha1.
 			version = ""
 		}
 	}
-	if in.Version != nil {
-		version = *in.Version
-	}
+	version = ptr.Deref(in.Version, version)
 	updated, err := chart.Source(ref, version, "")
 	if err != nil {
 		return old, err

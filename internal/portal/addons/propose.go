@@ -59,12 +59,11 @@ func specMutation(name string, in apitype.ResourceSpec) (mutation, error) {
 	return mutation{
 		name: name, create: true,
 		validate: func(addon *v1alpha1.ZaentrumAddon) error { return rejectPlainSecrets(addon, in.Chart.Ref, in.Values) },
-		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			*spec = v1alpha1.ZaentrumAddonSpec{
-				Chart:  v1alpha1.ChartSource{Ref: in.Chart.Ref, Version: in.Chart.Version, Digest: in.Chart.Digest},
+				Chart:  v1alpha1.ChartSource(in.Chart),
 				Values: tree, ValuesFrom: in.ValuesFrom, Suspend: in.Suspend,
 			}
-			return nil
 		},
 	}, err
 }

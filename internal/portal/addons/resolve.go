@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
@@ -98,10 +100,7 @@ func (s *Service) resolve(ctx context.Context, from origin, version, digest stri
 
 // resolvePatch replaces a patch's repository or version range with an exact chart and version.
 func (s *Service) resolvePatch(ctx context.Context, a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) (apitype.PatchRequest, origin, error) {
-	from, version := originOf(a), ""
-	if in.Version != nil {
-		version = *in.Version
-	}
+	from, version := originOf(a), ptr.Deref(in.Version, "")
 	switch {
 	case in.Chart != nil:
 		from = origin{Repo: in.Repo, Chart: *in.Chart}

@@ -60,7 +60,6 @@ func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.Restar
 			out.Workloads, err = request.workloads(a)
 			return err
 		},
-		change: func(*v1alpha1.ZaentrumAddonSpec) error { return nil },
 		annotate: func(r *cluster.Resource) {
 			// The time must increase, even within one second or if this replica's clock is behind.
 			next := request.latest(&r.Addon, out.Workloads).Add(time.Second)

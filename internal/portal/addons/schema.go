@@ -24,7 +24,8 @@ func chartInputs(plan *v1alpha1.Plan) ([]apitype.Input, []schema.Group) {
 	planned := described.AlignStates(plan.Inputs)
 	out := make([]apitype.Input, len(list))
 	for i, in := range list {
-		out[i] = apitype.Input{Input: in, Order: i, State: planned[i].State, ChartValue: chartValue(planned[i])}
+		value, _ := cluster.JSONTree(json.RawMessage(planned[i].ChartValue)) // nil if the plan has none
+		out[i] = apitype.Input{Input: in, Order: i, State: planned[i].State, ChartValue: value}
 	}
 	return out, described.Groups()
 }
@@ -35,17 +36,6 @@ func DefaultInputs(summary *chart.Summary) []apitype.Input {
 	plan.Inputs = planSchema(plan).States(summary.Defaults, func([]string) (any, bool) { return nil, false })
 	list, _ := chartInputs(plan)
 	return nonNil(list)
-}
-
-func chartValue(planned v1alpha1.PlanInput) any {
-	if planned.ChartValue == "" {
-		return nil
-	}
-	v, err := cluster.JSONTree(json.RawMessage(planned.ChartValue))
-	if err != nil {
-		return nil
-	}
-	return v
 }
 
 // planSchema returns the planned chart's schema, or nil if it is missing or invalid.

@@ -2,7 +2,6 @@
 package addons
 
 import (
-	"io"
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
@@ -19,7 +18,6 @@ type Service struct {
 	// UpdateInterval is how often RunUpdates checks for newer versions. Zero turns off automatic updates.
 	UpdateInterval time.Duration
 	Now            func() time.Time
-	Random         io.Reader
 
 	published publishedVersions
 }

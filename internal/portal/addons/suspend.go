@@ -55,9 +55,8 @@ func (s *Service) Discard(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 			restored, err = withoutPendingChange(a)
 			return err
 		},
-		change: func(spec *v1alpha1.ZaentrumAddonSpec) error {
+		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			*spec = restored
-			return nil
 		},
 		annotate: func(r *cluster.Resource) {
 			if r.Addon.Spec.Suspend && adopts(&r.Addon) {
@@ -122,10 +121,9 @@ func revertedByReapply(a *v1alpha1.ZaentrumAddon, declared []string) []string {
 	return append(declared, "suspend")
 }
 
-func setSuspend(suspend bool) func(*v1alpha1.ZaentrumAddonSpec) error {
-	return func(spec *v1alpha1.ZaentrumAddonSpec) error {
+func setSuspend(suspend bool) func(*v1alpha1.ZaentrumAddonSpec) {
+	return func(spec *v1alpha1.ZaentrumAddonSpec) {
 		spec.Suspend = suspend
-		return nil
 	}
 }
 

@@ -1,6 +1,7 @@
 package addons
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -76,9 +77,7 @@ func newSecretChanges(addon string, set map[string]string, refs map[string]apity
 			return in, err
 		}
 		ref := refs[path]
-		if ref.Key == "" {
-			ref.Key = path
-		}
+		ref.Key = cmp.Or(ref.Key, path)
 		if err := checkRef(addon, path, ref); err != nil {
 			return in, err
 		}

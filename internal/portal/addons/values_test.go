@@ -2,7 +2,6 @@ package addons
 
 import (
 	"bytes"
-	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
@@ -13,42 +12,24 @@ import (
 	"zaentrum.io/zae/internal/portal/idempotency"
 )
 
-func TestSecretSuffix_IsUniform(t *testing.T) {
+func TestSecretSuffix_IsValidAndUnique(t *testing.T) {
 	t.Parallel()
 	shape := regexp.MustCompile(`^[a-z0-9]{10}$`)
-	source := rand.NewChaCha8([32]byte{1})
-	seen, letters := map[string]bool{}, map[rune]int{}
-	const names = 4000
-	for range names {
-		name, err := idempotency.RandomSuffix(source)
-		if err != nil || !shape.MatchString(name) || seen[name] {
-			t.Fatalf("%s, %v", name, err)
+	seen := map[string]bool{}
+	for range 4000 {
+		suffix := idempotency.NewSuffix()
+		if !shape.MatchString(suffix) || seen[suffix] {
+			t.Fatalf("%s is invalid or repeated", suffix)
 		}
-		seen[name] = true
-		for _, r := range name {
-			letters[r]++
-		}
-	}
-	for r, n := range letters {
-		if even := names * 10 / 36; n < even*8/10 || n > even*12/10 {
-			t.Errorf("%c came %d times, about %d are expected", r, n, even)
-		}
-	}
-	if _, err := idempotency.RandomSuffix(bytes.NewReader(make([]byte, 3))); err == nil {
-		t.Error("no error when the random source runs out")
-	}
-	// Bytes that would cause modulo bias are skipped.
-	if name, err := idempotency.RandomSuffix(bytes.NewReader(append(bytes.Repeat([]byte{255}, 20), make([]byte, 20)...))); err != nil || name != "aaaaaaaaaa" {
-		t.Errorf("%s, %v", name, err)
+		seen[suffix] = true
 	}
 }
 
 func TestSecretName_FitsLengthLimit(t *testing.T) {
 	t.Parallel()
-	suffix, err := idempotency.RandomSuffix(bytes.NewReader(make([]byte, 20)))
-	name := v1alpha1.ValuesSecretPrefix(strings.Repeat("a", v1alpha1.MaxNameLength)) + suffix
-	if err != nil || len(name) > 253 {
-		t.Errorf("%d, %v", len(name), err)
+	name := v1alpha1.ValuesSecretPrefix(strings.Repeat("a", v1alpha1.MaxNameLength)) + idempotency.NewSuffix()
+	if len(name) > 253 {
+		t.Errorf("the name has %d characters", len(name))
 	}
 }
 

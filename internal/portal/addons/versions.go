@@ -12,7 +12,6 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -37,7 +36,7 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 	if err != nil {
 		return out, err
 	}
-	out.Chart = cluster.APIChart(r.Addon.Spec.Chart)
+	out.Chart = apitype.Chart(r.Addon.Spec.Chart)
 	from := originOf(&r.Addon)
 	if deployed := r.Addon.Status.LastAppliedChart; deployed != nil && (deployed.Ref == out.Chart.Ref || recordedOrigin(&r.Addon, deployed.Ref) == from) {
 		out.Running = deployed.Version

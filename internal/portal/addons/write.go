@@ -33,8 +33,8 @@ type mutation struct {
 	generation *int64
 	// validate optionally checks the addon before the change.
 	validate func(*v1alpha1.ZaentrumAddon) error
-	// change updates the spec, except for secret inputs.
-	change func(*v1alpha1.ZaentrumAddonSpec) error
+	// change optionally updates the spec, except for secret inputs.
+	change func(*v1alpha1.ZaentrumAddonSpec)
 	// annotate optionally updates the annotations.
 	annotate func(*cluster.Resource)
 	// stamp optionally sets annotations that depend on the generation that the write results in.
@@ -91,11 +91,7 @@ func (s *Service) write(c *httpx.Call, m mutation) (apitype.WriteAnswer, error) 
 			return zero, cluster.Fault(err, action)
 		}
 		if !stored {
-			suffix, err := keyed.SecretSuffix(s.Random)
-			if err != nil {
-				return zero, err
-			}
-			secret.Name = v1alpha1.ValuesSecretPrefix(m.name) + suffix
+			secret.Name = v1alpha1.ValuesSecretPrefix(m.name) + keyed.SecretSuffix()
 		}
 		r, changed, err := s.prepare(ctx, m, first, secret.Name)
 		if err != nil {
@@ -189,8 +185,8 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 		}
 	}
 	spec := *r.Addon.Spec.DeepCopy()
-	if err := m.change(&spec); err != nil {
-		return nil, false, err
+	if m.change != nil {
+		m.change(&spec)
 	}
 	if spec.ValuesFrom, err = m.secrets.apply(spec.ValuesFrom, secret); err != nil {
 		return nil, false, err
@@ -233,6 +229,6 @@ func (m mutation) finish(ctx context.Context, r *cluster.Resource) (apitype.Writ
 
 func writeResponse(a *v1alpha1.ZaentrumAddon) apitype.WriteAnswer {
 	return apitype.WriteAnswer{
-		Name: a.Name, Generation: a.Generation, ObservedGeneration: a.Status.ObservedGeneration, Chart: cluster.APIChart(a.Spec.Chart),
+		Name: a.Name, Generation: a.Generation, ObservedGeneration: a.Status.ObservedGeneration, Chart: apitype.Chart(a.Spec.Chart),
 	}
 }

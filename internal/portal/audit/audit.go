@@ -105,7 +105,7 @@ func (a *Logger) newEntry(r *http.Request, from auth.Caller, verb string) *Entry
 	return n
 }
 
-// End records the outcome of a write; status applies if err is nil. It logs first, because the database may fail.
+// End records the outcome of a write; status applies if err is nil.
 func (a *Logger) End(r *http.Request, n *Entry, status int, replayed bool, err error) {
 	e := &n.row
 	e.Status = status
@@ -128,21 +128,24 @@ func (a *Logger) End(r *http.Request, n *Entry, status int, replayed bool, err e
 	if n.dryRun {
 		e.Outcome = store.AuditDryRun
 	}
-	a.writeLog(r.Context(), n)
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), storeTimeout)
+	a.finish(r.Context(), n)
+}
+
+// finish logs and stores an entry that has its outcome. It logs first, because the database may fail.
+func (a *Logger) finish(ctx context.Context, n *Entry) {
+	a.writeLog(ctx, n)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
 	defer cancel()
-	raw, storeErr := json.Marshal(n.changes)
-	if storeErr == nil {
-		e.Changes = raw
-		if n.stored {
-			storeErr = a.Store.EndAudit(ctx, *e)
-		} else {
-			_, storeErr = a.Store.AddAudit(ctx, *e)
-			a.trim(ctx)
-		}
+	n.row.Changes, _ = json.Marshal(n.changes) // API types always encode
+	var err error
+	if n.stored {
+		err = a.Store.EndAudit(ctx, n.row)
+	} else {
+		_, err = a.Store.AddAudit(ctx, n.row)
+		a.trim(ctx)
 	}
-	if storeErr != nil {
-		a.logStoreError(ctx, n, storeErr)
+	if err != nil {
+		a.logStoreError(ctx, n, err)
 	}
 }
 

@@ -3,7 +3,6 @@ package audit
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 
 	"zaentrum.io/zae/internal/store"
 )
@@ -18,12 +17,6 @@ func (a *Logger) Background(ctx context.Context, verb, addon, user string, write
 	if err := write(context.WithValue(ctx, entryKey{}, n)); err != nil {
 		return err
 	}
-	a.writeLog(ctx, n)
-	n.row.Changes, _ = json.Marshal(n.changes) // API types always encode
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
-	defer cancel()
-	if _, err := a.Store.AddAudit(ctx, n.row); err != nil {
-		a.logStoreError(ctx, n, err)
-	}
+	a.finish(ctx, n)
 	return nil
 }

@@ -3,6 +3,7 @@ package audit
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -61,52 +62,38 @@ func (entry *Entry) SetService(id string, change apitype.ServiceChange) {
 }
 
 func stateWithoutValues(a *v1alpha1.ZaentrumAddon) *apitype.AuditState {
-	chart := cluster.APIChart(a.Spec.Chart)
+	chart := apitype.Chart(a.Spec.Chart)
 	chart.Ref = cluster.RedactRef(chart.Ref)
 	return &apitype.AuditState{
-		Chart: &chart, Suspended: a.Spec.Suspend, Inputs: truncatePaths(leaves(cluster.Values(a))), SecretInputs: truncatePaths(cluster.SecretKeys(a.Spec.ValuesFrom)),
+		Chart: &chart, Suspended: a.Spec.Suspend, Inputs: truncatePaths(slices.Sorted(maps.Keys(leaves(cluster.Values(a))))), SecretInputs: truncatePaths(cluster.SecretKeys(a.Spec.ValuesFrom)),
 	}
 }
 
-// leaves returns the sorted dotted paths of all scalars, lists and empty objects.
-func leaves(tree map[string]any) []string {
-	var paths []string
-	walkLeaves("", tree, func(path string, _ any) { paths = append(paths, path) })
-	slices.Sort(paths)
-	return paths
-}
-
-func walkLeaves(at string, value any, visit func(string, any)) {
-	object, ok := value.(map[string]any)
-	if !ok || len(object) == 0 {
-		if at != "" {
-			visit(at, value)
+// leaves returns all scalars, lists and empty objects as JSON, by dotted path.
+func leaves(tree map[string]any) map[string]string {
+	found := map[string]string{}
+	var walk func(prefix string, object map[string]any)
+	walk = func(prefix string, object map[string]any) {
+		for key, value := range object {
+			path := prefix + httpx.Sanitize(key)
+			if below, _ := value.(map[string]any); len(below) > 0 {
+				walk(path+".", below)
+				continue
+			}
+			raw, _ := json.Marshal(value) // decoded from JSON, so it cannot fail
+			found[path] = string(raw)
 		}
-		return
 	}
-	for key, below := range object {
-		path := httpx.Sanitize(key)
-		if at != "" {
-			path = at + "." + path
-		}
-		walkLeaves(path, below, visit)
-	}
+	walk("", tree)
+	return found
 }
 
 // ChangedPaths returns the leaves that were added, removed or modified, unordered.
 func ChangedPaths(before, after map[string]any) []string {
-	text := func(tree map[string]any) map[string]string {
-		out := map[string]string{}
-		walkLeaves("", tree, func(path string, value any) {
-			raw, _ := json.Marshal(value) // decoded from JSON, so it cannot fail
-			out[path] = string(raw)
-		})
-		return out
-	}
-	old, updated := text(before), text(after)
+	old, updated := leaves(before), leaves(after)
 	var paths []string
 	for path, value := range old {
-		if now, exists := updated[path]; !exists || now != value {
+		if updated[path] != value {
 			paths = append(paths, path)
 		}
 	}

@@ -45,8 +45,6 @@ type Config struct {
 	AdminRole string
 	// ViewerRole grants read access without values, previews or logs. If empty, there are no viewers.
 	ViewerRole string
-	// Algorithms lists the accepted signature algorithms, all asymmetric. Default RS256, PS256, ES256 and EdDSA.
-	Algorithms []string
 	// Transport optionally overrides the transport for requests to the issuer.
 	Transport http.RoundTripper
 	// Log optionally receives the cause of issuer failures.
@@ -63,19 +61,18 @@ func (a Config) withDefaults() Config {
 	if len(a.Clients) == 0 {
 		a.Clients = []string{"zae", "zaentrum-web"}
 	}
-	if len(a.Algorithms) == 0 {
-		a.Algorithms = []string{string(jose.RS256), string(jose.PS256), string(jose.ES256), string(jose.EdDSA)}
-	}
 	return a
 }
 
 const maxToken = 32 << 10
 
+// algorithms lists the accepted signature algorithms, all asymmetric.
+var algorithms = []jose.SignatureAlgorithm{jose.RS256, jose.PS256, jose.ES256, jose.EdDSA}
+
 // Authenticator identifies and authorizes callers.
 type Authenticator struct {
-	Config     Config
-	algorithms []jose.SignatureAlgorithm
-	issuer     *issuer
+	Config Config
+	issuer *issuer
 }
 
 // New validates the configuration. It does not contact the issuer.
@@ -86,18 +83,7 @@ func New(a Config, now func() time.Time, tracing *telemetry.Tracing) (*Authentic
 			return nil, errors.New("portal: the issuer must be an http or https URL")
 		}
 	}
-	asymmetric := []jose.SignatureAlgorithm{
-		jose.RS256, jose.RS384, jose.RS512, jose.PS256, jose.PS384, jose.PS512, jose.ES256, jose.ES384, jose.ES512, jose.EdDSA,
-	}
-	out := &Authenticator{Config: a}
-	for _, name := range a.Algorithms {
-		if !slices.Contains(asymmetric, jose.SignatureAlgorithm(name)) {
-			return nil, fmt.Errorf("portal: signature algorithm %s is not one of %v", name, asymmetric)
-		}
-		out.algorithms = append(out.algorithms, jose.SignatureAlgorithm(name))
-	}
-	out.issuer = newIssuer(a, out.algorithms, now, tracing)
-	return out, nil
+	return &Authenticator{Config: a, issuer: newIssuer(a, now, tracing)}, nil
 }
 
 // Close waits for background key refreshes and closes idle connections.
@@ -163,7 +149,7 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (Caller, ma
 		return Caller{}, nil, issuerUnavailable("sign-in is unavailable: no issuer is configured")
 	}
 	// Parse first, so that garbage cannot trigger requests to the issuer.
-	if _, err := jose.ParseSignedCompact(raw, a.algorithms); err != nil {
+	if _, err := jose.ParseSignedCompact(raw, algorithms); err != nil {
 		return Caller{}, nil, invalidToken("the token is not a JWT signed with an accepted algorithm")
 	}
 	token, claims, err := a.issuer.verify(ctx, raw)

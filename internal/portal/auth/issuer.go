@@ -3,7 +3,6 @@ package auth
 import (
 	"context"
 	"fmt"
-	"io"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -13,7 +12,6 @@ import (
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
-	"github.com/go-jose/go-jose/v4"
 	"golang.org/x/sync/singleflight"
 
 	"zaentrum.io/zae/internal/lazy"
@@ -34,13 +32,12 @@ const (
 
 // issuer verifies tokens. Discovery runs lazily and is retried, so that portal-api can start while the issuer is down.
 type issuer struct {
-	config     Config
-	algorithms []jose.SignatureAlgorithm
-	now        func() time.Time
-	tracing    *telemetry.Tracing
-	client     *http.Client
-	flight     singleflight.Group
-	failure    *lastFailure
+	config  Config
+	now     func() time.Time
+	tracing *telemetry.Tracing
+	client  *http.Client
+	flight  singleflight.Group
+	failure *lastFailure
 
 	mu       sync.Mutex
 	verifier *oidc.IDTokenVerifier
@@ -49,7 +46,7 @@ type issuer struct {
 	failedAt time.Time // when discovery last failed
 }
 
-func newIssuer(a Config, algorithms []jose.SignatureAlgorithm, now func() time.Time, tracing *telemetry.Tracing) *issuer {
+func newIssuer(a Config, now func() time.Time, tracing *telemetry.Tracing) *issuer {
 	transport := a.Transport
 	if transport == nil {
 		own := http.DefaultTransport.(*http.Transport).Clone()
@@ -57,7 +54,7 @@ func newIssuer(a Config, algorithms []jose.SignatureAlgorithm, now func() time.T
 		own.MaxResponseHeaderBytes = 64 << 10
 		transport = own
 	}
-	i := &issuer{config: a, algorithms: algorithms, now: now, tracing: tracing, failure: &lastFailure{log: a.Log}}
+	i := &issuer{config: a, now: now, tracing: tracing, failure: &lastFailure{log: a.Log}}
 	i.client = &http.Client{
 		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: issuerTimeout,
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
@@ -191,10 +188,14 @@ func (i *issuer) discover(ctx context.Context) (*oidc.IDTokenVerifier, *keySet, 
 	if at, err := url.Parse(doc.Keys); err != nil || at.Host == "" || at.Scheme != "https" && at.Scheme != issuer.Scheme {
 		return nil, nil, nil, responseError("its jwks_uri is invalid or insecure")
 	}
-	keys := &keySet{client: i.client, url: doc.Keys, algorithms: i.algorithms, now: i.now, failure: i.failure}
+	keys := &keySet{client: i.client, url: doc.Keys, now: i.now, failure: i.failure}
+	var accepted []string
+	for _, algorithm := range algorithms {
+		accepted = append(accepted, string(algorithm))
+	}
 	return oidc.NewVerifier(i.config.Issuer, keys, &oidc.Config{
 		ClientID: i.config.Audience, SkipClientIDCheck: i.config.Audience == "",
-		SupportedSigningAlgs: i.config.Algorithms,
+		SupportedSigningAlgs: accepted,
 		SkipExpiryCheck:      true, // checkValidity applies the same leeway to exp and nbf
 	}), keys, originsOf(doc.Token, doc.UserInfo, doc.Keys, doc.Revocation), nil
 }
@@ -258,7 +259,7 @@ func (t *issuerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 		_ = response.Body.Close()
 		return nil, responseError(fmt.Sprintf("HTTP %d from %s", response.StatusCode, r.URL.EscapedPath()))
 	}
-	response.Body = &limitedBody{Reader: io.LimitReader(response.Body, maxIssuerResponse), Closer: response.Body}
+	response.Body = http.MaxBytesReader(nil, response.Body, maxIssuerResponse)
 	return response, nil
 }
 
@@ -266,11 +267,6 @@ func (t *issuerTransport) CloseIdleConnections() {
 	if next, ok := t.next.(interface{ CloseIdleConnections() }); ok {
 		next.CloseIdleConnections()
 	}
-}
-
-type limitedBody struct {
-	io.Reader
-	io.Closer
 }
 
 // InsecureURL reports whether a URL uses plain http to a host other than loopback.

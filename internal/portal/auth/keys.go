@@ -36,11 +36,10 @@ type fetchFailedKey struct{}
 
 // keySet implements oidc.KeySet. Unlike oidc.RemoteKeySet, it drops revoked keys and rate-limits refreshes.
 type keySet struct {
-	client     *http.Client
-	url        string
-	algorithms []jose.SignatureAlgorithm
-	now        func() time.Time
-	failure    *lastFailure
+	client  *http.Client
+	url     string
+	now     func() time.Time
+	failure *lastFailure
 
 	flight     singleflight.Group
 	background sync.WaitGroup
@@ -54,7 +53,7 @@ type keySet struct {
 
 // VerifySignature returns the payload of a token signed by the issuer. Keys embedded in the token are ignored.
 func (k *keySet) VerifySignature(ctx context.Context, raw string) ([]byte, error) {
-	signed, err := jose.ParseSignedCompact(raw, k.algorithms)
+	signed, err := jose.ParseSignedCompact(raw, algorithms)
 	if err != nil || len(signed.Signatures) != 1 {
 		return nil, errNoMatchingKey
 	}

@@ -131,21 +131,12 @@ func (r *Resource) SetAnnotation(key, value string) {
 }
 
 // JSONTree converts a value to maps, slices and scalars, with integers as int64.
-func JSONTree(value any) (any, error) {
-	raw, err := json.Marshal(map[string]any{"v": value})
-	if err != nil {
+func JSONTree(value any) (tree any, _ error) {
+	raw, err := json.Marshal(value)
+	if err != nil || kjson.UnmarshalCaseSensitivePreserveInts(raw, &tree) != nil {
 		return nil, errors.New("not JSON")
 	}
-	tree := map[string]any{}
-	if err := kjson.UnmarshalCaseSensitivePreserveInts(raw, &tree); err != nil {
-		return nil, errors.New("not JSON")
-	}
-	return tree["v"], nil
-}
-
-// APIChart converts a chart source to its API type.
-func APIChart(c v1alpha1.ChartSource) apitype.Chart {
-	return apitype.Chart{Ref: c.Ref, Version: c.Version, Digest: c.Digest}
+	return tree, nil
 }
 
 // Values returns the addon's plain values, or nil if they cannot be decoded.
@@ -153,10 +144,7 @@ func Values(a *v1alpha1.ZaentrumAddon) map[string]any {
 	if a.Spec.Values == nil {
 		return nil
 	}
-	tree, err := JSONTree(json.RawMessage(a.Spec.Values.Raw))
-	if err != nil {
-		return nil
-	}
+	tree, _ := JSONTree(json.RawMessage(a.Spec.Values.Raw))
 	object, _ := tree.(map[string]any)
 	return object
 }
@@ -179,11 +167,7 @@ func SecretRefs(from []v1alpha1.ValuesSource) map[string]apitype.SecretRef {
 
 // SecretKeys returns the sorted paths of the secret inputs. It is never nil.
 func SecretKeys(from []v1alpha1.ValuesSource) []string {
-	keys := slices.Sorted(maps.Keys(SecretRefs(from)))
-	if keys == nil {
-		keys = []string{}
-	}
-	return keys
+	return append([]string{}, slices.Sorted(maps.Keys(SecretRefs(from)))...)
 }
 
 // RedactRef returns a chart reference without its URL query, which may contain a credential.

@@ -38,11 +38,8 @@ func IfMatch(header http.Header) (ETags, error) {
 // NoneMatch reports whether If-None-Match weakly matches tag. A malformed header is ignored.
 func NoneMatch(header http.Header, tag string) bool {
 	list := strings.Trim(strings.Join(header.Values("If-None-Match"), ","), " \t")
-	if list == "*" {
-		return true
-	}
 	if !etagList().MatchString(list) {
-		return false
+		return list == "*"
 	}
 	return slices.ContainsFunc(etagPattern().FindAllString(list, -1), func(values string) bool { return strings.TrimPrefix(values, "W/") == tag })
 }

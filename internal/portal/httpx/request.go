@@ -12,6 +12,7 @@ import (
 	"math/big"
 	"mime"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -197,4 +198,15 @@ func PositiveParam(query map[string][]string, name string, otherwise, limit int6
 		return 0, Malformed("%s must be a number from 1 to %d", name, limit)
 	}
 	return n, nil
+}
+
+// BoolParam parses an optional query parameter. It returns nil if the parameter is absent.
+func BoolParam(query url.Values, name string) (*bool, error) {
+	switch value := query.Get(name); {
+	case !query.Has(name):
+		return nil, nil
+	case value == "true" || value == "false":
+		return new(value == "true"), nil
+	}
+	return nil, Malformed("%s must be true or false", name)
 }

@@ -4,6 +4,7 @@ package idempotency
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
@@ -11,12 +12,12 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -40,7 +41,6 @@ type Keys struct {
 	RequestTimeout time.Duration
 	Log            *slog.Logger
 	Now            func() time.Time
-	Random         io.Reader
 }
 
 // Attempt is one execution of a request with a key. A nil Attempt is valid, and represents a request without one.
@@ -67,13 +67,7 @@ func Do[In, Out any](s *Keys, c *httpx.Call, in In, do func(*httpx.Call, In) (Ou
 	if key == "" {
 		return do(c, in)
 	}
-	a := &Attempt{id: digest(c.Caller, key)}
-	if a.token, err = RandomSuffix(s.Random); err != nil {
-		return out, err
-	}
-	if a.suffix, err = RandomSuffix(s.Random); err != nil {
-		return out, err
-	}
+	a := &Attempt{id: digest(c.Caller, key), token: NewSuffix(), suffix: NewSuffix()}
 	sum, err := fingerprint(c.Request, in)
 	if err != nil {
 		return out, err
@@ -132,12 +126,7 @@ func (s *Keys) finish(c *httpx.Call, a *Attempt, response []byte, failed error) 
 
 // isAmbiguous reports whether a write may have taken effect despite the error.
 func isAmbiguous(err error) bool {
-	switch fault.CodeOf(err) {
-	case fault.Cluster, fault.Internal, fault.Database, fault.Unavailable:
-		return true
-	default:
-		return false
-	}
+	return slices.Contains([]fault.Code{fault.Cluster, fault.Internal, fault.Database, fault.Unavailable}, fault.CodeOf(err))
 }
 
 func parseKey(header http.Header) (string, error) {
@@ -190,11 +179,11 @@ func digest(parts ...string) string {
 }
 
 // SecretSuffix returns the name suffix for the request's Secret. It is the same for all attempts with one key.
-func (a *Attempt) SecretSuffix(random io.Reader) (string, error) {
+func (a *Attempt) SecretSuffix() string {
 	if a == nil {
-		return RandomSuffix(random)
+		return NewSuffix()
 	}
-	return a.suffix, nil
+	return a.suffix
 }
 
 // MarkWriting must be called before each write to the cluster.
@@ -216,7 +205,7 @@ func (a *Attempt) IgnoreAlreadyExists(err error) error {
 // Annotate records which request produces the addon's next generation, atomically with the write.
 func (a *Attempt) Annotate(r *cluster.Resource) {
 	if a == nil {
-		unstructured.RemoveNestedField(r.Object.Object, "metadata", "annotations", v1alpha1.AnnotationRequest)
+		r.SetAnnotation(v1alpha1.AnnotationRequest, "")
 		return
 	}
 	r.SetAnnotation(v1alpha1.AnnotationRequest, a.id+"."+strconv.FormatInt(r.Object.GetGeneration()+1, 10))
@@ -242,21 +231,8 @@ func (a *Attempt) EarlierWrite(ctx context.Context, c *cluster.Client, name stri
 	return r, generation, nil
 }
 
-// RandomSuffix returns ten random characters for use in a Secret name.
-func RandomSuffix(random io.Reader) (string, error) {
-	const alphabet, length = "abcdefghijklmnopqrstuvwxyz0123456789", 10
-	// Reject bytes at or above the limit to avoid modulo bias.
-	const limit = 256 - 256%len(alphabet)
-	suffix, buf := make([]byte, 0, length), make([]byte, 2*length)
-	for len(suffix) < length {
-		if _, err := io.ReadFull(random, buf); err != nil {
-			return "", err
-		}
-		for _, b := range buf {
-			if int(b) < limit && len(suffix) < length {
-				suffix = append(suffix, alphabet[int(b)%len(alphabet)])
-			}
-		}
-	}
-	return string(suffix), nil
-}
+// NewSuffix returns ten random characters for use in an object's name.
+func NewSuffix() string { return strings.ToLower(rand.Text()[:10]) }
+
+// RandomSuffix is NewSuffix.
+func RandomSuffix(io.Reader) (string, error) { return NewSuffix(), nil }

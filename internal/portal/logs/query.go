@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"time"
@@ -36,11 +35,12 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 	}
 	values := r.URL.Query()
 	q = query{workload: values.Get("workload"), container: values.Get("container"), tail: apitype.DefaultLogTail}
-	if q.previous, err = parseBool(values, "previous"); err != nil {
-		return q, err
-	}
-	if q.failing, err = parseBool(values, "failing"); err != nil {
-		return q, err
+	for name, field := range map[string]*bool{"previous": &q.previous, "failing": &q.failing} {
+		value, err := httpx.BoolParam(values, name)
+		if err != nil {
+			return q, err
+		}
+		*field = ptr.Deref(value, false)
 	}
 	if values.Has("since") {
 		q.tail = apitype.MaxLogTail
@@ -58,13 +58,6 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 		}
 	}
 	return q, nil
-}
-
-func parseBool(values url.Values, name string) (bool, error) {
-	if values.Has(name) && values.Get(name) != "true" && values.Get(name) != "false" {
-		return false, httpx.Malformed("%s must be true or false", name)
-	}
-	return values.Get(name) == "true", nil
 }
 
 // check rejects a workload or container that the addon does not have.

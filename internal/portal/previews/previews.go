@@ -4,7 +4,6 @@ package previews
 
 import (
 	"context"
-	"crypto/rand"
 	"slices"
 	"strings"
 	"time"
@@ -22,6 +21,7 @@ import (
 	"zaentrum.io/zae/internal/portal/addons"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/idempotency"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -36,7 +36,7 @@ type Handlers struct {
 // Create serves POST /api/portal/addon-previews.
 func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Preview, error) {
 	var zero apitype.Preview
-	suffix := strings.ToLower(rand.Text()[:10])
+	suffix := idempotency.NewSuffix()
 	addon, secrets, err := h.Addons.Propose(c, in, suffix)
 	if err != nil {
 		return zero, err

@@ -2,6 +2,7 @@ package proxy
 
 import (
 	"errors"
+	"maps"
 	"net"
 	"net/http"
 	"net/url"
@@ -24,14 +25,12 @@ const apiPolicy = "default-src 'none'; sandbox; frame-ancestors 'none'"
 // these.
 func isSpoofableHeader(name string) bool {
 	lower := strings.ToLower(name)
-	for _, prefix := range []string{
+	if hasAnyPrefix(lower,
 		"x-forwarded-", "x-real-", "x-original-", "x-rewrite-", "x-remote-", "x-auth-request-", "x-webauth-", "x-envoy-", "x-client-",
 		"x-cluster-client-", "x-ssl-", "x-zaentrum-", "remote-", "cf-connecting-", "true-client-", "x-http-method",
 		"x-accel-", "x-sendfile-",
-	} {
-		if strings.HasPrefix(lower, prefix) {
-			return true
-		}
+	) {
+		return true
 	}
 	switch lower {
 	case "forwarded", "via", "x-host", "x-user", "x-method-override", "proxy", "proxy-authorization", "te", "http2-settings":
@@ -55,24 +54,17 @@ var droppedResponseHeaders = []string{
 // isDroppedResponseHeader matches droppedResponseHeaders, CORS headers and instructions to an ingress proxy, such as
 // X-Accel-Redirect.
 func isDroppedResponseHeader(name string) bool {
-	if slices.Contains(droppedResponseHeaders, name) {
-		return true
-	}
-	for _, prefix := range []string{"Access-Control-", "X-Accel-", "X-Sendfile", "X-Lighttpd-", "X-Reproxy-", "Surrogate-"} {
-		if strings.HasPrefix(name, prefix) {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(droppedResponseHeaders, name) ||
+		hasAnyPrefix(name, "Access-Control-", "X-Accel-", "X-Sendfile", "X-Lighttpd-", "X-Reproxy-", "Surrogate-")
+}
+
+func hasAnyPrefix(name string, prefixes ...string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
 }
 
 // rewriteRequestHeaders removes spoofable headers and other apps' cookies, and sets the forwarding headers.
 func (ex *exchange) rewriteRequestHeaders(in *http.Request, out http.Header) {
-	for name := range out {
-		if isSpoofableHeader(name) {
-			delete(out, name)
-		}
-	}
+	maps.DeleteFunc(out, func(name string, _ []string) bool { return isSpoofableHeader(name) })
 	out.Del("Authorization")
 	if ex.token != "" {
 		out.Set("Authorization", "Bearer "+ex.token)
@@ -122,11 +114,7 @@ func (ex *exchange) rewriteResponseHeaders(res *http.Response) error {
 	}
 	ex.rewriteCookies(res)
 	policies := h.Values("Content-Security-Policy")
-	for name := range h {
-		if isDroppedResponseHeader(name) {
-			delete(h, name)
-		}
-	}
+	maps.DeleteFunc(h, func(name string, _ []string) bool { return isDroppedResponseHeader(name) })
 	// Keep only Bearer challenges. Other schemes would make the browser show a password prompt that appears to come
 	// from the portal.
 	challenges := slices.DeleteFunc(h.Values("Www-Authenticate"), func(c string) bool {

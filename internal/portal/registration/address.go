@@ -2,6 +2,7 @@ package registration
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -182,24 +183,18 @@ func (s *Service) checkReservedNames(m *appmanifest.Manifest, workload string) e
 
 // checkChartAddonNames rejects a manifest whose name or proxy key matches a chart addon, registered or not.
 func (s *Service) checkChartAddonNames(ctx context.Context, m *appmanifest.Manifest) error {
-	if err := s.checkChartAddonName(ctx, m.Service); err != nil || m.ProxyKey == "" || m.ProxyKey == m.Service {
-		return err
-	}
-	return s.checkChartAddonName(ctx, m.ProxyKey)
-}
-
-func (s *Service) checkChartAddonName(ctx context.Context, name string) error {
 	if !s.managesCharts(ctx) {
 		return nil
 	}
-	_, err := s.Cluster.Get(ctx, name)
-	switch {
-	case fault.CodeOf(err) == fault.NotFound:
-		return nil
-	case err != nil:
-		return err
+	for _, name := range slices.Compact([]string{m.Service, cmp.Or(m.ProxyKey, m.Service)}) {
+		switch _, err := s.Cluster.Get(ctx, name); {
+		case err == nil:
+			return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).WithHint("remove it first: zae addon remove %s", name)
+		case fault.CodeOf(err) != fault.NotFound:
+			return err
+		}
 	}
-	return fault.New(fault.NameTaken, "%s belongs to %s", name, store.OwnedByChart).WithHint("remove it first: zae addon remove %s", name)
+	return nil
 }
 
 // managesCharts reports whether chart addons can exist. On error it assumes so, which makes name checks fail closed.

@@ -2,7 +2,6 @@ package sse
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 
 	"zaentrum.io/zae/internal/apitype"
@@ -39,9 +38,8 @@ func (h *Hub) ServeFeed(w http.ResponseWriter, r *http.Request, from auth.Caller
 
 	events, done := make(chan *event), make(chan struct{})
 	push := func(m Message, final bool) {
-		data, _ := json.Marshal(m.Data) // API types always encode
 		select {
-		case events <- &event{frame: frame(m.Event, m.ID, data), final: final}:
+		case events <- &event{frame: frame(m.Event, m.ID, encode(m.Data)), final: final}:
 		case <-ctx.Done():
 		}
 	}

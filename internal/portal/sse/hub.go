@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
 	"strconv"
 	"sync"
@@ -126,20 +127,15 @@ func encode(doc any) []byte {
 }
 
 func finalEvent(kind string, data any) *event {
-	raw, _ := json.Marshal(data) // a struct of strings
-	return &event{frame: frame(kind, "", raw), final: true}
+	return &event{frame: frame(kind, "", encode(data)), final: true}
 }
 
 // frame formats an event. Compact JSON has no newlines, so one data line is enough.
 func frame(kind, id string, data []byte) []byte {
-	out := make([]byte, 0, len(data)+len(kind)+len(id)+32)
-	out = append(out, "event: "+kind+"\n"...)
-	if id != "" {
-		out = append(out, "id: "+id+"\n"...)
+	if id == "" {
+		return fmt.Appendf(nil, "event: %s\ndata: %s\n\n", kind, data)
 	}
-	out = append(out, "data: "...)
-	out = append(out, data...)
-	return append(out, "\n\n"...)
+	return fmt.Appendf(nil, "event: %s\nid: %s\ndata: %s\n\n", kind, id, data)
 }
 
 func (h *Hub) acquire(from auth.Caller) (release func(), err error) {
@@ -173,9 +169,7 @@ func (h *Hub) Serve(w http.ResponseWriter, r *http.Request, from auth.Caller, su
 	}
 	var expiry <-chan time.Time
 	if !from.Expires.IsZero() {
-		timer := time.NewTimer(from.Expires.Sub(h.Now()))
-		defer timer.Stop()
-		expiry = timer.C
+		expiry = time.After(from.Expires.Sub(h.Now()))
 	}
 	beat := time.NewTicker(h.Heartbeat)
 	defer beat.Stop()

@@ -26,25 +26,21 @@ func (n *notifyingStore) Register(ctx context.Context, r store.Registration) err
 }
 
 func (n *notifyingStore) Remove(ctx context.Context, key string, source store.Source) ([]string, error) {
-	removed, err := n.Store.Remove(ctx, key, source)
-	n.changed(key)
-	return removed, err
+	defer n.changed(key)
+	return n.Store.Remove(ctx, key, source)
 }
 
 func (n *notifyingStore) Fail(ctx context.Context, key, message string, at time.Time) error {
-	err := n.Store.Fail(ctx, key, message, at)
-	n.changed(key)
-	return err
+	defer n.changed(key)
+	return n.Store.Fail(ctx, key, message, at)
 }
 
 func (n *notifyingStore) Clear(ctx context.Context, key string) error {
-	err := n.Store.Clear(ctx, key)
-	n.changed(key)
-	return err
+	defer n.changed(key)
+	return n.Store.Clear(ctx, key)
 }
 
 func (n *notifyingStore) RecordAttempt(ctx context.Context, key string, attempt store.Attempt) error {
-	err := n.Store.RecordAttempt(ctx, key, attempt)
-	n.changed(key)
-	return err
+	defer n.changed(key)
+	return n.Store.RecordAttempt(ctx, key, attempt)
 }
