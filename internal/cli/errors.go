@@ -156,8 +156,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 	if cmd.HasSubCommands() && len(rest) > 0 && !declared { // the real mistake is the command name
 		return cmdutil.UnknownCommand(cmd, rest[0])
 	}
-	var unknown *pflag.NotExistError
-	if errors.As(err, &unknown) {
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		name := unknown.GetSpecifiedName()
 		dashes := "--"
 		if unknown.GetSpecifiedShortnames() != "" {
@@ -174,8 +173,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 		}
 		return f.WithHint("see: %s --help", cmd.CommandPath())
 	}
-	var bad *pflag.InvalidValueError
-	if errors.As(err, &bad) {
+	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		if _, ok := bad.GetFlag().Value.(*guard.AllowList); ok {
 			return fault.New(fault.Usage, "--allow-rule must be one of %s", strings.Join(guard.AllowableIDs(), ", ")).WithCause(err)
 		}
@@ -184,8 +182,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 		}
 		return fault.New(fault.Usage, "--%s must be %s", bad.GetFlag().Name, expected(bad.GetFlag())).WithCause(err)
 	}
-	var missing *pflag.ValueRequiredError
-	if errors.As(err, &missing) {
+	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return fault.New(fault.Usage, "%s requires a value", flagName(missing.GetSpecifiedName())).WithCause(err)
 	}
 	return fault.New(fault.Usage, "invalid flag syntax").WithCause(err).WithHint("see: %s --help", cmd.CommandPath())
@@ -227,8 +224,7 @@ func expected(f *pflag.Flag) string {
 
 // asUsage turns cobra's own errors into usage errors.
 func asUsage(err error) error {
-	var f *fault.Fault
-	if errors.As(err, &f) {
+	if _, ok := errors.AsType[*fault.Fault](err); ok {
 		return err
 	}
 	return fault.New(fault.Usage, "%s", strings.SplitN(err.Error(), "\n", 2)[0]).WithCause(err)

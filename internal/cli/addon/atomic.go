@@ -147,7 +147,7 @@ func (f *atomicFollower) printLogs(ctx context.Context, doc *apitype.AddonChart)
 	}
 	f.printedLogs = true
 	f.view.End()
-	addondebug.PrintFailureLogs(ctx, f.ch.a, f.ch.c, f.ch.name)
+	addondebug.PrintFailureLogs(ctx, f.ch.a, f.ch.c, f.ch.name, "")
 }
 
 // rolledBack reports whether the restored revision is healthy, or has been broken for too long to keep waiting.

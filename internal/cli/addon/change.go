@@ -88,12 +88,8 @@ func (ch *change) create(ctx context.Context, body apitype.CreateRequest) error 
 		generation = ch.before.Generation
 	}
 	body.Generation = &generation
-	tree := body.Values
-	if tree == nil {
-		tree = map[string]any{}
-	}
 	ch.sent = sentWrite{base: ch.before, patch: apitype.PatchRequest{
-		Repo: body.Repo, Chart: &body.Chart, Version: &body.Version, Digest: &body.Digest, Values: &tree, SecretValues: body.SecretValues, SecretRefs: body.SecretRefs,
+		Repo: body.Repo, Chart: &body.Chart, Version: &body.Version, Digest: &body.Digest, Values: &body.Values, SecretValues: body.SecretValues, SecretRefs: body.SecretRefs,
 	}}
 	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.c.Create(ctx, body)
@@ -132,10 +128,7 @@ func (ch *change) write(ctx context.Context, send func(context.Context) (*client
 		return err
 	}
 	ch.wrote, ch.generation = true, got.Doc.Generation
-	if ctx.Err() != nil {
-		return context.Cause(ctx)
-	}
-	return nil
+	return context.Cause(ctx)
 }
 
 // run completes a change after its first write. err is the result of that write and may be nil.
@@ -227,8 +220,7 @@ func (ch *change) blockedIfCreated(err error) error {
 	}
 	blocked := *fault.From(err)
 	blocked.Code = fault.PlanBlocked
-	var d *ui.DetailedError
-	if errors.As(err, &d) {
+	if d, ok := errors.AsType[*ui.DetailedError](err); ok {
 		return &ui.DetailedError{Fault: &blocked, Details: d.Details}
 	}
 	return &blocked

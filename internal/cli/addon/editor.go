@@ -232,8 +232,7 @@ func (e *edit) annotate(ctx context.Context, why error) error {
 
 func errorLines(err error) []string {
 	lines := []string{fault.From(err).Message}
-	var d *ui.DetailedError
-	if errors.As(err, &d) {
+	if d, ok := errors.AsType[*ui.DetailedError](err); ok {
 		lines = []string{d.Fault.Message + ":"}
 		for _, l := range d.Details {
 			lines = append(lines, "  "+strings.Join(ui.NonEmpty(l.Message, l.Fix), "; "))

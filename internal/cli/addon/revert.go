@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
@@ -245,18 +247,11 @@ func (s sentWrite) resolvedByServer() bool {
 // chart returns the chart after the write. A new reference or version clears the digest unless the write sets one.
 func (s sentWrite) chart() apitype.Chart {
 	c := s.base.Chart
-	if s.patch.Chart != nil {
-		c.Ref = *s.patch.Chart
-	}
-	if s.patch.Version != nil {
-		c.Version = *s.patch.Version
-	}
+	c.Ref, c.Version = ptr.Deref(s.patch.Chart, c.Ref), ptr.Deref(s.patch.Version, c.Version)
 	if c.Ref != s.base.Chart.Ref || c.Version != s.base.Chart.Version {
 		c.Digest = ""
 	}
-	if s.patch.Digest != nil {
-		c.Digest = *s.patch.Digest
-	}
+	c.Digest = ptr.Deref(s.patch.Digest, c.Digest)
 	return c
 }
 
@@ -265,11 +260,7 @@ func (s sentWrite) valuesMatch(now *apitype.AddonChart) bool {
 	if s.patch.ValuesRevision != 0 {
 		return true // only the server has those values
 	}
-	tree := s.base.Values
-	if s.patch.Values != nil {
-		tree = *s.patch.Values
-	}
-	return sameTree(tree, now.Values)
+	return sameTree(ptr.Deref(s.patch.Values, s.base.Values), now.Values)
 }
 
 // sameTree compares values as JSON, so that the Go types of numbers do not matter.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -160,10 +161,7 @@ func (o *upgradeOptions) patch(ch *change) (apitype.PatchRequest, error) {
 	if err := o.chart.addTo(&patch, ch.before); err != nil {
 		return patch, err
 	}
-	ref := ch.before.Chart.Ref
-	if patch.Chart != nil {
-		ref = *patch.Chart
-	}
+	ref := ptr.Deref(patch.Chart, ch.before.Chart.Ref)
 	if err := ch.values.CheckPlainSecretsFor(ch.before, ref); err != nil {
 		return patch, err
 	}

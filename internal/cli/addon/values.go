@@ -119,8 +119,12 @@ func printSecrets(a *cmdutil.App, name string, list []apitype.ValuesSecret) {
 		t.Row(s.Name, ui.OrDash(strings.Join(s.Keys, ", ")), ui.OrDash(strings.Join(s.Referenced, ", ")), ui.OrDash(a.Since(s.CreatedAt)), secretNote(s))
 	}
 	t.Print(a.Out)
-	if path, ref, ok := unusedKey(list); ok {
-		a.Err.Printf("to use one for an input: %s\n", ui.CommandLine("zae addon values", name, "--secret-ref", valueflags.FormatRef(path, ref)))
+	unused := func(s apitype.ValuesSecret) bool {
+		return !s.Generated && s.Seen && len(s.Referenced) == 0 && len(s.Keys) > 0
+	}
+	if i := slices.IndexFunc(list, unused); i >= 0 {
+		ref := apitype.SecretRef{Name: list[i].Name, Key: list[i].Keys[0]}
+		a.Err.Printf("to use one for an input: %s\n", ui.CommandLine("zae addon values", name, "--secret-ref", valueflags.FormatRef(ref.Key, ref)))
 	}
 }
 
@@ -139,17 +143,6 @@ func secretNote(s apitype.ValuesSecret) string {
 		notes = append(notes, "unused; deleted after ten minutes unless a rollback needs it")
 	}
 	return ui.OrDash(strings.Join(notes, "; "))
-}
-
-// unusedKey returns a key of the first unused Secret, for use in a hint.
-func unusedKey(list []apitype.ValuesSecret) (string, apitype.SecretRef, bool) {
-	for _, s := range list {
-		if s.Generated || !s.Seen || len(s.Referenced) > 0 || len(s.Keys) == 0 {
-			continue
-		}
-		return s.Keys[0], apitype.SecretRef{Name: s.Name, Key: s.Keys[0]}, true
-	}
-	return "", apitype.SecretRef{}, false
 }
 
 // noteUnknownRefs prints a note for each --secret-ref whose Secret or key the operator has not seen. That is not an

@@ -59,11 +59,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		}
 		return "", &f
 	}
-	newer := newerVersions{name, current, found}
-	if newer.Versions == nil {
-		newer.Versions = []string{}
-	}
-	newer.Versions = newer.Versions[:min(len(newer.Versions), listedVersions)]
+	newer := newerVersions{name, current, append([]string{}, found[:min(len(found), listedVersions)]...)}
 	switch {
 	case len(newer.Versions) == 0:
 		return "", a.Print(o.output, newer, nil, func() { a.Out.Printf("%s is already at the latest version, %s\n", name, current.Version) })

@@ -25,7 +25,7 @@ func (ch *change) waitReady(ctx context.Context) error {
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, f.observe)
 	f.view.End()
 	if errors.Is(err, watch.ErrTimeout) || fault.CodeOf(err) == fault.NotReady {
-		addondebug.PrintFailureLogs(ctx, ch.a, ch.c, ch.name)
+		addondebug.PrintFailureLogs(ctx, ch.a, ch.c, ch.name, "")
 	}
 	switch {
 	case err == nil:

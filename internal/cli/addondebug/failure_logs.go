@@ -18,13 +18,9 @@ const (
 )
 
 // PrintFailureLogs prints the last lines of the addon's failing container to stderr, if there is one. Call it before
-// anything replaces the pods. It never fails, because the caller has a more important error to report.
-func PrintFailureLogs(ctx context.Context, a *cmdutil.App, c *client.Client, name string) {
-	printFailureLogs(ctx, a, c, name, "")
-}
-
-// printFailureLogs considers only one workload, unless that is empty.
-func printFailureLogs(ctx context.Context, a *cmdutil.App, c *client.Client, name, workload string) {
+// anything replaces the pods. It never fails, because the caller has a more important error to report. It considers only
+// one workload, unless that is empty.
+func PrintFailureLogs(ctx context.Context, a *cmdutil.App, c *client.Client, name, workload string) {
 	lines := defaultFailureLines
 	if text := a.Env("ZAE_WAIT_LOG_LINES"); text != "" {
 		var err error

@@ -105,6 +105,6 @@ func (act action) wait(ctx context.Context, a *cmdutil.App, c *client.Client, re
 	if !last.applied {
 		return failure.WithHint("to check: zae addon status %s", name)
 	}
-	printFailureLogs(ctx, a, c, name, last.workload)
+	PrintFailureLogs(ctx, a, c, name, last.workload)
 	return failure.WithHint("see: zae addon logs %s %s", name, last.workload)
 }

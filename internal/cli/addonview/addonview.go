@@ -2,6 +2,7 @@
 package addonview
 
 import (
+	"context"
 	"encoding/json"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -15,17 +16,18 @@ type viewOptions struct {
 	json   bool
 }
 
-func (o *viewOptions) check() error {
+// connect validates the flags and returns a client.
+func (o *viewOptions) connect(ctx context.Context, a *cmdutil.App) (*client.Client, error) {
 	if o.json {
 		if o.output != cmdutil.FormatTable && o.output != cmdutil.FormatJSON {
-			return fault.New(fault.Usage, "--json and -o %s are mutually exclusive", o.output)
+			return nil, fault.New(fault.Usage, "--json and -o %s are mutually exclusive", o.output)
 		}
 		o.output = cmdutil.FormatJSON
 	}
 	if o.watch && o.output == cmdutil.FormatName {
-		return fault.New(fault.Usage, "--watch and -o name are mutually exclusive").WithHint("use -o json")
+		return nil, fault.New(fault.Usage, "--watch and -o name are mutually exclusive").WithHint("use -o json")
 	}
-	return nil
+	return a.Connect(ctx)
 }
 
 // document returns the response converted to zae's format or, with --json, as the server sent it.

@@ -40,10 +40,7 @@ removed or you press Ctrl-C. With -o json, each event or change is a single line
 }
 
 func runEvents(ctx context.Context, a *cmdutil.App, name string, o *viewOptions) error {
-	if err := o.check(); err != nil {
-		return err
-	}
-	c, err := a.Connect(ctx)
+	c, err := o.connect(ctx, a)
 	if err != nil {
 		return err
 	}

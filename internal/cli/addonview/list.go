@@ -51,10 +51,7 @@ With --kept, list the PVCs and values Secrets that removed addons left instead.`
 }
 
 func runList(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
-	if err := o.check(); err != nil {
-		return err
-	}
-	c, err := a.Connect(ctx)
+	c, err := o.connect(ctx, a)
 	if err != nil {
 		return err
 	}

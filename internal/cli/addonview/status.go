@@ -42,10 +42,7 @@ change is a single line.`,
 }
 
 func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions) error {
-	if err := o.check(); err != nil {
-		return err
-	}
-	c, err := a.Connect(ctx)
+	c, err := o.connect(ctx, a)
 	if err != nil {
 		return err
 	}
@@ -59,7 +56,7 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 		return err
 	}
 	got, err := cmdutil.FindAddon(ctx, c, name)
-	if external := (*cmdutil.ExternalAddonError)(nil); errors.As(err, &external) {
+	if external, ok := errors.AsType[*cmdutil.ExternalAddonError](err); ok {
 		return a.Print(o.output, external.Raw, []string{external.Doc.Name}, func() { printExternal(a, &external.Doc) })
 	}
 	if err != nil {
@@ -124,8 +121,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 			v.PrintObjects(a.Out)
 		}
 		v.PrintStatusNotices(a.Out)
-		var why *ui.DetailedError
-		if errors.As(v.Refusal(), &why) {
+		if why, ok := errors.AsType[*ui.DetailedError](v.Refusal()); ok {
 			a.Out.Printf("\nthe plan is refused:\n")
 			why.Print(a.Out)
 		}

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/configfile"
 	"zaentrum.io/zae/internal/cli/prompt"
@@ -221,7 +222,7 @@ func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where s
 		if !errors.Is(err, session.ErrNoBrowser) || !p.SupportsDevice() {
 			return token, err
 		}
-		a.Err.Printf("falling back to a device code: %s\n", browserFailure(err))
+		a.Err.Printf("falling back to a device code: %s\n", fault.From(err).Message)
 		return deviceFlow(ctx, a, p)
 	}
 	a.Err.Printf("signing in to %s with a device code: %s\n", where, why)
@@ -240,14 +241,6 @@ func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, brows
 			return browser(address)
 		},
 	})
-}
-
-func browserFailure(err error) string {
-	var f *fault.Fault
-	if errors.As(err, &f) {
-		return f.Message
-	}
-	return "the browser could not be used"
 }
 
 func deviceFlow(ctx context.Context, a *cmdutil.App, p *session.Provider) (*oauth2.Token, error) {
@@ -279,9 +272,7 @@ func countdown(ctx context.Context, a *cmdutil.App, expires time.Time) {
 	for {
 		left := max(0, expires.Sub(a.Process.Now())).Round(time.Second)
 		a.Err.StatusLine(fmt.Sprintf("the code expires in %d:%02d; waiting for approval …", int(left.Minutes()), int(left.Seconds())%60))
-		select {
-		case <-time.After(time.Second):
-		case <-ctx.Done():
+		if !async.Sleep(ctx, time.Second) {
 			a.Err.Raw("\n")
 			return
 		}
@@ -332,12 +323,10 @@ const tokenAlone = "pass only the token, without \"Bearer\", quotes or line brea
 func verifyToken(ctx context.Context, a *cmdutil.App, i client.Instance, token string) (admin bool, err error) {
 	_, err = a.TokenClient(i, token).List(ctx)
 	switch fault.CodeOf(err) {
-	case "":
+	case "", fault.Unavailable: // unavailable addons are reported only after authorization
 		return true, nil
 	case fault.Forbidden:
 		return false, nil
-	case fault.Unavailable: // authorization passed; only addons are unavailable
-		return true, nil
 	default:
 		return false, err
 	}

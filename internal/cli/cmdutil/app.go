@@ -179,8 +179,7 @@ func (a *App) Hint(f *fault.Fault) string {
 // PrintError prints f with the details in err. A usage error includes the usage line of cmd, which may be nil.
 func (a *App) PrintError(f *fault.Fault, err error, cmd *cobra.Command) {
 	a.Err.Printf("%s %s\n", ui.Style(ui.Bad, "error:"), f.Message)
-	var d *ui.DetailedError
-	if errors.As(err, &d) {
+	if d, ok := errors.AsType[*ui.DetailedError](err); ok {
 		d.Print(a.Err)
 	}
 	if f.Code == fault.Usage && cmd != nil {

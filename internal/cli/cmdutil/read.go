@@ -52,8 +52,7 @@ func (a *App) ReadStdin(ctx context.Context, limit int64) ([]byte, error) {
 // ReadError returns err unchanged if it is already a fault, such as an interrupt. If not, it returns the fault passed
 // as otherwise, with err as its cause.
 func ReadError(err error, otherwise *fault.Fault) error {
-	var f *fault.Fault
-	if errors.As(err, &f) {
+	if _, ok := errors.AsType[*fault.Fault](err); ok {
 		return err
 	}
 	return otherwise.WithCause(err)

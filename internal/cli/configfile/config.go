@@ -49,8 +49,7 @@ type Config struct {
 }
 
 func readError(path string, err error) error {
-	var pe *fs.PathError
-	if errors.As(err, &pe) {
+	if pe, ok := errors.AsType[*fs.PathError](err); ok {
 		return fault.New(fault.Usage, "cannot read config file %s: %s", path, pe.Err).WithCause(err).
 			WithHint("set HOME or XDG_CONFIG_HOME to a readable directory, or pass --url and set ZAE_TOKEN")
 	}
@@ -137,8 +136,7 @@ func (c *Config) FreeName(i client.Instance) (string, bool) {
 
 func updateError(path string, err error) error {
 	f := fault.New(fault.Internal, "cannot update config file %s", path)
-	var pe *fs.PathError
-	if errors.As(err, &pe) {
+	if pe, ok := errors.AsType[*fs.PathError](err); ok {
 		f.Message += ": " + pe.Err.Error()
 	}
 	return f.WithCause(err).WithHint("pass --url, or set ZAE_URL or ZAE_CONTEXT")

@@ -135,13 +135,7 @@ func (v *View) missing(in inputs.Input) bool {
 
 // MissingInputs returns the required inputs that have no value.
 func (v *View) MissingInputs() []inputs.Input {
-	var out []inputs.Input
-	for _, in := range v.Inputs {
-		if v.missing(in) {
-			out = append(out, in)
-		}
-	}
-	return out
+	return slices.DeleteFunc(slices.Clone(v.Inputs), func(in inputs.Input) bool { return !v.missing(in) })
 }
 
 // OnlyMissing reports whether missing inputs are all that blocks the plan.

@@ -37,10 +37,7 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 		return []string{m.code(o.Kind), m.code(o.Name), ui.OrDash(addonplan.WaitsFor(o))}
 	}))
 	m.table("Workloads", []string{"workload", "ports"}, rows(p.Workloads, func(w v1alpha1.Workload) []string {
-		var ports []string
-		for _, port := range w.Ports {
-			ports = append(ports, fmt.Sprint(port))
-		}
+		ports := cmdutil.Names(w.Ports, func(port int32) string { return fmt.Sprint(port) })
 		return []string{m.code(w.Kind + "/" + w.Name), ui.OrDash(strings.Join(ports, ", "))}
 	}))
 	m.table("Images", []string{"image", "workload"}, imageRows(m, p.Workloads))

@@ -10,6 +10,9 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -98,12 +101,7 @@ func (v *View) LoadKeptSecrets(ctx context.Context, c *client.Client) {
 	}
 }
 
-func createdAt(s apitype.ValuesSecret) time.Time {
-	if s.CreatedAt == nil {
-		return time.Time{}
-	}
-	return s.CreatedAt.Time
-}
+func createdAt(s apitype.ValuesSecret) time.Time { return ptr.Deref(s.CreatedAt, metav1.Time{}).Time }
 
 // Print prints the plan, ending with a summary line.
 func (v *View) Print(p *ui.Printer) {

@@ -2,6 +2,7 @@ package prompt
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -96,9 +97,7 @@ func (l *Lines) Text(ctx context.Context, q Question) (string, error) {
 			l.Printer.Printf("    %s\n", errNotText)
 			continue
 		}
-		if text == "" {
-			text = q.Default
-		}
+		text = cmp.Or(text, q.Default)
 		if q.Help != "" && text == "?" {
 			l.Printer.Printf("    %s\n", q.Help)
 			continue

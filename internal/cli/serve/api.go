@@ -37,7 +37,6 @@ func NewAPI(a *cmdutil.App) *cobra.Command {
 		kubeconfig, listen, metrics, database, traces, compat string
 		shutdownDelay                                         time.Duration
 		elect                                                 bool
-		resolve                                               map[string]string
 		o                                                     portal.Options
 	)
 	cmd := &cobra.Command{
@@ -67,10 +66,9 @@ cluster the server still starts, but chart addons are unavailable.`,
 			if o.Auth.Issuer == "" {
 				o.Log.Warn("no issuer is configured; sign-in is disabled")
 			}
-			for name, addr := range resolve {
+			for name, addr := range o.Resolve {
 				o.Log.Warn("development only: overriding a Service address", "service", name, "address", addr)
 			}
-			o.Resolve = resolve
 			if page, built := web.Files(); built {
 				o.Page = page
 			} else {
@@ -140,7 +138,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	registerTrustPolicy(flags, &o.Trust)
 	cmdutil.RegisterLoopback(flags, &o.LoopbackRegistries)
 	cmdutil.RegisterRegistryConfig(flags, &o.RegistryConfig)
-	flags.StringToStringVar(&resolve, "resolve", nil, "override a Service address with `NAME=HOST:PORT`; * matches any name (development only)")
+	flags.StringToStringVar(&o.Resolve, "resolve", nil, "override a Service address with `NAME=HOST:PORT`; * matches any name (development only)")
 	return cmd
 }
 

@@ -5,6 +5,8 @@ import (
 	"log/slog"
 	"net/http"
 	"time"
+
+	"zaentrum.io/zae/internal/async"
 )
 
 // delayShutdown returns a context that is done delay after stop. Kubernetes sends SIGTERM while it is still removing the
@@ -22,10 +24,7 @@ func delayShutdown(stop context.Context, delay time.Duration, log *slog.Logger) 
 			return
 		}
 		log.Info("draining before shutdown", "delay", delay.String())
-		select {
-		case <-time.After(delay):
-		case <-ctx.Done():
-		}
+		async.Sleep(ctx, delay)
 	}()
 	return ctx, cancel
 }

@@ -2,6 +2,7 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 
@@ -41,10 +42,7 @@ func clusterConfig(a *cmdutil.App, kubeconfig string) (*rest.Config, error) {
 	if err := cmdutil.RefuseURL(a); err != nil {
 		return nil, err
 	}
-	if kubeconfig == "" {
-		kubeconfig = a.Env("KUBECONFIG")
-	}
-	if kubeconfig != "" {
+	if kubeconfig = cmp.Or(kubeconfig, a.Env("KUBECONFIG")); kubeconfig != "" {
 		config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 		if err != nil {
 			return nil, fault.New(fault.Usage, "cannot load kubeconfig %s: %s", kubeconfig, err).WithCause(err)

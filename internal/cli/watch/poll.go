@@ -7,6 +7,7 @@ import (
 	"errors"
 	"time"
 
+	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -31,10 +32,8 @@ func Poll[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, get
 				a.Err.Printf("%s %v\n", Timestamp(a.Err, a.Process.Now()), err)
 			}
 			outage = err
-			select {
-			case <-ctx.Done():
+			if !async.Sleep(ctx, a.Timing.Poll) {
 				return nil
-			case <-time.After(a.Timing.Poll):
 			}
 		}
 	}, observe)

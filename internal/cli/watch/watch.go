@@ -47,9 +47,7 @@ func follow[T any](ctx context.Context, a *cmdutil.App, timeout time.Duration, s
 	}()
 	var deadline <-chan time.Time
 	if timeout > 0 {
-		timer := time.NewTimer(timeout)
-		defer timer.Stop()
-		deadline = timer.C
+		deadline = time.After(timeout)
 	}
 	tick := time.NewTicker(a.Timing.Tick) // lets observe notice that a state persists
 	defer tick.Stop()
