@@ -32,6 +32,7 @@ func (b *fixture) createArchive(name string, backedUp, closed time.Time) {
 }
 
 func TestBackups_RequestAndDeletionPlan(t *testing.T) {
+	t.Parallel()
 	b := newServicesFixture(t)
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main"}`, 202)
 	b.expectProblem(b.do("POST", mainPath+"/backups", nil), 400, "invalid")
@@ -70,6 +71,7 @@ func TestBackups_RequestAndDeletionPlan(t *testing.T) {
 }
 
 func TestBackups_Restore(t *testing.T) {
+	t.Parallel()
 	b := newServicesFixture(t)
 	day := func(n int) time.Time { return time.Date(2020, 1, n, 0, 0, 0, 0, time.UTC) }
 	b.createArchive("main-1", day(2), day(10))

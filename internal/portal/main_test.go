@@ -58,6 +58,7 @@ const limitedUser = "portal-api"
 
 func TestMain(m *testing.M) {
 	clustertest.TuneForWaiting()
+	_ = flag.Set("test.parallel", "16") // many tests wait for a lease or a timeout
 	flag.Parse()
 	ctrllog.SetLogger(logr.Discard())
 	code := postgrestest.Run(m)
@@ -279,7 +280,7 @@ var migrated struct {
 // emptyDatabase returns a new SQLite file. It is a copy, so that the migrations run only once.
 func (b *fixture) emptyDatabase() string {
 	b.t.Helper()
-	path := filepath.Join(b.t.TempDir(), "registry.db")
+	path := filepath.Join(b.memoryDir(), "registry.db")
 	migrated.Do(func() {
 		db, err := store.Open(b.t.Context(), path)
 		b.must(err)
@@ -289,6 +290,17 @@ func (b *fixture) emptyDatabase() string {
 	})
 	b.must(os.WriteFile(path, migrated.file, 0o600))
 	return path
+}
+
+// memoryDir returns a temporary directory, in memory if possible, because each audited request syncs the database twice.
+func (b *fixture) memoryDir() string {
+	b.t.Helper()
+	dir, err := os.MkdirTemp("/dev/shm", "zae-portal-test-")
+	if err != nil {
+		return b.t.TempDir()
+	}
+	b.t.Cleanup(func() { b.must(os.RemoveAll(dir)) })
+	return dir
 }
 
 func (b *fixture) serve(adjust ...func(*portal.Options)) {
@@ -546,11 +558,11 @@ func running(a *v1alpha1.ZaentrumAddon) {
 	a.Status.Components = []v1alpha1.Component{{Name: a.Name, Kind: "Deployment", Ready: 1, Desired: 1}}
 }
 
-// eventually waits until a check passes.
+// eventually waits until a check passes. It backs off, because most checks are requests to the API server.
 func (b *fixture) eventually(what string, check func() error) {
 	b.t.Helper()
 	deadline := time.Now().Add(2 * time.Minute)
-	for {
+	for pause := 5 * time.Millisecond; ; pause = min(2*pause, 100*time.Millisecond) {
 		err := check()
 		if err == nil {
 			return
@@ -558,7 +570,7 @@ func (b *fixture) eventually(what string, check func() error) {
 		if time.Now().After(deadline) {
 			b.t.Fatalf("%s: %v\n%s", what, err, b.log)
 		}
-		time.Sleep(20 * time.Millisecond)
+		time.Sleep(pause)
 	}
 }
 

@@ -41,7 +41,9 @@ func (b *fixture) grant(file string, paths ...string) {
 		u := &unstructured.Unstructured{}
 		b.must(yaml.Unmarshal([]byte(document), u))
 		u.SetNamespace(b.namespace)
-		if u.Object["subjects"] != nil {
+		u.SetName(u.GetName() + "-" + b.namespace) // parallel tests must not share a ClusterRole
+		if ref, isBinding := u.Object["roleRef"].(map[string]any); isBinding {
+			ref["name"] = fmt.Sprint(ref["name"], "-", b.namespace)
 			u.Object["subjects"] = []any{map[string]any{"kind": rbacv1.UserKind, "name": limitedUser}}
 		}
 		b.must(b.cluster.Create(b.t.Context(), u))
@@ -57,14 +59,22 @@ func (b *fixture) grant(file string, paths ...string) {
 	}
 }
 
-// newServicesFixture changes cluster-scoped objects, so its tests must not be parallel. No controller runs.
+var capabilitiesOnce sync.Once
+
+// newServicesFixture returns a fixture with the services Role and two Capabilities. No controller runs. Capabilities are
+// cluster-scoped, so a test that changes one must not be parallel, and must call resetCapabilities when it ends.
 func newServicesFixture(t *testing.T) *fixture {
 	t.Helper()
 	b := newFixture(t)
 	b.grant("api-services.yaml", apitype.PathServices, apitype.PathCapabilities)
+	capabilitiesOnce.Do(b.resetCapabilities)
+	return b
+}
+
+func (b *fixture) resetCapabilities() {
+	b.t.Helper()
 	b.setCapability("cert-manager", servicesv1.ProvenanceAdopted, 0)
 	b.setCapability("cloudnative-pg", servicesv1.ProvenanceAbsent, 0, "cert-manager")
-	return b
 }
 
 func (b *fixture) setCapability(name, provenance string, consumers int32, prerequisites ...string) {
@@ -108,6 +118,7 @@ func (b *fixture) expectSteps(plan serviceplan.Plan, want ...string) {
 
 func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 	b := newServicesFixture(t)
+	defer b.resetCapabilities()
 	const create, migrate = `{"kind":"postgres","name":"main"}`, `{"spec":{"mode":"external","external":{"secretName":"prod"}}}`
 	b.expectSteps(b.changeService("POST", apitype.PathServices+"?dryRun=true", create, 200).Plan, "adopt cert-manager", "install cloudnative-pg", "create Cluster")
 	b.expectProblem(b.do("GET", mainPath, nil), 404, "not-found")
@@ -153,6 +164,7 @@ func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 }
 
 func TestServices_DeletionProtection(t *testing.T) {
+	t.Parallel()
 	b := newServicesFixture(t)
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{"deletionProtection":true}}`, 202)
 	for method, body := range map[string]any{"DELETE": nil, "PATCH": `{"spec":{"managed":{"name":"other"}}}`} {
@@ -180,6 +192,7 @@ func TestServices_DeletionProtection(t *testing.T) {
 }
 
 func TestServices_SkipVerifyAppliesToOneMigration(t *testing.T) {
+	t.Parallel()
 	b := newServicesFixture(t)
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{"mode":"external","external":{"secretName":"a"}}}`, 202)
 	for _, step := range []struct {
@@ -198,6 +211,7 @@ func TestServices_SkipVerifyAppliesToOneMigration(t *testing.T) {
 }
 
 func TestServices_EveryKindThroughTheClient(t *testing.T) {
+	t.Parallel()
 	b := newServicesFixture(t)
 	instance, err := apiclient.ParseInstance(b.url)
 	b.must(err)
@@ -225,6 +239,7 @@ func TestServices_EveryKindThroughTheClient(t *testing.T) {
 }
 
 func TestServices_BoundServiceIsNotDeleted(t *testing.T) {
+	t.Parallel()
 	b := newServicesFixture(t)
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main"}`, 202)
 	refs := map[string]apitype.SecretRef{"database.url": {Name: mainRef.BindingSecretName("example"), Key: servicesv1.KeyURI}}
@@ -253,6 +268,7 @@ func TestServices_NameOfAnotherDatastore(t *testing.T) {
 
 // The fixture fails any response that contains the canary.
 func TestServices_InvalidSpec(t *testing.T) {
+	t.Parallel()
 	b := newServicesFixture(t)
 	existing := &servicesv1.PostgresCluster{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "main"}}
 	existing.Spec.Managed = &servicesv1.Managed{Overrides: &runtime.RawExtension{Raw: []byte(`{"note":"` + canary + `"}`)}}
@@ -285,6 +301,7 @@ func TestServices_InvalidSpec(t *testing.T) {
 
 func TestCapabilities_Claim(t *testing.T) {
 	b := newServicesFixture(t)
+	defer b.resetCapabilities()
 	const path = apitype.PathCapabilities + "/cert-manager"
 	for _, status := range []int{http.StatusOK, http.StatusAccepted} {
 		var claim apitype.CapabilityClaim

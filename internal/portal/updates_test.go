@@ -134,7 +134,7 @@ func (u *updateFixture) waitChart(version, digest string) {
 			return nil
 		}
 		if a.AtomicPending() && u.skew.Load() < int64(30*time.Second) {
-			u.skew.Add(int64(100 * time.Millisecond))
+			u.skew.Add(int64(500 * time.Millisecond))
 		}
 		return fmt.Errorf("got %+v, %v", a.Spec.Chart, a.Annotations)
 	})
