@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -72,13 +71,16 @@ type Proxy struct {
 	transport *rotatingTransport
 	reverse   *httputil.ReverseProxy
 	open      httpx.ConcurrencyLimiter
-	tunnels   tunnels
+	// closed is done after Close.
+	closed context.Context
+	close  context.CancelFunc
 }
 
 // New returns a Proxy that connects through d.
 func New(d *Dialer, o Options) *Proxy {
 	o.Limits = o.Limits.withDefaults()
 	p := &Proxy{Options: o}
+	p.closed, p.close = context.WithCancel(context.Background())
 	transport := &http.Transport{
 		Proxy: nil, // ignore HTTP_PROXY
 		DialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
@@ -113,7 +115,7 @@ func New(d *Dialer, o Options) *Proxy {
 
 // Close stops all event streams and WebSockets, and rejects new ones.
 func (p *Proxy) Close() {
-	p.tunnels.stopAll()
+	p.close()
 	p.transport.CloseIdleConnections()
 }
 
@@ -133,6 +135,8 @@ type exchange struct {
 
 	w      http.ResponseWriter // the client's writer
 	cancel context.CancelFunc
+	// untrack undoes trackStream.
+	untrack context.CancelFunc
 	// flooded is set when the app sends more than maxInterim 1xx responses.
 	flooded atomic.Bool
 	result  string // the metric label
@@ -174,7 +178,8 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 	ctx, cancel := context.WithCancel(context.WithValue(r.Context(), exchangeKey{}, ex))
 	defer cancel()
-	ex.w, ex.cancel = w, cancel
+	ex.w, ex.cancel, ex.untrack = w, cancel, func() {}
+	defer func() { ex.untrack() }()
 	span, end := p.Tracing.Call(trace.From(ctx), "proxy")
 	ex.trace = span
 	ex.result = telemetry.ProxyAborted // until the outcome is known
@@ -396,17 +401,18 @@ func (p *Proxy) modifyResponse(res *http.Response) error {
 // trackStream makes a long-lived response end when the token expires or the server shuts down.
 func (p *Proxy) trackStream(ex *exchange, res *http.Response) error {
 	ex.status = res.StatusCode
-	t := p.tunnels.add(ex.cancel)
-	if t == nil {
+	if p.closed.Err() != nil {
 		return errShuttingDown
 	}
-	if !ex.expires.IsZero() {
-		t.stopAfter(ex.expires.Sub(p.Now()))
-	}
-	if both, ok := res.Body.(io.ReadWriteCloser); ok && res.StatusCode == http.StatusSwitchingProtocols {
-		res.Body = &socketBody{both, t}
+	var ended context.Context
+	if ex.expires.IsZero() {
+		ended, ex.untrack = context.WithCancel(p.closed)
 	} else {
-		res.Body = &streamBody{res.Body, t}
+		ended, ex.untrack = context.WithTimeout(p.closed, ex.expires.Sub(p.Now()))
+	}
+	context.AfterFunc(ended, ex.cancel)
+	if res.StatusCode != http.StatusSwitchingProtocols { // a WebSocket's body must stay writable
+		res.Body = &streamBody{res.Body, ended}
 	}
 	return nil
 }

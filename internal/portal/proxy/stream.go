@@ -163,77 +163,18 @@ func (c *deadlineConn) Write(p []byte) (int, error) {
 	return c.Conn.Write(p)
 }
 
-// tunnels tracks open event streams and WebSockets.
-type tunnels struct {
-	mu     sync.Mutex
-	closed bool
-	open   map[*tunnel]bool
-}
-
-type tunnel struct {
-	set     *tunnels
-	cancel  context.CancelFunc
-	timer   *time.Timer
-	stopped atomic.Bool
-}
-
-// add registers a tunnel. It returns nil after stopAll.
-func (s *tunnels) add(cancel context.CancelFunc) *tunnel {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.closed {
-		return nil
-	}
-	if s.open == nil {
-		s.open = map[*tunnel]bool{}
-	}
-	t := &tunnel{set: s, cancel: cancel}
-	s.open[t] = true
-	return t
-}
-
-func (s *tunnels) stopAll() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.closed = true
-	for t := range s.open {
-		t.stop()
-	}
-}
-
-func (s *tunnel) stopAfter(d time.Duration) { s.timer = time.AfterFunc(d, s.stop) }
-
-func (s *tunnel) stop() {
-	s.stopped.Store(true)
-	s.cancel()
-}
-
-func (s *tunnel) remove() {
-	if s.timer != nil {
-		s.timer.Stop()
-	}
-	s.set.mu.Lock()
-	defer s.set.mu.Unlock()
-	delete(s.set.open, s)
-}
-
-// streamBody ends with a clean EOF when its tunnel is stopped.
+// streamBody ends with a clean EOF once the proxy has ended the stream.
 type streamBody struct {
 	io.ReadCloser
-	tunnel *tunnel
+	ended context.Context
 }
 
 func (b *streamBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
-	if err != nil && b.tunnel.stopped.Load() {
+	if err != nil && b.ended.Err() != nil {
 		err = io.EOF
 	}
 	return n, err
-}
-
-func (b *streamBody) Close() error {
-	b.tunnel.remove()
-	return b.ReadCloser.Close()
 }
 
 // upstreamBody records a truncated response as a failure of the app.
@@ -249,17 +190,6 @@ func (b *upstreamBody) Read(p []byte) (int, error) {
 		b.ex.result = telemetry.ProxyFailed
 	}
 	return n, err
-}
-
-// socketBody is the app's side of a WebSocket.
-type socketBody struct {
-	io.ReadWriteCloser
-	tunnel *tunnel
-}
-
-func (b *socketBody) Close() error {
-	b.tunnel.remove()
-	return b.ReadWriteCloser.Close()
 }
 
 type bufferPool struct{ pool sync.Pool }

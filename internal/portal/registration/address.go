@@ -112,21 +112,12 @@ func (s *Service) RefreshAvailable(ctx context.Context, registered *store.Addon)
 
 func addressResponse(r store.Registration, replaced bool) apitype.AddressAnswer {
 	rows := r.Manifest.Rows(r.Place)
-	out := apitype.AddressAnswer{
+	return apitype.AddressAnswer{
 		Name: rows.App.Key, Address: r.Place.ProxyURL, Version: r.Manifest.Version, DryRun: r.DryRun, Replaced: replaced,
 		App:   apiApp(store.App{App: rows.App, Addon: rows.App.Key}),
-		Tiles: []apitype.Tile{}, Slots: []apitype.Slot{}, Components: []apitype.PartOfAddress{},
+		Tiles: convert(rows.Tiles, apiTile), Slots: convert(rows.Slots, apiSlot),
+		Components: convert(rows.Components, func(c appmanifest.Component) apitype.PartOfAddress { return apitype.PartOfAddress(c) }),
 	}
-	for _, t := range rows.Tiles {
-		out.Tiles = append(out.Tiles, apiTile(t))
-	}
-	for _, row := range rows.Slots {
-		out.Slots = append(out.Slots, apiSlot(row))
-	}
-	for _, p := range rows.Components {
-		out.Components = append(out.Components, apitype.PartOfAddress(p))
-	}
-	return out
 }
 
 // manifestFault maps a failed manifest fetch to an error code that blames the addon, not the request.

@@ -12,15 +12,20 @@ import (
 
 // Apps serves GET /api/portal/apps.
 func (s *Service) Apps(c *httpx.Call, _ httpx.Empty) (apitype.Apps, error) {
-	out := apitype.Apps{Apps: []apitype.App{}}
 	if err := httpx.CheckQuery(c.Request); err != nil {
-		return out, err
+		return apitype.Apps{}, err
 	}
 	all, err := s.Store.Apps(c.Ctx)
-	for _, a := range all {
-		out.Apps = append(out.Apps, apiApp(a))
+	return apitype.Apps{Apps: convert(all, apiApp)}, err
+}
+
+// convert returns the API form of rows. It is never nil.
+func convert[Row, Out any](rows []Row, to func(Row) Out) []Out {
+	out := make([]Out, len(rows))
+	for i, row := range rows {
+		out[i] = to(row)
 	}
-	return out, err
+	return out
 }
 
 func apiApp(a store.App) apitype.App {
@@ -31,18 +36,14 @@ func apiApp(a store.App) apitype.App {
 
 // Tiles serves GET /api/portal/tiles.
 func (s *Service) Tiles(c *httpx.Call, _ httpx.Empty) (apitype.Tiles, error) {
-	out := apitype.Tiles{Tiles: []apitype.Tile{}}
 	if err := httpx.CheckQuery(c.Request); err != nil {
-		return out, err
+		return apitype.Tiles{}, err
 	}
 	all, err := s.Store.Tiles(c.Ctx)
 	slices.SortFunc(all, func(a, b appmanifest.TileRow) int {
 		return cmp.Or(cmp.Compare(a.Space.Ord, b.Space.Ord), cmp.Compare(a.Space.Key, b.Space.Key), cmp.Compare(a.Ord, b.Ord), cmp.Compare(a.Key, b.Key))
 	})
-	for _, t := range all {
-		out.Tiles = append(out.Tiles, apiTile(t))
-	}
-	return out, err
+	return apitype.Tiles{Tiles: convert(all, apiTile)}, err
 }
 
 func apiTile(t appmanifest.TileRow) apitype.Tile {

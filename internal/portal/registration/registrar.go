@@ -12,6 +12,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"k8s.io/client-go/util/workqueue"
@@ -58,11 +59,12 @@ type registrar struct {
 	queue    workqueue.TypedDelayingInterface[string]
 	backoff  workqueue.TypedRateLimiter[string]
 	isLeader func() bool
+	// databaseDown is set once the current outage has been logged.
+	databaseDown atomic.Bool
 
-	mu           sync.Mutex
-	registered   map[string]snapshot
-	revisions    map[string]string // the revision last tried, by addon
-	databaseDown bool              // the current outage has been logged
+	mu         sync.Mutex
+	registered map[string]snapshot
+	revisions  map[string]string // the revision last tried, by addon
 }
 
 // snapshot records an addon's state at its last successful registration.
@@ -393,19 +395,13 @@ func (r *registrar) recordFailure(ctx context.Context, name, revision string, er
 
 // markDatabaseDown logs once per outage instead of once per addon.
 func (r *registrar) markDatabaseDown(err error) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if !r.databaseDown {
-		r.databaseDown = true
+	if !r.databaseDown.Swap(true) {
 		r.svc.Log.Error("database unavailable; registration is paused", telemetry.KeyError, store.Cause(err))
 	}
 }
 
 func (r *registrar) markDatabaseUp() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.databaseDown {
-		r.databaseDown = false
+	if r.databaseDown.Swap(false) {
 		r.svc.Log.Info("database recovered")
 	}
 }
