@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"net/http"
-	"net/url"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -11,10 +10,7 @@ import (
 
 // Backups lists the archives of the PostgreSQL service with a name, or of all services if it is empty.
 func (c *Client) Backups(ctx context.Context, service string) (*Response[apitype.BackupList], error) {
-	query := url.Values{}
-	if service != "" {
-		query.Set("service", service)
-	}
+	query := setParameters(map[string]any{"service": service})
 	return call[apitype.BackupList](ctx, c, request{method: http.MethodGet, path: apitype.PathBackups, query: query})
 }
 

@@ -19,6 +19,7 @@ import (
 	"mime"
 	"net/http"
 	"net/url"
+	"reflect"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -130,6 +131,17 @@ type request struct {
 	ifMatch      string
 	accept       string // defaults to JSON
 	lastEvent    string // Last-Event-ID
+}
+
+// setParameters returns a query with the parameters that are not zero. A pointer can pass a zero value.
+func setParameters(all map[string]any) url.Values {
+	query := url.Values{}
+	for name, value := range all {
+		if v := reflect.ValueOf(value); !v.IsZero() {
+			query.Set(name, fmt.Sprint(reflect.Indirect(v).Interface()))
+		}
+	}
+	return query
 }
 
 func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error) {

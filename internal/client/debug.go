@@ -6,7 +6,6 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
-	"strconv"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -26,21 +25,9 @@ type LogOptions struct {
 }
 
 func (o LogOptions) query() url.Values {
-	query := url.Values{}
-	for name, value := range map[string]string{"workload": o.Workload, "container": o.Container, "since": o.Since} {
-		if value != "" {
-			query.Set(name, value)
-		}
-	}
-	for name, set := range map[string]bool{"previous": o.Previous, "failing": o.Failing} {
-		if set {
-			query.Set(name, "true")
-		}
-	}
-	if o.Tail != nil {
-		query.Set("tail", strconv.Itoa(*o.Tail))
-	}
-	return query
+	return setParameters(map[string]any{
+		"workload": o.Workload, "container": o.Container, "since": o.Since, "tail": o.Tail, "previous": o.Previous, "failing": o.Failing,
+	})
 }
 
 // Pods lists the pods that the addon controls.

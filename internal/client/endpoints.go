@@ -5,7 +5,6 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
-	"strconv"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -122,16 +121,7 @@ func (c *Client) RemoveAddress(ctx context.Context, name string) (*Response[apit
 
 // Audit returns a page of the audit log. Zero arguments mean all addons, the newest entries and the default page size.
 func (c *Client) Audit(ctx context.Context, addon string, before int64, limit int) (*Response[apitype.Audit], error) {
-	query := url.Values{}
-	if addon != "" {
-		query.Set("addon", addon)
-	}
-	if before > 0 {
-		query.Set("before", strconv.FormatInt(before, 10))
-	}
-	if limit > 0 {
-		query.Set("limit", strconv.Itoa(limit))
-	}
+	query := setParameters(map[string]any{"addon": addon, "before": before, "limit": limit})
 	return call[apitype.Audit](ctx, c, request{method: http.MethodGet, path: apitype.PathAudit, query: query})
 }
 

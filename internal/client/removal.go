@@ -2,9 +2,7 @@ package client
 
 import (
 	"context"
-	"fmt"
 	"net/http"
-	"net/url"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -21,13 +19,7 @@ type RemoveOptions struct {
 
 // Remove deletes a chart addon.
 func (c *Client) Remove(ctx context.Context, name string, o RemoveOptions) (*Response[apitype.DeleteAnswer], error) {
-	query := url.Values{"keepValues": {fmt.Sprint(o.KeepValues)}}
-	if o.KeepData != nil {
-		query.Set("keepData", fmt.Sprint(*o.KeepData))
-	}
-	if o.Generation != 0 {
-		query.Set("generation", fmt.Sprint(o.Generation))
-	}
+	query := setParameters(map[string]any{"keepValues": &o.KeepValues, "keepData": o.KeepData, "generation": o.Generation})
 	return call[apitype.DeleteAnswer](ctx, c, request{method: http.MethodDelete, path: addonPath(name), query: query})
 }
 

@@ -3,19 +3,14 @@ package client
 import (
 	"context"
 	"net/http"
-	"net/url"
-	"strconv"
 
 	"zaentrum.io/zae/internal/apitype"
 )
 
 // Rollback returns the patch that restores a revision, or the previous healthy one if revision is 0.
 func (c *Client) Rollback(ctx context.Context, name string, revision int64) (*Response[apitype.Rollback], error) {
-	r := request{method: http.MethodGet, path: addonPath(name) + "/rollback"}
-	if revision != 0 {
-		r.query = url.Values{"revision": {strconv.FormatInt(revision, 10)}}
-	}
-	return call[apitype.Rollback](ctx, c, r)
+	query := setParameters(map[string]any{"revision": revision})
+	return call[apitype.Rollback](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/rollback", query: query})
 }
 
 // InstallAtomic is like Install, and has the server undo the install unless the addon becomes healthy. The server must

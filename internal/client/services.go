@@ -17,14 +17,7 @@ type WriteOptions struct {
 }
 
 func (o WriteOptions) query() url.Values {
-	query := url.Values{}
-	if o.DryRun {
-		query.Set("dryRun", "true")
-	}
-	if o.Confirm != "" {
-		query.Set("confirm", o.Confirm)
-	}
-	return query
+	return setParameters(map[string]any{"dryRun": o.DryRun, "confirm": o.Confirm})
 }
 
 // Services lists the platform services.

@@ -69,7 +69,7 @@ const databaseHint = "pass the path of an SQLite file, or postgres://USER@HOST:5
 type dialect struct {
 	goose goose.Dialect
 	// lock serializes migrations across processes. It is nil for SQLite.
-	lock func() (lock.SessionLocker, error)
+	lock lock.SessionLocker
 }
 
 func (s *sqlStore) migrate(ctx context.Context) error {
@@ -117,11 +117,7 @@ func provider(db *sql.DB, d dialect) (*goose.Provider, error) {
 		goose.WithAllowOutofOrder(true),
 	}
 	if d.lock != nil {
-		locker, err := d.lock()
-		if err != nil {
-			return nil, fmt.Errorf("migrations: %w", err)
-		}
-		options = append(options, goose.WithSessionLocker(locker))
+		options = append(options, goose.WithSessionLocker(d.lock))
 	}
 	p, err := goose.NewProvider(d.goose, db, files, options...)
 	if err != nil {

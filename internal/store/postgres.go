@@ -36,6 +36,11 @@ func openPostgres(address string) (*sqlStore, error) {
 	if config.RuntimeParams["application_name"] == "" {
 		config.RuntimeParams["application_name"] = "zae-api"
 	}
+	// Poll for the lock every second, up to the migration timeout.
+	locker, err := lock.NewPostgresSessionLocker(lock.WithLockTimeout(1, uint64(migrationTimeout/time.Second)))
+	if err != nil {
+		return nil, fmt.Errorf("migrations: %w", err)
+	}
 	db := stdlib.OpenDB(*config, stdlib.OptionAfterConnect(func(ctx context.Context, c *pgx.Conn) error {
 		_, err := c.Exec(ctx, fmt.Sprintf("SET idle_in_transaction_session_timeout = %d", idleTxTimeout.Milliseconds()))
 		return err
@@ -47,11 +52,5 @@ func openPostgres(address string) (*sqlStore, error) {
 	name := "postgres://" + net.JoinHostPort(config.Host, strconv.Itoa(int(config.Port))) + "/" + config.Database
 	secrets := redact.Redactor{Placeholder: "…", Short: true}
 	secrets.Add(append(redact.Encodings(config.Password), address)...)
-	return &sqlStore{db: db, name: name, secrets: secrets, dialect: dialect{
-		goose: goose.DialectPostgres,
-		lock: func() (lock.SessionLocker, error) {
-			// Poll for the lock every second, up to the migration timeout.
-			return lock.NewPostgresSessionLocker(lock.WithLockTimeout(1, uint64(migrationTimeout/time.Second)))
-		},
-	}}, nil
+	return &sqlStore{db: db, name: name, secrets: secrets, dialect: dialect{goose: goose.DialectPostgres, lock: locker}}, nil
 }

@@ -126,10 +126,8 @@ func (f *readyWaiter) state() string {
 		return "its status could not be read"
 	}
 	var parts []string
-	for _, c := range f.last.Components {
-		if c.Ready < c.Desired || c.Reason != "" {
-			parts = append(parts, strings.TrimSpace(fmt.Sprintf("%s (%d/%d ready) %s", c.Name, c.Ready, c.Desired, c.Reason)))
-		}
+	for _, c := range watch.Unready(f.last.Components) {
+		parts = append(parts, strings.TrimSpace(fmt.Sprintf("%s (%d/%d ready) %s", c.Name, c.Ready, c.Desired, c.Reason)))
 	}
 	for _, j := range f.last.Jobs {
 		if j.State == v1alpha1.JobFailed || watch.JobActive(j) {

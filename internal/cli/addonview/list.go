@@ -121,12 +121,7 @@ func readyText(components []v1alpha1.Component) string {
 	if len(components) == 0 {
 		return "-"
 	}
-	ready := 0
-	for _, c := range components {
-		if c.Ready >= c.Desired && c.Reason == "" {
-			ready++
-		}
-	}
+	ready := len(components) - len(watch.Unready(components))
 	return fmt.Sprintf("%d/%d", ready, len(components))
 }
 

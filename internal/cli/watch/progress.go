@@ -2,6 +2,7 @@ package watch
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,7 +34,7 @@ func (g *Progress) Rows(doc *apitype.AddonChart, generation int64) []Row {
 		if c.Name == g.Name { // distinguish it from the addon's Row
 			r.Subject = "component " + c.Name
 		}
-		if c.Ready >= c.Desired && c.Reason == "" {
+		if isReady(c) {
 			r.mark = ui.Good
 		}
 		rows = append(rows, r)
@@ -141,12 +142,7 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	if doc.ObservedGeneration < generation {
 		return "accepted, waiting for the operator"
 	}
-	waiting := 0
-	for _, c := range doc.Components {
-		if c.Ready < c.Desired || c.Reason != "" {
-			waiting++
-		}
-	}
+	waiting := len(Unready(doc.Components))
 	switch {
 	case doc.Phase == v1alpha1.PhaseInstalling && waiting > 0:
 		return "applied, waiting for " + ui.Count(waiting, "component")
@@ -163,6 +159,13 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	default:
 		return string(doc.Phase)
 	}
+}
+
+func isReady(c v1alpha1.Component) bool { return c.Ready >= c.Desired && c.Reason == "" }
+
+// Unready returns the components that are not ready.
+func Unready(components []v1alpha1.Component) []v1alpha1.Component {
+	return slices.DeleteFunc(slices.Clone(components), isReady)
 }
 
 // JobActive reports whether a Job is running or waiting to run. An addon can be Ready while a Job is active.
