@@ -52,6 +52,14 @@ func CheckStoppable(usedBy []string) error {
 	return nil
 }
 
+// IsBound reports whether an addon is bound to s. A consumer that becomes undecodable stays bound.
+func IsBound(a *addons.ZaentrumAddon, s *services.Service) bool {
+	if a.Undecodable() && slices.Contains(s.Status.UsedBy, AddonPrefix+a.Name) {
+		return true
+	}
+	return slices.ContainsFunc(services.Bindings(a), func(b services.Binding) bool { return b.Service == s.Ref() })
+}
+
 // CheckReconnects returns an error if a bound addon would keep a connection that a copy or a rotation makes useless.
 func CheckReconnects(a *addons.ZaentrumAddon) error {
 	switch {

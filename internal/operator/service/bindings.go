@@ -55,7 +55,12 @@ func (p *pass) syncBinding(ctx context.Context, a *addons.ZaentrumAddon) error {
 			}
 		}
 		p.requestStop(s)
-		s.Labels[addons.LabelAddon], s.Data = a.Name, maps.Clone(p.connection.Data)
+		s.Labels[addons.LabelAddon] = a.Name
+		// An addon that is bound during a copy gets no connection until the copy has ended, so it cannot write to the
+		// old datastore.
+		if p.stopRequest() == "" || len(s.Data) > 0 {
+			s.Data = maps.Clone(p.connection.Data)
+		}
 		return nil
 	})
 	return err

@@ -79,7 +79,7 @@ func using(k key) client.ListOption { return client.MatchingFields{indexUses: k.
 // undecodableKey returns the index key for a namespace's undecodable addons, whose bindings are unknown.
 func undecodableKey(namespace string) key { return key{"Undecodable", namespace, ""} }
 
-// findAddons finds the bound addons among those that match any filter. A consumer that becomes undecodable stays bound.
+// findAddons finds the bound addons among those that match any filter.
 func (p *pass) findAddons(ctx context.Context, from client.Reader, filters []client.ListOption) error {
 	p.tracker.track(p.key, undecodableKey(p.svc.Namespace).consumers())
 	p.consumers.addons = nil
@@ -90,8 +90,7 @@ func (p *pass) findAddons(ctx context.Context, from client.Reader, filters []cli
 			return err
 		}
 		for _, a := range list.Items {
-			bound := slices.Contains(uses(&a), p.key) || a.Undecodable() && slices.Contains(p.svc.Status.UsedBy, addonPrefix+a.Name)
-			if bound && !seen.Has(a.Name) {
+			if serviceplan.IsBound(&a, p.svc) && !seen.Has(a.Name) {
 				seen.Insert(a.Name)
 				p.consumers.addons = append(p.consumers.addons, a)
 			}

@@ -247,6 +247,6 @@ func (p *pass) reportFailedCopy(ctx context.Context) error {
 	if err := p.removeCopyObjects(ctx, true); err != nil {
 		return err
 	}
-	return blocked(services.ReasonCopyFailed, "the copy failed: %s; the addons use %s; to retry: zae service update %s --copy-data",
+	return blocked(services.ReasonCopyFailed, "the copy failed: %s; the service still uses %s; to retry: zae service update %s --copy-data",
 		p.svc.Status.Copy.Message, p.svc.Status.Applied.Ref, p.svc.Ref())
 }

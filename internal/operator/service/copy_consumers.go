@@ -116,9 +116,27 @@ func (p *pass) checkStillStopped(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if len(pods) > 0 {
+		if len(pods) == 0 {
+			continue
+		}
+		connected, err := p.mayHaveConnection(ctx, &a)
+		if err != nil {
+			return err
+		}
+		if connected {
 			return p.failCopy(ctx, "pod %s of addon/%s was started during the copy", pods[0].Name, a.Name)
 		}
 	}
 	return nil
+}
+
+// mayHaveConnection returns false for an addon that has never received the service's connection. The deployed revision
+// counts too, because the user may have deleted the binding Secret.
+func (p *pass) mayHaveConnection(ctx context.Context, a *addons.ZaentrumAddon) (bool, error) {
+	deployed := &addons.ZaentrumAddon{ObjectMeta: a.ObjectMeta, Status: a.Status}
+	if a.Undecodable() || serviceplan.IsBound(deployed, p.svc) {
+		return true, nil
+	}
+	binding, err := p.getSecret(ctx, p.svc.Ref().BindingSecretName(a.Name))
+	return binding != nil && len(binding.Data) > 0, err
 }

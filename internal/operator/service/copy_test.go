@@ -112,6 +112,35 @@ var copyTests = map[string]func(*fixture){
 		f.equal("Jobs after the copy", 0, len(f.jobs()))
 		f.waitEvents("CopyStarted", "CopyFailed", "CopyCompleted")
 	},
+	"copy/continues when a running addon is bound": func(f *fixture) {
+		const binding = "zaentrum-addon-notes-bind.postgres.main"
+		f.installAddon()
+		f.patch(notes, "spec: {valuesFrom: null, values: {database: {url: none}}}")
+		f.waitAddonURI("none")
+		f.create("Pod/running", "metadata: {labels: {zaentrum.io/addon: notes}}, spec: {containers: [{name: a, image: a}]}")
+		f.createExternalSecret()
+		f.provision(db, "")
+		f.patch("Cluster/main", "spec: {imageName: 'example.org/postgresql:17.5'}")
+		f.patch(db, "spec: {"+copyOut+"}")
+		f.fakeJobExit(f.waitJob("check"), 11)
+		f.waitMessage(db, "CopyFailed", "; the service still uses Cluster/main;")
+		f.patch(db, "spec: {copyAttempt: 1}")
+		f.fakeJobExit(f.waitJob("check"), 0)
+		job := f.waitJob("copy")
+
+		f.patch(notes, "spec: {values: null, valuesFrom: [{kind: Secret, name: "+binding+", valuesKey: uri, targetPath: database.url}]}")
+		f.waitField(db, "status.usedBy", "[addon/notes]")
+		f.waitField(notesPods, "spec.replicas", 0)
+		f.update(db, "managed: {instances: 2}", "CopyingData") // a reconcile that finds the binding Secret and the pod
+		f.equal("the binding during the copy", nil, f.field("Secret/"+binding, "data"))
+		f.equal("the addon's URI during the copy", "none", f.secret("notes", "uri"))
+
+		f.fakeJobExit(job, 0)
+		f.waitResumed(externalURI)
+		f.delete("Pod/running")
+		f.wait(db, "Ready")
+		f.waitEvents("CopyCompleted")
+	},
 	"copy/is cancelled by a revert, by protection and by a deletion": func(f *fixture) {
 		tier.Slow(f)
 		f.prepareCopy()
