@@ -23,9 +23,9 @@ func (h *Handlers) checkBoundAddons(ctx context.Context, current, desired *servi
 	if !serviceplan.ReplacesConnection(current, desired) {
 		return nil
 	}
-	addons, err := h.Cluster.ListLive(ctx)
-	for _, a := range addons {
-		if err := serviceplan.CheckReconnects(a); err != nil && slices.Contains(current.Status.UsedBy, serviceplan.AddonPrefix+a.Name) {
+	bound, err := h.refreshBoundAddons(ctx, current)
+	for _, a := range bound {
+		if err := serviceplan.CheckReconnects(a); err != nil {
 			return fault.New(fault.PlanBlocked, "%v", err)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -111,7 +112,9 @@ func (h *Handlers) attempt(ctx context.Context, m mutation) (out apitype.Service
 	if out, err = planChange(current, desired, capabilities); err != nil {
 		return out, err
 	}
-	out.Plan.Warnings = append(out.Plan.Warnings, h.referenceWarnings(ctx, desired)...)
+	if desired != nil {
+		out.Plan.Warnings = slices.Concat(out.Plan.Warnings, h.referenceWarnings(ctx, desired), h.secretWarnings(ctx, current, desired))
+	}
 	if err := h.planBackups(ctx, &out.Plan, current, desired); err != nil {
 		return out, err
 	}
@@ -150,9 +153,6 @@ func (m mutation) onlyAffectsDeletion() bool {
 
 // referenceWarnings reports references to missing services. They are not errors, so services can be created in any order.
 func (h *Handlers) referenceWarnings(ctx context.Context, desired *servicesv1.Service) (warnings []string) {
-	if desired == nil {
-		return nil
-	}
 	for _, ref := range desired.References() {
 		if _, err := h.get(ctx, ref); fault.CodeOf(err) == fault.NotFound {
 			warnings = append(warnings, "service "+ref.String()+" does not exist; this service is blocked until you create it")
@@ -170,7 +170,8 @@ func (h *Handlers) current(ctx context.Context, m mutation) (*servicesv1.Service
 	case err != nil:
 		return nil, err
 	case m.verb == verbDelete:
-		return s, h.refreshBoundAddons(ctx, s)
+		_, err := h.refreshBoundAddons(ctx, s)
+		return s, err
 	case s.DeletionTimestamp != nil && !m.onlyAffectsDeletion():
 		return nil, fault.New(fault.Deleting, "service %s is being deleted", m.ref).WithHint("retry after the deletion finishes")
 	case m.verb == verbCreate:
@@ -179,20 +180,17 @@ func (h *Handlers) current(ctx context.Context, m mutation) (*servicesv1.Service
 	return s, nil
 }
 
-// refreshBoundAddons replaces the addons in status.usedBy with a live list. The status can lag, and a deletion cannot
-// be cancelled.
-func (h *Handlers) refreshBoundAddons(ctx context.Context, s *servicesv1.Service) error {
+// refreshBoundAddons returns the addons that are bound to s, and replaces those in its status.usedBy, which can lag.
+func (h *Handlers) refreshBoundAddons(ctx context.Context, s *servicesv1.Service) ([]*v1alpha1.ZaentrumAddon, error) {
 	addons, err := h.Cluster.ListLive(ctx)
-	users := slices.DeleteFunc(slices.Clone(s.Status.UsedBy), func(user string) bool { return strings.HasPrefix(user, "addon/") })
+	addons = slices.DeleteFunc(addons, func(a *v1alpha1.ZaentrumAddon) bool { return !serviceplan.IsBound(a, s) })
+	users := slices.DeleteFunc(s.Status.UsedBy, func(user string) bool { return strings.HasPrefix(user, serviceplan.AddonPrefix) })
 	for _, a := range addons {
-		if a.Undecodable() && slices.Contains(s.Status.UsedBy, "addon/"+a.Name) ||
-			slices.ContainsFunc(servicesv1.Bindings(a), func(b servicesv1.Binding) bool { return b.Service == s.Ref() }) {
-			users = append(users, "addon/"+a.Name)
-		}
+		users = append(users, serviceplan.AddonPrefix+a.Name)
 	}
 	slices.Sort(users)
 	s.Status.UsedBy = users
-	return err
+	return addons, err
 }
 
 // send applies m to exactly the version in current. It returns the resulting service, or nil for a deletion.
