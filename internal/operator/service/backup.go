@@ -38,7 +38,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 		return cmp.Or(result, err)
 	}
 	if clearStop(cluster) { // its deletion was called off
-		_, err := p.resource(serviceplan.KindCluster).Update(ctx, cluster, metav1.UpdateOptions{FieldManager: LeaderElectionID})
+		err := p.updateObject(ctx, cluster)
 		return cmp.Or[error](err, result, waiting("DatastoreNotReady", "restarting Cluster/%s", cluster.GetName()))
 	}
 	archive := archiveOf(cluster)

@@ -3,7 +3,6 @@ package service
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -98,10 +97,7 @@ func (p *pass) applyBackupObject(ctx context.Context, cluster *unstructured.Unst
 	case live != nil && isSubset(desired.Object, live.Object):
 		return live, nil
 	}
-	if live, err = p.resource(kind).Apply(ctx, name, desired, metav1.ApplyOptions{FieldManager: LeaderElectionID, Force: true}); err != nil {
-		return nil, fmt.Errorf("apply %s: %w", o, err)
-	}
-	return live, nil
+	return p.applyObject(ctx, desired)
 }
 
 // pruneBackupObjects deletes a Cluster's schedules and ObjectStores, except for the named ones, and closes their archives.

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/internal/serviceplan"
@@ -63,7 +62,7 @@ func (p *pass) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstruc
 		stoppedAt = p.Now()
 		annotate(cluster, hibernation, "on")
 		annotate(cluster, annotationStoppedAt, stoppedAt.UTC().Format(time.RFC3339))
-		if _, err := p.resource(serviceplan.KindCluster).Update(ctx, cluster, metav1.UpdateOptions{FieldManager: LeaderElectionID}); err != nil {
+		if err := p.updateObject(ctx, cluster); err != nil {
 			return err
 		}
 		fallthrough

@@ -27,7 +27,7 @@ func TestCapability_ManyServicesShareOneInstall(t *testing.T) {
 	f.waitField(cnpg, "status.provenance", "absent")
 	f.equal("releases without a managed service", "[]", f.releases())
 
-	n := tier.Pick(5, 20)
+	const n = 20
 	var refs []string
 	for i := range n {
 		refs = append(refs, fmt.Sprint("postgres/db", i))
@@ -44,6 +44,7 @@ func TestCapability_ManyServicesShareOneInstall(t *testing.T) {
 		}
 	}
 	f.equal("installs", "[cert-manager.v1 cnpg.v1]", installs)
+	f.checkOneReadPerReconcile(requests)
 	f.waitField(cnpg, "status.consumers", n)
 	f.waitField("Capability/cert-manager", "status.consumers", n)
 	f.eventually("zae_capability_consumers", 2*n, func() any { return f.metricSum("zae_capability_consumers") })
@@ -60,6 +61,21 @@ func TestCapability_ManyServicesShareOneInstall(t *testing.T) {
 	f.patch("Cluster/db0", "metadata: {finalizers: null}")
 	f.wait(refs[0], gone)
 	f.equal("releases after the last service", "[]", f.releases())
+}
+
+// checkOneReadPerReconcile checks that provisioning postgres/db1 read none of its objects more often than the service.
+func (f *fixture) checkOneReadPerReconcile(requests []request) {
+	reads := map[string]int{}
+	for _, r := range requests {
+		if r.Verb == "get" {
+			reads[r.ObjectRef.Resource+"/"+r.ObjectRef.Name]++
+		}
+	}
+	for _, object := range []string{"clusters/db1", "secrets/db1-app", "secrets/db1-postgres-connection"} {
+		if got, reconciles := reads[object], reads["postgresclusters/db1"]; got == 0 || got > reconciles {
+			f.Errorf("%s was read %d times in %d reconciles", object, got, reconciles)
+		}
+	}
 }
 
 func (f *fixture) metricSum(name string) (sum float64) {

@@ -118,7 +118,7 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		p.consumers.dependents = slices.DeleteFunc(all, func(s *services.Service) bool { return !slices.Contains(serviceUses(s), p.key) })
 	}
 	for _, o := range slices.Concat(serviceplan.Desired(p.svc), serviceplan.Orphans(p.svc)) {
-		k := key{o.Kind, p.svc.Namespace, o.Name}
+		k := p.keyOf(o.Kind, o.Name)
 		p.tracker.track(p.key, k.consumers())
 		all, err := listServices(ctx, p.shard.Cache, p.svc.Kind, using(k))
 		if err != nil {

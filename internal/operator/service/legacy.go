@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
@@ -18,19 +19,29 @@ import (
 // the service's objects without waiting for the finalizer.
 func (p *pass) removeOwnerReferences(ctx context.Context) (failure error) {
 	for _, o := range append(serviceplan.Owned(p.svc), secretRef(p.svc.Ref().ConnectionSecretName())) {
-		if o.Kind == serviceplan.KindRelease {
+		if !p.mayHaveOwnerReference(ctx, o) {
 			continue
 		}
 		live, err := p.getObject(ctx, o)
 		if live != nil && slices.ContainsFunc(live.GetOwnerReferences(), p.isService) {
 			live.SetOwnerReferences(slices.DeleteFunc(live.GetOwnerReferences(), p.isService))
-			_, err = p.resource(o.Kind).Update(ctx, live, metav1.UpdateOptions{FieldManager: LeaderElectionID})
+			err = p.updateObject(ctx, live)
 		}
 		if err != nil {
 			failure = fmt.Errorf("protect %s from garbage collection: %w", o, err)
 		}
 	}
 	return failure
+}
+
+// mayHaveOwnerReference saves the request for a Secret that has no reference in the cache. A deletion cannot rely on that.
+func (p *pass) mayHaveOwnerReference(ctx context.Context, o services.ObjectReference) bool {
+	if o.Kind != serviceplan.KindSecret || p.svc.DeletionTimestamp != nil {
+		return o.Kind != serviceplan.KindRelease
+	}
+	cached := metadataOnly("v1", o.Kind)
+	err := p.shard.Cache.Get(ctx, p.track(o.Kind, o.Name), cached)
+	return client.IgnoreNotFound(err) != nil || slices.ContainsFunc(cached.GetOwnerReferences(), p.isService)
 }
 
 func (p *pass) isService(ref metav1.OwnerReference) bool {

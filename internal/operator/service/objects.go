@@ -34,11 +34,42 @@ func (p *pass) resource(kind string) dynamic.ResourceInterface {
 	return p.dynamic.Resource(resource).Namespace(p.svc.Namespace)
 }
 
-// getObject returns nil if the object or its CRD does not exist.
+// getObject returns nil if the object or its CRD does not exist. A caller that modifies the result must update it.
 func (p *pass) getObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error) {
+	if u, ok := p.objects[p.keyOf(o.Kind, o.Name)]; ok {
+		return u, nil
+	}
 	p.track(o.Kind, o.Name)
 	u, err := p.resource(o.Kind).Get(ctx, o.Name, metav1.GetOptions{})
-	return u, client.IgnoreNotFound(err)
+	if client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	p.remember(o.Kind, o.Name, u)
+	return u, nil
+}
+
+// remember keeps an upstream resource for the following steps. It omits Secrets, which are also written as typed objects.
+func (p *pass) remember(kind, name string, u *unstructured.Unstructured) {
+	if p.objects != nil && kind != serviceplan.KindSecret {
+		p.objects[p.keyOf(kind, name)] = u
+	}
+}
+
+func (p *pass) updateObject(ctx context.Context, u *unstructured.Unstructured) error {
+	delete(p.objects, p.keyOf(u.GetKind(), u.GetName()))
+	_, err := p.resource(u.GetKind()).Update(ctx, u, metav1.UpdateOptions{FieldManager: LeaderElectionID})
+	return err
+}
+
+func (p *pass) applyObject(ctx context.Context, u *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	kind, name := u.GetKind(), u.GetName()
+	delete(p.objects, p.keyOf(kind, name))
+	live, err := p.resource(kind).Apply(ctx, name, u, metav1.ApplyOptions{FieldManager: LeaderElectionID, Force: true})
+	if err != nil {
+		return nil, fmt.Errorf("apply %s/%s: %w", kind, name, err)
+	}
+	p.remember(kind, name, live)
+	return live, nil
 }
 
 // recordObjects lists the desired objects and the orphans in status.applied before any of them is created or deleted.
@@ -194,9 +225,8 @@ func (p *pass) applyResource(ctx context.Context, o *services.ObjectReference, i
 	default:
 		desired.SetResourceVersion(live.GetResourceVersion())
 	}
-	live, err = p.resource(o.Kind).Apply(ctx, o.Name, desired, metav1.ApplyOptions{FieldManager: LeaderElectionID, Force: true})
-	if err != nil {
-		return fmt.Errorf("apply %s: %w", o, err)
+	if live, err = p.applyObject(ctx, desired); err != nil {
+		return err
 	}
 	o.UID = string(live.GetUID())
 	return nil

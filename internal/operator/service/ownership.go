@@ -93,8 +93,7 @@ func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 	if !p.driver.labelsRestartPods || o.Kind == serviceplan.KindSecret {
 		p.marks.Strip(live)
 	}
-	_, err = p.resource(o.Kind).Update(ctx, live, metav1.UpdateOptions{FieldManager: LeaderElectionID})
-	return err
+	return p.updateObject(ctx, live)
 }
 
 // remove deletes an object if the service owns it. It returns a pendingError until the object is gone.

@@ -108,7 +108,7 @@ func (p *pass) unreachableSize(ctx context.Context, in input) (string, error) {
 		return "", nil
 	}
 	volumes, err := p.describeVolumes(ctx, in.Name, "")
-	if volumes == nil || serviceplan.Smaller(desired, volumes.Size) || serviceplan.Smaller(volumes.Size, desired) {
+	if v := volumes.summary; v == nil || serviceplan.Smaller(desired, v.Size) || serviceplan.Smaller(v.Size, desired) {
 		return "", err
 	}
 	return applied, err

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,24 +40,17 @@ func notReady(o services.ObjectReference, detail string) error {
 
 // checkReadiness adds the checks that are the same for every kind to those of the driver.
 func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string) error {
-	steps := []func(context.Context) error{func(ctx context.Context) error { return p.awaitEndpoint(ctx, d, service) }}
-	if !d.adopted {
-		if d.notReady != nil {
-			return p.explainMissingClass(ctx, d)
-		}
-		steps = append(steps,
-			func(ctx context.Context) error { return p.awaitCapacity(ctx, d) },
-			func(ctx context.Context) error { return p.awaitNewPassword(ctx, d) })
+	if d.notReady != nil {
+		d.notReady = cmp.Or(p.volumes.explainMissingClass(), d.notReady)
+		return nil
 	}
-	for _, step := range steps {
-		if d.notReady != nil {
-			return nil //nolint:nilerr // notReady is a result, which the caller reports
-		}
-		if err := step(ctx); err != nil {
-			return err
-		}
+	if err := p.awaitEndpoint(ctx, d, service); err != nil || d.adopted {
+		return err
 	}
-	return nil
+	if err := p.awaitCapacity(ctx, d); err != nil {
+		return err
+	}
+	return p.awaitNewPassword(ctx, d)
 }
 
 // wasReady reports whether an earlier reconcile found the datastore ready with the current spec.

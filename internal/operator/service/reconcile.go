@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -48,6 +49,11 @@ type pass struct {
 	svc    *services.Service
 	saved  services.ServiceStatus // as stored in the API server
 
+	// objects holds the upstream resources that were read or written, with nil for a missing one. It is nil during the
+	// steps that delete data, which must not rely on an earlier read.
+	objects map[key]*unstructured.Unstructured
+	volumes dataVolumes // as checkStorage found them
+
 	consumers    consumers
 	references   map[services.Ref]*corev1.Secret // connection Secrets of the referenced services
 	connection   *corev1.Secret                  // nil until it has been published
@@ -69,6 +75,9 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		return 0, err
 	}
 	p := &pass{reconciler: r, key: k, driver: drivers[s.Kind], svc: s, saved: *s.Status.DeepCopy()}
+	if s.DeletionTimestamp == nil {
+		p.objects = map[key]*unstructured.Unstructured{}
+	}
 	// This can fail while an operator's webhook is down, which must not keep the other steps from running.
 	referenced := p.removeOwnerReferences(ctx)
 	if referenced != nil {
@@ -89,6 +98,7 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 // serve provisions the datastore and copies its connection to the bound addons. They receive the last published
 // connection even while provisioning is waiting or blocked.
 func (p *pass) serve(ctx context.Context) error {
+	defer func() { p.objects = nil }()
 	if err := p.settleCopy(ctx); err != nil {
 		return err
 	}
@@ -110,9 +120,12 @@ func runSteps(ctx context.Context, steps ...func(context.Context) error) error {
 	return nil
 }
 
+// keyOf returns the key of an object in the service's namespace.
+func (p *pass) keyOf(kind, name string) key { return key{kind, p.svc.Namespace, name} }
+
 // track reconciles the service again when an object in its namespace changes.
 func (p *pass) track(kind, name string) client.ObjectKey {
-	p.tracker.track(p.key, key{kind, p.svc.Namespace, name})
+	p.tracker.track(p.key, p.keyOf(kind, name))
 	return client.ObjectKey{Namespace: p.svc.Namespace, Name: name}
 }
 

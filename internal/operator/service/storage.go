@@ -18,11 +18,13 @@ import (
 
 const kindStorageClass = "StorageClass"
 
-// listVolumes returns the data volumes of a managed datastore, sorted by name.
-func (p *pass) listVolumes(ctx context.Context, name string) ([]corev1.PersistentVolumeClaim, error) {
-	var list corev1.PersistentVolumeClaimList
-	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), client.MatchingLabels(p.driver.volumes(name)))
-	return slices.DeleteFunc(list.Items, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.DeletionTimestamp != nil }), err
+// dataVolumes are the volumes of a managed datastore.
+type dataVolumes struct {
+	claims []corev1.PersistentVolumeClaim // sorted by name
+	// summary describes the volume that is furthest from the request: one of another class, or else the smallest. It is
+	// nil if there is none.
+	summary      *services.Volumes
+	classMissing bool // the class in summary does not exist
 }
 
 // requestedStorage returns what a spec, or the values of a release, request for the data volumes.
@@ -45,69 +47,59 @@ func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired 
 	if err != nil {
 		return err
 	}
-	status.Storage = volumes
-	return rejected(serviceplan.CheckStorage(volumes, p.requestedStorage(deployed).Size, request))
+	p.volumes, status.Storage = volumes, volumes.summary
+	return rejected(serviceplan.CheckStorage(volumes.summary, p.requestedStorage(deployed).Size, request))
 }
 
-// describeVolumes describes the volume that is furthest from a request: one of another class, or else the smallest. It
-// returns nil if there is none.
-func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string) (*services.Volumes, error) {
-	pvcs, err := p.listVolumes(ctx, name)
-	if len(pvcs) == 0 {
-		return nil, err
+// describeVolumes reads the volumes of a managed datastore and their storage class.
+func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string) (v dataVolumes, _ error) {
+	var list corev1.PersistentVolumeClaimList
+	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), client.MatchingLabels(p.driver.volumes(name)))
+	v.claims = slices.DeleteFunc(list.Items, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.DeletionTimestamp != nil })
+	if len(v.claims) == 0 {
+		return v, err
 	}
 	classOf := func(pvc corev1.PersistentVolumeClaim) string { return ptr.Deref(pvc.Spec.StorageClassName, "") }
-	pvc := slices.MinFunc(pvcs, func(a, b corev1.PersistentVolumeClaim) int {
+	pvc := slices.MinFunc(v.claims, func(a, b corev1.PersistentVolumeClaim) int {
 		return a.Spec.Resources.Requests.Storage().Cmp(*b.Spec.Resources.Requests.Storage())
 	})
-	for _, other := range pvcs {
+	for _, other := range v.claims {
 		if requestedClass != "" && classOf(other) != requestedClass {
 			pvc = other
 		}
 	}
-	volumes := &services.Volumes{Size: pvc.Spec.Resources.Requests.Storage().String(), Class: classOf(pvc)}
-	if volumes.Class == "" {
-		return volumes, nil
+	v.summary = &services.Volumes{Size: pvc.Spec.Resources.Requests.Storage().String(), Class: classOf(pvc)}
+	if v.summary.Class == "" {
+		return v, nil
 	}
 	var class storagev1.StorageClass
-	p.tracker.track(p.key, key{Kind: kindStorageClass, Name: volumes.Class})
-	err = p.live.Get(ctx, client.ObjectKey{Name: volumes.Class}, &class)
-	volumes.Expandable = ptr.Deref(class.AllowVolumeExpansion, false)
-	return volumes, client.IgnoreNotFound(err)
+	p.tracker.track(p.key, key{Kind: kindStorageClass, Name: v.summary.Class})
+	err = p.live.Get(ctx, client.ObjectKey{Name: v.summary.Class}, &class)
+	v.summary.Expandable, v.classMissing = ptr.Deref(class.AllowVolumeExpansion, false), apierrors.IsNotFound(err)
+	return v, client.IgnoreNotFound(err)
 }
 
-// explainMissingClass names a storage class that does not exist as the reason why a datastore is not ready. Such a class
-// is not rejected, because a volume that was created by hand can have it.
-func (p *pass) explainMissingClass(ctx context.Context, d *datastore) error {
-	volumes := cmp.Or(p.svc.Status.Datastore, &services.Datastore{}).Storage
-	if volumes == nil || volumes.Class == "" || volumes.Expandable {
-		return nil
+// explainMissingClass returns an error if a volume waits for a storage class that does not exist. Such a class is not
+// rejected, because a volume that was created by hand can have it.
+func (v dataVolumes) explainMissingClass() error {
+	for _, pvc := range v.claims {
+		if v.classMissing && pvc.Status.Phase == corev1.ClaimPending {
+			return waiting("DatastoreNotReady", "PersistentVolumeClaim %s is not bound, and its storage class %q does not exist; "+
+				"create the class, or delete this service and create it with another", pvc.Name, v.summary.Class)
+		}
 	}
-	pvcs, err := p.listVolumes(ctx, d.Name)
-	unbound := slices.IndexFunc(pvcs, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.Status.Phase == corev1.ClaimPending })
-	if unbound < 0 {
-		return err
-	}
-	if err = p.live.Get(ctx, client.ObjectKey{Name: volumes.Class}, &storagev1.StorageClass{}); apierrors.IsNotFound(err) {
-		d.notReady = waiting("DatastoreNotReady", "PersistentVolumeClaim %s is not bound, and its storage class %q does not exist; "+
-			"create the class, or delete this service and create it with another", pvcs[unbound].Name, volumes.Class)
-	}
-	return client.IgnoreNotFound(err)
+	return nil
 }
 
 // awaitCapacity marks a datastore as not ready while a volume that is in use is smaller than requested. Volumes that
 // remain from removed instances are never expanded.
 func (p *pass) awaitCapacity(ctx context.Context, d *datastore) error {
 	size := p.requestedStorage(d.spec).Size
-	if size == "" {
-		return nil
-	}
-	pvcs, err := p.listVolumes(ctx, d.Name)
-	pvcs = slices.DeleteFunc(pvcs, func(pvc corev1.PersistentVolumeClaim) bool {
+	pvcs := slices.DeleteFunc(slices.Clone(p.volumes.claims), func(pvc corev1.PersistentVolumeClaim) bool {
 		return !serviceplan.Smaller(pvc.Status.Capacity.Storage().String(), size)
 	})
 	if len(pvcs) == 0 {
-		return err
+		return nil
 	}
 	pods, err := p.podsOf(ctx, d.ObjectReference)
 	for _, pvc := range pvcs {

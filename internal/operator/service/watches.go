@@ -30,7 +30,13 @@ const (
 func compact(item any) (any, error) {
 	switch o := item.(type) {
 	case *metav1.PartialObjectMetadata: // annotations can hold a copy of a Secret's data
-		return &metav1.PartialObjectMetadata{TypeMeta: o.TypeMeta, ObjectMeta: identity(o)}, nil
+		m := &metav1.PartialObjectMetadata{TypeMeta: o.TypeMeta, ObjectMeta: identity(o)}
+		for _, owner := range o.OwnerReferences {
+			if owner.APIVersion == services.GroupVersion.String() {
+				m.OwnerReferences = append(m.OwnerReferences, owner)
+			}
+		}
+		return m, nil
 	case *addons.ZaentrumAddon:
 		a := &addons.ZaentrumAddon{ObjectMeta: identity(o), Spec: addons.ZaentrumAddonSpec{ValuesFrom: o.Spec.ValuesFrom}}
 		a.SpecError, a.StatusError = o.SpecError, o.StatusError
