@@ -19,10 +19,11 @@ type observation struct {
 }
 
 type liveCRD struct {
-	name        string
-	terminating bool
-	release     types.NamespacedName // from Helm's annotations
-	claimed     bool                 // the CRD belongs to a different release that still exists
+	name            string
+	resourceVersion string
+	terminating     bool
+	release         types.NamespacedName // from Helm's annotations
+	claimed         bool                 // the CRD belongs to a different release that still exists
 
 	// Read only for required CRDs.
 	established bool

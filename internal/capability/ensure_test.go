@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -65,6 +66,29 @@ func TestEnsure_SendsNoRequestsWhenIdle(t *testing.T) {
 	if n := f.requests.Load() - before; n != 0 {
 		t.Errorf("sent %d requests", n)
 	}
+}
+
+func TestEnsure_ReadsOnlyChangedCRDs(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.createCRDs("Widget")
+	var reads atomic.Int64
+	f.intercept = func(req *http.Request) error {
+		if strings.HasSuffix(req.URL.Path, "/customresourcedefinitions/"+f.d.CRDs[1]) {
+			reads.Add(1)
+		}
+		return nil
+	}
+	f.create(f.controller("theirs"))
+	f.start()
+	f.ensure(ReasonCRDsIncomplete)
+	f.create(f.controller("second"))
+	f.ensureUntil(func(s Status) bool { return strings.Contains(strings.Join(s.Evidence, "; "), "/second") })
+	if got := reads.Load(); got != 1 {
+		t.Errorf("read an unchanged CRD %d times, want 1", got)
+	}
+	f.createCRDs("Gadget")
+	f.ensure(ReasonReady)
 }
 
 func TestEnsure_AdoptsControllerThatAppearsBeforeInstall(t *testing.T) {

@@ -42,7 +42,7 @@ func Scan(ctx context.Context, config *rest.Config, catalog *Catalog, marks helm
 	statuses := make([]Status, len(catalog.Capabilities))
 	for i := range catalog.Capabilities {
 		d := &catalog.Capabilities[i]
-		o, err := c.observe(ctx, d, controllers[d.ID], nil)
+		o, err := c.observe(ctx, d, controllers[d.ID], nil, nil)
 		if err != nil {
 			return nil, detectionFailed(d.ID, err)
 		}
@@ -137,8 +137,8 @@ func identifyAll(descriptors []Descriptor, w *liveWorkload) (ids []string) {
 	return ids
 }
 
-// observe reads the release, the CRDs and the workloads that may be controllers. previous is optional.
-func (c *cluster) observe(ctx context.Context, d *Descriptor, candidates []helmrelease.ObjectRef, previous *helmrelease.Record) (*observation, error) {
+// observe reads the release, the CRDs and the workloads that may be controllers. previous and known are optional.
+func (c *cluster) observe(ctx context.Context, d *Descriptor, candidates []helmrelease.ObjectRef, previous *helmrelease.Record, known knownCRDs) (*observation, error) {
 	record, err := c.helm.Get(ctx, d.Release, previous)
 	if err != nil {
 		return nil, err
@@ -150,7 +150,7 @@ func (c *cluster) observe(ctx context.Context, d *Descriptor, candidates []helmr
 	if o.workloads, err = c.readWorkloads(ctx, candidates); err != nil {
 		return nil, err
 	}
-	if o.crds, err = c.readCRDs(ctx, d); err != nil {
+	if o.crds, err = c.readCRDs(ctx, d, known); err != nil {
 		return nil, err
 	}
 	if len(o.workloads) > 0 {
@@ -185,42 +185,50 @@ func (c *cluster) readWorkloads(ctx context.Context, refs []helmrelease.ObjectRe
 	return workloads, nil
 }
 
-func (c *cluster) readCRDs(ctx context.Context, d *Descriptor) ([]liveCRD, error) {
+// knownCRDs holds, by name, the CRDs that need not be read. An entry is nil if the CRD does not exist.
+type knownCRDs map[string]*liveCRD
+
+func (c *cluster) readCRDs(ctx context.Context, d *Descriptor, known knownCRDs) ([]liveCRD, error) {
 	var crds []liveCRD
 	claimed := map[types.NamespacedName]bool{d.Release: false}
 	for _, name := range d.CRDs {
-		crd, err := c.readCRD(ctx, d, name)
-		if apierrors.IsNotFound(err) {
+		var err error
+		crd, ok := known[name]
+		if !ok {
+			if crd, err = c.readCRD(ctx, d, name); err != nil {
+				return nil, fmt.Errorf("read CRD %s: %w", name, err)
+			}
+		}
+		if crd == nil {
 			continue
 		}
-		if err != nil {
-			return nil, fmt.Errorf("read CRD %s: %w", name, err)
-		}
-		if _, known := claimed[crd.release]; !known && crd.release.Name != "" {
+		if _, checked := claimed[crd.release]; !checked && crd.release.Name != "" {
 			if claimed[crd.release], err = c.helm.Exists(ctx, crd.release); err != nil {
 				return nil, err
 			}
 		}
 		crd.claimed = claimed[crd.release]
-		crds = append(crds, crd)
+		crds = append(crds, *crd)
 	}
 	return crds, nil
 }
 
-// readCRD reads only the metadata of a CRD that is not required, because schemas are large.
-func (c *cluster) readCRD(ctx context.Context, d *Descriptor, name string) (liveCRD, error) {
+// readCRD returns nil if the CRD does not exist. It reads only the metadata of one that is not required, because schemas
+// are large.
+func (c *cluster) readCRD(ctx context.Context, d *Descriptor, name string) (*liveCRD, error) {
 	var object client.Object = crdMetadata(name)
 	full := &apiextensionsv1.CustomResourceDefinition{}
 	if slices.Contains(d.CRDsRequired, name) {
 		object = full
 	}
 	if err := c.kube.Get(ctx, client.ObjectKey{Name: name}, object); err != nil {
-		return liveCRD{}, err
+		return nil, client.IgnoreNotFound(err)
 	}
-	return liveCRD{
-		name:        name,
-		terminating: object.GetDeletionTimestamp() != nil,
-		release:     helmrelease.ReleaseOf(object),
+	return &liveCRD{
+		name:            name,
+		resourceVersion: object.GetResourceVersion(),
+		terminating:     object.GetDeletionTimestamp() != nil,
+		release:         helmrelease.ReleaseOf(object),
 		established: apihelpers.IsCRDConditionTrue(full, apiextensionsv1.Established) &&
 			apihelpers.IsCRDConditionTrue(full, apiextensionsv1.NamesAccepted),
 		lacks: d.Readiness.missingFrom(full),
@@ -229,6 +237,6 @@ func (c *cluster) readCRD(ctx context.Context, d *Descriptor, name string) (live
 
 func crdMetadata(name string) *metav1.PartialObjectMetadata {
 	crd := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: name}}
-	crd.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition"))
+	crd.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind(kindCRD))
 	return crd
 }

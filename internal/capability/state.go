@@ -30,6 +30,7 @@ type releaseState struct {
 
 	mu          sync.Mutex
 	observed    observation
+	reuseCRDs   bool // no operation has run since observed was read
 	poll        backoff
 	op          operation // the running or last operation
 	running     bool
@@ -97,12 +98,12 @@ func (m *Manager) refresh(ctx context.Context, d *Descriptor, state *releaseStat
 		return detectionFailed(d.ID, errors.New("the watches on workloads, CRDs and Helm releases have not synced"))
 	}
 	state.fresh.Store(true) // before reading, so that a concurrent change is not lost
-	o, err := m.observe(ctx, d, m.cachedControllers(state.capability), state.observed.record)
+	o, err := m.observe(ctx, d, m.cachedControllers(state.capability), state.observed.record, m.unchangedCRDs(d, state))
 	if err != nil {
 		state.fresh.Store(false)
 		return detectionFailed(d.ID, err)
 	}
-	state.observed = *o
+	state.observed, state.reuseCRDs = *o, true
 	if o.needsPolling() {
 		state.poll.schedule(m.opts.RetryInterval, maxPollFactor*m.opts.RetryInterval, state.invalidate)
 	} else {
@@ -122,7 +123,7 @@ func (m *Manager) observeLive(ctx context.Context, d *Descriptor, state *release
 	state.mu.Lock()
 	previous := state.observed.record
 	state.mu.Unlock()
-	if o, err = m.observe(ctx, d, controllers[d.ID], previous); err != nil {
+	if o, err = m.observe(ctx, d, controllers[d.ID], previous, nil); err != nil {
 		return nil, detectionFailed(d.ID, err)
 	}
 	return o, nil
@@ -158,6 +159,7 @@ func (m *Manager) finish(state *releaseState, err error) {
 	state.mu.Lock()
 	defer state.mu.Unlock()
 	state.running, state.err, state.hookProblem = false, err, ""
+	state.reuseCRDs = false // the watch may not have the operation's changes yet
 	if err == nil {
 		state.retry.reset()
 	} else {

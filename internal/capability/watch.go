@@ -14,7 +14,10 @@ import (
 	"zaentrum.io/zae/internal/informer"
 )
 
-const byCapability = "capability"
+const (
+	byCapability = "capability"
+	kindCRD      = "CustomResourceDefinition"
+)
 
 // trigger is all that an informer keeps of an object: its name, and the observations that a change invalidates.
 type trigger struct {
@@ -31,7 +34,7 @@ func (m *Manager) addInformers() {
 		t.release = helmrelease.RecordKey(o)
 	})
 	crds := m.metadata.Resource(apiextensionsv1.SchemeGroupVersion.WithResource("customresourcedefinitions"))
-	m.addInformer("CustomResourceDefinition", informer.Select(crds, "", ""), func(o metav1.Object, t *trigger) {
+	m.addInformer(kindCRD, informer.Select(crds, "", ""), func(o metav1.Object, t *trigger) {
 		for _, d := range m.opts.Catalog.Capabilities {
 			if slices.Contains(d.CRDs, o.GetName()) {
 				t.capabilities = append(t.capabilities, d.ID)
@@ -93,4 +96,21 @@ func (m *Manager) cachedControllers(id string) (refs []helmrelease.ObjectRef) {
 		}
 	}
 	return refs
+}
+
+// unchangedCRDs returns the CRDs of the last observation that the watch confirms. The caller holds state.mu.
+func (m *Manager) unchangedCRDs(d *Descriptor, state *releaseState) knownCRDs {
+	if !state.reuseCRDs {
+		return nil
+	}
+	known := knownCRDs{}
+	for _, name := range d.CRDs {
+		switch observed, watched := state.observed.crd(name), m.informers[kindCRD].Get("", name); {
+		case observed == nil && watched == nil:
+			known[name] = nil
+		case observed != nil && watched != nil && observed.resourceVersion == watched.ResourceVersion:
+			known[name] = new(*observed)
+		}
+	}
+	return known
 }
