@@ -28,12 +28,18 @@ func TestStandInCharts_InstallAndUninstall(t *testing.T) {
 	f.start()
 	for _, d := range catalog.Capabilities {
 		upstreamtest.FakeRollouts(t, f.config, d.Release.Namespace)
-		f.until(func() (bool, any) {
+	}
+	f.until(func() (bool, any) {
+		var pending []Status
+		for _, d := range catalog.Capabilities {
 			s, err := f.m.Ensure(t.Context(), d.ID)
 			f.check(err)
-			return s.Ready && s.Controller != nil, s
-		})
-	}
+			if !s.Ready || s.Controller == nil {
+				pending = append(pending, s)
+			}
+		}
+		return len(pending) == 0, pending
+	})
 	for _, entry := range catalog.Workloads {
 		w := Workload{Chart: entry.ID, Release: types.NamespacedName{Namespace: CertManager, Name: entry.ID}}
 		f.ensureWorkload(w, ReasonReady)

@@ -40,6 +40,7 @@ func export(t *testing.T, flags string) (string, error) {
 }
 
 func TestExport_Options(t *testing.T) {
+	t.Parallel()
 	strict := serializer.NewCodecFactory(scheme.Scheme, serializer.EnableStrict).UniversalDeserializer()
 	// A leading ! means that the text must be absent.
 	for flags, want := range map[string][]string{
@@ -82,6 +83,7 @@ func TestExport_Options(t *testing.T) {
 }
 
 func TestExport_RejectsInvalidInput(t *testing.T) {
+	t.Parallel()
 	for flags, want := range map[string]string{
 		"":                                      "is required",
 		"--export=crd":                          "--export must be",

@@ -14,6 +14,7 @@ import (
 )
 
 func TestExport_TrustPolicy(t *testing.T) {
+	t.Parallel()
 	signer, file := signtest.New(t, "release"), filepath.Join(t.TempDir(), "values.yaml")
 	exportWith := func(publicKey string) (string, error) {
 		values := fmt.Sprintf(`trust: {rules: [{match: "*", keys: [{name: release, publicKey: %q}]}]}`, publicKey)

@@ -24,6 +24,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
+	clustertest.TuneForWaiting()
 	log.SetLogger(logr.Discard())
 	os.Exit(clustertest.Run(m))
 }
@@ -98,6 +99,7 @@ func (c *testCluster) exists(apiVersion, kind, name string) bool {
 }
 
 func TestUninstall_PlansAndKeptValues(t *testing.T) {
+	t.Parallel()
 	c := newTestCluster(t)
 	const install = required + "--yes --wait=false --skip-issuer-check "
 	const database = "postgres://zae@db.invalid/zae"

@@ -14,6 +14,7 @@ import (
 )
 
 func TestAwaitRollout_NamesPodProblems(t *testing.T) {
+	t.Parallel()
 	const (
 		deployment = `apiVersion: apps/v1, kind: Deployment, metadata: {name: NAME, namespace: ns}, status: {observedGeneration: 1, replicas: 1, updatedReplicas: 1}`
 		pod        = `apiVersion: v1, kind: Pod, metadata: {name: NAME-1-a, namespace: ns, labels: {app.kubernetes.io/name: NAME},

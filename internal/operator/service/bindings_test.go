@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"zaentrum.io/zae/internal/operator/addon"
 	"zaentrum.io/zae/internal/testutil/charttest"
 	"zaentrum.io/zae/internal/testutil/clustertest"
@@ -26,6 +28,7 @@ func (f *fixture) installAddon() {
 	f.create("Zaentrum/platform", "spec: {hostname: example.org}")
 	f.create(notes, fmt.Sprintf(`spec: {chart: {ref: %q, version: %q}, valuesFrom: [
 		{kind: Secret, name: zaentrum-addon-notes-bind.postgres.main, valuesKey: uri, targetPath: database.url}]}`, ref, version))
+	f.Cleanup(func() { f.must(client.IgnoreNotFound(server.admin.Delete(context.Background(), f.object(notes, "")))) })
 }
 
 func (f *fixture) waitAddonURI(want string) {

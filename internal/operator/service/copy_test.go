@@ -199,18 +199,6 @@ var copyTests = map[string]func(*fixture){
 	},
 }
 
-func TestCopy(t *testing.T) {
-	f := startCluster(t)
-	for _, tests := range []map[string]func(*fixture){copyTests, rotationTests} {
-		for name, test := range tests {
-			f.parallel(map[string]func(*fixture){name: func(f *fixture) {
-				test(f)
-				f.must(client.IgnoreNotFound(server.admin.Delete(context.Background(), f.object(notes, ""))))
-			}})
-		}
-	}
-}
-
 // TestCopy_KilledAfterEveryWrite runs a copy that fails and one that succeeds, with a controller that is killed after
 // each of its writes.
 func TestCopy_KilledAfterEveryWrite(t *testing.T) {

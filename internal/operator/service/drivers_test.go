@@ -10,7 +10,10 @@ import (
 func TestServices(t *testing.T) {
 	f := startCluster(t)
 	f.provision(db, "")
-	for _, tests := range []map[string]func(*fixture){driverTests, migrationTests, finalizerTests, bindingTests, dataTests, verificationTests, keyTests, readinessTests, defaultsTests, adoptionTests} {
+	for _, tests := range []map[string]func(*fixture){
+		verificationTests, copyTests, bindingTests, rotationTests, keyTests, readinessTests,
+		driverTests, migrationTests, finalizerTests, dataTests, defaultsTests, adoptionTests,
+	} {
 		f.parallel(tests)
 	}
 }
