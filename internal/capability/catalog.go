@@ -26,7 +26,6 @@ import (
 const (
 	CertManager     = "cert-manager"
 	CloudNativePG   = "cloudnative-pg"
-	BarmanCloud     = "plugin-barman-cloud"
 	ClickHouse      = "clickhouse-operator"
 	Redis           = "redis-operator"
 	LiteLLM         = "litellm-operator"
@@ -114,6 +113,12 @@ func LoadCatalog(overrideFile string) (*Catalog, error) {
 		return nil, fault.New(fault.Invalid, "capability catalog %s: %v", overrideFile, err)
 	}
 	return catalog, nil
+}
+
+// ValidateOverrides checks the content of a file for [LoadCatalog].
+func ValidateOverrides(data []byte) error {
+	_, err := parseCatalog(data)
+	return err
 }
 
 // Get returns the capability with an ID.

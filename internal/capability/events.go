@@ -16,7 +16,7 @@ type Event struct {
 }
 
 func (m *Manager) emit(state *releaseState, eventType, reason, format string, args ...any) {
-	if m.opts.OnEvent != nil && state.capability != "" {
+	if state.capability != "" {
 		m.opts.OnEvent(Event{state.capability, eventType, reason, fmt.Sprintf(format, args...)})
 	}
 }

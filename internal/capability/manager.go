@@ -6,7 +6,6 @@ package capability
 import (
 	"cmp"
 	"context"
-	"errors"
 	"sync"
 	"time"
 
@@ -25,7 +24,8 @@ import (
 // capabilities and to workload releases.
 const maxOperations = 3
 
-// Options configure a Manager. The On callbacks are optional, and must neither block nor call the Manager.
+// Options configure a Manager. All pointers and functions are required. The On callbacks must neither block nor call
+// the Manager.
 type Options struct {
 	Config  *rest.Config
 	Catalog *Catalog
@@ -67,9 +67,6 @@ type Manager struct {
 
 // NewManager returns a Manager, which does nothing until Start is called.
 func NewManager(opts Options) (*Manager, error) {
-	if opts.Config == nil || opts.Catalog == nil || opts.Fetcher == nil || opts.InUse == nil {
-		return nil, errors.New("capability manager: Config, Catalog, Fetcher and InUse are required")
-	}
 	opts.Marks = cmp.Or(opts.Marks, helmrelease.DefaultMarks())
 	opts.RetryInterval = cmp.Or(opts.RetryInterval, 5*time.Second)
 	c, err := newCluster(opts.Config, opts.Marks)
@@ -162,9 +159,7 @@ func (m *Manager) lookup(id string) (*Descriptor, *releaseState, error) {
 }
 
 func (m *Manager) notify(ids []string) {
-	if m.opts.OnChange != nil {
-		for _, id := range ids {
-			m.opts.OnChange(id)
-		}
+	for _, id := range ids {
+		m.opts.OnChange(id)
 	}
 }

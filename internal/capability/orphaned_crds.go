@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/helmrelease"
@@ -65,12 +66,12 @@ func (m *Manager) checkOrphanedCRDs(ctx context.Context, d *Descriptor, spec hel
 // findPrunedField describes the first field of an existing object that the pinned schema would drop, or returns "".
 func (m *Manager) findPrunedField(ctx context.Context, u crdUpdate) (problem string, _ error) {
 	for _, stored := range u.live.Status.StoredVersions {
-		if schemaOf(u.pinned, stored) == nil {
+		if SchemaOf(u.pinned, stored) == nil {
 			return fmt.Sprintf("lacks version %s, in which CRD %s stores its objects", stored, u.live.Name), nil
 		}
 	}
 	resource := servedResource(u.live)
-	pinned := schemaOf(u.pinned, resource.Version)
+	pinned := SchemaOf(u.pinned, resource.Version)
 	if pinned == nil {
 		return "", nil
 	}
@@ -132,7 +133,8 @@ func compareVersions(a, b string) int {
 	return left.Compare(right)
 }
 
-func schemaOf(crd *apiextensionsv1.CustomResourceDefinition, version string) *apiextensionsv1.JSONSchemaProps {
+// SchemaOf returns the schema of a version of a CRD, or nil.
+func SchemaOf(crd *apiextensionsv1.CustomResourceDefinition, version string) *apiextensionsv1.JSONSchemaProps {
 	for _, v := range crd.Spec.Versions {
 		if v.Name == version && v.Schema != nil {
 			return v.Schema.OpenAPIV3Schema
@@ -144,11 +146,11 @@ func schemaOf(crd *apiextensionsv1.CustomResourceDefinition, version string) *ap
 // missingField returns the first version or field that from declares and in does not accept, or "".
 func missingField(from, in *apiextensionsv1.CustomResourceDefinition) string {
 	for _, v := range from.Spec.Versions {
-		other := schemaOf(in, v.Name)
+		other := SchemaOf(in, v.Name)
 		if other == nil {
 			return "version " + v.Name
 		}
-		if field := missingProperty(schemaOf(from, v.Name), other); field != "" {
+		if field := missingProperty(SchemaOf(from, v.Name), other); field != "" {
 			return field[1:]
 		}
 	}
@@ -165,7 +167,7 @@ func missingProperty(from, in *apiextensionsv1.JSONSchemaProps) string {
 	case from.AdditionalProperties != nil && in.AdditionalProperties != nil:
 		return missingProperty(from.AdditionalProperties.Schema, in.AdditionalProperties.Schema)
 	}
-	open := in.AdditionalProperties != nil || (in.XPreserveUnknownFields != nil && *in.XPreserveUnknownFields)
+	open := in.AdditionalProperties != nil || ptr.Deref(in.XPreserveUnknownFields, false)
 	for _, name := range slices.Sorted(maps.Keys(from.Properties)) {
 		declared, ok := in.Properties[name]
 		if !ok && !open {

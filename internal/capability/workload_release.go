@@ -97,11 +97,7 @@ func (m *Manager) releaseState(release types.NamespacedName) *releaseState {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.releases[release] == nil {
-		m.releases[release] = &releaseState{helm: m.helm.Confined(), slots: m.workloadSlots, notify: func() {
-			if m.opts.OnWorkloadChange != nil {
-				m.opts.OnWorkloadChange(release)
-			}
-		}}
+		m.releases[release] = &releaseState{helm: m.helm.Confined(), slots: m.workloadSlots, notify: func() { m.opts.OnWorkloadChange(release) }}
 	}
 	return m.releases[release]
 }

@@ -1,7 +1,6 @@
 package connection
 
 import (
-	"net/url"
 	"slices"
 	"strings"
 )
@@ -19,7 +18,7 @@ func PostgresConninfo(c Connection) (string, error) {
 	}
 	for _, p := range [][2]string{{"host", c.Host}, {"port", c.Port}, {"user", c.Username}, {"dbname", c.Database}} {
 		if p[1] != "" {
-			parameters = append(parameters, p[0]+"="+strings.ReplaceAll(url.QueryEscape(p[1]), "+", "%20"))
+			parameters = append(parameters, p[0]+"="+escape(p[1]))
 		}
 	}
 	// The last value of a parameter applies. A standby could lag, and the keepalives detect a server that has vanished.

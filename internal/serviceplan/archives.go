@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -96,10 +97,6 @@ func (p *Plan) AddBackups(current, desired *services.Service, archives []service
 	return p.addBackupSettings(current, desired, now)
 }
 
-func (p *Plan) warnBackups(format string, args ...any) {
-	p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...))
-}
-
 // addLastBackup states what can be restored after a Cluster is deleted.
 func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []services.PostgresArchive, now metav1.Time) {
 	i := slices.IndexFunc(archives, func(a services.PostgresArchive) bool {
@@ -108,7 +105,7 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 		return a.Spec.Service == s.Name && a.Spec.Cluster == cluster && a.Status.LastSuccessfulAt != nil && current
 	})
 	if i < 0 {
-		p.warnBackups("zae has no backup of %s/%s", KindCluster, cluster)
+		p.warn("zae has no backup of %s/%s", KindCluster, cluster)
 		return
 	}
 	archive := archives[i]
@@ -116,9 +113,9 @@ func (p *Plan) addLastBackup(s *services.Service, cluster string, archives []ser
 	p.Steps = append(p.Steps, Step{Action: Keep, Kind: KindArchive, Name: archive.Name, Detail: fmt.Sprintf(
 		"last backup %s ago (%s), in %s", duration.HumanDuration(now.Sub(last)), formatTime(metav1.NewTime(last)), archive.Spec.Destination)})
 	if c := meta.FindStatusCondition(s.Status.Conditions, services.ConditionBackedUp); archive.Status.ClosedAt != nil {
-		p.warnBackups("writes since %s are not backed up", formatTime(*archive.Status.ClosedAt))
+		p.warn("writes since %s are not backed up", formatTime(*archive.Status.ClosedAt))
 	} else if c != nil && c.Status != metav1.ConditionTrue && c.Reason != services.ReasonNoBackupYet {
-		p.warnBackups("recent writes may not be backed up: %s", c.Message)
+		p.warn("recent writes may not be backed up: %s", c.Message)
 	}
 }
 
@@ -139,13 +136,13 @@ func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchi
 		p.Steps[created].Detail = fmt.Sprintf("restored from archive %s to %s", restore.Archive, cmp.Or(restore.Time, "its latest state"))
 	}
 	if s.Spec.Backup == nil {
-		p.warnBackups("the new service has no backups; set a backup destination to enable them")
+		p.warn("the new service has no backups; set a backup destination to enable them")
 	}
 	i := slices.IndexFunc(archives, func(a services.PostgresArchive) bool {
 		return a.Name == restore.Archive && a.Spec.Destination == restore.Destination
 	})
 	if i < 0 {
-		p.warnBackups("the archive is not checked in advance; managed.version must have its major version, and its data must fit in managed.storage")
+		p.warn("the archive is not checked in advance; managed.version must have its major version, and its data must fit in managed.storage")
 		return nil
 	}
 	return p.checkArchive(s, archives[i], at, archives)
@@ -155,7 +152,7 @@ func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchi
 func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchive, at metav1.Time, all []services.PostgresArchive) error {
 	first, closed := archive.Status.FirstRecoverableAt, archive.Status.ClosedAt
 	want, _, _ := strings.Cut(archive.Spec.Version, ".")
-	got, _, _ := strings.Cut(cmp.Or(s.Spec.Managed, &services.Managed{}).Version, ".")
+	got, _, _ := strings.Cut(managed(s).Version, ".")
 	switch {
 	case first == nil:
 		return fault.New(fault.Invalid, "archive %s has no completed backup", archive.Name).WithHint(listBackupsHint)
@@ -166,12 +163,12 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 	case closed != nil && at.After(closed.Time):
 		return fault.New(fault.Invalid, "archive %s ends at %s", archive.Name, formatTime(*closed)).WithHint("omit the time to restore its latest state")
 	case closed == nil:
-		p.warnBackups("writes of the last five minutes may not be archived yet; to include them, first run zae service backup postgres/%s --wait", archive.Spec.Service)
+		p.warn("writes of the last five minutes may not be archived yet; to include them, first run zae service backup postgres/%s --wait", archive.Spec.Service)
 	}
 	if slices.ContainsFunc(all, func(a services.PostgresArchive) bool {
 		return a.Spec.Service == archive.Spec.Service && a.Name != archive.Name && a.Status.LastSuccessfulAt != nil
 	}) {
-		p.warnBackups("postgres/%s has several archives, and this one was last backed up at %s; %s",
+		p.warn("postgres/%s has several archives, and this one was last backed up at %s; %s",
 			archive.Spec.Service, formatTime(*archive.Status.LastSuccessfulAt), listBackupsHint)
 	}
 	return nil
@@ -190,17 +187,17 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 	switch {
 	case desired.Mode() != services.ModeManaged:
 		if to != nil {
-			p.warnBackups("backup settings have no effect in mode %s", desired.Mode())
+			p.warn("backup settings have no effect in mode %s", desired.Mode())
 		}
 	case current == nil || Primary(current) != Primary(desired):
 	case from == nil:
-		p.warnBackups("enabling backups restarts PostgreSQL")
+		p.warn("enabling backups restarts PostgreSQL")
 	case to == nil:
-		p.warnBackups("disabling backups restarts PostgreSQL; existing backups are kept, and no longer expire")
+		p.warn("disabling backups restarts PostgreSQL; existing backups are kept, and no longer expire")
 	case strings.TrimSuffix(from.Destination, "/") != strings.TrimSuffix(to.Destination, "/") || from.Endpoint != to.Endpoint:
-		p.warnBackups("a new archive starts with a full backup, and PostgreSQL may restart; existing backups are kept, and no longer expire")
+		p.warn("a new archive starts with a full backup, and PostgreSQL may restart; existing backups are kept, and no longer expire")
 	case retentionDays(to) < retentionDays(from):
-		p.warnBackups("backups that are only needed to restore a time more than %s ago are permanently deleted", to.Retention)
+		p.warn("backups that are only needed to restore a time more than %s ago are permanently deleted", to.Retention)
 	}
 	return nil
 }
@@ -212,9 +209,7 @@ func retentionDays(b *services.Backup) int {
 	return n * map[rune]int{'d': 1, 'w': 7, 'm': 31}[unit]
 }
 
-const rfc3339 = "2006-01-02T15:04:05Z07:00"
-
-func formatTime(t metav1.Time) string { return t.UTC().Format(rfc3339) }
+func formatTime(t metav1.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // parseTime parses an RFC 3339 time.
 func parseTime(text string) (t metav1.Time, err error) {

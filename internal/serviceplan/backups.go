@@ -40,7 +40,7 @@ func WantsBackupPlugin(s *services.Service) bool { return BacksUp(s) || Restorin
 
 // HoldsBackupPlugin reports whether s has requested the backup plugin and not yet released it.
 func HoldsBackupPlugin(s *services.Service) bool {
-	return s.Status.Applied != nil && slices.Contains(s.Status.Applied.Capabilities, BackupPlugin)
+	return slices.Contains(Applied(s).Capabilities, BackupPlugin)
 }
 
 // UsedCapabilities returns the capabilities of which s is a direct consumer.
@@ -76,29 +76,3 @@ func RequestedBackup(archive, request string) string {
 }
 
 var backupPlugin = services.ObjectReference{Kind: KindCapability, Name: BackupPlugin}
-
-func (p *planner) ensureBackupPlugin(s *services.Service) {
-	if WantsBackupPlugin(s) {
-		p.ensure(backupPlugin)
-	}
-}
-
-// releaseBackupPlugin plans whether the plugin is kept or uninstalled if the change stops using it. retained is true if
-// a datastore is handed over, which keeps backing up.
-func (p *planner) releaseBackupPlugin(current, next *services.Service, retained bool) {
-	if !WantsBackupPlugin(current) || WantsBackupPlugin(next) {
-		return
-	}
-	switch c := p.capabilities[BackupPlugin]; {
-	case c.Provenance == services.ProvenanceAbsent:
-	case c.Provenance != services.ProvenanceOwned:
-		p.add(Keep, backupPlugin, "not owned by zae")
-	case c.Consumers > 1:
-		p.add(Keep, backupPlugin, "other services need it")
-	case retained:
-		p.add(Keep, backupPlugin, "the remaining datastore needs it")
-	default:
-		p.add(Uninstall, backupPlugin, "unless other resources use it; CRDs are kept")
-		delete(p.capabilities, BackupPlugin)
-	}
-}

@@ -77,14 +77,9 @@ func ReplacesConnection(current, desired *services.Service) bool {
 	return startsCopy(current, desired) || rotates(current, desired)
 }
 
-// published returns the datastore that the consumers of s use.
-func published(s *services.Service) services.Target {
-	return cmp.Or(s.Status.Applied, &services.Applied{}).Target
-}
-
 // startsCopy reports whether a change starts or retries a copy.
 func startsCopy(current, desired *services.Service) bool {
-	if current == nil || desired == nil || !Copies(desired, published(current)) {
+	if current == nil || desired == nil || !Copies(desired, Applied(current).Target) {
 		return false
 	}
 	held := current.Status.Copy == nil
@@ -105,7 +100,7 @@ func CheckCopy(current, desired *services.Service) error {
 	if current.Spec.CopyData && unchanged && current.Spec.CopyAttempt == desired.Spec.CopyAttempt {
 		return nil
 	}
-	from := published(current)
+	from := Applied(current).Target
 	if Copies(desired, from) {
 		_, err := CopyCluster(desired, from)
 		return cmp.Or(err, CheckStoppable(current.Status.UsedBy))
@@ -118,20 +113,20 @@ func CheckCopy(current, desired *services.Service) error {
 
 // copyData plans a copy, which comes between the creation of the new datastore and the deletion of the old one.
 func (p *planner) copyData(current, desired *services.Service) {
-	from := published(current)
-	if to := Primary(desired); from != Target(desired) && current.Status.Applied != nil && slices.ContainsFunc(current.Status.Applied.Orphans, to.Is) {
+	from := Applied(current).Target
+	if to := Primary(desired); from != Target(desired) && slices.ContainsFunc(Applied(current).Orphans, to.Is) {
 		p.warn("%s still has its old data, and lacks the writes since the consumers switched to %s; to copy them back, migrate to a new name", to, from.Ref)
 	}
 	if !startsCopy(current, desired) {
 		if Copies(current, from) && !desired.Spec.CopyData && Target(current) == Target(desired) {
-			p.Warnings = append(p.Warnings, fmt.Sprintf("consumers switch from %s to %s; data is not copied", from.Ref, Primary(desired)))
+			p.warn("consumers switch from %s to %s; data is not copied", from.Ref, Primary(desired))
 		}
 		return
 	}
 	p.addConsumers(Stop, current, "unavailable until the copy has finished")
 	p.add(Copy, Primary(desired), "from "+from.Ref+"; the new database must be empty")
 	p.addConsumers(Start, current, "with the new connection, or with the old one if the copy fails")
-	p.Warnings = append(p.Warnings, "bound addons are stopped for the whole copy; stop any other client of the database yourself, or the copy fails")
+	p.warn("bound addons are stopped for the whole copy; stop any other client of the database yourself, or the copy fails")
 }
 
 // addConsumers adds a step for each consumer of s.

@@ -53,7 +53,7 @@ func PrimaryOf(s *services.Service, o services.ObjectReference) services.ObjectR
 
 // takenOver reports whether the user now manages a primary object.
 func takenOver(s *services.Service, primary services.ObjectReference) bool {
-	return s.Status.Applied != nil && slices.Contains(s.Status.Applied.TakenOver, primary.String())
+	return slices.Contains(Applied(s).TakenOver, primary.String())
 }
 
 // GatewayKey returns the Secret with the key that encrypts a gateway's data. It is named after the database, which

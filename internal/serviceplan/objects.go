@@ -68,10 +68,8 @@ func Primary(s *services.Service) services.ObjectReference {
 		return services.ObjectReference{Kind: KindSecret, Name: spec.External.SecretName}
 	case spec.Mode == services.ModeAdopt && spec.Adopt != nil:
 		return services.ObjectReference{Kind: kind, Name: spec.Adopt.Name}
-	case spec.Managed != nil:
-		return services.ObjectReference{Kind: kind, Name: cmp.Or(spec.Managed.Name, s.Name) + suffix}
 	}
-	return services.ObjectReference{Kind: kind, Name: s.Name + suffix}
+	return services.ObjectReference{Kind: kind, Name: cmp.Or(managed(s).Name, s.Name) + suffix}
 }
 
 // Target returns the datastore that the spec selects.
@@ -107,12 +105,14 @@ func Desired(s *services.Service) []services.ObjectReference {
 	return withDependencies(Primary(s))
 }
 
+// Applied returns a copy of status.applied, which is empty if the service has not been admitted.
+func Applied(s *services.Service) services.Applied {
+	return *cmp.Or(s.Status.Applied, &services.Applied{})
+}
+
 // Owned returns the objects that the status records, oldest first.
 func Owned(s *services.Service) []services.ObjectReference {
-	if s.Status.Applied == nil {
-		return nil
-	}
-	return slices.Concat(s.Status.Applied.Orphans, s.Status.Applied.Objects)
+	return slices.Concat(Applied(s).Orphans, Applied(s).Objects)
 }
 
 // Orphans returns the owned objects that are no longer desired.

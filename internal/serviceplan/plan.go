@@ -109,7 +109,7 @@ func expectedObjects(s *services.Service) *services.Applied {
 		(ready.Reason == services.ReasonNameConflict || ready.Reason == services.ReasonDeletionProtected) {
 		return s.Status.Applied
 	}
-	return &services.Applied{Objects: Desired(s), Orphans: Orphans(s), TakenOver: cmp.Or(s.Status.Applied, &services.Applied{}).TakenOver}
+	return &services.Applied{Objects: Desired(s), Orphans: Orphans(s), TakenOver: Applied(s).TakenOver}
 }
 
 type planner struct {
@@ -151,7 +151,9 @@ func (p *planner) provision(s *services.Service) {
 		for _, o := range p.operators(s.Kind) {
 			p.ensure(o)
 		}
-		p.ensureBackupPlugin(s)
+		if WantsBackupPlugin(s) {
+			p.ensure(backupPlugin)
+		}
 		for _, o := range Desired(s) {
 			if !slices.ContainsFunc(Owned(s), o.Is) {
 				p.add(Create, o, "")
@@ -202,30 +204,33 @@ func (p *planner) cleanUp(current, next *services.Service) {
 	if current.Spec.PostgresRef != nil && len(Orphans(next)) > 0 {
 		p.add(Keep, GatewayKey(current), "encrypts the gateway's data in postgres/"+current.Spec.PostgresRef.Name)
 	}
-	p.releaseBackupPlugin(current, next, retained)
+	if WantsBackupPlugin(current) && !WantsBackupPlugin(next) {
+		p.release(backupPlugin, retained) // a datastore that is handed over keeps backing up
+	}
 	if NeedsCapability(current) && len(Desired(next)) == 0 {
-		p.release(current.Kind, retained || next.Mode() == services.ModeAdopt)
+		remains := retained || next.Mode() == services.ModeAdopt
+		for _, o := range slices.Backward(p.operators(current.Kind)) {
+			p.release(o, remains && o.Name == Capability(current.Kind))
+		}
 	}
 }
 
-// release plans whether a kind's operators are kept or uninstalled when one service stops using them. resourcesRemain
-// is true if the operator still has a datastore to run.
-func (p *planner) release(kind services.Kind, resourcesRemain bool) {
-	for _, o := range slices.Backward(p.operators(kind)) {
-		switch c, dependent := p.capabilities[o.Name], p.ownedDependent(o.Name); {
-		case c.Provenance == services.ProvenanceAbsent:
-		case c.Provenance != services.ProvenanceOwned:
-			p.add(Keep, o, "not owned by zae")
-		case c.Consumers > 1:
-			p.add(Keep, o, "other services need it")
-		case dependent != "":
-			p.add(Keep, o, dependent+" needs it")
-		case resourcesRemain && o.Name == Capability(kind):
-			p.add(Keep, o, "the remaining datastore needs it")
-		default:
-			p.add(Uninstall, o, "unless other resources use it; CRDs are kept")
-			delete(p.capabilities, o.Name)
-		}
+// release plans whether an operator is kept or uninstalled when one service stops using it. resourcesRemain is true if
+// it still has a datastore to run.
+func (p *planner) release(o services.ObjectReference, resourcesRemain bool) {
+	switch c, dependent := p.capabilities[o.Name], p.ownedDependent(o.Name); {
+	case c.Provenance == services.ProvenanceAbsent:
+	case c.Provenance != services.ProvenanceOwned:
+		p.add(Keep, o, "not owned by zae")
+	case c.Consumers > 1:
+		p.add(Keep, o, "other services need it")
+	case dependent != "":
+		p.add(Keep, o, dependent+" needs it")
+	case resourcesRemain:
+		p.add(Keep, o, "the remaining datastore needs it")
+	default:
+		p.add(Uninstall, o, "unless other resources use it; CRDs are kept")
+		delete(p.capabilities, o.Name)
 	}
 }
 

@@ -67,7 +67,7 @@ func CheckRotation(current, desired *services.Service) error {
 	if !rotates(current, desired) {
 		return nil
 	}
-	if published(current) != Target(desired) {
+	if Applied(current).Target != Target(desired) {
 		return errors.New("cannot rotate the password while the service is being created or migrated; retry once it is Ready")
 	}
 	_, err := PasswordSecret(desired)

@@ -10,7 +10,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 )
 
-func (p *planner) warn(format string, args ...any) {
+func (p *Plan) warn(format string, args ...any) {
 	p.Warnings = append(p.Warnings, fmt.Sprintf(format, args...))
 }
 
@@ -30,7 +30,7 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	}
 	shrinks := Smaller(cmp.Or(managed(desired).Storage, DefaultStorage), cmp.Or(managed(current).Storage, DefaultStorage))
 	switch from, to := Primary(current), Primary(desired); {
-	case from != to && current.Status.Applied != nil && current.Status.Applied.Target == Target(desired):
+	case from != to && Applied(current).Target == Target(desired):
 		// This reverts a migration that has not switched the consumers.
 	case from != to && desired.Spec.CopyData:
 		// The plan of the copy has its own warnings.

@@ -115,12 +115,7 @@ func crdSchema(ctx context.Context, c client.Client, gvk schema.GroupVersionKind
 	if err := c.Get(ctx, client.ObjectKey{Name: mapping.Resource.GroupResource().String()}, &crd); err != nil {
 		return nil, err
 	}
-	for _, version := range crd.Spec.Versions {
-		if version.Name == gvk.Version && version.Schema != nil {
-			return version.Schema.OpenAPIV3Schema, nil
-		}
-	}
-	return nil, nil
+	return capability.SchemaOf(&crd, gvk.Version), nil
 }
 
 // warnWithoutDriftDetection warns about a vault-config-operator that writes an object to Vault only when its spec changes.

@@ -29,8 +29,7 @@ service starts from the backups of another one, which may have been deleted. zae
   zae service create postgres/copy --restore postgres/main --restore-time 2026-01-31T14:05:00Z
   zae service create gateway/llm --postgres main --dry-run`,
 	}
-	registerSpecFlags(cmd.Flags())
-	registerCreateOnlyFlags(cmd.Flags())
+	registerSpecFlags(cmd.Flags(), true)
 	_ = cmd.Flags().MarkHidden("no-backup") // it is the default
 	ch.register(cmd.Flags(), "the service is Ready")
 	return withRef(cmd, func(ctx context.Context, ref servicesv1.Ref) error {

@@ -47,22 +47,14 @@ var specFlags = []struct {
 // boolFlags maps the boolean flags to fields of the spec.
 var boolFlags = map[string]string{"deletion-protection": "deletionProtection", "skip-verify": "skipVerify", "copy-data": "copyData"}
 
-func registerSpecFlags(flags *pflag.FlagSet) {
+func registerSpecFlags(flags *pflag.FlagSet, create bool) {
 	for _, f := range specFlags {
-		if !f.createOnly {
+		if create || !f.createOnly {
 			flags.String(f.name, "", f.usage)
 		}
 	}
 	flags.Bool("no-backup", false, "turn off backups, and keep the existing ones")
 	flags.Bool("deletion-protection", false, "refuse any deletion or migration that deletes data; turn it off with =false")
-}
-
-func registerCreateOnlyFlags(flags *pflag.FlagSet) {
-	for _, f := range specFlags {
-		if f.createOnly {
-			flags.String(f.name, "", f.usage)
-		}
-	}
 }
 
 // specFromFlags returns a merge patch built from the flags that were passed.

@@ -36,7 +36,7 @@ server. If that fails, the old datastore stays, and zae service status shows why
   zae service update postgres/main --external prod-db --deletion-policy Retain
   zae service update postgres/main --deletion-protection`,
 	}
-	registerSpecFlags(cmd.Flags())
+	registerSpecFlags(cmd.Flags(), false)
 	cmd.Flags().Bool("skip-verify", false, "delete the old datastore without connecting to the new one")
 	cmd.Flags().Bool("copy-data", false, "copy a postgres database to the new datastore, while its addons are stopped")
 	ch.register(cmd.Flags(), "the service is Ready")

@@ -24,7 +24,7 @@ const reasonLicenseSkipped = "LicenseSkipped"
 // admit checks the license, then records the service and its capability in status.applied. The license is never
 // enforced against what is already recorded there, so it cannot stop a running service.
 func (p *pass) admit(ctx context.Context) error {
-	next := applied(p.svc)
+	next := serviceplan.Applied(p.svc)
 	id := p.desiredCapability()
 	if slices.Contains(next.Capabilities, id) {
 		id = ""

@@ -80,7 +80,7 @@ func (p *pass) backUp(ctx context.Context, cluster *unstructured.Unstructured, n
 		if status.DueAt = nil; invalid == nil {
 			status.DueAt = &due
 		} else {
-			err = blocked("Rejected", "%v", invalid)
+			err = rejected(invalid)
 		}
 	}
 	if err = cmp.Or(err, recordErr); err == nil && schedule != nil {

@@ -30,7 +30,7 @@ func (p *pass) chooseArchive(ctx context.Context, cluster string, live *unstruct
 		return current, nil
 	}
 	if _, err := serviceplan.NextBackup(b, p.svc.CreationTimestamp); err != nil {
-		return "", blocked("Rejected", "%v", err)
+		return "", rejected(err)
 	}
 	// Without credentials, WAL would pile up on the volume.
 	_, err := p.objectStoreSpec(ctx, b.ObjectStorage)

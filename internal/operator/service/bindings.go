@@ -10,6 +10,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -111,12 +112,12 @@ type rollout struct {
 }
 
 func (p *pass) addonRollout(ctx context.Context, a *addons.ZaentrumAddon) (r rollout, _ error) {
-	labels := client.MatchingLabels{addons.LabelAddon: a.Name}
+	selector := labels.Set{addons.LabelAddon: a.Name}
 	var list appsv1.DeploymentList
-	if err := p.live.List(ctx, &list, client.InNamespace(a.Namespace), labels); err != nil {
+	if err := p.live.List(ctx, &list, client.InNamespace(a.Namespace), client.MatchingLabels(selector)); err != nil {
 		return r, err
 	}
-	pods, err := p.activePods(ctx, labels)
+	pods, err := p.activePods(ctx, selector)
 	if err != nil {
 		return r, err
 	}

@@ -131,7 +131,7 @@ func (p *pass) observeCapability(s capability.Status) services.CapabilityState {
 // releaseCapabilities releases the operators that the spec no longer needs. If the service is an operator's last
 // consumer, it waits until the operator is uninstalled.
 func (p *pass) releaseCapabilities(ctx context.Context) error {
-	held := applied(p.svc).Capabilities
+	held := serviceplan.Applied(p.svc).Capabilities
 	if len(held) == 0 || p.desiredCapability() != "" {
 		return nil
 	}

@@ -28,10 +28,10 @@ const (
 // monitor checks the published connections in the background, so that an unreachable server delays no reconcile. It
 // sends no Kubernetes request, and enqueues a service only when the result changes.
 type monitor struct {
+	ctx     context.Context // ends all checks
 	dial    connection.Dialer
 	enqueue func(key)
 	slots   chan struct{}
-	start   func(run func(context.Context)) context.CancelFunc
 	running sync.WaitGroup
 
 	mu     sync.Mutex
@@ -46,13 +46,7 @@ type check struct {
 }
 
 func newMonitor(ctx context.Context, dial connection.Dialer, enqueue func(key)) *monitor {
-	m := &monitor{dial: dial, enqueue: enqueue, slots: make(chan struct{}, maxChecks), checks: map[key]*check{}}
-	m.start = func(run func(context.Context)) context.CancelFunc {
-		ctx, stop := context.WithCancel(ctx)
-		m.running.Go(func() { run(ctx) })
-		return stop
-	}
-	return m
+	return &monitor{ctx: ctx, dial: dial, enqueue: enqueue, slots: make(chan struct{}, maxChecks), checks: map[key]*check{}}
 }
 
 // watch starts to check a connection, unless it already does. stored is the result from before a restart, or nil.
@@ -66,8 +60,9 @@ func (m *monitor) watch(k key, revision string, c connection.Connection, stored 
 		previous.stop()
 		stored = nil
 	}
-	next := &check{revision: revision, result: stored.DeepCopy()}
-	next.stop = m.start(func(ctx context.Context) { m.run(ctx, k, next, c) })
+	ctx, stop := context.WithCancel(m.ctx)
+	next := &check{revision: revision, stop: stop, result: stored.DeepCopy()}
+	m.running.Go(func() { m.run(ctx, k, next, c) })
 	m.checks[k] = next
 }
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/serviceplan"
@@ -14,8 +14,8 @@ import (
 
 // activePods lists the pods that can still have a connection. That includes terminating pods, which a Deployment's
 // status does not count.
-func (p *pass) activePods(ctx context.Context, labels client.MatchingLabels) ([]corev1.Pod, error) {
-	pods, err := p.listPods(ctx, map[string]string(labels))
+func (p *pass) activePods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error) {
+	pods, err := p.listPods(ctx, selector)
 	return slices.DeleteFunc(pods, func(pod corev1.Pod) bool {
 		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 	}), err
@@ -25,10 +25,10 @@ func (p *pass) activePods(ctx context.Context, labels client.MatchingLabels) ([]
 // pod from before.
 func (p *pass) dependentSwitched(ctx context.Context, s *services.Service) (bool, error) {
 	current := p.connection.Annotations[annotationRevision]
-	if revision, ok := applied(s).References[p.svc.Ref().String()]; ok && revision != current {
+	if revision, ok := serviceplan.Applied(s).References[p.svc.Ref().String()]; ok && revision != current {
 		return false, nil
 	}
-	pods, err := p.activePods(ctx, client.MatchingLabels{"app.kubernetes.io/instance": serviceplan.Primary(s).Name})
+	pods, err := p.activePods(ctx, instanceLabel(serviceplan.Primary(s).Name))
 	return !slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
 		revisions := podRevisions(&pod)
 		return revisions != "" && !strings.Contains(revisions, current)

@@ -59,7 +59,7 @@ func serviceUses(s *services.Service) (keys []key) {
 	for _, ref := range s.References() {
 		keys = append(keys, serviceKey(s.Namespace, ref))
 	}
-	for deployed := range applied(s).References {
+	for deployed := range serviceplan.Applied(s).References {
 		if ref, err := services.ParseRef(deployed); err == nil {
 			keys = append(keys, serviceKey(s.Namespace, ref))
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	addons "zaentrum.io/zae/api/v1alpha1"
@@ -112,7 +113,7 @@ func (p *pass) checkStillStopped(ctx context.Context) error {
 		return p.failCopy(ctx, "%v", err)
 	}
 	for _, a := range p.consumers.addons {
-		pods, err := p.activePods(ctx, client.MatchingLabels{addons.LabelAddon: a.Name})
+		pods, err := p.activePods(ctx, labels.Set{addons.LabelAddon: a.Name})
 		if err != nil {
 			return err
 		}

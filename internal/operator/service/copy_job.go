@@ -172,7 +172,7 @@ func (p *pass) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 	}
 	primary := &corev1.Pod{}
 	if name := cluster.stringField("status.currentPrimary"); name != "" {
-		if err := p.live.Get(ctx, client.ObjectKey{Namespace: p.svc.Namespace, Name: name}, primary); client.IgnoreNotFound(err) != nil {
+		if err := p.get(ctx, name, primary); err != nil {
 			return nil, err
 		}
 	}

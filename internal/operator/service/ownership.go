@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -63,10 +64,7 @@ func (p *pass) findTakenOver(ctx context.Context) error {
 }
 
 func annotate(o metav1.Object, name, value string) {
-	annotations := map[string]string{}
-	maps.Copy(annotations, o.GetAnnotations())
-	annotations[name] = value
-	o.SetAnnotations(annotations)
+	o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{name: value}))
 }
 
 func nameConflict(o services.ObjectReference) error {

@@ -130,8 +130,3 @@ func (p *pass) track(kind, name string) client.ObjectKey {
 }
 
 func (p *pass) requeueWithin(d time.Duration) { p.requeueAfter = min(cmp.Or(p.requeueAfter, d), d) }
-
-// applied returns a copy of status.applied, which is empty if the service has not been admitted.
-func applied(s *services.Service) services.Applied {
-	return *cmp.Or(s.Status.Applied, &services.Applied{})
-}

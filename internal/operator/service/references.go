@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 // resolveReferences reads the connection Secrets of the services that the spec refers to.
@@ -45,7 +46,7 @@ func (p *pass) recordReferences(context.Context) error {
 
 // referencesChanged reports whether the spec refers to a different set of services than the one in use.
 func referencesChanged(s *services.Service) bool {
-	deployed, desired := applied(s).References, s.References()
+	deployed, desired := serviceplan.Applied(s).References, s.References()
 	isNew := func(ref services.Ref) bool { return deployed[ref.String()] == "" }
 	return len(deployed) > 0 && (len(deployed) != len(desired) || slices.ContainsFunc(desired, isNew))
 }

@@ -122,7 +122,7 @@ func (p *pass) changePassword(ctx context.Context, c connection.Connection, d *d
 	// CloudNativePG applies a changed Secret by itself. Redis reads it only at startup.
 	pod := &corev1.Pod{}
 	if d.Kind == serviceplan.KindRedis {
-		if err := p.live.Get(ctx, client.ObjectKey{Namespace: p.svc.Namespace, Name: d.Name + "-0"}, pod); client.IgnoreNotFound(err) != nil {
+		if err := p.get(ctx, d.Name+"-0", pod); err != nil {
 			return err
 		}
 	}
