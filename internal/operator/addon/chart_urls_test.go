@@ -40,10 +40,11 @@ func (f fakeLinks) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*char
 const (
 	firstLink  = "https://127.0.0.1:1/linked.tgz?token=hunter1"
 	secondLink = "https://127.0.0.1:1/linked.tgz?token=hunter2"
+	thirdLink  = "https://127.0.0.1:1/linked.tgz?token=hunter3"
 )
 
 func newLinkedFixture(t *testing.T) *fixture {
-	h := newFixture(t, func(h *fixture) { h.links = map[string]string{firstLink: "1.0.0", secondLink: "2.0.0"} })
+	h := newFixture(t, func(h *fixture) { h.links = map[string]string{firstLink: "1.0.0", secondLink: "2.0.0", thirdLink: "3.0.0"} })
 	h.pushChart("linked", "1.0.0", configMap("first"))
 	h.pushChart("linked", "2.0.0", configMap("second"))
 	a := h.addon("linked", "", "")
@@ -98,6 +99,29 @@ func TestChartURL_RollsBackWithoutQueryInStatus(t *testing.T) {
 
 	h.change("linked", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Ref = v1alpha1.HideQuery(firstLink + "0") })
 	h.waitMessage("linked", v1alpha1.PhaseFailed, "the URL's query is not stored")
+}
+
+func TestChartURL_IsStoredAfterFailedWrite(t *testing.T) {
+	t.Parallel()
+	h := newLinkedFixture(t)
+	secret := &h.urlSecrets()[0]
+	secret.Immutable = new(true)
+	h.must(h.Update(t.Context(), secret))
+	h.pushChart("linked", "3.0.0", configMap("third"))
+	h.setLink(v1alpha1.ChartSource{Ref: thirdLink}, "third")
+	h.waitFor("a warning", func() bool { return len(h.eventsOf("linked", "ChartURLNotStored")) > 0 })
+
+	h.must(h.Delete(t.Context(), secret))
+	h.waitFor("all three URLs to be stored", func() bool {
+		secrets := h.urlSecrets()
+		return len(secrets) == 1 && len(secrets[0].Data) == 3
+	})
+	h.stop()
+	h.cacheDir = t.TempDir()
+	h.start()
+	history := h.getAddon("linked").Status.History
+	h.setLink(v1alpha1.ChartSource(history[1].Chart), "second")
+	h.setLink(v1alpha1.ChartSource(history[0].Chart), "third")
 }
 
 func TestChartURL_MigratesStatusOfEarlierRelease(t *testing.T) {
