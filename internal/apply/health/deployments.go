@@ -17,6 +17,11 @@ type verdict struct {
 	state State
 }
 
+// rollingOut reports a step of a normal rollout.
+func rollingOut(step string) verdict {
+	return verdict{Rollout{Reason: step, RollingOut: true}, Installing}
+}
+
 func installing(reason string, failing bool) verdict {
 	return verdict{Rollout{Reason: reason, Failing: failing}, Installing}
 }
@@ -33,7 +38,7 @@ func stalled(reason string) verdict {
 // clients stop waiting when they see it. recorded is the reason that was reported last.
 func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, grace *gracePeriods) verdict {
 	if !r.observed {
-		return installing("the rollout has not started", false)
+		return rollingOut("the rollout has not started")
 	}
 	own := filter(all, r.owns)
 	r.identify(own, grace)
@@ -44,7 +49,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	progress := r.progress()
 	if progress == "" {
 		if n := len(filter(own, func(p *corev1.Pod) bool { return r.stillServes(p, grace) })); n > 0 {
-			return installing(fmt.Sprintf("old pods terminating: %d", n), false)
+			return rollingOut(fmt.Sprintf("old pods terminating: %d", n))
 		}
 		return verdict{state: Ready}
 	}
@@ -74,7 +79,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	case worst.severity > starting:
 		return installing(worst.text, worst.severity > unboundVolume)
 	}
-	return installing(progress, false) // normal startup steps are omitted, since each would cost a status write
+	return rollingOut(progress) // normal startup steps are omitted, since each would cost a status write
 }
 
 // creationProblem explains the ReplicaFailure condition. One from before the last change may be about an old

@@ -54,23 +54,23 @@ func TestAssess_Deployments(t *testing.T) {
 		},
 		"just created": {
 			deployment("d", two, ""), health.Installing, "Deployment/d: the rollout has not started",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "the rollout has not started"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "the rollout has not started", RollingOut: true}},
 		},
 		"an unobserved generation, with the old one complete": {
 			deployment("d", two, "observedGeneration: 1, replicas: 2, updatedReplicas: 2, readyReplicas: 2, availableReplicas: 2"+completeOnce), health.Installing, "Deployment/d: the rollout has not started",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 2, Desired: 2, Reason: "the rollout has not started"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 2, Desired: 2, Reason: "the rollout has not started", RollingOut: true}},
 		},
 		"a first rollout is installing, not degraded": {
 			deployment("d", two, "observedGeneration: 2, replicas: 2, updatedReplicas: 2"+underway), health.Installing, "Deployment/d: 0 of 2 pods available",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "0 of 2 pods available"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "0 of 2 pods available", RollingOut: true}},
 		},
 		"an old pod that still serves does not make a rollout complete": {
 			deployment("d", two, "observedGeneration: 2, replicas: 3, updatedReplicas: 2, readyReplicas: 3, availableReplicas: 3"+underway), health.Installing, "Deployment/d: old pods left: 1",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 3, Desired: 2, Reason: "old pods left: 1"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 3, Desired: 2, Reason: "old pods left: 1", RollingOut: true}},
 		},
 		"pods of the new template are missing": {
 			deployment("d", two, "observedGeneration: 2, replicas: 2, updatedReplicas: 1, readyReplicas: 2, availableReplicas: 2"+underway), health.Installing, "Deployment/d: 1 of 2 pods updated",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 2, Desired: 2, Reason: "1 of 2 pods updated"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Ready: 2, Desired: 2, Reason: "1 of 2 pods updated", RollingOut: true}},
 		},
 		"a pod that fails after the rollout is degraded": {
 			deployment("d", two, "observedGeneration: 2, replicas: 2, updatedReplicas: 2, readyReplicas: 1, availableReplicas: 1"+completeOnce), health.Degraded, "Deployment/d: 1 of 2 pods available",
@@ -107,7 +107,7 @@ func TestAssess_Deployments(t *testing.T) {
 		"the first of the worst gives the reason": {
 			deployment("c", two, "observedGeneration: 2"+pastDeadline) + deployment("a", two, "") + deployment("b", two, "observedGeneration: 2"+paused), health.Degraded, "Deployment/b: DeploymentPaused: the rollout is paused, 0 of 2 pods updated",
 			[]v1alpha1.Component{
-				{Name: "a", Kind: "Deployment", Desired: 2, Reason: "the rollout has not started"},
+				{Name: "a", Kind: "Deployment", Desired: 2, Reason: "the rollout has not started", RollingOut: true},
 				{Name: "b", Kind: "Deployment", Desired: 2, Reason: "DeploymentPaused: the rollout is paused, 0 of 2 pods updated", Failing: true},
 				{Name: "c", Kind: "Deployment", Desired: 2, Reason: "ProgressDeadlineExceeded: 0 of 2 pods updated", Failing: true},
 			},
@@ -117,7 +117,7 @@ func TestAssess_Deployments(t *testing.T) {
 		},
 		"fields of the wrong type count as missing": {
 			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: d}, spec: {replicas: x}, status: {conditions: [x, {type: 3}], replicas: {}}}", health.Installing, "Deployment/d: the rollout has not started",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 1, Reason: "the rollout has not started"}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 1, Reason: "the rollout has not started", RollingOut: true}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -157,7 +157,7 @@ func TestAssess_WaitsForOldPods(t *testing.T) {
 func TestAssessRollout_PodsOutsideAddons(t *testing.T) {
 	live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))[0].Unstructured()
 	for status, want := range map[string]health.Rollout{
-		waitingStatus("ContainerCreating", ""): {Reason: "0 of 1 pods available"},
+		waitingStatus("ContainerCreating", ""): {Reason: "0 of 1 pods available", RollingOut: true},
 		waitingStatus("ErrImagePull", "unauthorized"): {
 			Reason: "ImagePullBackOff: image example/w:1 requires a pull secret: set the value imagePullSecrets", Failing: true, Stalled: true,
 		},
