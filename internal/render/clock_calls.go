@@ -79,7 +79,7 @@ func scan(text string, depth int, report func(function string, line int)) {
 		if t.Root == nil {
 			continue
 		}
-		walk(t.Root, func(n parse.Node) {
+		WalkTemplate(t.Root, func(n parse.Node) {
 			switch n := n.(type) {
 			case *parse.IdentifierNode:
 				if slices.Contains(clockFunctions, n.Ident) {
@@ -91,52 +91,5 @@ func scan(text string, depth int, report func(function string, line int)) {
 				}
 			}
 		})
-	}
-}
-
-// walk visits n and its descendants.
-func walk(n parse.Node, visit func(parse.Node)) {
-	visit(n)
-	switch n := n.(type) {
-	case *parse.ListNode:
-		for _, item := range n.Nodes {
-			walk(item, visit)
-		}
-	case *parse.ActionNode:
-		walkPipe(n.Pipe, visit)
-	case *parse.TemplateNode:
-		walkPipe(n.Pipe, visit)
-	case *parse.IfNode:
-		walkBranch(&n.BranchNode, visit)
-	case *parse.RangeNode:
-		walkBranch(&n.BranchNode, visit)
-	case *parse.WithNode:
-		walkBranch(&n.BranchNode, visit)
-	case *parse.CommandNode:
-		for _, arg := range n.Args {
-			walk(arg, visit)
-		}
-	case *parse.PipeNode:
-		walkPipe(n, visit)
-	case *parse.ChainNode:
-		walk(n.Node, visit)
-	}
-}
-
-func walkPipe(p *parse.PipeNode, visit func(parse.Node)) {
-	if p == nil {
-		return
-	}
-	for _, c := range p.Cmds {
-		walk(c, visit)
-	}
-}
-
-func walkBranch(b *parse.BranchNode, visit func(parse.Node)) {
-	walkPipe(b.Pipe, visit)
-	for _, list := range []*parse.ListNode{b.List, b.ElseList} {
-		if list != nil {
-			walk(list, visit)
-		}
 	}
 }

@@ -60,7 +60,7 @@ func rewriteCalls(source []byte) (_ []byte, changed bool) {
 	}
 	calls := map[int]string{}
 	for _, t := range trees {
-		walk(t.Root, func(n parse.Node) {
+		WalkTemplate(t.Root, func(n parse.Node) {
 			if call, ok := n.(*parse.IdentifierNode); ok && helm4Names().MatchString(call.Ident) {
 				calls[int(call.Pos)] = call.Ident
 			}
