@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/valuesfile"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
@@ -60,7 +61,7 @@ func newEdit(ch *change, editor, resume string) (*edit, error) {
 	e := &edit{ch: ch, editor: editor, file: resume, before: before, schema: valueflags.PlannedSchema(ch.before)}
 	if resume != "" {
 		if _, err := os.Stat(resume); err != nil {
-			return nil, fault.New(fault.Usage, "--resume %s: no such file", ui.Printable(resume)).WithCause(err)
+			return nil, fault.New(fault.Usage, "--resume %s: no such file", display.Printable(resume)).WithCause(err)
 		}
 		return e, nil
 	}
@@ -162,7 +163,7 @@ const errorMark = "#! "
 func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 	text, err := cmdutil.ReadFile(ctx, e.file)
 	if err != nil {
-		return nil, nil, cmdutil.ReadError(err, fault.New(fault.Usage, "the values file %s %s", ui.Printable(e.file), cmdutil.ReadFailure(err)))
+		return nil, nil, cmdutil.ReadError(err, fault.New(fault.Usage, "the values file %s %s", display.Printable(e.file), cmdutil.ReadFailure(err)))
 	}
 	if strings.TrimSpace(string(text)) == "" {
 		return nil, nil, nil
@@ -197,7 +198,7 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 			problems = append(problems, ui.Detail{Message: in.Path + ": " + what, Fix: strings.Join(prompt.Constraints(in), ", ")})
 		}
 	}
-	for _, path := range valueflags.LeafPaths(tree, nil) {
+	for _, path := range values.LeafPaths(tree) {
 		dotted := values.JoinPath(path)
 		if _, previous := values.Get(e.before, path); previous || e.schema.PathKind(path) != inputs.PathUndeclared {
 			continue
@@ -213,7 +214,7 @@ func (e *edit) read(ctx context.Context) (map[string]any, []ui.Detail, error) {
 func (e *edit) annotate(ctx context.Context, why error) error {
 	text, err := cmdutil.ReadFile(ctx, e.file)
 	if err != nil {
-		return cmdutil.ReadError(err, fault.New(fault.Usage, "the values file %s %s", ui.Printable(e.file), cmdutil.ReadFailure(err)))
+		return cmdutil.ReadError(err, fault.New(fault.Usage, "the values file %s %s", display.Printable(e.file), cmdutil.ReadFailure(err)))
 	}
 	var out strings.Builder
 	for _, line := range errorLines(why) {
@@ -225,7 +226,7 @@ func (e *edit) annotate(ctx context.Context, why error) error {
 		}
 	}
 	if err := os.WriteFile(e.file, []byte(out.String()), 0o600); err != nil {
-		return fault.New(fault.Usage, "cannot write values file %s", ui.Printable(e.file)).WithCause(err)
+		return fault.New(fault.Usage, "cannot write values file %s", display.Printable(e.file)).WithCause(err)
 	}
 	return nil
 }

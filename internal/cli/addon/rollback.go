@@ -9,8 +9,8 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -39,7 +39,7 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if cmd.Flags().Changed("to") && o.to < 1 {
-			return fault.New(fault.Usage, "--to must be at least 1").WithHint("to list revisions: zae addon rollback %s --list", ui.Printable(args[0]))
+			return fault.New(fault.Usage, "--to must be at least 1").WithHint("to list revisions: zae addon rollback %s --list", display.Printable(args[0]))
 		}
 		if cmd.Flags().Changed("revision") && (o.revision < 1 || o.to != 0 || o.list) {
 			return fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with --to or --list")
@@ -158,7 +158,7 @@ func (ch *change) findRevision(ctx context.Context, number int64, position int) 
 		return revision, fault.New(fault.Usage, "--revision %d: not in the history of %s; %s", number, ch.name, valueflags.NothingSent).
 			WithHint("to list revisions: zae addon history %s", ch.name)
 	case position != 0:
-		count := ui.Count(len(history.Doc.Installs), "revision")
+		count := display.Count(len(history.Doc.Installs), "revision")
 		return revision, fault.New(fault.Usage, "--to %d: %s has only %s; %s", position, ch.name, count, valueflags.NothingSent).
 			WithHint("to list revisions: zae addon rollback %s --list", ch.name)
 	}

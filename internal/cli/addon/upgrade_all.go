@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -84,7 +85,7 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 	if err != nil || len(failed) == 0 {
 		return err
 	}
-	return fault.New(fault.NotReady, "%s of %d failed: %s", ui.Count(len(failed), "upgrade"), len(results), fault.JoinFirst(failed))
+	return fault.New(fault.NotReady, "%s of %d failed: %s", display.Count(len(failed), "upgrade"), len(results), fault.JoinFirst(failed))
 }
 
 // upgradeOutdated upgrades one addon unless it must be skipped. The error is that of a failed upgrade.

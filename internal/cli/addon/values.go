@@ -92,7 +92,7 @@ func printValues(ctx context.Context, a *cmdutil.App, name string, f cmdutil.For
 	if tree == nil {
 		tree = map[string]any{}
 	}
-	paths := cmdutil.Names(valueflags.LeafPaths(tree, nil), values.JoinPath)
+	paths := cmdutil.Names(values.LeafPaths(tree), values.JoinPath)
 	return a.Print(f, tree, paths, func() {})
 }
 

@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -74,7 +75,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 	if err != nil {
 		return "", err
 	}
-	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent", name, current.Version, ui.Count(len(newer.Versions), "newer version")).
+	return "", fault.New(fault.Usage, "no version specified: %s is at %s, with %s available; nothing was sent", name, current.Version, display.Count(len(newer.Versions), "newer version")).
 		WithHint("%s", ui.CommandLine("zae addon upgrade", name, "--version", newer.Versions[0]))
 }
 

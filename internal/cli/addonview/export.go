@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/valuesfile"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
@@ -98,7 +99,7 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 			x.omitted = append(x.omitted, cmp.Or(removed, "all of them"))
 		}
 	}
-	for _, path := range valueflags.LeafPaths(tree, nil) {
+	for _, path := range values.LeafPaths(tree) {
 		if v, _ := values.Get(tree, path); v == nil {
 			x.nulls = append(x.nulls, values.JoinPath(path))
 		}
@@ -219,7 +220,7 @@ func (x *export) encode(f cmdutil.Format) (string, error) {
 				if in, known := x.schema.Input(key); known {
 					about = strings.Join(ui.NonEmpty(in.Title, in.Description), ": ")
 				}
-				out.WriteString("#   " + ui.Printable(strings.TrimSuffix(key+": "+about, ": ")) + "\n")
+				out.WriteString("#   " + display.Printable(strings.TrimSuffix(key+": "+about, ": ")) + "\n")
 			}
 		}
 		text, err := ui.YAML(item)

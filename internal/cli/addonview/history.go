@@ -12,7 +12,8 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/values"
 )
 
 // NewHistory returns the zae addon history command.
@@ -100,5 +101,5 @@ func valuesCount(revision apitype.Install) string {
 	if revision.ValuesLeftOut {
 		return "not recorded"
 	}
-	return ui.Count(len(valueflags.LeafPaths(revision.Values, nil)), "value")
+	return display.Count(len(values.LeafPaths(revision.Values)), "value")
 }

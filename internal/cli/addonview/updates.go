@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -55,7 +56,7 @@ func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format) err
 	if err != nil || len(failures) == 0 {
 		return err
 	}
-	return &ui.DetailedError{Fault: fault.New(fault.Registry, "cannot check %s", ui.Count(len(failures), "addon")), Details: failures}
+	return &ui.DetailedError{Fault: fault.New(fault.Registry, "cannot check %s", display.Count(len(failures), "addon")), Details: failures}
 }
 
 func printOutdated(a *cmdutil.App, addons []apitype.OutdatedAddon) {

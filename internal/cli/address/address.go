@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/store/appmanifest"
 )
@@ -189,6 +190,6 @@ func printRegistration(p *ui.Printer, got *client.Response[apitype.AddressAnswer
 	t.Print(p)
 	var n struct{ TileCount, SlotCount int } // the platform's own API reports only counts
 	if json.Unmarshal(got.Raw, &n) == nil && n.TileCount+n.SlotCount > 0 {
-		p.Printf("  %s, %s\n", ui.Count(n.TileCount, "tile"), ui.Count(n.SlotCount, "slot"))
+		p.Printf("  %s, %s\n", display.Count(n.TileCount, "tile"), display.Count(n.SlotCount, "slot"))
 	}
 }

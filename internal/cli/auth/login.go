@@ -20,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/session"
 )
@@ -64,7 +65,7 @@ You do not need to sign in if ZAE_TOKEN is set.`,
   zae login --url https://media.example.org --token-stdin < token.txt`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 && strings.HasPrefix(args[0], "http") {
-				return fault.New(fault.Usage, "pass the server with --url").WithHint("zae login --url %s", ui.Printable(args[0]))
+				return fault.New(fault.Usage, "pass the server with --url").WithHint("zae login --url %s", display.Printable(args[0]))
 			}
 			return cmdutil.ExactArgs()(cmd, args)
 		},
@@ -337,7 +338,7 @@ func spaced(code string) string {
 	if len(code) > 32 {
 		return code
 	}
-	return strings.Join(strings.Split(ui.Printable(code), ""), " ")
+	return strings.Join(strings.Split(display.Printable(code), ""), " ")
 }
 
 // saveContext saves a new server as a context, and makes the first one current. Errors do not fail the sign-in.

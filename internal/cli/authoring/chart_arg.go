@@ -13,8 +13,8 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/worker"
@@ -110,7 +110,7 @@ func isAddon(a *cmdutil.App, arg string, f addonFlag, cmd *cobra.Command, allowe
 	flag := cmdutil.FirstFlagExcept(cmd, allowed)
 	if f.addon {
 		if flag != "" {
-			return false, fault.New(fault.Usage, "--%s applies only to charts, and %s is an addon", flag, ui.Printable(arg)).
+			return false, fault.New(fault.Usage, "--%s applies only to charts, and %s is an addon", flag, display.Printable(arg)).
 				WithHint("to plan a change to an addon, run zae addon upgrade NAME --plan-only with --version, --set or another flag")
 		}
 		return true, cmdutil.CheckName(arg)

@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/lint"
@@ -54,7 +55,7 @@ func listRules(a *cmdutil.App, out cmdutil.Format) error {
 func runExplain(a *cmdutil.App, id string, out cmdutil.Format) error {
 	r, ok := rules.RuleByID(id)
 	if !ok {
-		f := fault.New(fault.Usage, "unknown rule %q", ui.Printable(id))
+		f := fault.New(fault.Usage, "unknown rule %q", display.Printable(id))
 		ids := cmdutil.Names(rules.Catalogue(), func(r rules.Rule) string { return r.ID })
 		if near := ui.Nearest(id, ids); near != "" {
 			return f.WithHint("did you mean %s?", near)

@@ -179,7 +179,7 @@ func lintResult(reports []*report.Report, fails func(report.Finding) bool) error
 	if n == 0 {
 		return nil
 	}
-	return fault.New(fault.Chart, "lint failed with %s", ui.Count(n, "finding")).WithHint("zae addon explain RULE")
+	return fault.New(fault.Chart, "lint failed with %s", display.Count(n, "finding")).WithHint("zae addon explain RULE")
 }
 
 func lintSource(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) (lint.Source, error) {
@@ -276,7 +276,7 @@ func printTextReports(a *cmdutil.App, reports []*report.Report) {
 			}
 			printFinding(a, f)
 		}
-		sum := []string{ui.Count(r.Count(rules.Error), "error"), ui.Count(r.Count(rules.Warning), "warning"), ui.Count(r.Count(rules.Info), "hint")}
+		sum := []string{display.Count(r.Count(rules.Error), "error"), display.Count(r.Count(rules.Warning), "warning"), display.Count(r.Count(rules.Info), "hint")}
 		if r.Ignored > 0 {
 			sum = append(sum, strconv.Itoa(r.Ignored)+" ignored")
 		}

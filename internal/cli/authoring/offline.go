@@ -101,7 +101,7 @@ func (env *offlineEnv) close() { _ = env.pool.Close() }
 
 func readPlatform(ctx context.Context, a *cmdutil.App, name string) (*v1alpha1.Zaentrum, error) {
 	bad := func(format string, args ...any) *fault.Fault {
-		return fault.New(fault.Usage, "platform file %s %s", ui.Printable(name), fmt.Sprintf(format, args...)).
+		return fault.New(fault.Usage, "platform file %s %s", display.Printable(name), fmt.Sprintf(format, args...)).
 			WithHint("expected one document with apiVersion %s, kind %s and metadata.namespace", v1alpha1.GroupVersion, v1alpha1.KindZaentrum)
 	}
 	if name == "-" {

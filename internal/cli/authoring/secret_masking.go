@@ -9,12 +9,13 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -48,7 +49,7 @@ func (m *masker) documents(set manifest.Set) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		out.WriteString("---\n# Source: " + m.redactor.Redact(ui.Printable(o.Source)) + "\n" + text)
+		out.WriteString("---\n# Source: " + m.redactor.Redact(display.Printable(o.Source)) + "\n" + text)
 	}
 	return out.String(), nil
 }
@@ -297,7 +298,7 @@ func (c *offlineChart) renderControl(ctx context.Context, others map[string]stri
 // revealTemplateErrors adds the chart's message to template errors that also occur with substitute secrets, since that
 // message cannot contain a real one.
 func (c *offlineChart) revealTemplateErrors(ctx context.Context, checked *engine.Checked) error {
-	failed := slices.ContainsFunc(checked.ValuesErrors, planview.IsTemplateError)
+	failed := slices.ContainsFunc(checked.ValuesErrors, plan.IsTemplateError)
 	if !failed || len(c.values.Secrets) == 0 { // without secrets, errors are already shown in full
 		return nil
 	}
@@ -307,7 +308,7 @@ func (c *offlineChart) revealTemplateErrors(ctx context.Context, checked *engine
 	}
 	for i, text := range checked.ValuesErrors {
 		for _, control := range t.errors {
-			if planview.IsTemplateError(text) && strings.HasPrefix(control, text+": ") {
+			if plan.IsTemplateError(text) && strings.HasPrefix(control, text+": ") {
 				checked.ValuesErrors[i] = t.redactor.Redact(control)
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/values"
@@ -107,7 +108,7 @@ func (a *App) printRaw(f Format, raw json.RawMessage) error {
 		if err != nil {
 			return fault.New(fault.Internal, "cannot encode output as YAML").WithCause(err)
 		}
-		if !strings.ContainsFunc(string(out), func(r rune) bool { return r != '\n' && ui.IsControl(r) }) {
+		if !strings.ContainsFunc(string(out), func(r rune) bool { return r != '\n' && display.IsControl(r) }) {
 			a.Out.Raw(string(out))
 			return nil
 		}

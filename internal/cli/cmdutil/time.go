@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 )
 
 // Until formats a future time for stderr.
@@ -28,7 +29,7 @@ func (a *App) Since(t *metav1.Time) string {
 	case d < 48*time.Hour:
 		return strings.TrimSuffix(d.Round(time.Minute).String(), "0s") + " ago"
 	default:
-		return ui.Count(int(d.Hours()/24), "day") + " ago"
+		return display.Count(int(d.Hours()/24), "day") + " ago"
 	}
 }
 

@@ -18,8 +18,8 @@ import (
 	"zaentrum.io/zae/internal/cli/discovery"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/template"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/store/appmanifest"
@@ -170,10 +170,10 @@ func unfinished(c cobra.Completion) bool {
 
 // appendCandidate adds a completion built from untrusted text. It skips words with control or shell characters.
 func appendCandidate(list []cobra.Completion, word, description string) []cobra.Completion {
-	if word == "" || ui.Printable(word) != word || strings.ContainsAny(word, " \t\n'\"\\$`") {
+	if word == "" || display.Printable(word) != word || strings.ContainsAny(word, " \t\n'\"\\$`") {
 		return list
 	}
-	if description = strings.Join(strings.Fields(ui.Printable(description)), " "); description != "" {
+	if description = strings.Join(strings.Fields(display.Printable(description)), " "); description != "" {
 		word = cobra.CompletionWithDesc(word, description)
 	}
 	return append(list, word)

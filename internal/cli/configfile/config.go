@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 )
@@ -68,7 +69,7 @@ func syntaxError(path string, err error) error {
 	}
 	f.Message = "config file " + path + ":" + at[1] + ": invalid YAML"
 	if !strings.Contains(at[2], "cannot unmarshal") { // that message quotes file content
-		f.Message += ": " + ui.Truncate(ui.Printable(at[2]), 100)
+		f.Message += ": " + ui.Truncate(display.Printable(at[2]), 100)
 	}
 	return f
 }
@@ -155,7 +156,7 @@ func Load(dir string) (*Config, error) {
 	}
 	for i := 0; i+1 < len(f.root.Content); i += 2 { // viper would pick at random among keys that differ in case
 		if key := f.root.Content[i]; f.find(key.Value) != i {
-			return nil, fault.New(fault.Usage, "config file %s:%d: duplicate setting %s", c.Path, key.Line, ui.Printable(key.Value)).
+			return nil, fault.New(fault.Usage, "config file %s:%d: duplicate setting %s", c.Path, key.Line, display.Printable(key.Value)).
 				WithHint("settings are case-insensitive; remove one of them")
 		}
 	}

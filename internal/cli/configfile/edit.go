@@ -14,6 +14,7 @@ import (
 
 	"zaentrum.io/zae/internal/atomicfile"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -270,7 +271,7 @@ func (f *File) lostContent(text []byte) string {
 	}
 	for _, comment := range comments(f.original) {
 		if left[comment]--; left[comment] < 0 {
-			return "the comment " + ui.Truncate(ui.Printable(comment), 60)
+			return "the comment " + ui.Truncate(display.Printable(comment), 60)
 		}
 	}
 	return ""

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 )
 
 const addonFile = `apiVersion: zaentrum.io/v1alpha1
@@ -73,7 +73,7 @@ func TestFieldLines(t *testing.T) {
 func TestMarkdown_ContainsChartText(t *testing.T) {
 	field := v1alpha1.FieldDiff{Path: "a\n```", Old: "\"```\\na\"", New: "\"```\\n@admin\\r```\""}
 	r := &report{Name: "example", Changed: true, Diff: []v1alpha1.ObjectDiff{{Fields: slices.Repeat([]v1alpha1.FieldDiff{field}, 5000)}}}
-	got := r.markdown(ui.Printable)
+	got := r.markdown(display.Printable)
 	fences := 0
 	for _, line := range strings.FieldsFunc(got, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		if strings.HasPrefix(strings.TrimSpace(line), "```") && !strings.HasPrefix(line, "    ") {

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -28,7 +28,7 @@ func readRequest(ctx context.Context, a *cmdutil.App, file, name string) (apityp
 		return request, fault.New(fault.Usage, "--file %s: %v", file, err)
 	}
 	if ignored > 0 {
-		a.Err.Printf("note: ignoring %s in the file; valuesFrom is read from the cluster\n", ui.Count(ignored, "other object"))
+		a.Err.Printf("note: ignoring %s in the file; valuesFrom is read from the cluster\n", display.Count(ignored, "other object"))
 	}
 	if request.Spec.Suspend {
 		a.Err.Printf("note: the file sets spec.suspend, so nothing changes until the addon is resumed\n")

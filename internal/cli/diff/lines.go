@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 )
 
 const contextLines = 3
@@ -31,7 +32,7 @@ func diffLines(diff []v1alpha1.ObjectDiff) []string {
 			out = append(out, fieldLines(f)...)
 		}
 		if o.Omitted > 0 {
-			out = append(out, "! "+ui.Count(int(o.Omitted), "field")+" omitted: the diff is too large")
+			out = append(out, "! "+display.Count(int(o.Omitted), "field")+" omitted: the diff is too large")
 		}
 	}
 	return out

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 )
 
 // maxMarkdownBytes keeps the output within GitHub's limit of 65,536 characters per comment.
@@ -82,7 +83,7 @@ func (r *report) markdown(sanitize func(string) string) string {
 		fmt.Fprintf(&out, "\n#### %s\n\n```%s\n", title, language)
 		for i, line := range lines {
 			if line = marker + sanitize(line); out.Len()+len(line) > maxMarkdownBytes {
-				fmt.Fprintf(&out, "… and %s; run zae addon diff for the rest\n", ui.Count(len(lines)-i, "more line"))
+				fmt.Fprintf(&out, "… and %s; run zae addon diff for the rest\n", display.Count(len(lines)-i, "more line"))
 				break
 			}
 			out.WriteString(line + "\n")

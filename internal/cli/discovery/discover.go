@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 )
 
 // NewDiscover returns the zae discover command.
@@ -38,7 +39,7 @@ optionally --query KEY=VALUE and --data JSON. The response body is printed to st
 
 // Summary returns the schema version and the number of services.
 func (c *Catalog) Summary() string {
-	return fmt.Sprintf("capability schema %d, %s", c.Version, ui.Count(len(c.Services), "service"))
+	return fmt.Sprintf("capability schema %d, %s", c.Version, display.Count(len(c.Services), "service"))
 }
 
 func (c *Catalog) print(p *ui.Printer) {

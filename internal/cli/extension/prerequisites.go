@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -105,7 +106,7 @@ func (r *release) checkPrerequisites(ctx context.Context, p *ui.Printer, objects
 		missing++
 	}
 	if missing > 0 {
-		return fault.New(fault.Refused, "%s missing; nothing was changed", ui.Count(missing, "prerequisite")).WithHint("%s", r.valuesHint())
+		return fault.New(fault.Refused, "%s missing; nothing was changed", display.Count(missing, "prerequisite")).WithHint("%s", r.valuesHint())
 	}
 	return nil
 }

@@ -19,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 )
@@ -55,7 +56,7 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	if p.forbidden {
 		code = fault.Forbidden
 	}
-	return fault.New(code, "%s failed; nothing was changed", ui.Count(p.failures, "preflight check"))
+	return fault.New(code, "%s failed; nothing was changed", display.Count(p.failures, "preflight check"))
 }
 
 func (p *preflight) report(role ui.Role, status, message string, fixes ...string) {

@@ -14,7 +14,7 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/helmrelease"
 	"zaentrum.io/zae/internal/manifest"
@@ -121,9 +121,9 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 	case o.addons:
 		r.addons = addons
 	case o.data && managed:
-		return fault.New(fault.Refused, "the namespace still has %s, which may use the data", ui.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
+		return fault.New(fault.Refused, "the namespace still has %s, which may use the data", display.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
 	default:
-		r.keptAddons, r.kept = addons, append(r.kept, ui.Count(len(addons), "addon"))
+		r.keptAddons, r.kept = addons, append(r.kept, display.Count(len(addons), "addon"))
 	}
 	if err := r.findAddonData(ctx); err != nil {
 		return cmdutil.KubeError(err)

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/helmrelease"
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -43,7 +44,7 @@ func unmanaged(ctx context.Context, r *helmcmd.Release, crd manifest.Object) (st
 	if slices.ContainsFunc(others, isRunningServer) {
 		return "", nil
 	}
-	return ui.Count(len(found), kind.Kind+" resource"), ignoreForbidden(err)
+	return display.Count(len(found), kind.Kind+" resource"), ignoreForbidden(err)
 }
 
 func hasNoFinalizer(o manifest.Object) bool { return len(o.Unstructured().GetFinalizers()) == 0 }
@@ -69,7 +70,7 @@ func (r *removal) warnUnmanaged(ctx context.Context, p *ui.Printer) error {
 		p.Printf("warning: %s cannot be updated or deleted until zae is reinstalled\n", resources)
 	}
 	if addons := slices.DeleteFunc(slices.Clone(r.keptAddons), hasNoFinalizer); len(addons) > 0 && deploys(r.Stored, operatorName) {
-		warn(ui.Count(len(addons), "addon"))
+		warn(display.Count(len(addons), "addon"))
 	}
 	for _, o := range r.keptAddons {
 		var addon v1alpha1.ZaentrumAddon

@@ -7,6 +7,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 	addonplan "zaentrum.io/zae/internal/plan"
@@ -22,8 +23,8 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 	}
 	m.line("### Plan for " + m.code(v.Doc.Name) + " " + m.code(p.Chart.Version))
 	m.line("")
-	m.line(fmt.Sprintf("The plan **%s**: %s, %s, %s, %s, %s.", verdict, ui.Count(len(p.Objects), "object"), ui.Count(len(p.Workloads), "workload"),
-		ui.Count(len(p.Violations), "violation"), ui.Count(len(p.ValuesErrors), "values error"), ui.Count(len(p.Warnings), "warning")))
+	m.line(fmt.Sprintf("The plan **%s**: %s, %s, %s, %s, %s.", verdict, display.Count(len(p.Objects), "object"), display.Count(len(p.Workloads), "workload"),
+		display.Count(len(p.Violations), "violation"), display.Count(len(p.ValuesErrors), "values error"), display.Count(len(p.Warnings), "warning")))
 	m.line("")
 	m.line("Chart " + m.code(p.Chart.Name) + ", archive " + m.code(p.Chart.Digest))
 	if signature := p.Chart.Signature; signature != nil && signature.Verified {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	addonplan "zaentrum.io/zae/internal/plan"
 )
 
@@ -46,7 +47,7 @@ func (v *View) PrintObjects(p *ui.Printer) {
 		t.Row(ui.Style(cmp.Or(opRoles[row.Op], ui.Changed), row.Op), object, ui.OrDash(row.Change), ui.OrDash(row.WaitsFor))
 	}
 	if kept := v.counts()[opKeep]; kept > 0 {
-		t.Row(opKeep, ui.Count(kept, "object"))
+		t.Row(opKeep, display.Count(kept, "object"))
 	}
 	t.Print(p)
 }

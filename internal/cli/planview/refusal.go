@@ -129,6 +129,3 @@ func (v *View) FlagFor(in inputs.Input) []string {
 	}
 	return []string{"--set", in.Path + "=" + valueflags.FormatValue(value)}
 }
-
-// IsTemplateError reports whether a values error came from a template, whose message may be withheld.
-func IsTemplateError(text string) bool { return addonplan.IsTemplateError(text) }

@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
@@ -51,7 +52,7 @@ func FuzzPlanView(f *testing.F) {
 		v := New(&doc, &doc, &valueflags.Values{Merged: doc.Values, FromFlags: doc.Values, FromFiles: doc.Values})
 		v.Print(p)
 		_, _ = v.Refusal(), v.Values.Notes(v.Schema)
-		if strings.ContainsFunc(out.String(), func(r rune) bool { return r != '\n' && ui.IsControl(r) }) {
+		if strings.ContainsFunc(out.String(), func(r rune) bool { return r != '\n' && display.IsControl(r) }) {
 			t.Fatalf("%q", out.String())
 		}
 	})
@@ -65,7 +66,7 @@ func FuzzMarkdown(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		m := &markdown{show: ui.Printable}
+		m := &markdown{show: display.Printable}
 		got := m.code(text)
 		if got != "-" && !codeCell.MatchString(got) {
 			t.Errorf("%q: got %q", text, got)
@@ -86,7 +87,7 @@ func TestMarkdown_EscapesChartText(t *testing.T) {
 		Inputs:    []v1alpha1.PlanInput{{Path: evil, State: v1alpha1.InputUnset}},
 	}
 	v := &View{Doc: &apitype.AddonChart{Name: evil, Plan: p}, Inputs: []inputs.Input{{Path: evil, Type: "string", Title: evil}}}
-	got := Markdown(ui.Printable, v, []guard.Finding{{Rule: "r", Level: guard.Refuse, Kind: evil, Name: evil, Message: evil, Source: evil}})
+	got := Markdown(display.Printable, v, []guard.Finding{{Rule: "r", Level: guard.Refuse, Kind: evil, Name: evil, Message: evil, Source: evil}})
 	columns := 0
 	for line := range strings.Lines(got) {
 		line = strings.TrimSuffix(line, "\n")

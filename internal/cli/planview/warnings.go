@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 )
 
 func (v *View) printNotices(p *ui.Printer) {
@@ -24,7 +25,7 @@ func (v *View) Warnings() []string {
 func (v *View) PrintStatusNotices(p *ui.Printer) {
 	byRule, other := v.groupWarnings()
 	if len(byRule) > 0 {
-		other = append(other, ui.Count(len(byRule), "guardrail warning")+"; see: zae addon plan --addon "+v.Doc.Name)
+		other = append(other, display.Count(len(byRule), "guardrail warning")+"; see: zae addon plan --addon "+v.Doc.Name)
 	}
 	p.Section("Effects", v.Doc.Plan.Effects)
 	p.Section("Warnings", other)

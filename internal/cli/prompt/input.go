@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
 )
@@ -80,11 +81,11 @@ func defaultAnswer(in inputs.Input) string {
 	switch {
 	case len(Choices(in)) > 0:
 		text = OptionText(in.Default)
-	case !isText || in.Type != inputs.TypeString && (json.Valid([]byte(text)) || ui.Printable(text) != text):
+	case !isText || in.Type != inputs.TypeString && (json.Valid([]byte(text)) || display.Printable(text) != text):
 		raw, _ := json.Marshal(in.Default) // it was decoded from JSON
 		text = ui.EscapeControls(string(raw))
 	}
-	if ui.Printable(text) != text || Validator(in)(text) != nil {
+	if display.Printable(text) != text || Validator(in)(text) != nil {
 		return ""
 	}
 	return text

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -64,7 +65,7 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 		return err
 	}
 	if !o.yes {
-		if err := a.Confirm(ctx, "Permanently delete "+ui.Count(held.Count, "object")+" on cluster "+c.Cluster()+"?"); err != nil {
+		if err := a.Confirm(ctx, "Permanently delete "+display.Count(held.Count, "object")+" on cluster "+c.Cluster()+"?"); err != nil {
 			return err
 		}
 	}
@@ -76,7 +77,7 @@ func runApprove(ctx context.Context, a *cmdutil.App, name string, o *approveOpti
 		return clusterError(err)
 	}
 	return a.Print(o.output, map[string]any{"cluster": c.Cluster(), "namespace": instance.Namespace, "name": instance.Name, "approved": held}, []string{key}, func() {
-		a.Out.Printf("approved the deletion of %s\n", ui.Count(held.Count, "object"))
+		a.Out.Printf("approved the deletion of %s\n", display.Count(held.Count, "object"))
 		a.Err.Printf("see: %s\n", c.command("status", key))
 	})
 }
@@ -91,6 +92,6 @@ func printHeld(p *ui.Printer, key string, held *templates.HeldPrune) {
 	}
 	p.Omitted(held.Count - len(held.Objects))
 	if held.Nested > 0 {
-		p.Printf("  The teardown of these instances deletes or orphans %s.\n", ui.Count(held.Nested, "more object"))
+		p.Printf("  The teardown of these instances deletes or orphans %s.\n", display.Count(held.Nested, "more object"))
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/template"
 )
@@ -65,7 +66,7 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	case used == 0:
 		return fault.New(fault.Invalid, "the input has no Template or TemplateInstance of %s", templates.GroupVersion)
 	case used < len(objects):
-		a.Err.Printf("ignoring %s of other kinds\n", ui.Count(len(objects)-used, "object"))
+		a.Err.Printf("ignoring %s of other kinds\n", display.Count(len(objects)-used, "object"))
 	}
 	live, err := c.visibleInstances(ctx, a)
 	if err != nil {
@@ -85,7 +86,7 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if err != nil || report.Failed == 0 {
 		return err
 	}
-	return fault.New(fault.PlanBlocked, "%s would fail", ui.Count(report.Failed, "instance"))
+	return fault.New(fault.PlanBlocked, "%s would fail", display.Count(report.Failed, "instance"))
 }
 
 // diffReport is the predicted effect of an edit.
@@ -144,7 +145,7 @@ func (r *diffReport) print(p *ui.Printer, all bool) {
 	planview.PrintDataList(p, "Data that would be deleted:", r.Objects.Data)
 	for i, d := range r.Instances {
 		if i == shownInstances && !all {
-			p.Printf("… and %s; pass --all to show them\n", ui.Count(len(r.Instances)-i, "more instance"))
+			p.Printf("… and %s; pass --all to show them\n", display.Count(len(r.Instances)-i, "more instance"))
 			break
 		}
 		p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+d.Instance))
@@ -161,6 +162,6 @@ func (r *diffReport) print(p *ui.Printer, all bool) {
 			p.Printf("  suspended: nothing changes until it is resumed\n")
 		}
 	}
-	p.Printf("%d of %s would change, %d would fail\n", r.Changed, ui.Count(r.Checked, "instance"), r.Failed)
+	p.Printf("%d of %s would change, %d would fail\n", r.Changed, display.Count(r.Checked, "instance"), r.Failed)
 	planview.PrintTemplateSummary(p, &r.Objects)
 }

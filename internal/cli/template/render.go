@@ -11,6 +11,7 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -88,7 +89,7 @@ func runRender(ctx context.Context, a *cmdutil.App, r template.Renderer, o *rend
 	if err != nil || len(failures) == 0 {
 		return err
 	}
-	return &ui.DetailedError{Fault: fault.New(fault.Invalid, "%d of %s failed", len(failures), ui.Count(len(results), "instance")), Details: failures}
+	return &ui.DetailedError{Fault: fault.New(fault.Invalid, "%d of %s failed", len(failures), display.Count(len(results), "instance")), Details: failures}
 }
 
 func printRBAC(a *cmdutil.App, format cmdutil.Format, input manifest.Set, results []template.Result) error {

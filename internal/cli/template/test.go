@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/atomicfile"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
@@ -89,7 +90,7 @@ func runTest(ctx context.Context, a *cmdutil.App, r template.Renderer, dir strin
 	if err != nil || counts["failed"] == 0 {
 		return err
 	}
-	return fault.New(fault.Invalid, "%d of %s failed", counts["failed"], ui.Count(len(results), "fixture"))
+	return fault.New(fault.Invalid, "%d of %s failed", counts["failed"], display.Count(len(results), "fixture"))
 }
 
 func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template.Renderer, f fixture, shared manifest.Set) (testResult, error) {
@@ -106,7 +107,7 @@ func (o *testOptions) runFixture(ctx context.Context, a *cmdutil.App, r template
 	for _, result := range results {
 		if result.Err != nil {
 			failure := result.Instance.Key() + ": " + result.Err.Error()
-			got.WriteString(ui.Printable("# Error: "+failure) + "\n")
+			got.WriteString(display.Printable("# Error: "+failure) + "\n")
 			out.Message = cmp.Or(out.Message, "expected error: "+failure) // so that --update never records an error silently
 		}
 	}

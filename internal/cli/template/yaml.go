@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -15,7 +16,7 @@ func writeYAML(write func(string), results []template.Result) error {
 	encoder := bulkEncoder{scalars: map[any]string{}}
 	for _, result := range results {
 		var out strings.Builder
-		header := "---\n# Instance: " + ui.Printable(result.Instance.Key()) + "\n"
+		header := "---\n# Instance: " + display.Printable(result.Instance.Key()) + "\n"
 		for _, o := range result.Objects {
 			text, err := encoder.encode(o.Tree)
 			if err != nil {
@@ -78,7 +79,7 @@ func (e *bulkEncoder) value(v any, first, newline string) {
 
 func (e *bulkEncoder) scalar(v any) string {
 	text, ok := e.scalars[v]
-	if s, _ := v.(string); !ok && len(s) <= maxSimpleScalar && !strings.ContainsFunc(s, ui.IsControl) {
+	if s, _ := v.(string); !ok && len(s) <= maxSimpleScalar && !strings.ContainsFunc(s, display.IsControl) {
 		text, _ = ui.YAML(v) // on error, encode falls back to ui.YAML, which reports it
 		text = strings.TrimSuffix(text, "\n")
 		e.scalars[v] = text

@@ -13,6 +13,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/term"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
 )
 
@@ -170,7 +171,7 @@ func (p *Printer) paint(r Role, text string) string {
 // Sanitize removes secrets and control characters. It redacts twice, because removing a character may reassemble a
 // secret.
 func (p *Printer) Sanitize(text string) string {
-	return p.toASCII(p.Redactor.Redact(Printable(p.Redactor.Redact(text))))
+	return p.toASCII(p.Redactor.Redact(display.Printable(p.Redactor.Redact(text))))
 }
 
 var asciiFallback = strings.NewReplacer("…", "...", "→", "->")

@@ -12,17 +12,11 @@ import (
 	"zaentrum.io/zae/internal/display"
 )
 
-// Printable turns line breaks and tabs into spaces, and removes other control characters.
-func Printable(text string) string { return display.Printable(text) }
-
-// IsControl reports whether r is a control character, line separator or bidirectional mark.
-func IsControl(r rune) bool { return display.IsControl(r) }
-
 // EscapeControls escapes as \uXXXX the control characters that JSON allows unescaped.
 func EscapeControls(text string) string {
 	var b strings.Builder
 	for _, r := range text {
-		if r != '\n' && IsControl(r) {
+		if r != '\n' && display.IsControl(r) {
 			fmt.Fprintf(&b, `\u%04x`, r)
 			continue
 		}
@@ -30,9 +24,6 @@ func EscapeControls(text string) string {
 	}
 	return b.String()
 }
-
-// Count formats n with a singular or plural noun.
-func Count(n int, noun string) string { return display.Count(n, noun) }
 
 // ShortDigest abbreviates a digest for display.
 func ShortDigest(digest string) string {

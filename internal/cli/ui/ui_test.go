@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -63,9 +64,9 @@ func FuzzPrintable(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		for _, r := range Printable(s) {
-			if unicode.IsControl(r) || IsControl(r) {
-				t.Fatalf("%q holds %U", Printable(s), r)
+		for _, r := range display.Printable(s) {
+			if unicode.IsControl(r) || display.IsControl(r) {
+				t.Fatalf("%q holds %U", display.Printable(s), r)
 			}
 		}
 		doc, err := json.Marshal(map[string]string{"text": s})
@@ -78,7 +79,7 @@ func FuzzPrintable(f *testing.F) {
 		}
 		shown := EscapeControls(indented.String())
 		for _, r := range shown {
-			if r != '\n' && IsControl(r) {
+			if r != '\n' && display.IsControl(r) {
 				t.Fatalf("%q holds %U", shown, r)
 			}
 		}
@@ -106,7 +107,7 @@ func FuzzYAML(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && IsControl(r) }) {
+		if strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && display.IsControl(r) }) {
 			t.Errorf("control characters in %q", out)
 		}
 		docs, err := manifest.Decode([]byte(out))

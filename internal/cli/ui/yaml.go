@@ -10,6 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 )
@@ -84,7 +85,7 @@ func scalar(tag, text string) *yaml.Node {
 // yamlString chooses plain, literal block or double-quoted style. Only the last can escape every character.
 func yamlString(text string) *yaml.Node {
 	n := scalar("!!str", text)
-	hasControls := strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && IsControl(r) })
+	hasControls := strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && display.IsControl(r) })
 	switch {
 	case !hasControls && strings.Contains(strings.TrimRight(text, "\n"), "\n") && !strings.HasPrefix(text, " ") && !strings.HasPrefix(text, "\n"):
 		n.Style = yaml.LiteralStyle

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
 )
@@ -87,7 +88,7 @@ func FormatValue(v any) string {
 	if err != nil {
 		return "null" // unreachable for decoded values
 	}
-	if text, ok := v.(string); ok && !json.Valid([]byte(text)) && staysString(text) && ui.Printable(text) == text {
+	if text, ok := v.(string); ok && !json.Valid([]byte(text)) && staysString(text) && display.Printable(text) == text {
 		return text
 	}
 	return ui.EscapeControls(string(raw))

@@ -7,7 +7,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zaentrum.io/zae/internal/cli/configfile"
-	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/values"
@@ -20,7 +20,7 @@ func decodeJSON(text string) (v any, loss string) {
 		if n.Kind == values.JSONNumber && overflows(n.Text) {
 			loss = "integer is too large to store exactly"
 		} else if n.Repeated {
-			loss = "duplicate key " + ui.Printable(path[len(path)-1])
+			loss = "duplicate key " + display.Printable(path[len(path)-1])
 		}
 	})
 	v, err := values.Normalize(parsed.Value())

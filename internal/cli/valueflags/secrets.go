@@ -11,7 +11,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/prompt"
-	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
@@ -38,12 +38,12 @@ func secretFiles(ctx context.Context, a *cmdutil.App, names []string, owner map[
 // example from 007 to 7.
 func collectSecrets(a *cmdutil.App, tree map[string]any, at []string, name string, owner, into map[string]string) error {
 	bad := func(path, format string, args ...any) *fault.Fault {
-		return fault.New(fault.Usage, "the secret values file %s: %s %s; %s", ui.Printable(name), path, fmt.Sprintf(format, args...), NothingSent)
+		return fault.New(fault.Usage, "the secret values file %s: %s %s; %s", display.Printable(name), path, fmt.Sprintf(format, args...), NothingSent)
 	}
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		path := append(slices.Clone(at), key)
 		dotted := values.JoinPath(path)
-		if err := checkDotted("the secret values file "+ui.Printable(name), dotted); err != nil {
+		if err := checkDotted("the secret values file "+display.Printable(name), dotted); err != nil {
 			return err
 		}
 		if tree[key] == nil || tree[key] == "" {

@@ -262,6 +262,3 @@ func NearPath(path string, known []string) string {
 	}
 	return found
 }
-
-// LeafPaths is values.LeafPaths.
-func LeafPaths(tree map[string]any, _ []string) [][]string { return values.LeafPaths(tree) }

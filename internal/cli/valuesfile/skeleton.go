@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
@@ -70,7 +71,7 @@ type Skeleton struct {
 
 // Comment writes a description line.
 func (s *Skeleton) Comment(depth int, text string) {
-	s.Out.WriteString(strings.Repeat("  ", depth) + "## " + ui.Printable(text) + "\n")
+	s.Out.WriteString(strings.Repeat("  ", depth) + "## " + display.Printable(text) + "\n")
 }
 
 // hasEnabled reports whether a node contains an uncommented value. If not, its key must be commented out too: a bare

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
 )
 
 // Progress prints an addon's progress: redrawn in place on a terminal, otherwise one line or event per change.
@@ -145,9 +146,9 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	waiting := len(Unready(doc.Components))
 	switch {
 	case doc.Phase == v1alpha1.PhaseInstalling && waiting > 0:
-		return "applied, waiting for " + ui.Count(waiting, "component")
+		return "applied, waiting for " + display.Count(waiting, "component")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc) && ActiveJobs(doc) > 0:
-		return "Ready and registered, waiting for " + ui.Count(ActiveJobs(doc), "job")
+		return "Ready and registered, waiting for " + display.Count(ActiveJobs(doc), "job")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc):
 		return "Ready and registered"
 	case doc.Phase == v1alpha1.PhaseReady && RegistrationError(doc) != "":

@@ -9,7 +9,6 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"io"
 	"log/slog"
 	"net/http"
 	"slices"
@@ -233,6 +232,3 @@ func (a *Attempt) EarlierWrite(ctx context.Context, c *cluster.Client, name stri
 
 // NewSuffix returns ten random characters for use in an object's name.
 func NewSuffix() string { return strings.ToLower(rand.Text()[:10]) }
-
-// RandomSuffix is NewSuffix.
-func RandomSuffix(io.Reader) (string, error) { return NewSuffix(), nil }

@@ -76,9 +76,7 @@ func (h *Handlers) requestBackup(ctx context.Context, ref servicesv1.Ref) (out a
 	// A request that the controller has not started yet also serves this caller. Replacing it would strand its sender.
 	request := s.Annotations[servicesv1.AnnotationBackupRequest]
 	if request == "" || request == s.Status.Backup.Request {
-		if request, err = idempotency.RandomSuffix(h.Random); err != nil {
-			return out, err
-		}
+		request = idempotency.NewSuffix()
 		u := h.object(ref)
 		u.SetResourceVersion(s.ResourceVersion)
 		u.SetAnnotations(map[string]string{servicesv1.AnnotationBackupRequest: request})

@@ -47,9 +47,7 @@ func (h *Handlers) Claim(c *httpx.Call, _ httpx.Empty) (out apitype.CapabilityCl
 	if out.Plan, err = planClaim(item.Status); err != nil || dryRun || len(out.Plan.Steps) == 0 {
 		return out, err
 	}
-	if out.Request, err = idempotency.RandomSuffix(h.Random); err != nil {
-		return out, err
-	}
+	out.Request = idempotency.NewSuffix()
 	patch := client.MergeFrom(item.DeepCopy())
 	metav1.SetMetaDataAnnotation(&item.ObjectMeta, servicesv1.AnnotationClaim, out.Request)
 	if err := h.Cluster.API.Patch(c.WriteCtx, &item, patch, cluster.FieldManager); err != nil {

@@ -4,7 +4,6 @@ package services
 
 import (
 	"context"
-	"io"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -20,7 +19,6 @@ import (
 // Handlers serves the services in the platform's namespace.
 type Handlers struct {
 	Cluster *cluster.Client
-	Random  io.Reader
 	Now     func() time.Time
 }
 
