@@ -44,7 +44,9 @@ const (
 )
 
 func newLinkedFixture(t *testing.T) *fixture {
-	h := newFixture(t, func(h *fixture) { h.links = map[string]string{firstLink: "1.0.0", secondLink: "2.0.0", thirdLink: "3.0.0"} })
+	h := newFixture(t, func(h *fixture) {
+		h.links = map[string]string{firstLink: "1.0.0", secondLink: "2.0.0", thirdLink: "3.0.0"}
+	})
 	h.pushChart("linked", "1.0.0", configMap("first"))
 	h.pushChart("linked", "2.0.0", configMap("second"))
 	a := h.addon("linked", "", "")

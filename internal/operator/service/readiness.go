@@ -42,7 +42,7 @@ func notReady(o services.ObjectReference, detail string) error {
 func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string) error {
 	if d.notReady != nil {
 		d.notReady = cmp.Or(p.volumes.explainMissingClass(), d.notReady)
-		return nil
+		return nil //nolint:nilerr // notReady is a result, which the caller reports
 	}
 	if err := p.awaitEndpoint(ctx, d, service); err != nil || d.adopted {
 		return err
