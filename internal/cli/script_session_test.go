@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/gob"
+	"fmt"
 	"io"
 	"os"
 	"os/exec"
@@ -14,31 +15,14 @@ import (
 	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// Starting zae costs more than most of its commands. In the fast tier, the plain commands of all scripts therefore share a
-// few processes, each of which runs one command at a time. The slow tier starts a process for each command.
+// Starting zae costs more than most of its commands. In the fast tier, a script's plain commands therefore share one
+// process, for as long as their environment and directory stay the same. The slow tier starts a process for each.
 
-// canShareProcess excludes the servers, which register global loggers and metrics, and the system keyring, whose
-// connection is global.
+const sessionKey = "session"
+
+// canShareProcess excludes the servers, which register global loggers and metrics.
 func canShareProcess(cmd *exec.Cmd) bool {
-	isServer := slices.ContainsFunc(cmd.Args, func(arg string) bool { return strings.HasPrefix(arg, "serve-") })
-	return !tier.All() && cmd.Args[0] == "zae" && !isServer && !slices.Contains(cmd.Env, "TEST_KEYRING=system")
-}
-
-type sessionRequest struct {
-	Args, Env []string
-	Dir       string
-}
-
-// enter gives the process the request's environment and directory.
-func (r *sessionRequest) enter() error {
-	os.Clearenv()
-	for _, variable := range r.Env {
-		name, value, _ := strings.Cut(variable, "=")
-		if err := os.Setenv(name, value); err != nil {
-			return err
-		}
-	}
-	return os.Chdir(r.Dir)
+	return !tier.All() && cmd.Args[0] == "zae" && !slices.ContainsFunc(cmd.Args, func(arg string) bool { return strings.HasPrefix(arg, "serve-") })
 }
 
 type sessionResult struct {
@@ -52,15 +36,12 @@ func serveSession() {
 	syscall.CloseOnExec(4)
 	requests, results := gob.NewDecoder(os.NewFile(3, "requests")), gob.NewEncoder(os.NewFile(4, "results"))
 	for {
-		var request sessionRequest
-		if requests.Decode(&request) != nil {
+		var args []string
+		if requests.Decode(&args) != nil {
 			return
 		}
-		if err := request.enter(); err != nil {
-			panic(err)
-		}
 		var stdout, stderr screen
-		exit := runTestZae(request.Args[1:], os.Stdin, &stdout, &stderr)
+		exit := runTestZae(args[1:], os.Stdin, &stdout, &stderr)
 		if results.Encode(sessionResult{exit, stdout.raw(), stderr.raw()}) != nil {
 			return
 		}
@@ -73,8 +54,9 @@ func (s *screen) raw() []byte {
 	return slices.Clone(s.buf.Bytes())
 }
 
-// zaeSession is a shared process.
+// zaeSession is the shared process of one script. The zero value has not been started.
 type zaeSession struct {
+	setting  string // the directory and the environment
 	process  *exec.Cmd
 	files    []*os.File
 	requests *gob.Encoder
@@ -83,30 +65,13 @@ type zaeSession struct {
 	direct [2]*os.File
 }
 
-// idleSessions holds the processes that are not running a command. It is larger than the number of parallel scripts.
-var idleSessions = make(chan *zaeSession, 256)
-
-// runShared runs a command in an idle process, or in a new one, and returns its exit code.
-func runShared(ts *testscript.TestScript, cmd *exec.Cmd, stdout, stderr io.Writer) int {
-	s := new(zaeSession)
-	select {
-	case s = <-idleSessions:
-	default:
-		s.start(ts, cmd)
-	}
-	exit := s.run(ts, cmd, stdout, stderr) // a process that fails is not reused
-	idleSessions <- s
-	return exit
-}
-
-func closeIdleSessions() {
-	for len(idleSessions) > 0 {
-		(<-idleSessions).close()
-	}
-}
-
 func (s *zaeSession) run(ts *testscript.TestScript, cmd *exec.Cmd, stdout, stderr io.Writer) int {
-	ts.Check(s.requests.Encode(sessionRequest{cmd.Args, cmd.Env, cmd.Dir}))
+	if setting := fmt.Sprintf("%q %q", cmd.Dir, cmd.Env); setting != s.setting {
+		s.close()
+		s.start(ts, cmd)
+		s.setting = setting
+	}
+	ts.Check(s.requests.Encode(cmd.Args))
 	var result sessionResult
 	err := s.results.Decode(&result)
 	_, _ = io.Copy(stdout, s.direct[0])
@@ -145,5 +110,8 @@ func (s *zaeSession) close() {
 	for _, file := range s.files {
 		_ = file.Close()
 	}
-	_ = s.process.Wait()
+	if s.process != nil {
+		_ = s.process.Wait()
+	}
+	*s = zaeSession{}
 }

@@ -48,7 +48,6 @@ func (l leakChecked) Run() int {
 	// Many scripts mostly wait for a timeout or a poll. A -parallel flag overrides this.
 	_ = flag.Set("test.parallel", strconv.Itoa(max(10, runtime.GOMAXPROCS(0))))
 	code := l.m.Run()
-	closeIdleSessions()
 	if code == 0 {
 		if err := goleak.Find(); err != nil {
 			fmt.Fprintln(os.Stderr, err)
@@ -121,6 +120,9 @@ func scripts(t *testing.T) testscript.Params {
 			e.Defer(p.close)
 			e.Values[portalKey] = p
 			e.Values[shownKey] = new(capturedOutput)
+			session := new(zaeSession)
+			e.Values[sessionKey] = session
+			e.Defer(session.close)
 			stop := func() {}
 			e.Values[keyringKey] = &stop
 			e.Defer(func() { stop() })
@@ -386,7 +388,7 @@ func cmdExits(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 	cmd := command(ts, args[1:])
 	if !hasOptions && canShareProcess(cmd) {
-		if got := runShared(ts, cmd, stdout, stderr); got != want {
+		if got := ts.Value(sessionKey).(*zaeSession).run(ts, cmd, stdout, stderr); got != want {
 			ts.Fatalf("exit status %d, want %d", got, want)
 		}
 		return
