@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -209,7 +208,10 @@ func retentionDays(b *services.Backup) int {
 	return n * map[rune]int{'d': 1, 'w': 7, 'm': 31}[unit]
 }
 
-func formatTime(t metav1.Time) string { return t.UTC().Format(time.RFC3339) }
+// rfc3339 is time.RFC3339. This package may not import time, because it must not read the clock.
+const rfc3339 = "2006-01-02T15:04:05Z07:00"
+
+func formatTime(t metav1.Time) string { return t.UTC().Format(rfc3339) }
 
 // parseTime parses an RFC 3339 time.
 func parseTime(text string) (t metav1.Time, err error) {
