@@ -81,7 +81,7 @@ type Cluster struct {
 
 	objectLists sharedResults[string, []*ForeignObject] // by namespace and kind
 	podLists    sharedResults[string, []Pod]            // by namespace
-	summaries   sharedResults[string, *ForeignObject]   // by object version
+	summaries   sharedResults[lastwrite.Write, *ForeignObject]   // by object version
 }
 
 // ownerState is kept between calls for one owner.

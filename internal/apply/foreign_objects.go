@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -56,12 +57,18 @@ func (c *Cluster) ForeignObjects(ctx context.Context, o Owner, since time.Time, 
 		if out = append(out, uncached...); !c.manages(gvk) {
 			continue
 		}
-		items, _, err := listKind(ctx, c.Cache, gvk, client.InNamespace(o.Namespace), client.HasLabels{c.OwnerLabel}, client.UnsafeDisableDeepCopy)
+		// This runs for every new addon over the objects of all others, so it avoids a selector, which copies their labels.
+		items, _, err := listKind(ctx, c.Cache, gvk, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy)
 		if err != nil {
 			return nil, err
 		}
+		out = slices.Grow(out, len(items))
 		for i := range items {
-			f, _ := c.summaries.get(versionOf(&items[i]), time.Time{}, func() (*ForeignObject, error) { return summarize(&items[i]), nil })
+			u := &items[i]
+			if _, labeled, _ := unstructured.NestedFieldNoCopy(u.Object, "metadata", "labels", c.OwnerLabel); !labeled {
+				continue
+			}
+			f, _ := c.summaries.get(lastwrite.Of(u), time.Time{}, func() (*ForeignObject, error) { return summarize(u), nil })
 			out = append(out, f)
 		}
 	}

@@ -85,14 +85,14 @@ func TestForeignObjects_SharesLists(t *testing.T) {
 	}
 }
 
-// recordingReader records the objects it lists.
+// recordingReader records the objects it lists. Like the operator's cache, it has only objects with the addon label.
 type recordingReader struct {
 	apply.Lister
 	names *[]string
 }
 
 func (s recordingReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
-	if err := s.Lister.List(ctx, list, opts...); err != nil {
+	if err := s.Lister.List(ctx, list, append(opts, client.HasLabels{"zaentrum.io/addon"})...); err != nil {
 		return err
 	}
 	for _, u := range list.(*unstructured.UnstructuredList).Items {

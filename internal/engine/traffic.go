@@ -67,14 +67,19 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 	if err != nil {
 		return near, err
 	}
-	own, theirs := idSet(live), map[manifest.ID]bool{}
+	own, theirs := idSet(live), map[manifest.ID]bool{} // theirs has only the owners of pods, to save memory
+	for _, p := range pods {
+		theirs[p.Owner] = false
+	}
 	for _, o := range others {
 		switch {
 		case own[o.ID]: // about to be adopted
 		case o.Kind == "Service":
 			near.Services = append(near.Services, o.Neighbor)
 		default:
-			theirs[o.ID] = true
+			if _, hasPods := theirs[o.ID]; hasPods {
+				theirs[o.ID] = true
+			}
 			near.Workloads = append(near.Workloads, o.Neighbor)
 		}
 	}
