@@ -35,11 +35,13 @@ export GOFLAGS     := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 GOTEST        := go test -vet=off -timeout 45m
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
-E2E           := cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 6
+E2E           := cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
 NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -parallel 8 -run '$(or $(RUN),.)'
 # Packages with concurrency. "make test" uses the race detector only where it is cheap.
-RACE_FAST     := $(patsubst %,./internal/%,client lastwrite operator operator/addon portal/sse session)
+RACE_FAST     := $(patsubst %,./internal/%,client lastwrite session)
 RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client engine lastwrite operator portal session store telemetry worker)
+# These take longest, so they start first and the others run while they wait.
+LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
 PAGE          ?= $(if $(NODE)$(filter test test-all test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
@@ -167,7 +169,7 @@ check: need lint web/node_modules/.checked ## lint and run the unit tests affect
 
 .PHONY: test
 test: need need-browser lint page-check testbed $(ZAE_HELM) $(call releases,$(RELEASED)) bin/zae ## lint and run unit, API server and end-to-end tests
-	$(ASSETS) $(GOTEST) -count=1 -p 4 ./...
+	$(ASSETS) $(GOTEST) -count=1 -p 5 $(LONG_TESTS) ./...
 	ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(RACE_FAST)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 	$(E2E)

@@ -41,7 +41,6 @@ type browserConfig struct {
 	Registry    string `json:"registry"`
 	Canary      string `json:"canary"`
 	Chromium    string `json:"chromium"`
-	Slow        bool   `json:"slow"`
 	Screenshots string `json:"screenshots"`
 }
 
@@ -124,7 +123,7 @@ func (h *pageHarness) browse(file string) {
 	h.Helper()
 	config, err := json.Marshal(browserConfig{
 		URL: h.ingress.url + pagePath, Control: h.control.url, Issuer: h.provider.Issuer(), Registry: "oci://" + bed.Registry + "/charts/",
-		Canary: h.canary, Chromium: chromium, Slow: allTiers(), Screenshots: screenshots(),
+		Canary: h.canary, Chromium: chromium, Screenshots: screenshots(),
 	})
 	h.must(err)
 	results := filepath.Join(h.TempDir(), "results.json")
@@ -187,9 +186,6 @@ func (h *pageHarness) results(file string) int {
 		for _, a := range f.AssertionResults {
 			ran++
 			h.Run(a.Title, func(t *testing.T) {
-				if a.Status == "skipped" {
-					slow(t) // with all tiers, a skipped test fails below
-				}
 				t.Logf("took %.1f s", a.Duration/1000)
 				if a.Status != "passed" {
 					t.Errorf("%s\n%s", a.Status, strings.Join(a.FailureMessages, "\n"))
@@ -230,14 +226,19 @@ func (h *pageHarness) secretHolds(name, path string) (bool, error) {
 }
 
 func TestPage_SignIn(t *testing.T) {
+	slow(t)
 	newPageHarness(t, oidc.Options{AccessTokenLifetime: 35 * time.Second}).browse("signin.test.ts")
 }
 
 func TestPage_Install(t *testing.T) { newPageHarness(t, oidc.Options{}).browse("install.test.ts") }
 
-func TestPage_Refused(t *testing.T) { newPageHarness(t, oidc.Options{}).browse("refused.test.ts") }
+func TestPage_Refused(t *testing.T) {
+	slow(t)
+	newPageHarness(t, oidc.Options{}).browse("refused.test.ts")
+}
 
 func TestPage_Live(t *testing.T) {
+	slow(t)
 	h := newPageHarness(t, oidc.Options{})
 	h.pushFaulty("stalling", faultyDeployment, "image-pull")
 	h.browse("live.test.ts")
@@ -261,6 +262,7 @@ const bulletinReadme = `<p align="center"><img src="/logo.png"></p>
 `
 
 func TestPage_Catalog(t *testing.T) {
+	slow(t)
 	const manifest = `{"service":"bulletin","kind":"addon","version":"1.0.0","commands":[],"checks":[],"topics":[],"components":[]}`
 	args := []string{"--resolve", "bulletin=" + serveDocs(t, map[string]string{"/.well-known/zaentrum-capability.json": manifest})}
 	for _, name := range []string{"bulletin", "example", "missing"} {

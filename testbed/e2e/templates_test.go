@@ -15,6 +15,7 @@ const (
 )
 
 func TestTemplates_Tutorial(t *testing.T) {
+	slow(t)
 	h := newHarness(t)
 	h.startTemplates()
 	h.checkOutput(h.template("list"), `tenant-acme +tenant +tenants +Ready +4`, `tenant-globex +tenant +tenants +Ready +2`)

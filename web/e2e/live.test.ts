@@ -1,7 +1,7 @@
 import type { Route } from 'playwright-core'
 import { afterEach, expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, slowTest, testbed } from './testbed'
+import { api, control, eventually, testbed } from './testbed'
 
 // Concurrent users, proxies, operator outages and network failures.
 
@@ -81,7 +81,7 @@ test('does not install a stale plan', async () => {
   await planned()
 })
 
-slowTest('stays live behind a buffering proxy and after disconnects', async () => {
+test('stays live behind a buffering proxy and after disconnects', async () => {
   await control({ do: 'ingress', mode: 'buffer' })
   const v = await visit()
   await v.signIn()
@@ -107,7 +107,7 @@ slowTest('stays live behind a buffering proxy and after disconnects', async () =
   await control({ do: 'ingress', mode: 'pass' })
 })
 
-slowTest('survives an operator restart', async () => {
+test('survives an operator restart', async () => {
   const v = await visit()
   await v.signIn('admin', '/addon/example/plan')
   await v.enabledButton('Install')
@@ -128,7 +128,7 @@ slowTest('survives an operator restart', async () => {
   expect((await addon()).values.worker).toMatchObject({ replicas: 2 })
 })
 
-slowTest('reports a server outage and keeps edits', async () => {
+test('reports a server outage and keeps edits', async () => {
   const v = await visit()
   // Block preloading, so that this chunk is still missing when the server stops.
   const part = /\/assets\/addon-[^/]*\.js$/
@@ -161,7 +161,7 @@ slowTest('reports a server outage and keeps edits', async () => {
   await v.enabledButton('Apply changes')
 })
 
-slowTest('shows an offline banner', async () => {
+test('shows an offline banner', async () => {
   const v = await visit()
   await v.signIn()
   await waitVisible(v.row('example'))
@@ -239,7 +239,7 @@ test('registers, sets up and removes an address addon', async () => {
   expect(JSON.stringify((await api('GET', '/addons')).body)).not.toContain('radio')
 })
 
-slowTest('stays responsive with 500 addons', async () => {
+test('stays responsive with 500 addons', async () => {
   const some = (await api('GET', '/addons')).body as unknown as { addons: { name: string }[] }
   const [one] = some.addons
   const addons = Array.from({ length: 500 }, (_, i) => ({ ...one, name: `addon-${String(i)}`, title: `Addon ${String(i)}` }))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, slowTest, testbed } from './testbed'
+import { api, control, eventually, testbed } from './testbed'
 
 // Refused plans, pasted documents, keyboard navigation and small screens.
 
@@ -230,7 +230,7 @@ async function revoke(resource: string): Promise<void> {
   await control({ do: 'kubectl', args: ['patch', 'role', 'zae-api', '--type=merge', '-p', JSON.stringify({ rules })] })
 }
 
-slowTest('installs through a saved plan if previews are unavailable', async () => {
+test('installs through a saved plan if previews are unavailable', async () => {
   await revoke('zaentrumaddonpreviews')
   const v = await visit()
   await v.signIn('admin', '/add')
@@ -242,7 +242,7 @@ slowTest('installs through a saved plan if previews are unavailable', async () =
   await waitVisible(v.page.getByRole('progressbar', { name: 'tiny: 1 of 1 ready' }))
 })
 
-slowTest('lists addons when the server cannot install charts', async () => {
+test('lists addons when the server cannot install charts', async () => {
   await revoke('secrets')
   const v = await visit()
   await eventually('the API reports that charts are unavailable', async () => (await api('GET', '/addon-charts')).body?.available === false)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { waitVisible, browserFixture, type Visitor } from './browser'
-import { api, control, eventually, slowTest, testbed } from './testbed'
+import { api, control, eventually, testbed } from './testbed'
 
 const visit = browserFixture()
 
@@ -32,7 +32,7 @@ test('returns to the requested page', async () => {
   expect(new URL(v.page.url()).pathname).toBe('/portal/settings/addons/addon/tiny')
 })
 
-slowTest('refreshes silently and keeps tokens per tab', async () => {
+test('refreshes silently and keeps tokens per tab', async () => {
   const v = await visit()
   await v.signIn()
   await waitVisible(v.row('tiny'))
@@ -51,7 +51,7 @@ slowTest('refreshes silently and keeps tokens per tab', async () => {
   await another.close()
 })
 
-slowTest('signs a duplicated tab in separately', async () => {
+test('signs a duplicated tab in separately', async () => {
   const v = await visit()
   await v.signIn()
   await waitVisible(v.row('tiny'))
@@ -133,7 +133,7 @@ test('reports denied and unsolicited responses', async () => {
   await waitVisible(v.row('tiny'))
 })
 
-slowTest('reports an unreachable provider', async () => {
+test('reports an unreachable provider', async () => {
   const v = await visit()
   await v.context.route(`${testbed.issuer}/**`, (route) => route.abort())
   await v.go('')

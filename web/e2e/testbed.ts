@@ -1,7 +1,5 @@
 // Client for the test environment that testbed/e2e/page_test.go provides.
 
-import { test } from 'vitest'
-
 export interface Testbed {
   /** URLs of the page and the control server. */
   url: string
@@ -12,8 +10,6 @@ export interface Testbed {
   /** A secret value that must never leak. */
   canary: string
   chromium: string
-  /** Whether the slow tier runs. */
-  slow: boolean
   /** Output directory; empty to skip screenshots. */
   screenshots: string
 }
@@ -22,8 +18,6 @@ const config = process.env.ZAE_E2E
 if (config === undefined) throw new Error('run through make e2e RUN=TestPage')
 
 export const testbed = JSON.parse(config) as Testbed
-/** A test that runs only in make test-all. Other tests must not depend on it. */
-export const slowTest = test.runIf(testbed.slow)
 
 /** An action or fault for the control server to perform. */
 export interface Command {
