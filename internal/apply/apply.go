@@ -79,9 +79,9 @@ type Cluster struct {
 	owners sync.Map // types.UID to *ownerState
 	queued sync.Map // types.UID to time.Time; see MarkQueued
 
-	objectLists sharedResults[string, []*ForeignObject] // by namespace and kind
-	podLists    sharedResults[string, []Pod]            // by namespace
-	summaries   sharedResults[lastwrite.Write, *ForeignObject]   // by object version
+	objectLists sharedResults[string, []*ForeignObject]        // by namespace and kind
+	podLists    sharedResults[string, []Pod]                   // by namespace
+	summaries   sharedResults[lastwrite.Write, *ForeignObject] // by object version
 }
 
 // ownerState is kept between calls for one owner.
