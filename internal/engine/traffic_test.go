@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"context"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -31,6 +32,13 @@ type fixture struct {
 	engine       *engine.Engine
 	owner        apply.Owner
 	listRecorder *listRecorder
+}
+
+// fakeCache reads from the API server. Like the operator's cache, it has only objects with the addon label.
+type fakeCache struct{ client.Reader }
+
+func (c fakeCache) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	return c.Reader.List(ctx, list, append(opts, client.HasLabels{v1alpha1.LabelAddon})...)
 }
 
 // listRecorder records list requests for foreign objects.
@@ -88,7 +96,7 @@ func newFixture(t *testing.T) *fixture {
 		Namespace: clustertest.Namespace(t, s.client),
 	}
 	s.engine = &engine.Engine{Worker: newPool(t), Cluster: &apply.Cluster{
-		Cache: s.client, Live: s.client, Client: s.client, FieldManager: v1alpha1.FieldManager,
+		Cache: fakeCache{s.client}, Live: s.client, Client: s.client, FieldManager: v1alpha1.FieldManager,
 		Kinds: []schema.GroupVersionKind{
 			{Version: "v1", Kind: "Service"}, {Version: "v1", Kind: "ConfigMap"},
 			{Group: "apps", Version: "v1", Kind: "Deployment"}, {Group: "batch", Version: "v1", Kind: "Job"},
