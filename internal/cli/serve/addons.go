@@ -2,6 +2,7 @@ package serve
 
 import (
 	"context"
+	"runtime/debug"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -12,6 +13,9 @@ import (
 	"zaentrum.io/zae/internal/operator/addon"
 	"zaentrum.io/zae/internal/telemetry"
 )
+
+// gcPercent is lower than Go's default, because most of the heap is the cache and the controller is mostly idle.
+const gcPercent = 50
 
 func addonsController(flags *pflag.FlagSet) runController {
 	var c addon.Options
@@ -27,6 +31,9 @@ func addonsController(flags *pflag.FlagSet) runController {
 		}
 		if o.Namespaces, err = watchNamespaces(o.Options); err != nil {
 			return err
+		}
+		if o.app.Env("GOGC") == "" {
+			debug.SetGCPercent(gcPercent)
 		}
 		fetcher, stop, err := o.newFetcher(ctx)
 		if err != nil {
