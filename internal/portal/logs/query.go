@@ -34,13 +34,17 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 		return q, err
 	}
 	values := r.URL.Query()
-	q = query{workload: values.Get("workload"), container: values.Get("container"), tail: apitype.DefaultLogTail}
-	for name, field := range map[string]*bool{"previous": &q.previous, "failing": &q.failing} {
-		value, err := httpx.BoolParam(values, name)
-		if err != nil {
-			return q, err
-		}
-		*field = ptr.Deref(value, false)
+	previous, err := httpx.BoolParam(values, "previous")
+	if err != nil {
+		return q, err
+	}
+	failing, err := httpx.BoolParam(values, "failing")
+	if err != nil {
+		return q, err
+	}
+	q = query{
+		workload: values.Get("workload"), container: values.Get("container"), tail: apitype.DefaultLogTail,
+		previous: ptr.Deref(previous, false), failing: ptr.Deref(failing, false),
 	}
 	if values.Has("since") {
 		q.tail = apitype.MaxLogTail
