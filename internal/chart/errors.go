@@ -49,7 +49,7 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		return networkFault(req, err, f.timeout), true
 	case isMissing(status):
 		flt, hint = fault.New(fault.ChartMissing, "%s not found", req.subject()), "check the chart reference and version"
-		if req.isIndex() {
+		if req.index {
 			hint = "check the repository URL"
 		}
 	case isDenied(status) && f.keychain != "":

@@ -237,6 +237,7 @@ func (f *Fetcher) join(req request) (*flight, error) {
 type request struct {
 	ref        Reference
 	name       string // set if ref is a repository index
+	index      bool   // the request is for the repository's index itself
 	version    string // empty for an archive URL
 	digest     string // empty if not pinned
 	digestOnly bool   // the caller does not need the bytes
@@ -268,14 +269,9 @@ func (req request) key() string {
 	return req.ref.url() + "\x00" + path.Join(req.name, tagOf(req.version))
 }
 
-// isIndex reports whether the request is for a repository's index itself, and not for one of its charts.
-func (req request) isIndex() bool {
-	return req.name == "" && req.ref.Scheme == SchemeHTTPS && path.Base(req.ref.Path) == "index.yaml"
-}
-
 // subject names what is requested, at the start of an error.
 func (req request) subject() string {
-	if req.isIndex() {
+	if req.index {
 		return "repository index " + req.String()
 	}
 	return "chart " + req.String()

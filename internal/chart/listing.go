@@ -35,12 +35,13 @@ func (f *Fetcher) ListAddons(ctx context.Context, repository string) (Listing, e
 	ctx, cancel := context.WithTimeout(f.transport.retries.withDeadline(ctx, f.timeout), f.timeout)
 	defer cancel()
 	var listing Listing
-	err = f.streamIndex(ctx, request{ref: ref}, func(body io.Reader) (err error) {
+	req := request{ref: ref, index: true}
+	err = f.streamIndex(ctx, req, func(body io.Reader) (err error) {
 		listing, err = parseListing(body)
 		return err
 	})
 	if err != nil {
-		explained, _ := f.explain(request{ref: ref}, err)
+		explained, _ := f.explain(req, err)
 		return Listing{}, explained
 	}
 	return listing, nil

@@ -99,7 +99,7 @@ func (f *Fetcher) streamIndex(ctx context.Context, req request, parse func(io.Re
 	}
 	defer func() { _ = resp.Body.Close() }()
 	if isMissing(resp.StatusCode) || isDenied(resp.StatusCode) { // the index is missing, not the chart
-		flt, _ := f.explain(request{ref: req.ref}, &statusError{resp.StatusCode})
+		flt, _ := f.explain(request{ref: req.ref, index: true}, &statusError{resp.StatusCode})
 		return flt
 	}
 	if resp.StatusCode != http.StatusOK {
