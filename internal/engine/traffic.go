@@ -67,9 +67,9 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 	if err != nil {
 		return near, err
 	}
-	own, theirs := idSet(live), map[manifest.ID]bool{} // theirs has only the owners of pods, to save memory
+	own, missingOwners := idSet(live), map[manifest.ID]bool{}
 	for _, p := range pods {
-		theirs[p.Owner] = false
+		missingOwners[p.Owner] = true
 	}
 	for _, o := range others {
 		switch {
@@ -77,14 +77,12 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 		case o.Kind == "Service":
 			near.Services = append(near.Services, o.Neighbor)
 		default:
-			if _, hasPods := theirs[o.ID]; hasPods {
-				theirs[o.ID] = true
-			}
+			delete(missingOwners, o.ID)
 			near.Workloads = append(near.Workloads, o.Neighbor)
 		}
 	}
 	for _, p := range pods {
-		if own[p.Owner] || !theirs[p.Owner] && awaitsCollection(p) {
+		if own[p.Owner] || missingOwners[p.Owner] && awaitsCollection(p) {
 			continue
 		}
 		n := guard.Neighbor{Kind: p.Owner.Kind, Name: p.Owner.Name, Labels: p.Labels}
