@@ -5,7 +5,9 @@ import (
 	"cmp"
 	"context"
 	"strconv"
+	"strings"
 	"time"
+	"unicode"
 
 	"github.com/spf13/cobra"
 
@@ -108,13 +110,25 @@ func printTable(a *cmdutil.App, log apitype.Audit) {
 	var t ui.Table
 	t.Header("TIME", "USER", "ACTION", "TARGET", "OUTCOME", "DETAILS")
 	for _, e := range log.Entries {
-		t.Row(e.Time.UTC().Format(time.RFC3339), ui.OrDash(cmp.Or(e.User, e.Subject)), e.Verb,
+		t.Row(e.Time.UTC().Format(time.RFC3339), ui.OrDash(cmp.Or(e.User, e.Subject)), action(e.Verb),
 			ui.OrDash(cmp.Or(e.Addon, e.Resource)), outcome(e), ui.OrDash(e.Summary))
 	}
 	t.Print(a.Out)
 	if log.Next != 0 {
 		a.Err.Printf("for older entries, add --before %d\n", log.Next)
 	}
+}
+
+// action spells out an operation ID, such as installAddonChart, as the settings page does.
+func action(verb string) string {
+	var words strings.Builder
+	for _, r := range strings.NewReplacer("AddonChart", "Addon", "patch", "change").Replace(verb) {
+		if unicode.IsUpper(r) {
+			words.WriteByte(' ')
+		}
+		words.WriteRune(unicode.ToLower(r))
+	}
+	return words.String()
 }
 
 func outcome(e apitype.AuditEntry) any {
