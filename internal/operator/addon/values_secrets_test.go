@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // waitDriftCorrected edits a ConfigMap and waits until a reconcile reverts it.
@@ -183,6 +184,19 @@ func TestValuesFrom_RefusesForeignObjects(t *testing.T) {
 	a.Spec.Suspend = true
 	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromConfigMap, Name: "zaentrum-addon-tiny-x", Optional: true}}
 	h.create(a, v1alpha1.PhasePlanned)
+}
+
+// The CLI waits for a binding Secret only if the plan's summary names it.
+func TestValuesFrom_SummaryNamesMissingSecret(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	a := h.addon("tiny", "tiny", "0.1.0")
+	a.Spec.Suspend = true
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{h.from("zaentrum-addon-tiny-missing")}
+	errs := plan.Summarize(h.create(a, v1alpha1.PhasePlanFailed).Status.Plan).ValuesErrors
+	if len(errs) != 1 || errs[0].MissingSecret != "zaentrum-addon-tiny-missing" {
+		t.Errorf("values errors: %#v", errs)
+	}
 }
 
 // An admission policy can deny the patch.
