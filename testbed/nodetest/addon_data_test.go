@@ -95,7 +95,7 @@ func TestAddonData_KeepDataAndReinstall(t *testing.T) {
 	h.run(0, "addon remove keeper --keep-data --yes", "kept PersistentVolumeClaim/keeper-old")
 	h.eventually("the pods are deleted", podsDeleted)
 	h.run(0, "addon list --kept", "keeper PersistentVolumeClaim/keeper-old 1Gi")
-	h.run(0, add, "PersistentVolumeClaim/keeper-old was kept when the addon was removed")
+	h.run(0, add, "PersistentVolumeClaim/keeper-old was kept earlier, and is taken back with its data")
 	h.wantFile(name, "after a reinstall")
 
 	h.kubectl("annotate", "zaddon", name, "zaentrum.io/keep-data=true")
@@ -106,4 +106,31 @@ func TestAddonData_KeepDataAndReinstall(t *testing.T) {
 
 	h.run(0, "addon remove keeper --yes")
 	h.eventually("a plain removal deletes the PVC", func() bool { return h.get("pvc/keeper-old", ".metadata.uid") == "" })
+}
+
+func TestAddonData_RestoresNullValue(t *testing.T) {
+	const name = "nulled"
+	h := newHarness(t)
+	h.own("zaddon/" + name)
+	// The PVC is nulled-durable only while a null removes the default.
+	template := strings.Replace(volumeTemplate, ".Values.claim", `(.Values.storage.temporary | default "durable")`, 1)
+	chart := h.pushChart(name, "{storage: {temporary: scratch}, tag: '1', service: ''}", template)
+	h.run(0, "addon add "+chart+` --version 1.0.0 --set-json storage={"temporary":null} --yes --wait`)
+	h.exec("deploy/"+name, "echo precious > /data/file")
+	for _, step := range []struct {
+		exit    int
+		command string
+	}{
+		{1, "addon upgrade nulled --set tag=absent --atomic --timeout 90s --yes"},
+		{0, "addon upgrade nulled --set service=pending --plan-only --yes"},
+		{0, "addon discard nulled --yes"},
+		{0, "addon upgrade nulled --set service=nulled --yes --wait"},
+		{0, "addon rollback nulled --yes --wait"},
+	} {
+		h.run(step.exit, step.command)
+		h.wantFile(name, "after "+step.command)
+	}
+	if got := h.get("zaddon/"+name, ".spec.values"); got != `{"storage":{"temporary":null}}` {
+		t.Errorf("the rollback restored the values %s", got)
+	}
 }

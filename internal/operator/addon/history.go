@@ -44,8 +44,8 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 		recordValues(&revision, a, o.plan)
 		history = slices.Insert(history, 0, revision)
 		v1alpha1.NumberRevisions(history)
-	} else if history[0].ValuesLeftOut && o.plan != nil {
-		// This records values that an earlier release left out, and recreates a deleted ConfigMap.
+	} else if (history[0].ValuesLeftOut || !unchanged) && o.plan != nil {
+		// This records values that an earlier release left out or stored without their nulls, and recreates a deleted ConfigMap.
 		recordValues(&history[0], a, o.plan)
 	}
 	// Without DigestPinned, discarding a pending change would drop the digest from the spec.

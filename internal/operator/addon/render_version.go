@@ -18,7 +18,8 @@ func isLegacy(a *v1alpha1.ZaentrumAddon, digest string) bool {
 		return a.Status.LastAppliedChart != nil && a.Status.LastAppliedChart.Digest == digest
 	}
 	i := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool {
-		sameValues := revision.HasValues(a.Spec.Values) || (!revision.ValuesKnown() && revision.Generation == a.Generation)
+		// An earlier release may have left out the values, or their nulls.
+		sameValues := revision.HasValues(a.Spec.Values) || revision.Generation == a.Generation
 		return revision.Chart.Digest == digest && slices.Equal(revision.ValuesFrom, a.Spec.ValuesFrom) && sameValues
 	})
 	return i >= 0 && history[i].RenderVersion == 0

@@ -46,3 +46,19 @@ func TestHistory_StoresLargeValuesInConfigMaps(t *testing.T) {
 		t.Errorf("the revision still identifies those values: %+v", old)
 	}
 }
+
+// A null removes a chart's default, so a revision without it would render other objects.
+func TestHistory_KeepsNulls(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("app", "1.0.0", configMap("app"))
+	const first = `{"a":null,"b":{"c":null},"d":[null,{"e":null}]}`
+	a := h.addon("app", "app", "1.0.0")
+	a.Spec.Values = rawValues(first)
+	h.create(a, v1alpha1.PhaseReady)
+	h.change("app", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"a":null}`) })
+	history := h.waitPhase("app", v1alpha1.PhaseReady).Status.History
+	if len(history) != 2 || !history[0].HasValues(rawValues(`{"a":null}`)) || !history[1].HasValues(rawValues(first)) {
+		t.Errorf("history: %+v", history)
+	}
+}

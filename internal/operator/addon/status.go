@@ -123,7 +123,7 @@ func (r *reconciler) sendStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	}
 	patched := a.DeepCopy()
 	patched.Status = status
-	if err := r.client.Status().Patch(ctx, patched, r.format.From(a)); err != nil {
+	if err := r.client.Status().Patch(ctx, patched, r.format); err != nil {
 		return 0, client.IgnoreNotFound(fmt.Errorf("status: %w", err))
 	}
 	if a.StatusError != "" {

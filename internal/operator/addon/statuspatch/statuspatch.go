@@ -28,27 +28,19 @@ func (f Format) Normalize(status *v1alpha1.ZaentrumAddonStatus) {
 	}
 }
 
-// From returns a patch relative to stored. The patch fails with a conflict if the addon has changed since it was read.
-func (f Format) From(stored *v1alpha1.ZaentrumAddon) client.Patch {
-	if f.Platform || stored.StatusError != "" { // a merge patch would keep the fields that could not be decoded
-		return replacement(f)
-	}
-	return client.MergeFromWithOptions(stored, client.MergeFromWithOptimisticLock{})
-}
+// Type implements client.Patch. A merge patch would drop the nulls in a revision's values, and keep the fields that could
+// not be decoded.
+func (Format) Type() types.PatchType { return types.JSONPatchType }
 
-// replacement is a JSON patch that replaces the whole status.
-type replacement Format
-
-func (replacement) Type() types.PatchType { return types.JSONPatchType }
-
-func (r replacement) Data(o client.Object) ([]byte, error) {
+// Data returns a patch that replaces the whole status, and conflicts if the addon has changed since it was read.
+func (f Format) Data(o client.Object) ([]byte, error) {
 	type plan struct {
 		*v1alpha1.Plan
 		Changes v1alpha1.PlatformChanges `json:"changes"`
 	}
 	s := &o.(*v1alpha1.ZaentrumAddon).Status
 	var status any = s
-	if r.Platform && s.Plan != nil {
+	if f.Platform && s.Plan != nil {
 		status = struct {
 			*v1alpha1.ZaentrumAddonStatus
 			Plan plan `json:"plan"`
