@@ -45,6 +45,8 @@ type AtomicRequest struct {
 	// Revision is the revision to restore, or 0 to remove the addon.
 	Revision int64       `json:"revision,omitempty"`
 	Deadline metav1.Time `json:"deadline"`
+	// VolumeClaims are the PVCs that the addon had before the install. A rollback never deletes them.
+	VolumeClaims []string `json:"volumeClaims,omitempty"`
 	// Registered is true if the addon had a working manifest, which the install must not break.
 	Registered bool `json:"registered,omitempty"`
 	// User requested the install.
@@ -77,6 +79,14 @@ func (a *ZaentrumAddon) AtomicRequest() *AtomicRequest {
 func (a *ZaentrumAddon) AtomicPending() bool {
 	request := a.AtomicRequest()
 	return request != nil && request.State == AtomicPending
+}
+
+// AtomicRollback returns the atomic request whose rollback wrote the current generation, or nil.
+func (a *ZaentrumAddon) AtomicRollback() *AtomicRequest {
+	if request := a.AtomicRequest(); request != nil && (request.State == AtomicRollingBack || request.State == AtomicRolledBack) {
+		return request
+	}
+	return nil
 }
 
 // AtomicOpen reports whether the API server has yet to decide or finish an atomic request.

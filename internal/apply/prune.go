@@ -79,27 +79,22 @@ func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u clien
 }
 
 func (c *Cluster) removeOrRelease(ctx context.Context, o Owner, id manifest.ID, u client.Object) error {
-	released := u.DeepCopyObject().(client.Object)
-	orphan, err := c.release(id, released)
-	if err != nil {
-		return fault.New(fault.Invalid, "%s: %s", id, err)
+	if c.Ownership != nil {
+		released := u.DeepCopyObject().(client.Object)
+		if orphan, err := c.Ownership.Release(released); err != nil {
+			return fault.New(fault.Invalid, "%s: %s", id, err)
+		} else if orphan {
+			return c.patchMetadata(ctx, o, id, u, released)
+		}
 	}
-	if !orphan {
-		return c.remove(ctx, o, id, u, true)
-	}
-	return c.patchMetadata(ctx, o, id, u, released)
+	return c.remove(ctx, o, id, u, true)
 }
 
-// release reports whether an obsolete object is left in place instead of deleted, and if so marks m accordingly.
-func (c *Cluster) release(id manifest.ID, m metav1.Object) (bool, error) {
-	if c.Ownership != nil {
-		return c.Ownership.Release(m)
-	}
-	if !object.WasKept(id, m) {
-		return false, nil
-	}
-	object.MarkData(m, v1alpha1.OwnerKept)
-	return true, nil
+// Keep releases an owned data object, so that Prune skips it and an owner of the same name can take it back.
+func (c *Cluster) Keep(ctx context.Context, o Owner, live manifest.Object) error {
+	kept := live.Unstructured().DeepCopy()
+	object.MarkData(kept, v1alpha1.OwnerKept)
+	return c.patchMetadata(ctx, o, c.id(live), live.Unstructured(), kept)
 }
 
 // ConfirmKept turns the kept data that a healthy revision uses into ordinary data, which Prune deletes.

@@ -101,7 +101,7 @@ func keepAgain(p *v1alpha1.Plan, owned manifest.Set) {
 func addAdoptionEffects(p *v1alpha1.Plan, owner apply.Owner, obs *apply.Observation, changes []apply.Change) {
 	for _, id := range obs.Adopted {
 		if o, ok := obs.Owned.Find(id); ok && owner.OriginOf(id, o.Unstructured()).Kept {
-			p.Effects = append(p.Effects, id.String()+" was kept when the addon was removed, and is taken back with its data")
+			p.Effects = append(p.Effects, id.String()+" was kept earlier, and is taken back with its data")
 		}
 	}
 	isData := func(field string) bool { return strings.HasPrefix(field, "data") }

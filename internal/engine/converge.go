@@ -20,6 +20,8 @@ type Converged struct {
 	Report  apply.Report
 	// Pruned lists the objects that were deleted because the chart no longer renders them.
 	Pruned []manifest.ID
+	// Kept lists the obsolete data that no longer belongs to the addon, and that a revision can take back.
+	Kept []manifest.ID
 	// PendingPrune lists the obsolete objects that are kept until the revision is healthy.
 	PendingPrune []manifest.ID
 	// Live are the addon's objects after the apply.
@@ -29,7 +31,7 @@ type Converged struct {
 // Settled reports whether the addon was already as desired, and no work is left for a later reconcile: no object waits to
 // be pruned, and no kept data to be confirmed.
 func (c *Converged) Settled() bool {
-	changed := len(c.Report.Applied)+len(c.Pruned) > 0
+	changed := len(c.Report.Applied)+len(c.Pruned)+len(c.Kept) > 0
 	return c.Applied && !changed && len(c.PendingPrune) == 0 && !slices.ContainsFunc(c.Live, wasKept)
 }
 
@@ -85,19 +87,20 @@ func (e *Engine) apply(ctx context.Context, r Request, owner apply.Owner, out *C
 func (e *Engine) prune(ctx context.Context, r Request, owner apply.Owner, out *Converged) (err error) {
 	desired := out.Desired.IDs()
 	accepted := out.Health.State == health.Ready && v1alpha1.JobsFinished(out.Health.Jobs) && !r.MayRollBack
-	var released []manifest.ID
-	for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
-		switch {
-		case wasKept(o):
-			released = append(released, o.ID())
-		case !accepted && !object.IsDeployment(o) && !object.IsJob(o) && !object.Is(o, "", "Service"):
-			out.PendingPrune = append(out.PendingPrune, o.ID())
-		}
-	}
 	end := e.step(ctx, StepPrune)
 	defer func() { end(err) }()
-	out.Pruned, err = e.Cluster.Prune(ctx, owner, slices.Concat(desired, out.PendingPrune), out.Observed)
-	out.Pruned = slices.DeleteFunc(out.Pruned, func(id manifest.ID) bool { return slices.Contains(released, id) })
+	for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
+		switch id := o.ID(); {
+		case wasKept(o), id.IsDataKind() && slices.Contains(r.ProtectedClaims, id.Name):
+			if err := e.Cluster.Keep(ctx, owner, o); err != nil {
+				return err
+			}
+			out.Kept = append(out.Kept, id)
+		case !accepted && !object.IsDeployment(o) && !object.IsJob(o) && !object.Is(o, "", "Service"):
+			out.PendingPrune = append(out.PendingPrune, id)
+		}
+	}
+	out.Pruned, err = e.Cluster.Prune(ctx, owner, slices.Concat(desired, out.PendingPrune, out.Kept), out.Observed)
 	if err != nil || !accepted {
 		return err
 	}

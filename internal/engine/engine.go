@@ -68,6 +68,8 @@ type Request struct {
 	Annotations map[string]string
 	// MayRollBack is set while even a healthy revision may still be rolled back automatically.
 	MayRollBack bool
+	// ProtectedClaims names the PVCs that are kept instead of pruned, because no user has reviewed the plan.
+	ProtectedClaims []string
 	// KeepsClaimSize, if set, reports whether a PVC that is larger than the rendered size stays as it is.
 	KeepsClaimSize func(name, rendered string) bool
 	// Legacy, if set, reports whether an earlier release deployed the request with this chart archive.

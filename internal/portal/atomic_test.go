@@ -107,6 +107,17 @@ func TestAtomic_EndsWithAnotherChange(t *testing.T) {
 	}
 }
 
+func TestAtomic_RecordsExistingClaims(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.installExample()
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.VolumeClaims = []string{"example-data"} })
+	b.installAtomically()
+	if got := b.addon("example").AtomicRequest().VolumeClaims; len(got) != 1 || got[0] != "example-data" {
+		t.Errorf("the request protects the PVCs %q", got)
+	}
+}
+
 func TestAtomic_WaitsWhileAServiceHasStoppedTheAddon(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)

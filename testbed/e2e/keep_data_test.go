@@ -31,7 +31,7 @@ func TestKeepData_EveryCascadeModeWhileOperatorIsDown(t *testing.T) {
 		if r := h.zae(0, "addon", "list", "--kept"); !strings.Contains(r.Stdout, "PersistentVolumeClaim/"+name) {
 			t.Errorf("%s: the PVC is not listed as kept: %s", cascade, r)
 		}
-		if r := h.zae(0, add...); !strings.Contains(r.Stdout, "was kept when the addon was removed") {
+		if r := h.zae(0, add...); !strings.Contains(r.Stdout, "was kept earlier, and is taken back with its data") {
 			t.Errorf("%s: the plan does not mention the kept PVC: %s", cascade, r)
 		}
 		h.waitPhase(name, "Ready")

@@ -410,3 +410,39 @@ spec:
 	a.Spec.Chart.Version = "0.1.0"
 	return a
 }
+
+// The restored spec may no longer render a PVC, for example because a Secret of its revision was deleted.
+func TestAtomicRollback_DeletesOnlyClaimsOfTheInstall(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	claim := h.installStateful()
+	h.setDBValues(`{"claim":"new"}`)
+	h.waitPendingPrune(oldObjects)
+	h.change("db", func(a *v1alpha1.ZaentrumAddon) {
+		request, err := json.Marshal(v1alpha1.AtomicRequest{
+			UID: a.UID, Current: a.Generation + 1, State: v1alpha1.AtomicRolledBack, VolumeClaims: []string{claim.Name},
+		})
+		h.must(err)
+		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationAtomic, string(request))
+		a.Spec.Values = rawValues(`{"claim":"other"}`)
+	})
+	h.waitPendingPrune("[PersistentVolumeClaim/db-new ConfigMap/db-new ConfigMap/db-old]")
+	h.rollout("db", 1, 1)
+	h.waitPendingPrune("[]")
+	for reason, name := range map[string]string{"DataKept": "db-old", "DataDeleted": "db-new"} {
+		h.waitFor("the event "+reason, func() bool {
+			events := h.eventsOf("db", reason)
+			return len(events) == 1 && strings.Contains(events[0].Note, "PersistentVolumeClaim/"+name)
+		})
+	}
+	if h.exists(&corev1.PersistentVolumeClaim{}, "db-new") {
+		t.Error("the failed revision's PVC was not pruned")
+	}
+
+	h.setDBValues(`{"claim":"other","next":true}`) // ends the request
+	h.waitPendingPrune("[]")
+	h.wantIntact(claim)
+	if got, want := h.listKept(), []string{"db db-old 1Gi"}; !slices.Equal(got, want) {
+		t.Errorf("kept: got %q, want %q", got, want)
+	}
+}

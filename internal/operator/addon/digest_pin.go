@@ -144,8 +144,7 @@ func deployedDigests(a *v1alpha1.ZaentrumAddon) (digests []string) {
 	if deployed := a.Status.LastAppliedChart; deployed != nil {
 		digests = append(digests, deployed.Digest)
 	}
-	restoring := []v1alpha1.AtomicState{v1alpha1.AtomicRollingBack, v1alpha1.AtomicRolledBack}
-	if request := a.AtomicRequest(); request != nil && slices.Contains(restoring, request.State) {
+	if request := a.AtomicRollback(); request != nil {
 		for _, revision := range a.Status.History {
 			if revision.Revision == request.Revision {
 				digests = append(digests, revision.Chart.Digest)

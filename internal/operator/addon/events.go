@@ -14,7 +14,9 @@ import (
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator/addon/drift"
 	"zaentrum.io/zae/internal/telemetry"
 )
@@ -23,6 +25,8 @@ import (
 const (
 	reasonDrift          = "DriftCorrected"
 	reasonContentChanged = "ContentChanged"
+	reasonDataDeleted    = "DataDeleted"
+	reasonDataKept       = "DataKept"
 )
 
 // maxNote is the API's limit on an event's note.
@@ -132,4 +136,20 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	}
 	r.logAddon(ctx, a, slog.LevelWarn, "drift corrected", slog.Int("objects", len(reports)), slog.String("reason", text))
 	r.recordEvent(a, related, corev1.EventTypeWarning, reasonDrift, text)
+}
+
+// recordPrune updates the metrics after pruning, and reports the data that was deleted or kept.
+func (r *reconciler) recordPrune(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet, c *engine.Converged) {
+	r.telemetry.Pruned(ctx, c.Pruned)
+	report := func(ids []manifest.ID, eventType, reason, outcome string) {
+		for _, id := range ids {
+			if id.IsDataKind() {
+				text := known.redactor().Line(id.String()) + " is no longer rendered, and " + outcome
+				r.logAddon(ctx, a, slog.LevelInfo, "obsolete data", slog.String("reason", text))
+				r.recordEvent(a, nil, eventType, reason, text)
+			}
+		}
+	}
+	report(c.Pruned, corev1.EventTypeNormal, reasonDataDeleted, "was deleted")
+	report(c.Kept, corev1.EventTypeWarning, reasonDataKept, "was kept; a revision that renders it takes it back")
 }

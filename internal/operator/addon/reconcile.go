@@ -153,11 +153,12 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return nil, err
 	}
-	run := r.converge
+	var o *outcome
 	if a.Spec.Suspend {
-		run = r.preview
+		o, err = r.preview(ctx, a, request)
+	} else {
+		o, err = r.converge(ctx, a, request, known)
 	}
-	o, err := run(ctx, a, request)
 	if err != nil {
 		return nil, err
 	}
@@ -256,7 +257,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 }
 
 // converge plans and applies an addon.
-func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request) (*outcome, error) {
+func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *secretSet) (*outcome, error) {
 	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
 	ensurePolicy := r.policyEnsurer(a, request.Platform.Spec.VPN)
 	if err := ensurePolicy(ctx, request.Workloads); err != nil {
@@ -269,6 +270,9 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return ensurePolicy(ctx, desired)
 	}
 	request.MayRollBack = a.AtomicPending()
+	if rollback := a.AtomicRollback(); rollback != nil {
+		request.ProtectedClaims = rollback.VolumeClaims
+	}
 	pin, err := r.pinDigest(ctx, a)
 	if err != nil {
 		return nil, err
@@ -281,7 +285,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	if err != nil {
 		return nil, pin.explain(a, err)
 	}
-	r.telemetry.Pruned(ctx, converged.Pruned)
+	r.recordPrune(ctx, a, known, converged)
 	o := convergeOutcome(a, converged)
 	o.addPin(a, pin)
 	r.releasePolicy(ctx, a, converged, o)

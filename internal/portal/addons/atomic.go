@@ -48,6 +48,7 @@ func (s *Service) newAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	}
 	owner, err := s.Store.Owner(ctx, a.Name)
 	request.Revision, request.Registered = a.Status.History[0].Revision, owner == store.OwnedByChart
+	request.VolumeClaims = a.Status.VolumeClaims
 	return request, err
 }
 
