@@ -90,19 +90,26 @@ func wantAll(t *testing.T, name string, got any, want []string) {
 func TestCheck_KubeVersion(t *testing.T) {
 	src, fetcher := push(t, writeFiles(t, map[string]string{"Chart.yaml": demoChart + `kubeVersion: ">=1.20.0 <1.33.0"`}))
 	pool := newPool(t)
+	archive, err := fetcher.Fetch(t.Context(), src)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, tc := range []struct {
 		server        string
 		deployed      manifest.Set
+		digests       []string
 		warning, fail string
 	}{
 		{server: "v1.32.4"},
 		{server: "", warning: "its templates see v1.37.0"},
 		{server: "v1.34.0", fail: "requires Kubernetes >=1.20.0 <1.33.0, but the cluster runs v1.34.0"},
 		{server: "v1.34.0", deployed: manifest.Set{{}}, warning: "the cluster runs v1.34.0"},
+		{server: "v1.34.0", deployed: manifest.Set{{}}, digests: []string{archive.Digest}, warning: "the cluster runs v1.34.0"},
+		{server: "v1.34.0", deployed: manifest.Set{{}}, digests: []string{"sha256:previous"}, fail: "the cluster runs v1.34.0"},
 	} {
 		e := &engine.Engine{Fetch: fetcher, Worker: pool, ServerVersion: func(context.Context) string { return tc.server }}
 		request := exampleRequest(src)
-		request.Workloads = tc.deployed
+		request.Workloads, request.Deployed = tc.deployed, tc.digests
 		got, err := e.Check(t.Context(), request)
 		if (err != nil) != (tc.fail != "") || (err == nil && (len(got.Warnings) > 0) != (tc.warning != "")) {
 			t.Fatalf("cluster %q: got %+v, %v", tc.server, got, err)
