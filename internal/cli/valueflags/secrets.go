@@ -43,6 +43,9 @@ func collectSecrets(a *cmdutil.App, tree map[string]any, at []string, name strin
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		path := append(slices.Clone(at), key)
 		dotted := values.JoinPath(path)
+		if tree[key] == nil && len(at) > 0 { // YAML reads a secret in braces as a key without a value
+			return bad(values.JoinPath(at), "has a key without a value").WithHint("remove that key or, if the secret has braces, put it in quotes")
+		}
 		if err := checkDotted("the secret values file "+display.Printable(name), dotted); err != nil {
 			return err
 		}
