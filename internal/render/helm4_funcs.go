@@ -26,7 +26,10 @@ import (
 // Helm 3's engine accepts no additional functions, so calls to those of Helm 4 are rewritten. The duration functions
 // reach the templates as the fields of an object that lookup returns.
 
-const functionsKind = "Helm4Functions"
+const (
+	functionsKind = "Helm4Functions"
+	callPrefix    = `call (lookup "" "` + functionsKind + `" "" "-").`
+)
 
 var helm4Names = lazy.Regexp(`\b(mustTo(Yaml|Toml|Duration)|duration(Nanoseconds|Microseconds|Milliseconds|Seconds|Minutes|Hours|Days|Weeks|RoundTo|TruncateTo))\b`)
 
@@ -70,7 +73,7 @@ func rewriteCalls(source []byte) (_ []byte, changed bool) {
 		name := calls[at]
 		replacement, ok := helm3Equivalents[name]
 		if !ok {
-			replacement = `call (lookup "" "` + functionsKind + `" "" "-").` + name
+			replacement = callPrefix + name
 		}
 		text = text[:at] + replacement + text[at+len(name):]
 	}

@@ -1,6 +1,9 @@
 package render
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 // The expected values are those of Helm 4.
 func TestRender_Helm4Functions(t *testing.T) {
@@ -28,7 +31,9 @@ func TestRender_Helm4Functions(t *testing.T) {
 		}
 	}
 	c := chartOf(t, exampleChart("templates/a.yaml", `got: {{ mustToDuration "soon" }}`))
-	if _, errs := Render(t.Context(), inputOf(c, nil)); len(errs) != 1 {
+	in := inputOf(c, nil)
+	in.Verbatim = true
+	if _, errs := Render(t.Context(), in); len(errs) != 1 || !strings.Contains(errs[0], `<mustToDuration "soon">`) {
 		t.Errorf("mustToDuration of an invalid duration: got the errors %q", errs)
 	}
 }

@@ -45,7 +45,7 @@ func splitError(err error, h *helmchart.Chart) (location, message string) {
 	if errors.As(err, &m) {
 		return m.Error(), ""
 	}
-	text := err.Error()
+	text := strings.ReplaceAll(err.Error(), callPrefix, "") // see rewriteCalls
 	for _, prefix := range errorPrefixes {
 		rest, ok := strings.CutPrefix(text, prefix)
 		if !ok {
