@@ -28,8 +28,9 @@ type statusOptions struct {
 func newStatus(a *cmdutil.App) *cobra.Command {
 	var o statusOptions
 	cmd := &cobra.Command{
-		Use:   "status INSTANCE",
-		Short: "show an instance and its children as a tree",
+		Use:     "status INSTANCE",
+		Aliases: []string{"get", "describe"},
+		Short:   "show an instance and its children as a tree",
 		Long: `Show a TemplateInstance and its descendants, failures first, followed by its outputs, its plan if
 it is suspended, and any deletions that are pending or need approval. Ready means that the objects
 were applied.`,
