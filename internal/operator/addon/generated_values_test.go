@@ -248,7 +248,8 @@ func TestGenerated_StableAcrossUpgradeAndRestart(t *testing.T) {
 	made := &corev1.Secret{}
 	h.must(h.Get(t.Context(), h.key("zaentrum-addon-example-generated"), made))
 	key := string(made.Data["config.key"])
-	if len(key) != 44 || made.Labels[v1alpha1.LabelAddon] != "example" || len(made.OwnerReferences) != 1 {
+	// The addon has a PVC, so garbage collection must not delete its key.
+	if len(key) != 44 || made.Labels[v1alpha1.LabelAddon] != "example" || len(made.OwnerReferences) != 0 {
 		t.Errorf("%d characters, labels %v, owners %v", len(key), made.Labels, made.OwnerReferences)
 	}
 	same := func(when string) {

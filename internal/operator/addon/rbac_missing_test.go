@@ -103,6 +103,13 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 	if l.waitDoneOrReported("change", reported, phase("/tiny")) {
 		return true
 	}
+	l.rollout("tiny", 1, 1) // only a healthy revision prunes everything
+	if l.waitDoneOrReported("prune", reported, func() bool {
+		status := l.getAddon("example").Status
+		return status.Phase == v1alpha1.PhaseReady && len(status.PendingPrune) == 0
+	}) {
+		return true
+	}
 	old := l.secret("zaentrum-addon-example-values-old", "example", map[string]string{"x": "unreferenced"})
 	if l.waitDoneOrReported("tidy up", reported, func() bool {
 		l.clock.step(6 * time.Minute)
