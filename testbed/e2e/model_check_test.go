@@ -239,6 +239,10 @@ func (w *model) diffSecrets(m *modelAddon, s *snapshot, expected map[string]bool
 		switch {
 		case !ok && time.Since(since) < 10*time.Minute:
 			return "Secret " + name + " was deleted before ten minutes had passed"
+		case s.resources[m.name].restores(name):
+			if former.Annotations["zaentrum.io/unreferenced-since"] != "" {
+				return "Secret " + name + " is expiring, although a rollback needs it"
+			}
 		case ok && former.Annotations["zaentrum.io/unreferenced-since"] == "" && time.Since(since) > 20*time.Second:
 			return "Secret " + name + " lacks the unreferenced-since annotation"
 		}

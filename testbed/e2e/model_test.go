@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -149,7 +150,30 @@ type resource struct {
 		LastAppliedChart   struct {
 			Version string `json:"version"`
 		} `json:"lastAppliedChart"`
+		History []struct {
+			Ready      bool
+			Chart      any
+			Values     any
+			ValuesFrom []struct{ Name string }
+		} `json:"history"`
 	} `json:"status"`
+}
+
+// restores reports whether a discard or a rollback would use a Secret: the deployed revision does, or the latest healthy
+// one that differs from it.
+func (r resource) restores(secret string) bool {
+	for i, revision := range r.Status.History {
+		deployed := r.Status.History[0]
+		deployed.Ready = revision.Ready
+		target := revision.Ready && !reflect.DeepEqual(revision, deployed)
+		if (i == 0 || target) && slices.Contains(revision.ValuesFrom, struct{ Name string }{secret}) {
+			return true
+		}
+		if target {
+			break
+		}
+	}
+	return false
 }
 
 func (w *model) path(name string) string {
