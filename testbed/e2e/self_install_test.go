@@ -126,7 +126,7 @@ func TestSelfInstall_AllComponents(t *testing.T) {
 		h.run(0, "uninstall --yes --delete-crds", "Kept: CRD zaentrumaddons.zaentrum.io, used by ZaentrumAddon/zaentrum/example")
 		h.install(0, "--yes --image "+image)
 	})
-	h.install(1, "--yes --timeout 2s --set nodeSelector.disk=none", "timed out after 2s waiting for Deployment/zae-")
+	h.install(1, "--yes --timeout 2s --set nodeSelector.disk=none", "timed out after 2s waiting for Deployment/zaentrum/zae-api")
 	h.run(0, "uninstall --yes --delete-addons --delete-data --delete-crds")
 	if left := h.kubectl("get", "crd,deploy,pvc,svc,role", "-o", "name"); left != "" {
 		t.Errorf("remaining objects:\n%s", left)
