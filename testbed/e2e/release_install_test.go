@@ -28,7 +28,8 @@ func TestUpgradeFromRelease_Installation(t *testing.T) {
 	h.eventually("the CRDs are served", func() bool {
 		return h.Apply(h.ctx, string(resources)) == nil
 	})
-	h.run(0, "extension push vault oci://"+h.Bed.Registry+"/charts --allow-loopback-registry "+h.Bed.Registry)
+	pushTenantChart := "extension push vault oci://" + h.Bed.Registry + "/charts --allow-loopback-registry " + h.Bed.Registry
+	h.run(0, pushTenantChart)
 	h.run(0, "extension install argocd -n zaentrum --zae-tenancy --yes --set scaffolding.mode=Always")
 	h.run(0, "extension install vault -n zaentrum --zae-tenancy --yes --set capabilities.request=true"+
 		" --set vault.address=https://vault.example.org,tenantChart.registry=oci://"+h.Bed.Registry+"/charts")
@@ -50,6 +51,7 @@ func TestUpgradeFromRelease_Installation(t *testing.T) {
 	h.checkUndisturbed(func() {
 		h.install(0, h.pushFlags()+" --yes", "zae upgraded")
 		h.run(0, "extension install argocd -n zaentrum --yes")
+		h.run(0, pushTenantChart)
 		h.run(0, "extension install vault -n zaentrum --yes")
 		h.run(0, "service update postgres/main --instances 2 --yes --wait")
 		waitReady()
