@@ -41,7 +41,7 @@ NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest 
 RACE_FAST     := $(patsubst %,./internal/%,client lastwrite session)
 RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client engine lastwrite operator portal session store telemetry worker)
 # These take longest, so they start first and the others run while they wait.
-LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon portal)
+LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
 PAGE          ?= $(if $(NODE)$(filter test test-all test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
@@ -180,7 +180,7 @@ test-all: export ZAE_TEST_ALL := 1
 test-all: export PATH := $(PATH):$(SERVERS)/bin
 test-all: export RELEASE_ONLY := linux_$(shell go env GOARCH)
 test-all: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
-test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(call releases,$(OLD_RELEASES)) verify-release test test-node test-race test-versions crosscheck ## also run the slow tests and release checks
+test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(call releases,$(OLD_RELEASES)) lint crosscheck verify-release test-race test test-node test-versions ## also run the slow tests and release checks
 
 .PHONY: test-node
 test-node: bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
