@@ -39,15 +39,23 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
   const [gone, setGone] = useState(false)
   const [attempt, setAttempt] = useState(0)
   const reading = useRef<AbortController | undefined>(undefined)
+  /** Whether the resource is known to exist. A ref, because callers keep reload across a write that creates it. */
+  const found = useRef(false)
   const { path, kind, read, merge } = source
 
   const update = useCallback(
     (next: R) => {
+      found.current = true
+      setGone(false)
       setError(undefined)
       setDoc((prev) => merge(prev, next))
     },
     [merge],
   )
+  const markGone = useCallback(() => {
+    found.current = false
+    setGone(true)
+  }, [])
 
   const reload = useCallback(() => {
     reading.current?.abort()
@@ -56,20 +64,17 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
     return read(abort.signal).then(
       (next) => {
         if (abort.signal.aborted) return
+        if (!found.current) setAttempt((n) => n + 1) // the stream of a missing resource has ended
         update(next)
-        if (gone) {
-          setGone(false)
-          setAttempt((n) => n + 1)
-        }
       },
       (err: unknown) => {
         if (abort.signal.aborted) return
         const problem = asApiError(err)
         setError(problem)
-        if (problem.status === 404) setGone(true)
+        if (problem.status === 404) markGone()
       },
     )
-  }, [read, update, gone])
+  }, [read, update, markGone])
   const refresh = useCallback(() => void reload(), [reload])
   // An effect event, so that a new refresh callback does not reconnect the stream.
   const refreshLatest = useEffectEvent(refresh)
@@ -82,7 +87,7 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
         if (event.kind === kind) {
           reading.current?.abort() // an in-flight GET may be older than this event
           update(event.data as R)
-        } else if (event.kind === 'deleted') setGone(true)
+        } else if (event.kind === 'deleted') markGone()
       },
       onState: (state) => {
         setStream(state)
@@ -94,7 +99,7 @@ function useWatched<R, T>(source: Source<R, T>): Watched<T> {
       close()
       reading.current?.abort()
     }
-  }, [api, path, kind, update, attempt])
+  }, [api, path, kind, update, markGone, attempt])
 
   // When the tab becomes visible, check whether the resource was recreated.
   useEvent(document, 'visibilitychange', () => {

@@ -64,6 +64,27 @@ describe('adding a chart', () => {
     expect(instance.get('example').suspended).toBe(true)
   })
 
+  it.each(['during the write', 'never'])('watches the saved addon if the first read ends %s', async (when) => {
+    const missing = () => problem(404, 'not-found', 'addon example not found')
+    let endRead = () => {}
+    instance.once('GET /addon-charts/example/events', missing)
+    instance.once('GET /addon-charts/example', missing) // the form checks that the name is free
+    instance.once('GET /addon-charts/example', () => new Promise((resolve) => (endRead = () => resolve(missing()))))
+    instance.always('POST /addon-previews', () => problem(503, 'unavailable', 'the CRD is not installed'))
+    instance.once('POST /addon-charts', async (request) => {
+      if (when !== 'never') endRead()
+      await new Promise((resolve) => setTimeout(resolve, 10))
+      return instance.handle(request)
+    })
+    await open()
+    type('Chart', `${created.chart}:1.2.0`)
+    plan()
+    await click('Save and plan')
+    await screen.findByRole('button', { name: (text, el) => text === 'Install' && !el.hasAttribute('aria-disabled') })
+    instance.setPlan('example', { effects: ['a later effect'] })
+    await screen.findByText('a later effect')
+  })
+
   it.each([
     ['Chart', 'ftp://x', 'add-ref'],
     ['Version', '1/2', 'add-version'],

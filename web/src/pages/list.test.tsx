@@ -197,7 +197,7 @@ describe('addon list', () => {
   })
 
   it('retries after a load error', async () => {
-    instance.once('GET /addons/events', () => problem(404, 'not-found', 'there is no such call'))
+    instance.always('GET /addons/events', () => problem(404, 'not-found', 'there is no such call'))
     instance.once('GET /addons', () => problem(502, 'cluster-failed', 'the cluster did not answer', { trace: 'abc' }))
     instance.put('alpha')
     visit(instance, { page: 'list' })
@@ -206,7 +206,7 @@ describe('addon list', () => {
     expect(alert.textContent).toContain('abc')
     fireEvent.click(within(alert).getByRole('button', { name: 'Try again' }))
     await screen.findByRole('link', { name: 'alpha' })
-    expect(screen.getByText('Not live')).toBeTruthy()
+    await screen.findByText('Not live')
   })
 
   it('reconnects automatically', async () => {
