@@ -42,7 +42,7 @@ func (s *soak) changeService() string {
 	}
 	spec := "mode: managed, managed: {storage: 1Gi}"
 	if managed {
-		spec = "mode: external, external: {secretName: company-db}"
+		spec = "mode: external, external: {secretName: company-db}, skipVerify: true" // that server does not exist
 	}
 	s.apply(fmt.Sprintf("---\n{apiVersion: services.zaentrum.io/v1alpha1, kind: PostgresCluster, metadata: {name: %s}, spec: {%s}}", name, spec))
 	s.services[name] = !managed
