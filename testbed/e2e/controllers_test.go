@@ -54,9 +54,9 @@ func (h *harness) waitOperatorsAbsent() {
 }
 
 // startTemplates starts the template controller, applies the tutorial and waits until its instances are Ready.
-func (h *harness) startTemplates() *stack.Operator {
+func (h *harness) startTemplates(args ...string) *stack.Operator {
 	h.Helper()
-	controller := h.startController(&templatesLock, h.StartTemplates)
+	controller := h.startController(&templatesLock, h.StartTemplates, args...)
 	h.Cleanup(func() {
 		h.kubectl("delete", "templateinstance/tenants", "--ignore-not-found", "--timeout="+waitTimeout.String())
 		h.kubectl("annotate", "namespace", "-l", tenantLabel, sizeAnnotation+"-")

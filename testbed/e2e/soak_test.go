@@ -58,7 +58,7 @@ func newSoak(t *testing.T, duration time.Duration) *soak {
 		"addons":    {Process: h.Operator, MetricsURL: h.MetricsURL},
 		"api":       {Process: h.API, MetricsURL: h.URL + "/metrics"},
 		"services":  h.startServices(),
-		"templates": h.startTemplates(),
+		"templates": h.startTemplates("--prune-brake-window=0"),
 	}
 	s.tenants = map[string]tenant{"acme-dev": {"acme", "small"}, "acme-prod": {"acme", "large"}, "globex-dev": {"globex", "small"}}
 	h.login()
