@@ -22,7 +22,7 @@ func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs
 	var pruned []manifest.ID
 	for _, obj := range slices.Backward(c.Obsolete(o, desired, obs)) {
 		id := c.id(obj)
-		deleted, err := c.pruneOne(ctx, o, id, obj.Unstructured())
+		deleted, err := c.disown(ctx, o, obj, func(u client.Object) error { return c.removeOrRelease(ctx, o, id, u) })
 		if err != nil {
 			return pruned, err
 		}
@@ -49,15 +49,17 @@ func (c *Cluster) Obsolete(o Owner, desired []manifest.ID, obs *Observation) man
 	return out
 }
 
-// pruneTries limits the attempts to delete an object that keeps changing.
+// pruneTries limits the attempts to delete or release an object that keeps changing.
 const pruneTries = 5
 
-func (c *Cluster) pruneOne(ctx context.Context, o Owner, id manifest.ID, u client.Object) (bool, error) {
+// disown deletes or releases a prunable object with send, and reports whether the owner lost it.
+func (c *Cluster) disown(ctx context.Context, o Owner, live manifest.Object, send func(client.Object) error) (bool, error) {
+	id, u := c.id(live), client.Object(live.Unstructured())
 	for try := 1; ; try++ {
 		if !c.prunable(o, id, u) {
 			return false, nil
 		}
-		err := c.removeOrRelease(ctx, o, id, u)
+		err := send(u)
 		if err == nil {
 			return true, nil
 		}
@@ -92,9 +94,12 @@ func (c *Cluster) removeOrRelease(ctx context.Context, o Owner, id manifest.ID, 
 
 // Keep releases an owned data object, so that Prune skips it and an owner of the same name can take it back.
 func (c *Cluster) Keep(ctx context.Context, o Owner, live manifest.Object) error {
-	kept := live.Unstructured().DeepCopy()
-	object.MarkData(kept, v1alpha1.OwnerKept)
-	return c.patchMetadata(ctx, o, c.id(live), live.Unstructured(), kept)
+	_, err := c.disown(ctx, o, live, func(u client.Object) error {
+		kept := u.DeepCopyObject().(client.Object)
+		object.MarkData(kept, v1alpha1.OwnerKept)
+		return c.patchMetadata(ctx, o, c.id(live), u, kept)
+	})
+	return err
 }
 
 // ConfirmKept turns the kept data that a healthy revision uses into ordinary data, which Prune deletes.

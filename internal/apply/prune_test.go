@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/manifest"
 )
@@ -124,5 +125,24 @@ func TestPrune_DetectsRaces(t *testing.T) {
 				t.Errorf("found: %v", err)
 			}
 		})
+	}
+}
+
+func TestKeep_RechecksChangedObject(t *testing.T) {
+	const text = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`
+	for meanwhile, want := range map[string]string{
+		`{"metadata":{"annotations":{"note":"x"}}}`:             "true",
+		`{"metadata":{"labels":{"zaentrum.io/addon":"other"}}}`: "",
+	} {
+		b := newFixture(t)
+		b.mustApply(text)
+		obs := b.observe(nil)
+		b.patch(b.get("v1", "PersistentVolumeClaim", "data"), meanwhile)
+		if err := b.cluster.Keep(b.ctx, b.owner, obs.Owned[0]); err != nil {
+			t.Fatalf("after %s: %v", meanwhile, err)
+		}
+		if got := b.get("v1", "PersistentVolumeClaim", "data").GetAnnotations()[v1alpha1.AnnotationKept]; got != want {
+			t.Errorf("after %s: kept is %q, want %q", meanwhile, got, want)
+		}
 	}
 }
