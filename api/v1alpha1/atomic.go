@@ -76,17 +76,14 @@ func (a *ZaentrumAddon) AtomicRequest() *AtomicRequest {
 }
 
 // AtomicPending reports whether the current generation may still be rolled back by an atomic request.
-func (a *ZaentrumAddon) AtomicPending() bool {
-	request := a.AtomicRequest()
-	return request != nil && request.State == AtomicPending
-}
+func (a *ZaentrumAddon) AtomicPending() bool { return a.AtomicRequest().IsPending() }
 
-// AtomicRollback returns the atomic request whose rollback wrote the current generation, or nil.
-func (a *ZaentrumAddon) AtomicRollback() *AtomicRequest {
-	if request := a.AtomicRequest(); request != nil && (request.State == AtomicRollingBack || request.State == AtomicRolledBack) {
-		return request
-	}
-	return nil
+// IsPending reports whether the request may still roll back. It is false for nil.
+func (r *AtomicRequest) IsPending() bool { return r != nil && r.State == AtomicPending }
+
+// IsRollback reports whether the request has restored the previous spec, applied or not. It is false for nil.
+func (r *AtomicRequest) IsRollback() bool {
+	return r != nil && (r.State == AtomicRollingBack || r.State == AtomicRolledBack)
 }
 
 // AtomicOpen reports whether the API server has yet to decide or finish an atomic request.

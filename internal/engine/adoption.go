@@ -84,13 +84,24 @@ func unusedKeptWarnings(obs *apply.Observation) (warnings []string) {
 
 func wasKept(o manifest.Object) bool { return object.WasKept(o.ID(), o.Unstructured()) }
 
-// keepAgain corrects a plan for the kept data that it drops before a healthy revision has used it.
-func keepAgain(p *v1alpha1.Plan, owned manifest.Set) {
+// reasonToKeep returns why an obsolete object is kept instead of pruned, or "".
+func (r Request) reasonToKeep(o manifest.Object) string {
+	switch id := o.ID(); {
+	case wasKept(o):
+		return "is kept again, because no healthy revision has used it since it was taken back"
+	case id.IsDataKind() && r.Atomic.IsRollback() && slices.Contains(r.Atomic.VolumeClaims, id.Name):
+		return "is kept, because nobody has reviewed the plan of an automatic rollback"
+	}
+	return ""
+}
+
+// omitKept removes the objects that are kept instead of pruned from a plan's deletions.
+func (r Request) omitKept(p *v1alpha1.Plan, owned manifest.Set) {
 	for _, o := range owned {
 		ref := plan.Ref(o.ID())
-		if wasKept(o) && slices.Contains(p.Changes.Removed, ref) {
-			p.Changes.Removed = slices.DeleteFunc(p.Changes.Removed, func(r v1alpha1.ObjectRef) bool { return r == ref })
-			p.Effects = append(p.Effects, ref.String()+" is kept again, because no healthy revision has used it since it was taken back")
+		if reason := r.reasonToKeep(o); reason != "" && slices.Contains(p.Changes.Removed, ref) {
+			p.Changes.Removed = slices.DeleteFunc(p.Changes.Removed, func(removed v1alpha1.ObjectRef) bool { return removed == ref })
+			p.Effects = append(p.Effects, ref.String()+" "+reason)
 		}
 	}
 	p.DeletesData = plan.Data(p.Changes.Removed)

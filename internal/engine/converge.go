@@ -86,12 +86,12 @@ func (e *Engine) apply(ctx context.Context, r Request, owner apply.Owner, out *C
 // them intact.
 func (e *Engine) prune(ctx context.Context, r Request, owner apply.Owner, out *Converged) (err error) {
 	desired := out.Desired.IDs()
-	accepted := out.Health.State == health.Ready && v1alpha1.JobsFinished(out.Health.Jobs) && !r.MayRollBack
+	accepted := out.Health.State == health.Ready && v1alpha1.JobsFinished(out.Health.Jobs) && !r.Atomic.IsPending()
 	end := e.step(ctx, StepPrune)
 	defer func() { end(err) }()
 	for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
 		switch id := o.ID(); {
-		case wasKept(o), id.IsDataKind() && slices.Contains(r.ProtectedClaims, id.Name):
+		case r.reasonToKeep(o) != "":
 			if err := e.Cluster.Keep(ctx, owner, o); err != nil {
 				return err
 			}

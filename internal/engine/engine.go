@@ -66,10 +66,8 @@ type Request struct {
 	Adopt string
 	// Annotations are the addon's. They hold its restart and rerun requests.
 	Annotations map[string]string
-	// MayRollBack is set while even a healthy revision may still be rolled back automatically.
-	MayRollBack bool
-	// ProtectedClaims names the PVCs that are kept instead of pruned, because no user has reviewed the plan.
-	ProtectedClaims []string
+	// Atomic is the atomic request that applies to this spec, or nil. It limits what is pruned.
+	Atomic *v1alpha1.AtomicRequest
 	// KeepsClaimSize, if set, reports whether a PVC that is larger than the rendered size stays as it is.
 	KeepsClaimSize func(name, rendered string) bool
 	// Legacy, if set, reports whether an earlier release deployed the request with this chart archive.

@@ -134,7 +134,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	}
 	out.KeptClaims = checked.keepClaimSizes(out.Observed.Owned, r.KeepsClaimSize)
 	out.Plan = checked.Plan(out.Observed.Owned)
-	keepAgain(out.Plan, out.Observed.Owned)
+	r.omitKept(out.Plan, out.Observed.Owned)
 	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)
 	for _, id := range out.Observed.Adopted {
 		out.Plan.Changes.Adopted = append(out.Plan.Changes.Adopted, plan.Ref(id))

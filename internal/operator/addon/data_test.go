@@ -411,10 +411,9 @@ spec:
 	return a
 }
 
-// The restored spec may no longer render a PVC, for example because a Secret of its revision was deleted.
-func TestAtomicRollback_DeletesOnlyClaimsOfTheInstall(t *testing.T) {
-	t.Parallel()
-	h := newFixture(t)
+// rollBackTo replaces the PVC db-old with db-new, and stores an atomic rollback to values. It returns db-old.
+func (h *fixture) rollBackTo(values string) *corev1.PersistentVolumeClaim {
+	h.Helper()
 	claim := h.installStateful()
 	h.setDBValues(`{"claim":"new"}`)
 	h.waitPendingPrune(oldObjects)
@@ -424,8 +423,29 @@ func TestAtomicRollback_DeletesOnlyClaimsOfTheInstall(t *testing.T) {
 		})
 		h.must(err)
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationAtomic, string(request))
-		a.Spec.Values = rawValues(`{"claim":"other"}`)
+		a.Spec.Values = rawValues(values)
 	})
+	return claim
+}
+
+func TestAtomicRollback_BlockedPlanOmitsKeptClaims(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.rollBackTo(`{"claim":"Invalid"}`)
+	p := h.waitPhase("db", v1alpha1.PhaseFailed).Status.Plan
+	if got := fmt.Sprint(p.DeletesData); got != "[PersistentVolumeClaim/db-new]" {
+		t.Errorf("the plan deletes %s", got)
+	}
+	if got := fmt.Sprint(p.Effects); !strings.Contains(got, "PersistentVolumeClaim/db-old is kept") {
+		t.Errorf("effects: %s", got)
+	}
+}
+
+// The restored spec may no longer render a PVC, for example because a Secret of its revision was deleted.
+func TestAtomicRollback_DeletesOnlyClaimsOfTheInstall(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	claim := h.rollBackTo(`{"claim":"other"}`)
 	h.waitPendingPrune("[PersistentVolumeClaim/db-new ConfigMap/db-new ConfigMap/db-old]")
 	h.rollout("db", 1, 1)
 	h.waitPendingPrune("[]")

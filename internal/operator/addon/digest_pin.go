@@ -144,7 +144,7 @@ func deployedDigests(a *v1alpha1.ZaentrumAddon) (digests []string) {
 	if deployed := a.Status.LastAppliedChart; deployed != nil {
 		digests = append(digests, deployed.Digest)
 	}
-	if request := a.AtomicRollback(); request != nil {
+	if request := a.AtomicRequest(); request.IsRollback() {
 		for _, revision := range a.Status.History {
 			if revision.Revision == request.Revision {
 				digests = append(digests, revision.Chart.Digest)

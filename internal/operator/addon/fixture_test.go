@@ -27,7 +27,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/util/retry"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -330,11 +332,12 @@ func (h *fixture) create(a *v1alpha1.ZaentrumAddon, phase v1alpha1.Phase) *v1alp
 // change patches the addon without optimistic locking.
 func (h *fixture) change(name string, change func(*v1alpha1.ZaentrumAddon)) {
 	h.Helper()
-	a := &v1alpha1.ZaentrumAddon{}
-	h.must(h.Get(h.Context(), h.key(name), a))
-	before := a.DeepCopy()
-	change(a)
-	h.must(h.Patch(h.Context(), a, client.MergeFrom(before)))
+	// A merge patch would drop null values.
+	h.must(retry.RetryOnConflict(wait.Backoff{Steps: 50, Duration: 10 * time.Millisecond}, func() error {
+		a := h.getAddon(name)
+		change(a)
+		return h.Update(h.Context(), a)
+	}))
 }
 
 // waitPhase waits until the addon's current generation is in phase.

@@ -269,10 +269,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		}
 		return ensurePolicy(ctx, desired)
 	}
-	request.MayRollBack = a.AtomicPending()
-	if rollback := a.AtomicRollback(); rollback != nil {
-		request.ProtectedClaims = rollback.VolumeClaims
-	}
+	request.Atomic = a.AtomicRequest()
 	pin, err := r.pinDigest(ctx, a)
 	if err != nil {
 		return nil, err

@@ -113,7 +113,7 @@ func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
 
 // failureOf returns why an install failed. After a rollback it omits the advice to read the logs of the deleted pods.
 func failureOf(request *v1alpha1.AtomicRequest) string {
-	if request.State != v1alpha1.AtomicRollingBack && request.State != v1alpha1.AtomicRolledBack {
+	if !request.IsRollback() {
 		return request.Reason
 	}
 	return logsAdvice().ReplaceAllString(request.Reason, "")

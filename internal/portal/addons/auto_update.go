@@ -72,8 +72,7 @@ func autoUpdateOf(a *v1alpha1.ZaentrumAddon) *apitype.AutoUpdate {
 
 func isRollingBack(a *v1alpha1.ZaentrumAddon) bool {
 	request := a.AtomicRequest()
-	return request != nil && request.User == updateUser &&
-		(request.State == v1alpha1.AtomicRollingBack || request.State == v1alpha1.AtomicRolledBack)
+	return request.IsRollback() && request.User == updateUser
 }
 
 // autoUpdateObstacle explains why automatic updates skip the addon, or returns "". An unhealthy addon is skipped because
