@@ -430,6 +430,9 @@ components:
     AuditEntry:
       description: AuditEntry records one write, or one read of logs.
       properties:
+        action:
+          description: The operation in words, such as "install addon".
+          type: string
         addon:
           type: string
         after:

@@ -22,8 +22,10 @@ type AuditEntry struct {
 	Client  string `json:"client"`
 	User    string `json:"user,omitempty"`
 	// The OpenAPI operation id.
-	Verb  string `json:"verb"`
-	Addon string `json:"addon,omitempty"`
+	Verb string `json:"verb"`
+	// The operation in words, such as "install addon".
+	Action string `json:"action,omitempty"`
+	Addon  string `json:"addon,omitempty"`
 	// One of done, replayed (an idempotent retry), refused (nothing changed), forbidden, dry-run, failed (possibly
 	// applied in part) or begun (in progress or interrupted).
 	Outcome string `json:"outcome"`

@@ -91,7 +91,7 @@ var completions = map[string]string{
 	"addon suspend ": "notes", "addon upgrade ": "notes", "addon update ": "notes", "addon values ": "notes",
 	"addon logs ": "notes", "addon restart ": "notes", "addon rerun ": "notes",
 	"addon logs notes ": "web migrate", "addon restart notes ": "web", "addon rerun notes ": "migrate",
-	"addon status ": "notes echo", "addon open ": "notes echo", "addon remove ": "notes echo", "audit ": "notes echo", "addon refresh ": "echo",
+	"addon status ": "notes echo", "addon open ": "notes echo", "addon remove ": "notes echo", "audit ": "notes echo postgres/main", "addon refresh ": "echo",
 	"addon upgrade notes --bind ": "db.url=", "addon upgrade notes --bind db.url=": "db.url=postgres/main", "addon upgrade notes --unbind ": "db.url",
 	"addon inputs ": "notes FILES", "addon plan ": "notes FILES", "addon explain no-host-pa": "no-host-path",
 	"addon lint ": "FILES", "addon package ": "FILES", "addon push ": "FILES", "addon render ": "FILES",

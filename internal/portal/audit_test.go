@@ -117,9 +117,12 @@ func TestAudit_LifecycleOmitsValues(t *testing.T) {
 	b.transport.intercept(nil)
 	b.expect(http.MethodDelete, chartPath("example")+"?keepValues=true", nil, http.StatusOK, &gone)
 	got := b.audit("?addon=example")
+	actions := map[string]string{
+		"createAddonChart": "create addon", "patchAddonChart": "change addon", "installAddonChart": "install addon", "deleteAddonChart": "delete addon",
+	}
 	entry := func(verb, outcome, code string, status int, before, after *apitype.AuditState, changed ...string) apitype.AuditEntry {
 		return apitype.AuditEntry{
-			Subject: "5f0c", Client: "zae", User: "admin", Verb: verb, Addon: "example", Outcome: outcome, Code: code, Status: status,
+			Subject: "5f0c", Client: "zae", User: "admin", Verb: verb, Action: actions[verb], Addon: "example", Outcome: outcome, Code: code, Status: status,
 			AuditChanges: apitype.AuditChanges{Before: before, After: after, Changed: changed},
 		}
 	}

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/spf13/cobra"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -23,31 +23,35 @@ const pageSize = 200
 
 type options struct {
 	output cmdutil.Format
-	addon  string
-	limit  int
-	since  time.Duration
-	before int64
+	// At most one of addon and resource is set. The server filters only by addon.
+	addon, resource string
+	limit           int
+	since           time.Duration
+	before          int64
 }
 
 // New returns the zae audit command.
 func New(a *cmdutil.App) *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
-		Use:   "audit [NAME]",
+		Use:   "audit [TARGET]",
 		Short: "show who changed what",
 		Long: `Show the server's audit log, newest first: every write, including refused ones and those that the
-server made by itself, and every read of logs. With NAME, show only that addon, even if it was
-removed.
+server made by itself, and every read of logs. TARGET selects an addon by NAME, a service by
+KIND/NAME or a capability by capabilities/NAME, even if it was removed.
 
 Entries name the inputs that changed, never their values. Changes made with kubectl are not
 included.`,
 		Example: `  zae audit
   zae audit example --since 24h
+  zae audit postgres/main
   zae audit --limit 0 -o json`,
-		Args: cmdutil.OptionalArg("NAME"),
+		Args: cmdutil.OptionalArg("TARGET"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
 			if len(args) > 0 {
-				o.addon = args[0]
+				if err := o.setTarget(args[0]); err != nil {
+					return err
+				}
 			}
 			return run(ctx, a, o)
 		}),
@@ -58,6 +62,23 @@ included.`,
 	flags.Int64Var(&o.before, "before", 0, "show only entries older than the one with this `ID`")
 	o.output.Register(flags)
 	return cmd
+}
+
+// setTarget also accepts a service as the table prints it, with the prefix services/.
+func (o *options) setTarget(target string) error {
+	switch {
+	case !strings.Contains(target, "/"):
+		o.addon = target
+	case strings.HasPrefix(target, "capabilities/"):
+		o.resource = target
+	default:
+		ref, err := servicesv1.ParseRef(strings.TrimPrefix(target, "services/"))
+		if err != nil {
+			return fault.New(fault.Usage, "%s", err)
+		}
+		o.resource = "services/" + ref.String()
+	}
+	return nil
 }
 
 func run(ctx context.Context, a *cmdutil.App, o options) error {
@@ -81,7 +102,7 @@ func read(ctx context.Context, c *client.Client, o options, now time.Time) (apit
 	log := apitype.Audit{Entries: []apitype.AuditEntry{}, Next: o.before}
 	for {
 		size := pageSize
-		if o.limit > 0 {
+		if o.limit > 0 && o.resource == "" {
 			size = min(size, o.limit-len(log.Entries))
 		}
 		page, err := c.Audit(ctx, o.addon, log.Next, size)
@@ -89,11 +110,17 @@ func read(ctx context.Context, c *client.Client, o options, now time.Time) (apit
 			return log, err
 		}
 		for _, entry := range page.Doc.Entries {
-			if o.since > 0 && now.Sub(entry.Time.Time) > o.since {
+			switch {
+			case o.since > 0 && now.Sub(entry.Time.Time) > o.since:
 				log.Next = 0
 				return log, nil
+			case o.resource != "" && entry.Resource != o.resource:
+			case o.limit > 0 && len(log.Entries) == o.limit:
+				log.Next = log.Entries[o.limit-1].ID
+				return log, nil
+			default:
+				log.Entries = append(log.Entries, entry)
 			}
-			log.Entries = append(log.Entries, entry)
 		}
 		log.Next = page.Doc.Next
 		if full := o.limit > 0 && len(log.Entries) >= o.limit; full || log.Next == 0 || len(page.Doc.Entries) == 0 {
@@ -110,25 +137,13 @@ func printTable(a *cmdutil.App, log apitype.Audit) {
 	var t ui.Table
 	t.Header("TIME", "USER", "ACTION", "TARGET", "OUTCOME", "DETAILS")
 	for _, e := range log.Entries {
-		t.Row(e.Time.UTC().Format(time.RFC3339), ui.OrDash(cmp.Or(e.User, e.Subject)), action(e.Verb),
+		t.Row(e.Time.UTC().Format(time.RFC3339), ui.OrDash(cmp.Or(e.User, e.Subject)), cmp.Or(e.Action, e.Verb),
 			ui.OrDash(cmp.Or(e.Addon, e.Resource)), outcome(e), ui.OrDash(e.Summary))
 	}
 	t.Print(a.Out)
 	if log.Next != 0 {
 		a.Err.Printf("for older entries, add --before %d\n", log.Next)
 	}
-}
-
-// action spells out an operation ID, such as installAddonChart, as the settings page does.
-func action(verb string) string {
-	var words strings.Builder
-	for _, r := range strings.NewReplacer("AddonChart", "Addon", "patch", "change").Replace(verb) {
-		if unicode.IsUpper(r) {
-			words.WriteByte(' ')
-		}
-		words.WriteRune(unicode.ToLower(r))
-	}
-	return words.String()
 }
 
 func outcome(e apitype.AuditEntry) any {

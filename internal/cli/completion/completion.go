@@ -83,7 +83,9 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 	files := cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
 	var at cobra.CompletionFunc
 	switch {
-	case takesName(cmd), cmd.Name() == "audit":
+	case cmd.Name() == "audit":
+		at = withTimeout(a, completeTargets)
+	case takesName(cmd):
 		at = withTimeout(a, completeAddons)
 	case first == "KIND/NAME" && cmd.Name() == "create":
 		at = withTimeout(a, completeKinds)

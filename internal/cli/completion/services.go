@@ -22,6 +22,11 @@ func completeServices(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ [
 	return servicesAfter(ctx, a, "")
 }
 
+// completeTargets completes addons and services.
+func completeTargets(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
+	return append(completeAddons(ctx, a, cmd, args, typed), servicesAfter(ctx, a, "")...)
+}
+
 // completeBindings completes --bind: the path, then the service.
 func completeBindings(ctx context.Context, a *cmdutil.App, cmd *cobra.Command, args []string, typed string) []cobra.Completion {
 	if path, _, hasValue := strings.Cut(typed, "="); hasValue {

@@ -2,10 +2,23 @@ package audit
 
 import (
 	"strings"
+	"unicode"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 )
+
+// spellOut turns an operation ID, such as installAddonChart, into words.
+func spellOut(verb string) string {
+	var words strings.Builder
+	for _, r := range strings.NewReplacer("AddonChart", "Addon", "patch", "change").Replace(verb) {
+		if unicode.IsUpper(r) {
+			words.WriteByte(' ')
+		}
+		words.WriteRune(unicode.ToLower(r))
+	}
+	return words.String()
+}
 
 // summarize describes the effect of a write in one line.
 func summarize(c apitype.AuditChanges) string {

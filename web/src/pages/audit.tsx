@@ -39,7 +39,7 @@ function Entries({ addon }: { addon: string }) {
   const columns = {
     Time: (e: AuditEntry) => <Ago at={e.time} now={now} />,
     User: (e: AuditEntry) => <span title={`${e.subject} (${e.client})`}>{sanitize(e.user || e.subject)}</span>,
-    Action: (e: AuditEntry) => actionOf(e.verb),
+    Action: (e: AuditEntry) => capitalize(e.action ?? e.verb),
     Target: (e: AuditEntry) => sanitize(e.addon ?? e.resource ?? '–'),
     Outcome: (e: AuditEntry) => (
       <Badge plain tone={tones[e.outcome]}>
@@ -67,13 +67,3 @@ function Entries({ addon }: { addon: string }) {
 }
 
 const tones: Record<string, Tone> = { refused: 'warn', forbidden: 'bad', failed: 'bad', begun: 'warn' }
-
-/** Spells out an operation ID, such as installAddonChart, so that new operations need no translation. */
-function actionOf(verb: string): string {
-  return capitalize(
-    verb
-      .replace('AddonChart', 'Addon')
-      .replace(/^patch/, 'change')
-      .replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`),
-  )
-}
