@@ -73,7 +73,7 @@ type tenant struct{ name, size string }
 
 var podQuotas = map[string]string{"small": "10", "large": "50"}
 
-// changeTenant keeps up to six namespaces, too few to trigger the mass-deletion brake in one reconcile.
+// changeTenant keeps up to six namespaces. No single change triggers the mass-deletion brake.
 func (s *soak) changeTenant() string {
 	namespace := s.newName("team")
 	if s.random.IntN(6) < len(s.tenants) {

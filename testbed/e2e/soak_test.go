@@ -109,9 +109,12 @@ func (s *soak) deleteAll() {
 		}
 	}
 	s.kubectl("delete", "postgresclusters", "--all", "--wait=false")
-	s.kubectl("label", "namespace", "-l", tenantLabel, tenantLabel+"-")
 	clear(s.services)
-	clear(s.tenants)
+	for namespace := range s.tenants { // all at once would need an approval
+		s.kubectl("label", "namespace", namespace, tenantLabel+"-")
+		delete(s.tenants, namespace)
+		s.waitTenants()
+	}
 	s.waitAll()
 	s.waitOperatorsAbsent()
 	s.waitField("zaentrumaddonpreviews", ".items[*].metadata.name", "")
