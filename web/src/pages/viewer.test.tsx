@@ -46,7 +46,9 @@ it.each<[Route, string, string[]]>([
 it('pages through the audit log', async () => {
   const entry = { time: new Date().toISOString(), subject: 's', client: 'c', user: 'ada', addon: 'notes', outcome: 'done' }
   const newest = { entries: [{ ...entry, id: 2, verb: 'patchAddonChart', action: 'change addon', summary: 'changed: a.b' }], next: 2 }
-  server.always('GET /audit', ({ query }) => json(query.includes('before=2') ? { entries: [{ ...entry, id: 1, verb: 'createAddonChart', action: 'create addon' }] } : newest))
+  server.always('GET /audit', ({ query }) =>
+    json(query.includes('before=2') ? { entries: [{ ...entry, id: 1, verb: 'createAddonChart', action: 'create addon' }] } : newest),
+  )
   visit(server, { page: 'audit' })
   await screen.findByRole('row', { name: /ada Change addon notes Done changed: a.b/ })
   await click('Older')
