@@ -209,7 +209,7 @@ func fixes() map[string][]step {
 		},
 		"undeclared-default":     {one(schema, `"known":`, `"tuning": { "type": "object", "properties": { "depth": { "type": "integer" } } }, "known":`)},
 		"undeclared-value":       {one(settings, "worker.lev"+"le |", "worker.level |")},
-		"under_scored":           {one("Chart.yaml", "name: under_scored", "name: under-scored")},
+		"under_scored":           {one("Chart.yaml", "name: under_scored", "name: under-scored"), one("Chart.yaml", "1.29 or newer", `">=1.29.0-0"`)},
 		"unencoded":              {one(secret, "| quote", "| b64enc | quote")},
 		"no-sample-value":        {one("ci/given-values.yaml", "", "number: ABC123\n")},
 		"unknown-platform-value": {one(settings, ".Values.zaentrum.region", ".Values.zaentrum.partOf")},

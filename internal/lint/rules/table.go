@@ -15,6 +15,11 @@ func Rules() []Rule {
 			Fix: "Rename the chart, and set service in the addon's manifest to the same name.",
 		},
 		{
+			ID: "kube-version", Title: "kubeVersion is a version constraint", Severity: Error,
+			Why: "No cluster satisfies a constraint that cannot be parsed, so the chart cannot be installed.",
+			Fix: "Write a constraint such as \">=1.29.0-0\", or remove kubeVersion.",
+		},
+		{
 			ID: "helm-lint", Title: "helm lint passes", Severity: Warning,
 			Why: "An addon chart is an ordinary Helm chart and should pass helm lint. Findings keep Helm's severity.",
 			Fix: "Fix the reported problem. Run helm lint for details.",

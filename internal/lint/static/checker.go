@@ -2,9 +2,12 @@
 package static
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/Masterminds/semver/v3"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
@@ -60,6 +63,9 @@ func (s *Checker) Run() bool {
 		s.Add(report.Finding{Rule: "addon-name", Message: "the chart name is not a valid addon name"}, at)
 	case name != s.Chart.Name:
 		s.Add(report.Finding{Rule: "addon-name", Severity: rules.Warning, Message: "the chart name has uppercase letters; the addon will be named " + name}, at)
+	}
+	if _, err := semver.NewConstraint(cmp.Or(s.Chart.Helm().Metadata.KubeVersion, "*")); err != nil {
+		s.Add(report.Finding{Rule: "kube-version", Message: "kubeVersion is not a version constraint"}, s.files.LocateKey(source.ChartFile, "kubeVersion"))
 	}
 	if _, found := s.Chart.Helm().Values[v1alpha1.PlatformKey]; found || s.yaml.Position([]string{v1alpha1.PlatformKey}).Line > 0 {
 		s.Add(report.Finding{
