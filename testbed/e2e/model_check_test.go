@@ -211,6 +211,12 @@ func (w *model) diffSecrets(m *modelAddon, s *snapshot, expected map[string]bool
 		}
 		expected["Secret/"+name] = true
 	}
+	for _, name := range m.replaced {
+		if left, ok := s.secrets[name]; ok && left.Labels["zaentrum.io/keep"] != "true" && left.Annotations["zaentrum.io/unreferenced-since"] == "" {
+			return "Secret " + name + " is neither kept nor expiring"
+		}
+		expected["Secret/"+name] = true
+	}
 	if !m.exists {
 		return ""
 	}

@@ -50,6 +50,8 @@ type modelAddon struct {
 	kept map[string]bool
 	// unreferenced has the earliest time at which each replaced values Secret lost its reference.
 	unreferenced map[string]time.Time
+	// replaced has the Secrets that were unreferenced at a removal with keep-values. Each is kept or expires.
+	replaced []string
 	// Expected total creates.
 	jobs, replicaSets, generatedSecrets int
 	secrets                             int            // values Secrets created
@@ -386,7 +388,7 @@ func (w *model) expectApplied(m *modelAddon) {
 func (m *modelAddon) generatedName() string { return "zaentrum-addon-" + m.name + "-generated" }
 
 func (w *model) dropKept(m *modelAddon) {
-	for name := range m.kept {
+	for _, name := range slices.AppendSeq(m.replaced, maps.Keys(m.kept)) {
 		w.retry("delete "+name, func(ctx context.Context) error {
 			err := w.client.CoreV1().Secrets(w.Namespace).Delete(ctx, name, metav1.DeleteOptions{})
 			if apierrors.IsNotFound(err) {
@@ -395,7 +397,7 @@ func (w *model) dropKept(m *modelAddon) {
 			return err
 		})
 	}
-	m.kept = map[string]bool{}
+	m.kept, m.replaced = map[string]bool{}, nil
 }
 
 func (w *model) install(m *modelAddon) {
@@ -446,13 +448,14 @@ func (w *model) expectDeleted(m *modelAddon) {
 	m.unreferenced = map[string]time.Time{}
 }
 
-// removeAndKeep does what the API does for keepValues=true. Unreferenced Secrets are not kept.
+// removeAndKeep does what the API does for keepValues=true.
 func (w *model) removeAndKeep(m *modelAddon) {
 	w.patch(m, map[string]any{"metadata": map[string]any{
 		"annotations": map[string]any{"zaentrum.io/keep-values": "true"}, "finalizers": []any{"zaentrum.io/addon-values"},
 	}})
 	w.delete(m, metav1.DeletePropagationBackground)
 	m.kept[m.desired.secret], m.kept[m.generatedName()] = true, true
+	m.replaced = slices.AppendSeq(m.replaced, maps.Keys(m.unreferenced))
 	w.expectDeleted(m)
 }
 
