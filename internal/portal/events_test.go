@@ -499,8 +499,8 @@ func (b *fixture) metric(line string) error {
 	return nil
 }
 
+// It is not parallel, because it reads the heap of the whole process.
 func TestEvents_ShareOneWatch(t *testing.T) {
-	t.Parallel()
 	const many = 200
 	b := newFixture(t, func(o *portal.Options) { o.StreamsPerCaller = many })
 	b.run()
