@@ -72,7 +72,8 @@ test('signs a duplicated tab in separately', async () => {
 test('lets a non-admin switch users', async () => {
   const v = await visit()
   await v.signIn('viewer', '/addon/tiny/values')
-  await waitVisible(v.heading('Admin access required'))
+  await waitVisible(v.heading('Home'))
+  await waitVisible(v.page.getByText('You do not have access to the settings'))
   expect(await v.page.getByText('tiny').count()).toBe(0)
   await v.checkPage()
   // Switching users returns to the requested page.

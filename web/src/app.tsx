@@ -4,13 +4,16 @@ import { ApiError } from './api/problem'
 import { signedInAgain } from './api/auth-events'
 import type { Availability, PageConfig } from './api/types'
 import { Session } from './auth/session'
-import { ForwardedPage, ConfigError, NotAdmin, SessionExpiredDialog, SignInPage, Waiting } from './auth/pages'
+import { ForwardedPage, ConfigError, SessionExpiredDialog, SignInPage, Waiting } from './auth/pages'
+import { OpenPage } from './auth/open'
+import { useSignOut } from './auth/sign-out'
 import { ErrorBoundary } from './error-boundary'
 import { DraftProvider } from './flow/draft-context'
-import { base, pathOf, RouterProvider, useRouter, type Route } from './router'
+import { base, currentAddress, pathOf, RouterProvider, useRouter, type Route } from './router'
 import { ServicesContext, useServices, type Flash } from './services'
 import { Shell } from './shell'
 import { PageHeader, backToList } from './pages/common'
+import type { Denied } from './pages/home'
 import { ListPage } from './pages/list'
 import { NotFoundPage } from './pages/not-found'
 import { Announcer, Skeleton, useAnnounce, useEvent } from './ui'
@@ -24,6 +27,7 @@ function lazyPage<Props>(load: () => Promise<{ default: ComponentType<Props> }>)
   return lazy(load)
 }
 
+const HomePage = lazyPage(() => import('./pages/home'))
 const AddPage = lazyPage(() => import('./pages/add'))
 const CatalogChartPage = lazyPage(() => import('./pages/catalog/chart'))
 const AddonPage = lazyPage(() => import('./pages/addon'))
@@ -89,7 +93,7 @@ function AuthGate({ config }: { config: PageConfig }) {
   }, [session])
 
   // Without a session, redirect to the provider for single sign-on, unless the user just signed out.
-  const leaving = signIn.state === 'out' && signIn.why === 'unknown' && route.page !== 'signed-out'
+  const leaving = signIn.state === 'out' && (signIn.why === 'unknown' ? route.page !== 'signed-out' : signIn.why === 'ended' && route.page === 'open')
   useEffect(() => {
     if (leaving) void session.signIn()
   }, [leaving, session])
@@ -102,7 +106,7 @@ function AuthGate({ config }: { config: PageConfig }) {
     case 'out':
       if (leaving) return <Waiting label="Contacting the sign-in provider" />
       if (signIn.why === 'ended') return <SignInPage title="Your session has expired" what="Sign in again to continue" onSignIn={() => void session.signIn()} />
-      return <SignInPage title="Signed out" what="You have been signed out" onSignIn={() => void session.signIn(`${base}/`)} />
+      return <SignInPage title="Signed out" what="You have been signed out" onSignIn={() => void session.signIn(pathOf({ page: 'home' }))} />
     case 'leaving':
       return <Waiting label="Contacting the sign-in provider" />
     case 'forwarded':
@@ -128,11 +132,44 @@ function AuthGate({ config }: { config: PageConfig }) {
 
 export function AuthenticatedApp({ session, userName }: { session: Pick<Session, keyof TokenSource | 'signOut' | 'signInAsOther'>; userName: string }) {
   const api = useMemo(() => new Api({ bearer: session }), [session])
+  const { route, go } = useRouter()
+  const { signOut, switchUser, dialog } = useSignOut(session)
+  const [denied, setDenied] = useState<Denied>()
+  const deny = useCallback(
+    (error: ApiError) => {
+      setDenied({ error, address: currentAddress() })
+      go({ page: 'home' }, { replace: true })
+    },
+    [go],
+  )
+  return (
+    <>
+      {dialog}
+      {route.page === 'open' ? (
+        <OpenPage api={api} name={route.name} userName={userName} onSwitchUser={() => switchUser(currentAddress())} />
+      ) : route.page === 'home' ? (
+        <ErrorBoundary>
+          <Suspense>
+            <HomePage api={api} userName={userName} denied={denied} onSignOut={signOut} onSwitchUser={switchUser} />
+          </Suspense>
+        </ErrorBoundary>
+      ) : (
+        <Settings api={api} userName={userName} onSignOut={signOut} onDenied={deny} />
+      )}
+    </>
+  )
+}
+
+function Settings({ api, userName, onSignOut, onDenied }: { api: Api; userName: string; onSignOut: () => void; onDenied: (error: ApiError) => void }) {
   const [flashes, setFlashes] = useState<Flash[]>([])
   const server = useFetch(useCallback((signal: AbortSignal) => Promise.all([api.availability(signal), api.me(signal)]), [api]))
   const { doc: [availability, me] = [], error, reload } = server
   const isViewer = me?.isViewer ?? false
   useEvent(window, signedInAgain, reload)
+
+  useEffect(() => {
+    if (error?.status === 403) onDenied(error)
+  }, [error, onDenied])
 
   useEffect(() => {
     const timer = setTimeout(() => {
@@ -153,13 +190,12 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
   }
   const services = useMemo(() => ({ api, flash, isAdmin: !isViewer }), [api, flash, isViewer])
 
-  if (error?.status === 403)
-    return <NotAdmin userName={userName} error={error} onOther={() => void session.signInAsOther()} onSignOut={() => void session.signOut()} />
+  if (error?.status === 403) return null
   return (
     <ServicesContext value={services}>
       <Shell
         userName={userName}
-        onSignOut={() => void session.signOut()}
+        onSignOut={onSignOut}
         flashes={flashes}
         onDismiss={(f) => setFlashes((all) => all.filter((x) => x !== f))}
         error={error}

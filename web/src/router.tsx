@@ -15,6 +15,8 @@ import {
 export const base = '/portal/settings/addons'
 
 export type Route =
+  | { page: 'home' }
+  | { page: 'open'; name: string }
   | { page: 'list' }
   | { page: 'add' }
   | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup'; name: string }
@@ -29,10 +31,14 @@ export type Route =
   | { page: 'signed-out' }
   | { page: 'not-found' }
 
-const topLevel = ['add', 'services', 'create-service', 'templates', 'audit', 'kept', 'signed-in', 'signed-out'] as const
+const topLevel = ['home', 'add', 'services', 'create-service', 'templates', 'audit', 'kept', 'signed-in', 'signed-out'] as const
 const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup'])
 
-export function routeOf(pathname: string): Route {
+/** The path, query and fragment of the current page. */
+export const currentAddress = () => window.location.pathname + window.location.search + window.location.hash
+
+export function routeOf(address: string): Route {
+  const pathname = address.replace(/[?#].*/s, '')
   if (pathname !== base && !pathname.startsWith(`${base}/`)) return { page: 'not-found' }
   let segments: string[]
   try {
@@ -57,6 +63,7 @@ export function routeOf(pathname: string): Route {
   if (first === 'services' && second !== undefined && third !== undefined) return { page: 'service', kind: second, name: third }
   if (first === 'catalog' && second !== undefined && third !== undefined) return { page: 'catalog', source: second, name: third }
   if (third !== undefined) return { page: 'not-found' }
+  if (first === 'open' && second !== undefined) return { page: 'open', name: second }
   if (first === 'templates' && second !== undefined) return { page: 'template', name: second }
   if (first === 'rules') return second === undefined ? { page: 'rules' } : { page: 'rule', id: second }
   return { page: topLevel.find((page) => page === first && second === undefined) ?? 'not-found' }
@@ -83,6 +90,8 @@ export function pathOf(route: Route): string {
       return `${pathOf({ ...route, page: 'service' })}/edit`
     case 'catalog':
       return `${base}/catalog/${encodeURIComponent(route.source)}/${encodeURIComponent(route.name)}`
+    case 'open':
+      return `${base}/open/${encodeURIComponent(route.name)}`
     case 'template':
       return `${base}/templates/${encodeURIComponent(route.name)}`
     case 'rule':
@@ -187,7 +196,7 @@ export function Link({ to, back, onClick, children, ...rest }: LinkProps) {
 /** Sets the document title, and focuses the heading when `key` changes. */
 export function usePage(title: string, heading: React.RefObject<HTMLElement | null>, key: string) {
   useEffect(() => {
-    document.title = `${title} · Settings`
+    document.title = title
   }, [title])
   // Runs before paint and before the list restores its scroll position.
   useLayoutEffect(() => {

@@ -15,9 +15,44 @@ interface Props {
   children: ReactNode
 }
 
-/** The layout around every page: header, offline banner and flash messages. */
+/** The layout around every page of the settings: tabs, flash messages and server errors. */
 export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry, children }: Props) {
   const { isAdmin } = useServices()
+  const nav = (
+    <>
+      <Link to={{ page: 'list' }} className="brand">
+        <Icon name="puzzle" />
+        <span>Settings</span>
+      </Link>
+      <Tabs />
+    </>
+  )
+  return (
+    <Layout nav={nav} userName={userName} badge={isAdmin ? null : <Badge plain>Read-only</Badge>} onSignOut={onSignOut}>
+      {flashes.map((f, i) => (
+        <div key={i} className="flash">
+          <Notice kind={f.kind} title={f.text} live>
+            {f.hint ? <p className="soft">{f.hint}</p> : null}
+          </Notice>
+          <button type="button" className="flash-close" onClick={() => onDismiss(f)} aria-label={`dismiss: ${f.text}`}>
+            <Icon name="close" />
+          </button>
+        </div>
+      ))}
+      {error ? <ErrorNotice error={error} onRetry={onRetry} /> : null}
+      {children}
+    </Layout>
+  )
+}
+
+/** The header and offline banner, which the settings share with the home page. */
+export function Layout({
+  nav,
+  badge,
+  userName,
+  onSignOut,
+  children,
+}: Pick<Props, 'userName' | 'onSignOut' | 'children'> & { nav: ReactNode; badge?: ReactNode }) {
   const main = useRef<HTMLElement>(null)
   return (
     <>
@@ -33,16 +68,12 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
       </a>
       <header className="top">
         <div className="top-inner">
-          <Link to={{ page: 'list' }} className="brand">
-            <Icon name="puzzle" />
-            <span>Settings</span>
-          </Link>
-          <Tabs />
+          {nav}
           <div className="row tight top-user">
             <span className="user-name" title={userName}>
               {userName}
             </span>
-            {isAdmin ? null : <Badge plain>Read-only</Badge>}
+            {badge}
             <Button small onClick={onSignOut}>
               Sign out
             </Button>
@@ -51,24 +82,13 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
       </header>
       <Offline />
       <main id="content" ref={main} tabIndex={-1} className="page stack wide">
-        {flashes.map((f, i) => (
-          <div key={i} className="flash">
-            <Notice kind={f.kind} title={f.text} live>
-              {f.hint ? <p className="soft">{f.hint}</p> : null}
-            </Notice>
-            <button type="button" className="flash-close" onClick={() => onDismiss(f)} aria-label={`dismiss: ${f.text}`}>
-              <Icon name="close" />
-            </button>
-          </div>
-        ))}
-        {error ? <ErrorNotice error={error} onRetry={onRetry} /> : null}
         {children}
       </main>
     </>
   )
 }
 
-const tabs = { list: 'Addons', services: 'Services', templates: 'Templates', audit: 'Audit', rules: 'Rules' } as const
+const tabs = { home: 'Home', list: 'Addons', services: 'Services', templates: 'Templates', audit: 'Audit', rules: 'Rules' } as const
 
 type Tab = keyof typeof tabs
 

@@ -36,6 +36,7 @@ import type {
   Setup,
   TemplateInstance,
   TemplateInstances,
+  Tiles,
   Updates,
   ValuesSecrets,
   WriteAnswer,
@@ -115,6 +116,7 @@ export class Api {
   availability = (signal?: AbortSignal) => this.read<Availability>(`${root}/addon-charts`, signal)
   addons = (signal?: AbortSignal) => this.read<Addons>(`${root}/addons`, signal)
   apps = (signal?: AbortSignal) => this.read<Apps>(`${root}/apps`, signal)
+  tiles = (signal?: AbortSignal) => this.read<Tiles>(`${root}/tiles`, signal)
   me = (signal?: AbortSignal) => this.read<Me>(`${root}/me`, signal)
   audit = (query: Record<string, string>, signal?: AbortSignal) => this.read<Audit>(withQuery(`${root}/audit`, query), signal)
   catalog = (query: Record<string, string>, signal?: AbortSignal) => this.read<Catalog>(withQuery(`${root}/addon-catalog`, query), signal)
@@ -148,6 +150,16 @@ export class Api {
   /** Plans a change without storing it. */
   async preview(body: PreviewRequest, signal: AbortSignal): Promise<Preview> {
     return readJson<Preview>(await this.send({ method: 'POST', path: `${root}/addon-previews`, body, signal }))
+  }
+
+  /** Returns a single-use URL that signs the user in on the host of an isolated addon. */
+  async startSession(body: { addon: string; challenge: string; to?: string }, signal: AbortSignal): Promise<{ url: string }> {
+    return readJson<{ url: string }>(await this.send({ method: 'POST', path: `${root}/sessions`, body, signal }))
+  }
+
+  /** Ends the user's sessions on the hosts of all isolated addons. */
+  async endSessions(): Promise<void> {
+    await this.send({ method: 'DELETE', path: `${root}/sessions` })
   }
 
   create = (body: CreateRequest) => this.write<WriteAnswer>({ method: 'POST', path: `${root}/addon-charts`, body })

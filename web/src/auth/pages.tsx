@@ -3,7 +3,7 @@ import type { ApiError } from '../api/problem'
 import { Button, Dialog, Icon } from '../ui'
 import type { ExpiryPrompt } from './session'
 
-function AuthCard({ title, children, busy }: { title: string; children: ReactNode; busy?: boolean }) {
+export function AuthCard({ title, children, busy }: { title: string; children: ReactNode; busy?: boolean }) {
   return (
     <main className="auth-page" aria-busy={busy}>
       <div className="card auth-card">
@@ -21,7 +21,7 @@ function AuthCard({ title, children, busy }: { title: string; children: ReactNod
 
 export function Waiting({ label = 'Checking your session' }: { label?: string }) {
   return (
-    <AuthCard title="Addons" busy>
+    <AuthCard title="Signing in" busy>
       <p className="soft" role="status">
         {label}
       </p>
@@ -100,24 +100,6 @@ const tabMessages: Record<NonNullable<ExpiryPrompt['tab']>, string> = {
   open: 'Finish signing in on the new tab. This page will resume automatically.',
   blocked: 'The browser blocked the new tab. Allow pop-ups, or leave this page to sign in and lose unsaved edits.',
   failed: 'Sign-in failed, or the provider is unreachable. Try again.',
-}
-
-export function NotAdmin({ userName, error, onOther, onSignOut }: { userName: string; error: ApiError; onOther: () => void; onSignOut: () => void }) {
-  return (
-    <AuthCard title="Admin access required">
-      <p>
-        You are signed in as <strong>{userName}</strong>, who does not have permission to manage addons.
-      </p>
-      <p className="soft">{error.message}</p>
-      {error.hint ? <p className="soft">{error.hint}</p> : null}
-      <div className="row">
-        <Button variant="primary" onClick={onOther}>
-          Sign in as another user
-        </Button>
-        <Button onClick={onSignOut}>Sign out</Button>
-      </div>
-    </AuthCard>
-  )
 }
 
 /** Shown when the sign-in configuration is missing or cannot be loaded. */

@@ -385,6 +385,13 @@ describe('silent sign-in', () => {
     expect((await lapse(`${base}/`)).getSnapshot()).toMatchObject({ state: 'in', ended: { asking: true } })
   })
 
+  it('keeps the query and fragment with which an addon’s host sent the user here', async () => {
+    const address = `${base}/open/notes?challenge=c&to=%2Fa%3Fb#top`
+    const session = await lapse(address)
+    void session.signIn()
+    await expect.poll(() => asking().map((s) => s.data)).toEqual(expect.arrayContaining([{ path: address, quiet: true }, { path: address }]))
+  })
+
   it('is skipped on pages with input', async () => {
     expect((await lapse(`${base}/add`)).getSnapshot()).toMatchObject({ state: 'in', ended: { asking: true } })
     expect(asking()).toEqual([])

@@ -4,7 +4,7 @@ import type { TokenSource } from '../api/client'
 import { providerUnavailable } from '../api/problem'
 import { signedInAgain } from '../api/auth-events'
 import type { PageConfig } from '../api/types'
-import { pathOf, routeOf, type Route } from '../router'
+import { currentAddress, pathOf, routeOf, type Route } from '../router'
 import { TabLock } from './tab-lock'
 
 export type AuthState =
@@ -51,7 +51,7 @@ const silentIntervalMs = 60_000
 const lastSilentKey = 'zae.asked'
 
 /** Pages that can redirect without losing user input. */
-const withoutInput = new Set<Route['page']>(['list', 'addon', 'setup', 'rules', 'rule', 'not-found'])
+const withoutInput = new Set<Route['page']>(['home', 'open', 'list', 'addon', 'setup', 'rules', 'rule', 'not-found'])
 
 const providerTimeoutSeconds = 10
 
@@ -172,10 +172,10 @@ export class Session implements TokenSource {
       const back = err instanceof ErrorResponse ? (err.state as RedirectState | undefined) : undefined
       if (back?.quiet) {
         this.setState({ state: 'out', why: 'ended' })
-        return pathOf(routeOf(back.path))
+        return back.path
       }
       this.setState(failure(err))
-      return route.page === 'signed-in' ? pathOf({ page: 'list' }) : undefined
+      return route.page === 'signed-in' ? (back?.path ?? pathOf({ page: 'list' })) : undefined
     }
     return undefined
   }
@@ -215,7 +215,7 @@ export class Session implements TokenSource {
   }
 
   /** Redirects to the provider, which returns to `path`. */
-  signIn = async (path: string = window.location.pathname) => {
+  signIn = async (path: string = currentAddress()) => {
     try {
       await this.manager.signinRedirect({ state: redirectState(path) })
     } catch (err) {
@@ -264,13 +264,13 @@ export class Session implements TokenSource {
     this.reload()
   }
 
-  /** Forces a login prompt, then returns to the current page. */
-  signInAsOther = async () => {
+  /** Forces a login prompt, then returns to `path`. */
+  signInAsOther = async (path: string = currentAddress()) => {
     this.user = null
     this.setState({ state: 'leaving' })
     await this.manager.removeUser()
     try {
-      await this.manager.signinRedirect({ state: redirectState(window.location.pathname), prompt: 'login' })
+      await this.manager.signinRedirect({ state: redirectState(path), prompt: 'login' })
     } catch (err) {
       this.setState(failure(err))
     }
@@ -329,7 +329,7 @@ export class Session implements TokenSource {
     this.user = null
     void this.manager.removeUser()
     if (current.ended?.asking) return
-    const path = window.location.pathname
+    const path = currentAddress()
     if (this.endedByProvider && !current.ended && withoutInput.has(routeOf(path).page) && this.maySignInSilently()) void this.signInSilently(path, current)
     else this.setPrompt({ ...current.ended, asking: true })
   }

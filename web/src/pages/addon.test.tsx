@@ -4,7 +4,7 @@ import type { Install, RemovalImpact } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, pending, problem } from '../testing/fake-server'
 import { click, waitForPage, visit } from '../testing/visit'
-import { consolePath } from './setup'
+import { safeLink } from '../ui/link'
 
 let instance: FakeServer
 
@@ -195,8 +195,8 @@ it('watches a recreated addon', async () => {
   expect((await screen.findAllByText('Ready and registered')).length).toBeGreaterThan(0)
 })
 
-it.each(['/apps/example/', '/apps/example/a%20b?x=y#z', '/äpp/'])('accepts console path %s', (path) => {
-  expect(consolePath(path)).toBe(path)
+it.each(['/apps/example/', '/apps/example/a%20b?x=y#z', '/äpp/', 'https://example.apps.example.org/'])('accepts the link %s', (path) => {
+  expect(safeLink(path)).toBe(path)
 })
 
 it.each([
@@ -206,7 +206,8 @@ it.each([
   '/\\evil.example.org/',
   '/a\\b',
   '\t//evil.example.org/',
-  'https://evil.example.org/',
+  'https:/evil.example.org/',
+  'ftp://example.org/',
   'apps/example',
   '',
   '/a b',
@@ -214,8 +215,8 @@ it.each([
   '/\u202egro',
   '/\u00a0',
   'javascript:alert(1)',
-])('rejects console path %j', (path) => {
-  expect(consolePath(path)).toBeUndefined()
+])('rejects the link %j', (path) => {
+  expect(safeLink(path)).toBeUndefined()
 })
 
 describe('address addons', () => {

@@ -6,6 +6,7 @@ import { useAddon, useAddons, useFetch, useDebounced } from '../flow/watch'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
 import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow, Facts } from '../ui'
+import { safeLink } from '../ui/link'
 import { sanitize } from '../ui/text'
 import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
@@ -16,7 +17,6 @@ import { PendingNotice, SuspendedNotice } from './pending'
 import { PendingPruneNotice } from './plan'
 import { RestartButton, WorkloadActions } from './restart'
 import { AtomicNotice, Revisions } from './revisions'
-import { consolePath } from './setup'
 
 /** Shows an addon's install progress and live status. */
 export default function AddonPage({ name }: { name: string }) {
@@ -179,7 +179,7 @@ function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
   const apps = useFetch(registered ? api.apps : undefined)
   if (!registered) return undefined
   const app = apps.doc?.apps.find((a) => a.addon === name)
-  const console = app ? consolePath(app.baseUrl) : undefined
+  const console = app ? safeLink(app.baseUrl) : undefined
   if (!console && !isAdmin) return undefined
   return (
     <div className="row">

@@ -27,7 +27,7 @@ export function PageHeader({
   pageKey: string
 }) {
   const heading = useRef<HTMLHeadingElement>(null)
-  usePage(title, heading, pageKey)
+  usePage(`${title} · Settings`, heading, pageKey)
   return (
     <div className="head">
       {back ? (

@@ -327,18 +327,6 @@ describe('row actions', () => {
   })
 })
 
-it('denies access to non-admins', async () => {
-  instance.put('alpha')
-  const no = () => problem(403, 'forbidden', 'this needs the role zaentrum-admin')
-  instance.always('GET ', no)
-  const { session } = visit(instance, { page: 'list' })
-  await screen.findByRole('heading', { level: 1, name: 'Admin access required' })
-  expect(screen.getByText('this needs the role zaentrum-admin')).toBeTruthy()
-  expect(screen.queryByText('alpha')).toBeNull()
-  fireEvent.click(screen.getByRole('button', { name: 'Sign in as another user' }))
-  expect(session.signInAsOther).toHaveBeenCalled()
-})
-
 it('shows an offline banner', async () => {
   visit(instance, { page: 'list' })
   await waitForPage('Addons')

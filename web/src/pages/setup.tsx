@@ -2,6 +2,7 @@ import { useCallback } from 'react'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Badge, Skeleton, Button, Card, Icon, Notice, type Tone } from '../ui'
+import { safeLink } from '../ui/link'
 import { PageHeader, ErrorNotice, backToList } from './common'
 
 const tones: Record<string, Tone> = { ready: 'good', degraded: 'warn', 'needs-setup': 'warn', unknown: 'neutral' }
@@ -41,7 +42,7 @@ export default function SetupPage({ name }: { name: string }) {
                     <Icon name={s.state === 'ready' ? 'good' : 'info'} />
                   </span>
                   <div className="stack tight">
-                    {consolePath(s.target) ? <a href={consolePath(s.target)}>{s.title}</a> : <span>{s.title}</span>}
+                    {safeLink(s.target)?.startsWith('/') ? <a href={s.target}>{s.title}</a> : <span>{s.title}</span>}
                     {s.summary ? <span className="small soft">{s.summary}</span> : null}
                     {s.description ? <span className="small faint">{s.description}</span> : null}
                   </div>
@@ -59,17 +60,4 @@ export default function SetupPage({ name }: { name: string }) {
       )}
     </>
   )
-}
-
-/**
- * Accepts only same-origin paths. Browsers strip tabs and newlines from URLs and treat \ as /, so backslashes,
- * whitespace and control characters are rejected.
- */
-export function consolePath(path: string): string | undefined {
-  if (!/^\/(?!\/)[^\\\p{C}\p{Z}]*$/u.test(path)) return undefined
-  try {
-    return new URL(path, window.location.origin).origin === window.location.origin ? path : undefined
-  } catch {
-    return undefined
-  }
 }

@@ -12,6 +12,7 @@ import type {
   PlanSummary,
   PreviewRequest,
   SecretRef,
+  Tile,
   Update,
 } from '../api/types'
 
@@ -37,6 +38,7 @@ export class FakeServer {
   addresses: Addon[] = []
   audit: Audit = { entries: [] }
   isViewer = false
+  tiles: Tile[] = []
   readonly updates = new Map<string, Update>()
   catalog: Catalog = { charts: [], matched: 0, sources: [] }
   plan: Plan = {}
@@ -191,6 +193,10 @@ export class FakeServer {
         return json(this.list())
       case 'GET /me':
         return json({ isAdmin: !this.isViewer, isViewer: this.isViewer })
+      case 'GET /tiles':
+        return json({ tiles: this.tiles })
+      case 'DELETE /sessions':
+        return json({ ended: 0 })
       case 'GET /addon-catalog':
         return json(this.catalog)
       case 'GET /audit':

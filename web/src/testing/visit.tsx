@@ -5,9 +5,9 @@ import { pathOf, RouterProvider, type Route } from '../router'
 import { Announcer } from '../ui'
 import type { FakeServer } from './fake-server'
 
-/** Renders a route as a signed-in admin. */
-export function visit(instance: FakeServer, to: Route) {
-  window.history.replaceState(null, '', pathOf(to))
+/** Renders a route as a signed-in admin. The suffix is a query or fragment. */
+export function visit(instance: FakeServer, to: Route, suffix = '') {
+  window.history.replaceState(null, '', pathOf(to) + suffix)
   vi.stubGlobal('fetch', instance.fetch)
   const session = {
     token: () => 'token',

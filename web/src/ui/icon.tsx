@@ -1,5 +1,5 @@
 /** Decorative icons on a 24×24 grid. */
-const paths = {
+export const paths = {
   plus: 'M12 5v14M5 12h14',
   search: 'M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14M20 20l-4-4',
   good: 'M5 12.5l4.5 4.5L19 7.5',
@@ -20,7 +20,10 @@ const paths = {
 
 export type IconName = keyof typeof paths
 
-export function Icon({ name }: { name: IconName }) {
+export const Icon = ({ name }: { name: IconName }) => <Glyph path={paths[name]} />
+
+/** Draws an SVG path in the style of the icons. */
+export function Glyph({ path }: { path: string }) {
   return (
     <svg
       className="icon"
@@ -33,7 +36,7 @@ export function Icon({ name }: { name: IconName }) {
       aria-hidden="true"
       focusable="false"
     >
-      <path d={paths[name]} />
+      <path d={path} />
     </svg>
   )
 }
