@@ -55,6 +55,15 @@ type Plan struct {
 	// +listType=atomic
 	DeletesData []ObjectRef `json:"deletesData,omitempty"`
 
+	// Route is the planned spec.route.
+	// +optional
+	Route *RouteStatus `json:"route,omitempty"`
+
+	// SuggestedRoute is the route that the chart suggests for a new addon. It is omitted if the installation has no
+	// domain for applications.
+	// +optional
+	SuggestedRoute *Route `json:"suggestedRoute,omitempty"`
+
 	// Replan is the value of the zaentrum.io/replan annotation that this plan was computed with.
 	// +optional
 	Replan string `json:"replan,omitempty"`

@@ -106,7 +106,7 @@ func (a *ZaentrumAddon) DeployedSpec() (ZaentrumAddonSpec, bool) {
 	}
 	spec := ZaentrumAddonSpec{
 		Chart: ChartSource(deployed.Chart), Values: deployed.Values, ValuesFrom: deployed.ValuesFrom,
-		RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+		Route: a.DeployedRoute().DeepCopy(), RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 	}
 	// Without a digest, the operator applies the content that was last planned for this version.
 	r := a.Status.Reviewed
@@ -117,11 +117,14 @@ func (a *ZaentrumAddon) DeployedSpec() (ZaentrumAddonSpec, bool) {
 	return spec, true
 }
 
-// HasPendingChange reports whether an installed addon is suspended with a chart or values other than the deployed ones.
+// HasPendingChange reports whether an installed addon is suspended with a chart, values or route other than the deployed ones.
 func (a *ZaentrumAddon) HasPendingChange() bool {
 	deployed, plan := a.Status.LastAppliedChart, a.Status.Plan
 	if !a.Spec.Suspend || deployed == nil {
 		return false
+	}
+	if !a.Spec.Route.Equal(a.DeployedRoute()) {
+		return true
 	}
 	desired := AppliedChart(a.Spec.Chart)
 	if plan != nil && a.Status.ObservedGeneration == a.Generation {

@@ -74,6 +74,11 @@ type ZaentrumAddonSpec struct {
 	// +kubebuilder:validation:MaxItems=256
 	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
 
+	// Route is how users and other pods reach the addon. Without it, the addon is served as in the mode Shared. It is not
+	// part of a revision, so a rollback leaves it unchanged.
+	// +optional
+	Route *Route `json:"route,omitempty"`
+
 	// Suspend makes the operator compute and report the plan without applying or pruning anything.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
@@ -194,6 +199,8 @@ const (
 	// ConditionReconciling and ConditionStalled follow kstatus: each is either true or absent.
 	ConditionReconciling = "Reconciling"
 	ConditionStalled     = "Stalled"
+	// ConditionNetworkIsolated reports whether the cluster enforces the NetworkPolicy of an isolated addon.
+	ConditionNetworkIsolated = "NetworkIsolated"
 )
 
 // Reasons that clients act on.
@@ -235,6 +242,10 @@ type ZaentrumAddonStatus struct {
 
 	// +optional
 	Plan *Plan `json:"plan,omitempty"`
+
+	// Route is the deployed spec.route.
+	// +optional
+	Route *RouteStatus `json:"route,omitempty"`
 
 	// Components are the applied Deployments.
 	//

@@ -104,6 +104,84 @@ spec:
                 maximum: 50
                 minimum: 2
                 type: integer
+              route:
+                description: |-
+                  Route is how users and other pods reach the addon. Without it, the addon is served as in the mode Shared. It is not
+                  part of a revision, so a rollback leaves it unchanged.
+                properties:
+                  access:
+                    description: 'Access is who may use the addon: any signed-in user
+                      (the default), users with one of Roles, or anyone.'
+                    enum:
+                    - SignedIn
+                    - Roles
+                    - Public
+                    type: string
+                  mode:
+                    description: Mode is Isolated for a host of its own behind zae's
+                      sign-in, or Shared for a path on the portal's origin.
+                    enum:
+                    - Isolated
+                    - Shared
+                    type: string
+                  peers:
+                    description: |-
+                      Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+                      sign-in and can claim to be any user.
+                    items:
+                      description: Peer selects pods that may connect to an isolated
+                        addon.
+                      properties:
+                        namespace:
+                          description: Namespace defaults to the addon's.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        podLabels:
+                          additionalProperties:
+                            type: string
+                          description: PodLabels selects pods in the namespace. Without
+                            it, all of them may connect.
+                          maxProperties: 16
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set namespace, podLabels or both
+                        rule: has(self.__namespace__) || (has(self.podLabels) && size(self.podLabels)
+                          > 0)
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  publicPaths:
+                    description: PublicPaths need no sign-in, and neither do the paths
+                      below them. Use them for the application's own API clients.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  roles:
+                    description: Roles are the roles or groups, as in the token's
+                      role claim, of which a user needs one.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - mode
+                type: object
+                x-kubernetes-validations:
+                - message: roles must be set if and only if access is Roles
+                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
+                    && size(self.roles) > 0)
+                - message: access, publicPaths and peers require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
+                    || has(self.peers))
               suspend:
                 description: Suspend makes the operator compute and report the plan
                   without applying or pruning anything.
@@ -760,6 +838,166 @@ spec:
                     description: Replan is the value of the zaentrum.io/replan annotation
                       that this plan was computed with.
                     type: string
+                  route:
+                    description: Route is the planned spec.route.
+                    properties:
+                      access:
+                        description: 'Access is who may use the addon: any signed-in
+                          user (the default), users with one of Roles, or anyone.'
+                        enum:
+                        - SignedIn
+                        - Roles
+                        - Public
+                        type: string
+                      mode:
+                        description: Mode is Isolated for a host of its own behind
+                          zae's sign-in, or Shared for a path on the portal's origin.
+                        enum:
+                        - Isolated
+                        - Shared
+                        type: string
+                      peers:
+                        description: |-
+                          Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+                          sign-in and can claim to be any user.
+                        items:
+                          description: Peer selects pods that may connect to an isolated
+                            addon.
+                          properties:
+                            namespace:
+                              description: Namespace defaults to the addon's.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            podLabels:
+                              additionalProperties:
+                                type: string
+                              description: PodLabels selects pods in the namespace.
+                                Without it, all of them may connect.
+                              maxProperties: 16
+                              type: object
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set namespace, podLabels or both
+                            rule: has(self.__namespace__) || (has(self.podLabels)
+                              && size(self.podLabels) > 0)
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      publicPaths:
+                        description: PublicPaths need no sign-in, and neither do the
+                          paths below them. Use them for the application's own API
+                          clients.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      roles:
+                        description: Roles are the roles or groups, as in the token's
+                          role claim, of which a user needs one.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      url:
+                        description: URL is the origin of an isolated addon, such
+                          as https://notes.apps.example.org.
+                        type: string
+                    required:
+                    - mode
+                    type: object
+                    x-kubernetes-validations:
+                    - message: roles must be set if and only if access is Roles
+                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
+                        && size(self.roles) > 0)
+                    - message: access, publicPaths and peers require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
+                        || has(self.peers))
+                  suggestedRoute:
+                    description: |-
+                      SuggestedRoute is the route that the chart suggests for a new addon. It is omitted if the installation has no
+                      domain for applications.
+                    properties:
+                      access:
+                        description: 'Access is who may use the addon: any signed-in
+                          user (the default), users with one of Roles, or anyone.'
+                        enum:
+                        - SignedIn
+                        - Roles
+                        - Public
+                        type: string
+                      mode:
+                        description: Mode is Isolated for a host of its own behind
+                          zae's sign-in, or Shared for a path on the portal's origin.
+                        enum:
+                        - Isolated
+                        - Shared
+                        type: string
+                      peers:
+                        description: |-
+                          Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+                          sign-in and can claim to be any user.
+                        items:
+                          description: Peer selects pods that may connect to an isolated
+                            addon.
+                          properties:
+                            namespace:
+                              description: Namespace defaults to the addon's.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            podLabels:
+                              additionalProperties:
+                                type: string
+                              description: PodLabels selects pods in the namespace.
+                                Without it, all of them may connect.
+                              maxProperties: 16
+                              type: object
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set namespace, podLabels or both
+                            rule: has(self.__namespace__) || (has(self.podLabels)
+                              && size(self.podLabels) > 0)
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      publicPaths:
+                        description: PublicPaths need no sign-in, and neither do the
+                          paths below them. Use them for the application's own API
+                          clients.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      roles:
+                        description: Roles are the roles or groups, as in the token's
+                          role claim, of which a user needs one.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - mode
+                    type: object
+                    x-kubernetes-validations:
+                    - message: roles must be set if and only if access is Roles
+                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
+                        && size(self.roles) > 0)
+                    - message: access, publicPaths and peers require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
+                        || has(self.peers))
                   valuesErrors:
                     description: ValuesErrors are schema and render errors, such as
                       a missing required input.
@@ -832,6 +1070,85 @@ spec:
                 required:
                 - ref
                 type: object
+              route:
+                description: Route is the deployed spec.route.
+                properties:
+                  access:
+                    description: 'Access is who may use the addon: any signed-in user
+                      (the default), users with one of Roles, or anyone.'
+                    enum:
+                    - SignedIn
+                    - Roles
+                    - Public
+                    type: string
+                  mode:
+                    description: Mode is Isolated for a host of its own behind zae's
+                      sign-in, or Shared for a path on the portal's origin.
+                    enum:
+                    - Isolated
+                    - Shared
+                    type: string
+                  peers:
+                    description: |-
+                      Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+                      sign-in and can claim to be any user.
+                    items:
+                      description: Peer selects pods that may connect to an isolated
+                        addon.
+                      properties:
+                        namespace:
+                          description: Namespace defaults to the addon's.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        podLabels:
+                          additionalProperties:
+                            type: string
+                          description: PodLabels selects pods in the namespace. Without
+                            it, all of them may connect.
+                          maxProperties: 16
+                          type: object
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set namespace, podLabels or both
+                        rule: has(self.__namespace__) || (has(self.podLabels) && size(self.podLabels)
+                          > 0)
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  publicPaths:
+                    description: PublicPaths need no sign-in, and neither do the paths
+                      below them. Use them for the application's own API clients.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  roles:
+                    description: Roles are the roles or groups, as in the token's
+                      role claim, of which a user needs one.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  url:
+                    description: URL is the origin of an isolated addon, such as https://notes.apps.example.org.
+                    type: string
+                required:
+                - mode
+                type: object
+                x-kubernetes-validations:
+                - message: roles must be set if and only if access is Roles
+                  rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
+                    && size(self.roles) > 0)
+                - message: access, publicPaths and peers require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
+                    || has(self.peers))
               valuesSecrets:
                 description: |-
                   ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced

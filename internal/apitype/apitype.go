@@ -46,6 +46,8 @@ type Availability struct {
 	Available bool `json:"available"`
 	// Why chart addons are unavailable. Omitted if they are available.
 	Note string `json:"note,omitempty"`
+	// The domain under which isolated addons are served. Omitted if the installation has none.
+	AppsDomain string `json:"appsDomain,omitempty"`
 }
 
 // SecretRef references the Secret key that holds a secret input.
@@ -71,6 +73,8 @@ type CreateRequest struct {
 	// Secret inputs by dotted path. They are added to those already set.
 	SecretValues map[string]string    `json:"secretValues,omitempty"`
 	SecretRefs   map[string]SecretRef `json:"secretRefs,omitempty"`
+	// How the addon is served. If omitted, an existing addon keeps its route and a new one is shared.
+	Route *v1alpha1.Route `json:"route,omitempty"`
 	// Sets the zaentrum.io/adopt annotation, which lets the addon take over existing objects: restored or helm:RELEASE.
 	Adopt string `json:"adopt,omitempty"`
 	// If set, the request fails unless the addon is at this generation. Use 0 to require that it does not exist.
@@ -97,6 +101,8 @@ type PatchRequest struct {
 	// result.
 	ValuesFrom *[]v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	Suspend    *bool                    `json:"suspend,omitempty"`
+	// Replaces the route.
+	Route *v1alpha1.Route `json:"route,omitempty"`
 	// If true, an addon that was suspended with suspendAddon stays suspended even if suspend is false.
 	KeepSuspended bool `json:"keepSuspended,omitempty"`
 	// Sets the zaentrum.io/adopt annotation and suspends the addon for planning. An empty string removes it.
@@ -195,6 +201,14 @@ type AddonChart struct {
 	AutoUpdate *AutoUpdate `json:"autoUpdate,omitempty"`
 	// What changed in the planned version. Set only if an older version is deployed.
 	ReleaseNotes []ReleaseNote `json:"releaseNotes,omitempty"`
+	// The desired route. Omitted if the spec has none, which means shared.
+	Route *v1alpha1.Route `json:"route,omitempty"`
+	// Where users open the addon: a URL, or a path on the portal's origin. Omitted until it is registered with a tile.
+	URL string `json:"url,omitempty"`
+	// Whether the registered manifest has a setup checklist.
+	HasSetup bool `json:"hasSetup,omitempty"`
+	// Set if other pods can connect to an isolated addon, because the cluster does not enforce its NetworkPolicy.
+	NetworkWarning string `json:"networkWarning,omitempty"`
 }
 
 // EventStreamType is the media type of event streams.
@@ -331,6 +345,10 @@ type Addon struct {
 	Update *Update `json:"update,omitempty"`
 	// Omitted unless automatic updates are on.
 	AutoUpdate *AutoUpdate `json:"autoUpdate,omitempty"`
+	// Where users open the addon: a URL, or a path on the portal's origin. Omitted until it is registered with a tile.
+	URL string `json:"url,omitempty"`
+	// Whether the registered manifest has a setup checklist.
+	HasSetup bool `json:"hasSetup,omitempty"`
 }
 
 // AddonListChart is the chart of an entry in the addon list.

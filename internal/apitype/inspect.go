@@ -28,6 +28,8 @@ type ResourceSpec struct {
 	Values     map[string]any          `json:"values,omitempty"`
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	Suspend    bool                    `json:"suspend,omitempty"`
+	// How the addon is served. Omitted for a shared addon whose resource has no route.
+	Route *v1alpha1.Route `json:"route,omitempty"`
 	// The number of revisions to keep. Defaults to 10.
 	RevisionHistoryLimit int32 `json:"revisionHistoryLimit,omitempty"`
 }

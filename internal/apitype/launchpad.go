@@ -18,7 +18,7 @@ type App struct {
 	Addon string `json:"addon,omitempty"`
 	// The app's key in the proxy path /api/portal/apps/<proxyKey>/….
 	ProxyKey string `json:"proxyKey"`
-	// The path of the app's console on the portal's origin.
+	// The path of the app's console on the portal's origin, or the URL of an isolated addon.
 	BaseURL     string `json:"baseUrl"`
 	Title       string `json:"title"`
 	Description string `json:"description,omitempty"`
@@ -26,7 +26,7 @@ type App struct {
 }
 
 // Tiles is the response to GET /api/portal/tiles, sorted by the space's ord and key, then by the tile's ord and key.
-// The default space has ord 0 and no key.
+// The default space has ord 0 and no key. Tiles of isolated addons that do not admit the caller are omitted.
 type Tiles struct {
 	Tiles []Tile `json:"tiles"`
 }
@@ -38,7 +38,7 @@ type Tile struct {
 	Title       string `json:"title"`
 	Description string `json:"description,omitempty"`
 	Icon        string `json:"icon,omitempty"`
-	// A path on the portal's origin.
+	// A path on the portal's origin, or a URL on the host of an isolated addon.
 	Target string `json:"target"`
 	// The tile's section. Omitted for the default section.
 	Space *Space `json:"space,omitempty"`

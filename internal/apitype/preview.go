@@ -46,7 +46,7 @@ func PlanDigest(p *v1alpha1.Plan) string {
 	essence := v1alpha1.Plan{
 		Chart:        v1alpha1.PlanChart{Digest: p.Chart.Digest},
 		ValuesErrors: p.ValuesErrors, Violations: p.Violations, Findings: p.Findings,
-		Objects: p.Objects, Workloads: p.Workloads, Changes: p.Changes, Effects: p.Effects,
+		Objects: p.Objects, Workloads: p.Workloads, Changes: p.Changes, Effects: p.Effects, Route: p.Route,
 	}
 	encoded, _ := json.Marshal(essence) // cannot fail
 	return fmt.Sprintf("sha256:%x", sha256.Sum256(encoded))

@@ -50,6 +50,8 @@ type Input struct {
 	HoldsSecrets bool `json:"holdsSecrets,omitempty"`
 	// Generate names the generator that the operator uses when no value is set.
 	Generate string `json:"generate,omitempty"`
+	// Service is the kind of service, such as postgres, whose connection URI a secret input expects.
+	Service string `json:"service,omitempty"`
 	// Unaddressable means that a key in the path is empty or contains a dot, so Path is ambiguous.
 	Unaddressable bool `json:"unaddressable,omitempty"`
 	// Keys is the exact path of an unaddressable input.

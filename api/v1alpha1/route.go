@@ -1,0 +1,132 @@
+package v1alpha1
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+)
+
+// Annotations in Chart.yaml that declare a manifest and suggest a route. Only the addon's spec decides its route.
+const (
+	// ChartAnnotationManifest is the manifest as JSON, for an application that does not serve one. Its name, title,
+	// description and icon default to the addon's name and the chart's annotations, so {} is enough for one tile.
+	ChartAnnotationManifest = "zaentrum.io/manifest"
+	// ChartAnnotationMode suggests a RouteMode.
+	ChartAnnotationMode = "zaentrum.io/mode"
+	// ChartAnnotationAccess suggests an Access.
+	ChartAnnotationAccess = "zaentrum.io/access"
+	// ChartAnnotationRoles suggests the roles for AccessRoles, separated by commas.
+	ChartAnnotationRoles = "zaentrum.io/roles"
+	// ChartAnnotationPublicPaths suggests public path prefixes, separated by commas.
+	ChartAnnotationPublicPaths = "zaentrum.io/public-paths"
+)
+
+// RouteMode is where an addon is served.
+//
+// +kubebuilder:validation:Enum=Isolated;Shared
+type RouteMode string
+
+// The modes of a route.
+const (
+	// RouteIsolated serves the addon on its own host, with an identity that is valid for this addon alone.
+	RouteIsolated RouteMode = "Isolated"
+	// RouteShared serves the addon on the portal's origin and forwards its users' tokens, so it can act as them.
+	RouteShared RouteMode = "Shared"
+)
+
+// Access is who may use an isolated addon.
+//
+// +kubebuilder:validation:Enum=SignedIn;Roles;Public
+type Access string
+
+// The access rules.
+const (
+	AccessSignedIn Access = "SignedIn"
+	AccessRoles    Access = "Roles"
+	AccessPublic   Access = "Public"
+)
+
+// Route is how users and other pods reach an addon.
+//
+// +kubebuilder:validation:XValidation:rule="(has(self.access) && self.access == 'Roles') == (has(self.roles) && size(self.roles) > 0)",message="roles must be set if and only if access is Roles"
+// +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths) || has(self.peers))",message="access, publicPaths and peers require the mode Isolated"
+type Route struct {
+	// Mode is Isolated for a host of its own behind zae's sign-in, or Shared for a path on the portal's origin.
+	Mode RouteMode `json:"mode"`
+
+	// Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone.
+	// +optional
+	Access Access `json:"access,omitempty"`
+
+	// Roles are the roles or groups, as in the token's role claim, of which a user needs one.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=256
+	Roles []string `json:"roles,omitempty"`
+
+	// PublicPaths need no sign-in, and neither do the paths below them. Use them for the application's own API clients.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:Pattern=`^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$`
+	PublicPaths []string `json:"publicPaths,omitempty"`
+
+	// Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+	// sign-in and can claim to be any user.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Peers []Peer `json:"peers,omitempty"`
+}
+
+// Peer selects pods that may connect to an isolated addon.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.__namespace__) || (has(self.podLabels) && size(self.podLabels) > 0)",message="set namespace, podLabels or both"
+type Peer struct {
+	// Namespace defaults to the addon's.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	Namespace string `json:"namespace,omitempty"`
+
+	// PodLabels selects pods in the namespace. Without it, all of them may connect.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=16
+	PodLabels map[string]string `json:"podLabels,omitempty"`
+}
+
+// RouteStatus is a planned or deployed route.
+type RouteStatus struct {
+	Route `json:",inline"`
+
+	// URL is the origin of an isolated addon, such as https://notes.apps.example.org.
+	// +optional
+	URL string `json:"url,omitempty"`
+}
+
+// Isolated reports whether the route is set and has the mode RouteIsolated.
+func (r *Route) Isolated() bool { return r != nil && r.Mode == RouteIsolated }
+
+// Equal reports whether two routes, either of which may be nil, have the same effect.
+func (r *Route) Equal(other *Route) bool {
+	if r == nil || other == nil {
+		return r == other
+	}
+	return r.Mode == other.Mode && cmp.Or(r.Access, AccessSignedIn) == cmp.Or(other.Access, AccessSignedIn) &&
+		slices.Equal(r.Roles, other.Roles) && slices.Equal(r.PublicPaths, other.PublicPaths) &&
+		slices.EqualFunc(r.Peers, other.Peers, func(a, b Peer) bool { return reflect.DeepEqual(a, b) })
+}
+
+// DeployedRoute returns the route that the operator last applied, or nil.
+func (a *ZaentrumAddon) DeployedRoute() *Route {
+	if a.Status.Route == nil {
+		return nil
+	}
+	return &a.Status.Route.Route
+}
+
+// IngressPolicyName is the name of the NetworkPolicy that limits who can connect to an isolated addon.
+func IngressPolicyName(addon string) string { return ValuesObjectPrefix(addon) + "ingress" }
