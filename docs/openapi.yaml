@@ -29,6 +29,9 @@ components:
           description: The chart version in the spec or, for an archive URL, the chart
             version in the plan.
           type: string
+        hasSetup:
+          description: Whether the registered manifest has a setup checklist.
+          type: boolean
         managedBy:
           description: 'The tool that applies the resource and will revert changes
             made elsewhere: Flux, Argo CD, Helm, kubectl or the name of another field
@@ -65,6 +68,10 @@ components:
         update:
           $ref: '#/components/schemas/Update'
           description: A newer version, as of the server's last check.
+        url:
+          description: 'Where users open the addon: a URL, or a path on the portal''s
+            origin. Omitted until it is registered with a tile.'
+          type: string
       required:
       - name
       - suspended
@@ -114,6 +121,9 @@ components:
           items:
             $ref: '#/components/schemas/Group'
           type: array
+        hasSetup:
+          description: Whether the registered manifest has a setup checklist.
+          type: boolean
         inputs:
           description: The planned chart's inputs, in schema order. Omitted if the
             chart has no usable schema.
@@ -139,6 +149,10 @@ components:
         message:
           type: string
         name:
+          type: string
+        networkWarning:
+          description: Set if other pods can connect to an isolated addon, because
+            the cluster does not enforce its NetworkPolicy.
           type: string
         observedGeneration:
           type: integer
@@ -194,6 +208,10 @@ components:
           description: The index.yaml repository that the archive URL came from. If
             set, a patch needs only a version.
           type: string
+        route:
+          $ref: '#/components/schemas/Route'
+          description: The desired route. Omitted if the spec has none, which means
+            shared.
         secretKeys:
           description: The sorted paths of the secret inputs that are set.
           items:
@@ -206,6 +224,10 @@ components:
           type: object
         suspended:
           type: boolean
+        url:
+          description: 'Where users open the addon: a URL, or a path on the portal''s
+            origin. Omitted until it is registered with a tile.'
+          type: string
         values:
           type: object
         valuesFrom:
@@ -331,7 +353,8 @@ components:
             apps.
           type: string
         baseUrl:
-          description: The path of the app's console on the portal's origin.
+          description: The path of the app's console on the portal's origin, or the
+            URL of an isolated addon.
           type: string
         description:
           type: string
@@ -600,6 +623,10 @@ components:
     Availability:
       description: Availability is the response to GET /api/portal/addon-charts.
       properties:
+        appsDomain:
+          description: The domain under which isolated addons are served. Omitted
+            if the installation has none.
+          type: string
         available:
           type: boolean
         note:
@@ -1139,6 +1166,10 @@ components:
           description: 'A chart repository: an https:// URL that serves index.yaml,
             or an oci:// prefix.'
           type: string
+        route:
+          $ref: '#/components/schemas/Route'
+          description: How the addon is served. If omitted, an existing addon keeps
+            its route and a new one is shared.
         secretRefs:
           additionalProperties:
             $ref: '#/components/schemas/SecretRef'
@@ -1450,6 +1481,10 @@ components:
         secret:
           description: Secret means that the input or one of its parents is writeOnly.
           type: boolean
+        service:
+          description: Service is the kind of service, such as postgres, whose connection
+            URI a secret input expects.
+          type: string
         state:
           description: Where the value comes from. Omitted if the plan does not record
             it.
@@ -1550,6 +1585,23 @@ components:
           description: If set, the request fails unless the addon is at this generation.
           type: integer
       type: object
+    IssuerConfiguration:
+      description: IssuerConfiguration is the OpenID configuration of an isolated
+        addon's issuer. It only serves to verify tokens.
+      properties:
+        id_token_signing_alg_values_supported:
+          items:
+            type: string
+          type: array
+        issuer:
+          type: string
+        jwks_uri:
+          type: string
+      required:
+      - issuer
+      - jwks_uri
+      - id_token_signing_alg_values_supported
+      type: object
     JobRun:
       description: JobRun is the last run of one applied Job.
       properties:
@@ -1627,6 +1679,17 @@ components:
           type: array
       required:
       - objects
+      type: object
+    KeySet:
+      description: KeySet is a JSON Web Key Set (RFC 7517). Fetch it again when a
+        token has an unknown key ID.
+      properties:
+        keys:
+          items:
+            type: object
+          type: array
+      required:
+      - keys
       type: object
     LogLine:
       description: LogLine is a line that a container printed.
@@ -1889,6 +1952,9 @@ components:
           description: A chart repository. If set, chart is the name of a chart in
             this repository, and defaults to the name of the current chart.
           type: string
+        route:
+          $ref: '#/components/schemas/Route'
+          description: Replaces the route.
         secretRefs:
           additionalProperties:
             $ref: '#/components/schemas/SecretRef'
@@ -1928,6 +1994,20 @@ components:
           type: object
       required:
       - spec
+      type: object
+    Peer:
+      additionalProperties: false
+      description: Peer selects pods that may connect to an isolated addon.
+      properties:
+        namespace:
+          description: Namespace defaults to the addon's.
+          type: string
+        podLabels:
+          additionalProperties:
+            type: string
+          description: PodLabels selects pods in the namespace. Without it, all of
+            them may connect.
+          type: object
       type: object
     PendingChange:
       description: PendingChange is the difference between a suspended addon's spec
@@ -1998,6 +2078,13 @@ components:
           description: Replan is the value of the zaentrum.io/replan annotation that
             this plan was computed with.
           type: string
+        route:
+          $ref: '#/components/schemas/RouteStatus'
+          description: Route is the planned spec.route.
+        suggestedRoute:
+          $ref: '#/components/schemas/Route'
+          description: SuggestedRoute is the route that the chart suggests for a new
+            addon. It is omitted if the installation has no domain for applications.
         valuesErrors:
           description: ValuesErrors are schema and render errors, such as a missing
             required input.
@@ -2464,6 +2551,10 @@ components:
         revisionHistoryLimit:
           description: The number of revisions to keep. Defaults to 10.
           type: integer
+        route:
+          $ref: '#/components/schemas/Route'
+          description: How the addon is served. Omitted for a shared addon whose resource
+            has no route.
         suspend:
           type: boolean
         values:
@@ -2529,6 +2620,76 @@ components:
       - target
       - patch
       - notes
+      type: object
+    Route:
+      additionalProperties: false
+      description: Route is how users and other pods reach an addon.
+      properties:
+        access:
+          description: 'Access is who may use the addon: any signed-in user (the default),
+            users with one of Roles, or anyone.'
+          type: string
+        mode:
+          description: Mode is Isolated for a host of its own behind zae's sign-in,
+            or Shared for a path on the portal's origin.
+          type: string
+        peers:
+          description: Peers may connect to the addon's pods, in addition to zae's
+            API server and the addon's own pods. They bypass the sign-in and can claim
+            to be any user.
+          items:
+            $ref: '#/components/schemas/Peer'
+          type: array
+        publicPaths:
+          description: PublicPaths need no sign-in, and neither do the paths below
+            them. Use them for the application's own API clients.
+          items:
+            type: string
+          type: array
+        roles:
+          description: Roles are the roles or groups, as in the token's role claim,
+            of which a user needs one.
+          items:
+            type: string
+          type: array
+      required:
+      - mode
+      type: object
+    RouteStatus:
+      description: RouteStatus is a planned or deployed route.
+      properties:
+        access:
+          description: 'Access is who may use the addon: any signed-in user (the default),
+            users with one of Roles, or anyone.'
+          type: string
+        mode:
+          description: Mode is Isolated for a host of its own behind zae's sign-in,
+            or Shared for a path on the portal's origin.
+          type: string
+        peers:
+          description: Peers may connect to the addon's pods, in addition to zae's
+            API server and the addon's own pods. They bypass the sign-in and can claim
+            to be any user.
+          items:
+            $ref: '#/components/schemas/Peer'
+          type: array
+        publicPaths:
+          description: PublicPaths need no sign-in, and neither do the paths below
+            them. Use them for the application's own API clients.
+          items:
+            type: string
+          type: array
+        roles:
+          description: Roles are the roles or groups, as in the token's role claim,
+            of which a user needs one.
+          items:
+            type: string
+          type: array
+        url:
+          description: URL is the origin of an isolated addon, such as https://notes.apps.example.org.
+          type: string
+      required:
+      - mode
       type: object
     SecretRef:
       additionalProperties: false
@@ -3137,6 +3298,43 @@ components:
       required:
       - size
       type: object
+    SessionLink:
+      description: SessionLink is the response to POST /api/portal/sessions.
+      properties:
+        url:
+          description: A URL on the addon's host that starts the session. It works
+            once, for a minute, and only in the same browser.
+          type: string
+      required:
+      - url
+      type: object
+    SessionRequest:
+      additionalProperties: false
+      description: SessionRequest is the body of POST /api/portal/sessions. An addon's
+        host passes these values to the settings page.
+      properties:
+        addon:
+          description: The name of an isolated addon.
+          type: string
+        challenge:
+          description: Identifies the browser that started the sign-in.
+          type: string
+        to:
+          description: The path and query to return to. Defaults to /.
+          type: string
+      required:
+      - addon
+      - challenge
+      type: object
+    SessionsEnded:
+      description: SessionsEnded is the response to DELETE /api/portal/sessions.
+      properties:
+        ended:
+          description: The number of sessions that were ended.
+          type: integer
+      required:
+      - ended
+      type: object
     Setup:
       description: 'Setup is the response to GET /api/portal/addons/{name}/setup:
         the steps needed before the addon can be used.'
@@ -3393,7 +3591,8 @@ components:
           $ref: '#/components/schemas/Space'
           description: The tile's section. Omitted for the default section.
         target:
-          description: A path on the portal's origin.
+          description: A path on the portal's origin, or a URL on the host of an isolated
+            addon.
           type: string
         title:
           type: string
@@ -3407,7 +3606,7 @@ components:
     Tiles:
       description: Tiles is the response to GET /api/portal/tiles, sorted by the space's
         ord and key, then by the tile's ord and key. The default space has ord 0 and
-        no key.
+        no key. Tiles of isolated addons that do not admit the caller are omitted.
       properties:
         tiles:
           items:
@@ -10165,6 +10364,115 @@ paths:
                 type: string
       security: []
       summary: Get the sign-in settings and the manifests of registered addons.
+  /api/portal/identity/{name}/.well-known/openid-configuration:
+    get:
+      operationId: getIssuer
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/IssuerConfiguration'
+          description: OK.
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+      security: []
+      summary: Get the OpenID configuration with which an isolated addon verifies
+        its tokens.
+  /api/portal/identity/{name}/keys:
+    get:
+      operationId: getIssuerKeys
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/KeySet'
+          description: OK.
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                  status:
+                    const: 503
+          description: 'database-failed: database failed'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security: []
+      summary: Get the public keys of an isolated addon's tokens.
   /api/portal/me:
     get:
       operationId: getMe
@@ -11447,6 +11755,280 @@ paths:
       - bearer: []
       summary: Start a backup of a PostgreSQL service.
       x-access: an admin's token
+  /api/portal/sessions:
+    delete:
+      operationId: endSessions
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SessionsEnded'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: End the caller's sessions on all isolated addons, in every browser.
+      x-access: any valid token
+    post:
+      operationId: beginSession
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SessionRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SessionLink'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - addon-unreachable
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'addon-unreachable: addon unreachable; database-failed: database
+            failed; sign-in-unavailable: sign-in not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get the link that signs the caller's browser in to an isolated addon.
+      x-access: any valid token
   /api/portal/slots:
     get:
       operationId: listSlots

@@ -181,7 +181,10 @@ func (s *Server) authorize(ctx context.Context, rt route, r *http.Request) (from
 	case public:
 		return from, nil
 	case signedIn:
-		return s.auth.Authenticate(ctx, r)
+		if from, err = s.auth.Authenticate(ctx, r); err == nil && rt.personal {
+			err = s.rates.allow(from)
+		}
+		return from, err
 	}
 	from, err = s.auth.RequireAdmin(ctx, r)
 	if viewable := from.Viewer && viewer.MayCall(rt.id); err != nil && !viewable {

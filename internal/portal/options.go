@@ -28,6 +28,7 @@ import (
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trust"
+	"zaentrum.io/zae/internal/values"
 )
 
 const minUpdateInterval = 100 * time.Millisecond
@@ -54,6 +55,12 @@ type Options struct {
 	// PublicOrigin is the portal's external origin, such as https://media.example.org. Slot URLs are resolved against
 	// it.
 	PublicOrigin string
+	// Apps is where isolated addons are served. It requires PublicOrigin.
+	Apps values.Apps
+	// SessionLifetime is how long a sign-in to an isolated addon lasts. Default 8 hours.
+	SessionLifetime time.Duration
+	// TrustedProxies are the networks whose X-Forwarded-For header is extended instead of replaced.
+	TrustedProxies []netip.Prefix
 	// PlatformServices are Service names that no addon may use.
 	PlatformServices []string
 	// PlatformCompat serves the addon endpoints in the formats that the platform's own clients expect.
@@ -124,6 +131,9 @@ func (o *Options) validate() error {
 			}
 		}
 	}
+	if o.Apps.Enabled() && o.PublicOrigin == "" {
+		return errors.New("portal: isolated addons require the public origin, where users sign in")
+	}
 	for name, to := range o.Resolve {
 		if _, _, err := net.SplitHostPort(to); err != nil {
 			return fmt.Errorf("portal: the address for %s must be host:port", name)
@@ -148,6 +158,7 @@ func (o *Options) setDefaults() {
 	o.Streams = cmp.Or(max(o.Streams, 0), 512)
 	o.StreamsPerCaller = cmp.Or(max(o.StreamsPerCaller, 0), 32)
 	o.Heartbeat = cmp.Or(max(o.Heartbeat, 0), 15*time.Second)
+	o.SessionLifetime = cmp.Or(max(o.SessionLifetime, 0), 8*time.Hour)
 	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	o.Auth.Log = o.Log

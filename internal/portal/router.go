@@ -22,6 +22,9 @@ type route struct {
 	access          access
 	// readOnly marks a POST that changes nothing, so it is not audited, rate limited or tracked by Idempotency-Key.
 	readOnly bool
+	// personal marks a write that any user may make for themselves. It is rate limited but not audited, so that it cannot
+	// displace the entries of admins.
+	personal bool
 	// sensitive marks a read that is audited and rate limited like a write.
 	sensitive bool
 	status    int // on success
@@ -74,7 +77,7 @@ func (r route) problems() []fault.Code {
 // idempotent reports whether the endpoint accepts an Idempotency-Key.
 func (r route) idempotent() bool { return r.writes() && r.method != http.MethodDelete }
 
-func (r route) writes() bool { return isWriteMethod(r.method) && !r.readOnly }
+func (r route) writes() bool { return isWriteMethod(r.method) && !r.readOnly && !r.personal }
 
 func (r route) audited() bool { return r.writes() || r.sensitive }
 

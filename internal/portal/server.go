@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
+	"strings"
 	"sync"
 	"time"
 
@@ -21,9 +22,11 @@ import (
 	"zaentrum.io/zae/internal/portal/catalog"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/idempotency"
+	"zaentrum.io/zae/internal/portal/identity"
 	"zaentrum.io/zae/internal/portal/previews"
 	"zaentrum.io/zae/internal/portal/proxy"
 	"zaentrum.io/zae/internal/portal/registration"
+	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/portal/sse"
 	"zaentrum.io/zae/internal/telemetry"
 )
@@ -43,6 +46,8 @@ type Server struct {
 	catalog      *catalog.Service
 	registration *registration.Service
 	events       *sse.Hub
+	sessions     *sessions.Service
+	identity     *identity.Issuer
 	proxy        *proxy.Proxy
 	page         *page
 	handler      http.Handler
@@ -81,7 +86,7 @@ func New(o Options) (*Server, error) {
 	if s.catalog, err = catalog.New(o.CatalogSources, fetch, o.Now); err != nil {
 		return nil, err
 	}
-	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Now: o.Now}
+	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Apps: o.Apps, Now: o.Now}
 	s.events = sse.NewHub(sse.Options{
 		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
 		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,
@@ -97,6 +102,10 @@ func New(o Options) (*Server, error) {
 		RefreshInterval: o.RefreshInterval, RetryInterval: o.RetryInterval, NameInterval: o.NameInterval,
 		PublicOrigin: o.PublicOrigin, Metrics: s.metrics, Log: o.Log, Now: o.Now,
 	}
+	s.sessions = sessions.New(sessions.Options{
+		Store: db, Auth: s.auth, Cluster: s.cluster, Apps: o.Apps, Portal: strings.TrimSuffix(o.PublicOrigin, "/"), Lifetime: o.SessionLifetime, Now: o.Now,
+	})
+	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, Now: o.Now}
 	s.proxy = proxy.New(dialer, proxy.Options{
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
 		RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,

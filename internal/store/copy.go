@@ -11,7 +11,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// tables lists all tables in foreign key order.
+// tables lists the tables to copy, in foreign key order. Sessions and their keys are left out, so that restoring a backup
+// cannot undo a sign-out.
 var tables = []string{"addons", "apps", "tiles", "slots", "components", "registration_errors", "registration_attempts", "requests", "audit"}
 
 // oldestCopySchema is the oldest schema that Copy reads, so that backups from earlier releases can be restored.

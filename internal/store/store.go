@@ -1,5 +1,5 @@
 // Package store is the portal's database, in SQLite or PostgreSQL. It holds registered addons with their apps, tiles
-// and slots, idempotency keys and the audit log, but no secrets or input values.
+// and slots, sessions, idempotency keys and the audit log, but no secrets or input values.
 //
 // An addon's rows are replaced or removed in one transaction, never merged. Each key has one owner and cannot be taken
 // over, except that a chart addon replaces an addon registered by address with the same name and Service.
@@ -83,6 +83,7 @@ const (
 
 // Store is the database. It is safe for concurrent use.
 type Store interface {
+	Sessions
 	// Register replaces an addon's rows and clears its registration failure. It fails with fault.NameTaken, changing
 	// nothing, if a key or workload has another owner or the addon is registered at a different address.
 	Register(ctx context.Context, r Registration) error

@@ -51,6 +51,9 @@ cluster the server still starts, but chart addons are unavailable.`,
 			if o.PlatformCompat = compat == "platform"; compat != "" && !o.PlatformCompat {
 				return fault.New(fault.Usage, "invalid --compat %q: the only mode is platform", compat)
 			}
+			if err := checkApps(o.Apps); err != nil {
+				return err
+			}
 			config, err := clusterConfig(a, kubeconfig)
 			if err != nil {
 				return err
@@ -126,6 +129,16 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.StringSliceVar(&o.Auth.Scopes, "scopes", nil, "`SCOPES` that the CLI and the settings page request (default: openid,profile)")
 	flags.BoolVar(&o.Auth.AudienceAsClient, "audience-as-client", false, "use a token's only audience as its client, for Dex; also admits ID tokens")
 	flags.StringVar(&o.PublicOrigin, "public-origin", "", "public `URL` of the portal")
+	registerApps(flags, &o.Apps)
+	flags.DurationVar(&o.SessionLifetime, "session-lifetime", 8*time.Hour, "`DURATION` of a sign-in to an isolated addon")
+	flags.Func("trusted-proxy", "pass on the X-Forwarded-For header of requests from `CIDR` (repeatable)", func(cidr string) error {
+		prefix, err := netip.ParsePrefix(cidr)
+		if err != nil {
+			return errors.New("must look like 10.42.0.0/16")
+		}
+		o.TrustedProxies = append(o.TrustedProxies, prefix)
+		return nil
+	})
 	flags.StringSliceVar(&o.PlatformServices, "platform-services", []string{"portal-api", "kafka", "keycloak", "postgres"}, "`NAMES` of platform Services, which addons cannot use")
 	flags.Float64Var(&o.WritesPerSecond, "writes-per-second", 10, "maximum `NUMBER` of writes per second per caller")
 	flags.IntVar(&o.WriteBurst, "write-burst", 50, "maximum `NUMBER` of writes in a burst per caller")

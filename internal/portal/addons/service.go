@@ -8,6 +8,7 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/values"
 )
 
 // Service holds the handlers' dependencies.
@@ -17,7 +18,9 @@ type Service struct {
 	VersionCache *VersionCache
 	// UpdateInterval is how often RunUpdates checks for newer versions. Zero turns off automatic updates.
 	UpdateInterval time.Duration
-	Now            func() time.Time
+	// Apps is where isolated addons are served.
+	Apps values.Apps
+	Now  func() time.Time
 
 	published publishedVersions
 }

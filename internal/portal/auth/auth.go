@@ -197,15 +197,23 @@ func (a *Authenticator) isViewer(claims map[string]any) bool {
 
 // checkRole requires a role in a token of a trusted client. Its errors explain why the caller is not an admin.
 func (a *Authenticator) checkRole(claims map[string]any, role string) error {
+	if err := a.checkClient(claims); err != nil {
+		return err
+	}
+	if !slices.Contains(stringsAt(claims, a.Config.RoleClaim), role) {
+		return forbidden("the token has no admin role")
+	}
+	return nil
+}
+
+// checkClient requires a token of a trusted client or service account.
+func (a *Authenticator) checkClient(claims map[string]any) error {
 	client := a.issuedTo(claims)
 	if !slices.Contains(a.Config.Clients, client) && !a.isServiceAccount(claims, client) {
 		if client == "" {
 			return forbidden("the token has no azp or client_id claim; for Dex, run zae serve-api with --audience-as-client")
 		}
 		return forbidden("the token was issued to a client without admin access")
-	}
-	if !slices.Contains(stringsAt(claims, a.Config.RoleClaim), role) {
-		return forbidden("the token has no admin role")
 	}
 	return nil
 }

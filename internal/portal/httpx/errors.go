@@ -37,6 +37,9 @@ func StatusOf(err error) int {
 // ErrUnknownEndpoint is the error for a path that no route matches.
 var ErrUnknownEndpoint = fault.New(fault.NotFound, "no such endpoint")
 
+// ErrNoAppsDomain is the error for a request about isolated addons on an installation that serves none.
+var ErrNoAppsDomain = fault.New(fault.NotFound, "this installation has no domain for applications").WithHint("set the value apps.domain")
+
 // AddonNotFound is the error for a missing chart addon.
 func AddonNotFound(name string) error {
 	return fault.New(fault.NotFound, "chart addon %s not found", Sanitize(name)).WithHint("run zae addon list to see installed addons")

@@ -45,6 +45,8 @@ type Manifest struct {
 	UI         UI          `json:"ui,omitzero"`
 	Components []Component `json:"components,omitempty"`
 	Setup      *Setup      `json:"setup,omitempty"`
+	// Declared is set by zae if the manifest comes from the chart, so the application itself knows nothing of zae.
+	Declared bool `json:"declared,omitempty"`
 }
 
 // Command is an operation that the service offers.
@@ -146,26 +148,35 @@ type SetupSection struct {
 // Parse decodes and validates a manifest, and strips control characters from its display strings. The error is a
 // fault.Invalid that lists all invalid fields.
 func Parse(raw []byte) (*Manifest, error) {
+	m := &Manifest{}
+	if err := m.decode(raw); err != nil {
+		return nil, err
+	}
+	m.Declared = false
+	return m, nil
+}
+
+// decode reads a document over the defaults in m.
+func (m *Manifest) decode(raw []byte) error {
 	if len(raw) > MaxBytes {
-		return nil, fault.New(fault.Invalid, "manifest is larger than %d KiB", MaxBytes>>10)
+		return fault.New(fault.Invalid, "manifest is larger than %d KiB", MaxBytes>>10)
 	}
 	if !utf8.Valid(raw) {
-		return nil, fault.New(fault.Invalid, "manifest is not valid UTF-8")
+		return fault.New(fault.Invalid, "manifest is not valid UTF-8")
 	}
-	var m Manifest
 	// Field names are case-sensitive: SERVICE is an unknown field.
-	duplicates, err := kjson.UnmarshalStrict(raw, &m, kjson.DisallowDuplicateFields)
+	duplicates, err := kjson.UnmarshalStrict(raw, m, kjson.DisallowDuplicateFields)
 	if err != nil {
-		return nil, decodeFault(err)
+		return decodeFault(err)
 	}
 	if len(duplicates) > 0 { // parsers disagree on which duplicate wins
-		return nil, fault.New(fault.Invalid, "manifest: %s", duplicates[0])
+		return fault.New(fault.Invalid, "manifest: %s", duplicates[0])
 	}
 	m.stripControlChars()
 	if problems := m.validate(); len(problems) > 0 {
-		return nil, fault.New(fault.Invalid, "manifest: %s", strings.Join(problems, "; "))
+		return fault.New(fault.Invalid, "manifest: %s", strings.Join(problems, "; "))
 	}
-	return &m, nil
+	return nil
 }
 
 // decodeFault replaces the decoder's error, which may quote the document.

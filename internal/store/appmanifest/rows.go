@@ -18,7 +18,7 @@ type App struct {
 	Key         string
 	ProxyKey    string // the key in proxy paths
 	ProxyURL    string // the upstream URL
-	BaseURL     string // the console's path in the portal
+	BaseURL     string // the console's path in the portal, or the origin of an isolated addon
 	Title       string
 	Description string
 	Icon        string
@@ -31,7 +31,7 @@ type TileRow struct {
 	Title       string
 	Description string
 	Icon        string
-	Target      string // a path on the portal's origin
+	Target      string // below the app's BaseURL
 	Space       Space  // zero for the default section
 	Ord         int
 }
@@ -56,6 +56,8 @@ type Place struct {
 	Workload string
 	// PublicOrigin, if set, makes relative slot URLs absolute.
 	PublicOrigin string
+	// Origin is set for an isolated addon, which is served there instead of below the portal.
+	Origin string
 	// Space, if set, overrides the manifest's launchpad section.
 	Space *Space
 }
@@ -65,7 +67,7 @@ func BaseURL(key string) string { return "/portal/app/" + key }
 
 // Rows derives the database rows for m.
 func (m *Manifest) Rows(p Place) Rows {
-	base := BaseURL(m.Service)
+	base := cmp.Or(p.Origin, BaseURL(m.Service))
 	app := App{
 		Key: m.Service, ProxyKey: cmp.Or(m.ProxyKey, m.Service), ProxyURL: p.ProxyURL, BaseURL: base,
 		Title: cmp.Or(m.UI.App.Title, m.Service), Description: m.UI.App.Description, Icon: m.UI.App.Icon,
@@ -81,7 +83,7 @@ func (m *Manifest) Rows(p Place) Rows {
 	for _, t := range m.UI.Tiles {
 		rows.Tiles = append(rows.Tiles, TileRow{
 			Key: "addon." + m.Service + "." + t.Key, App: app.Key, Title: cmp.Or(t.Title, app.Title),
-			Description: t.Description, Icon: cmp.Or(t.Icon, app.Icon), Target: consolePath(base, t.Target), Space: space, Ord: t.Ord,
+			Description: t.Description, Icon: cmp.Or(t.Icon, app.Icon), Target: Target(m.Service, base, t.Target), Space: space, Ord: t.Ord,
 		})
 	}
 	if m.UI.Console && len(m.UI.Tiles) == 0 {
@@ -99,17 +101,13 @@ func (m *Manifest) Rows(p Place) Rows {
 	return rows
 }
 
-// Target resolves a manifest target to a portal path inside the app's console.
-func Target(app, target string) string { return consolePath(BaseURL(app), target) }
-
-func consolePath(base, target string) string {
-	switch {
-	case target == "":
-		return base
-	case strings.HasPrefix(target, "#"):
+// Target resolves a manifest target below an app's base URL. The target may include the console's path in the portal.
+func Target(app, base, target string) string {
+	if rest, ok := strings.CutPrefix(target, BaseURL(app)); ok && (rest == "" || rest[0] == '/') {
+		target = rest
+	}
+	if strings.HasPrefix(target, "#") {
 		return base + "/" + target
-	case target == base, strings.HasPrefix(target, base+"/"):
-		return target
 	}
 	return base + target
 }

@@ -1,0 +1,46 @@
+// Package access decides who may use an isolated addon. Both the desired and the deployed route must allow a request,
+// so a narrower rule takes effect at once, even while the operator is down, and a wider one only once it is applied.
+package access
+
+import (
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/portal/proxy/apppath"
+)
+
+// Isolated reports whether an addon, which may be nil, is deployed on its own host.
+func Isolated(addon *v1alpha1.ZaentrumAddon) bool {
+	return addon != nil && addon.DeployedRoute().Isolated()
+}
+
+// Admits reports whether a signed-in user with these roles may use an addon. It is false unless the addon is isolated.
+func Admits(addon *v1alpha1.ZaentrumAddon, roles []string) bool {
+	return allowedByBoth(addon, func(route *v1alpha1.Route) bool {
+		switch route.Access {
+		case "", v1alpha1.AccessSignedIn, v1alpha1.AccessPublic:
+			return true
+		case v1alpha1.AccessRoles:
+			return slices.ContainsFunc(route.Roles, func(role string) bool { return slices.Contains(roles, role) })
+		}
+		return false
+	})
+}
+
+// Public reports whether a raw request path needs no sign-in. It is false unless the addon is isolated.
+func Public(addon *v1alpha1.ZaentrumAddon, path string) bool {
+	return allowedByBoth(addon, func(route *v1alpha1.Route) bool {
+		return route.Access == v1alpha1.AccessPublic || apppath.Within(path, route.PublicPaths)
+	})
+}
+
+func allowedByBoth(addon *v1alpha1.ZaentrumAddon, allows func(*v1alpha1.Route) bool) bool {
+	if !Isolated(addon) || !allows(addon.DeployedRoute()) {
+		return false
+	}
+	return !addon.Spec.Route.Isolated() || allows(addon.Spec.Route)
+}
+
+// IsHostURL reports whether an app's registered base URL is a host of its own, rather than a path of the portal.
+func IsHostURL(base string) bool { return strings.Contains(base, "://") }

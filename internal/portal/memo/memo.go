@@ -1,0 +1,47 @@
+// Package memo caches results briefly, so that the proxy does not query the database or sign a token for every request.
+package memo
+
+import (
+	"sync"
+	"time"
+)
+
+// Cache holds values for at most MaxAge. It forgets all of them at once, so it needs no eviction.
+type Cache[K comparable, V any] struct {
+	MaxAge time.Duration
+	Now    func() time.Time
+
+	mu     sync.Mutex
+	values map[K]*V
+	since  time.Time
+}
+
+// Get returns the cached value, or else calls load. Errors and nil are not cached, so unknown keys use no memory.
+func (c *Cache[K, V]) Get(key K, load func() (*V, error)) (*V, error) {
+	now := c.Now()
+	c.mu.Lock()
+	if c.values == nil || now.Sub(c.since).Abs() >= c.MaxAge {
+		c.values, c.since = map[K]*V{}, now
+	}
+	values := c.values // a slow load must not store its result in a later generation
+	value := values[key]
+	c.mu.Unlock()
+	if value != nil {
+		return value, nil
+	}
+	value, err := load()
+	if err != nil || value == nil {
+		return nil, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	values[key] = value
+	return value, nil
+}
+
+// Clear forgets all values, including those that are being loaded.
+func (c *Cache[K, V]) Clear() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.values = nil
+}

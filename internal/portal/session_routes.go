@@ -1,0 +1,34 @@
+package portal
+
+import (
+	"net/http"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// sessionRoutes sign users in to isolated addons, and let those addons verify their tokens.
+func (s *Server) sessionRoutes() []route {
+	const issuer = apitype.PathIdentity + "/{name}"
+	return []route{
+		endpoint(s, route{
+			method: "POST", path: apitype.PathSessions, id: "beginSession", access: signedIn, personal: true, status: http.StatusOK,
+			summary: "Get the link that signs the caller's browser in to an isolated addon.",
+			codes:   []fault.Code{fault.Forbidden, fault.NotFound, fault.AddonDown},
+		}, s.sessions.Begin),
+		endpoint(s, route{
+			method: "DELETE", path: apitype.PathSessions, id: "endSessions", access: signedIn, personal: true, status: http.StatusOK,
+			summary: "End the caller's sessions on all isolated addons, in every browser.",
+			codes:   []fault.Code{fault.Forbidden},
+		}, s.sessions.End),
+		endpoint(s, route{
+			method: "GET", path: issuer + "/.well-known/openid-configuration", id: "getIssuer", access: public, status: http.StatusOK,
+			summary: "Get the OpenID configuration with which an isolated addon verifies its tokens.",
+		}, s.identity.Discovery),
+		endpoint(s, route{
+			method: "GET", path: issuer + "/keys", id: "getIssuerKeys", access: public, status: http.StatusOK,
+			summary: "Get the public keys of an isolated addon's tokens.",
+			codes:   []fault.Code{fault.Database},
+		}, s.identity.Keys),
+	}
+}
