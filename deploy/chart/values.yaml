@@ -44,6 +44,8 @@ api:
   portalService: true
   # Let admins read the logs of addon pods. The Role then covers the logs of every pod in the namespace.
   logs: true
+  # The networks of your ingress controller, as CIDRs. Addons then see the client's address in X-Forwarded-For.
+  trustedProxies: []
   # The PVC for SQLite.
   storage: {size: 1Gi, className: ""}
   resources:
@@ -51,6 +53,15 @@ api:
     limits: {memory: 300Mi}
   extraArgs: []
   extraEnv: []
+
+# Applications on their own hosts; see docs/applications.md.
+apps:
+  # The addon NAME is served at NAME.DOMAIN, such as notes.apps.example.org. Add a port if the URLs need one.
+  domain: ""
+  # The Secret with the certificate for *.DOMAIN, for the Ingress.
+  tlsSecret: ""
+  # How long a sign-in lasts. The default is 8h.
+  sessionLifetime: ""
 
 # The addon catalog and the check for updates.
 catalog:
@@ -104,11 +115,18 @@ signIn:
   audience: ""
   audienceAsClient: false
 
-# Routes zae's paths on the host of url.
+# Routes zae's paths on the host of url, and all hosts under apps.domain.
 ingress:
   enabled: false
   className: ""
   tlsSecret: ""
+  annotations: {}
+
+# The same routes for the Gateway API. The Gateway terminates TLS.
+httpRoute:
+  enabled: false
+  # As in an HTTPRoute: each has the name and the namespace of a Gateway.
+  parentRefs: []
   annotations: {}
 
 # An existing database to use instead of SQLite.

@@ -85,3 +85,33 @@ securityContext:
   capabilities:
     drop: [ALL]
 {{- end }}
+
+{{/* The hosts and paths that lead to the API server. With a platform, / and /portal are the platform's. */}}
+{{- define "zae.routes" -}}
+- name: zae-api
+  host: {{ (include "zae.url" . | urlParse).hostname | quote }}
+  tlsSecret: {{ quote .Values.ingress.tlsSecret }}
+  prefixes: [/api/portal, /portal/app, /portal/settings/addons]
+  exact: {{ and .Values.platform.create (not .Values.compat) | ternary "[/, /portal]" "[]" }}
+{{- with .Values.apps.domain }}
+- name: zae-apps
+  host: {{ splitList ":" . | first | print "*." | quote }}
+  tlsSecret: {{ quote $.Values.apps.tlsSecret }}
+  prefixes: [/]
+  exact: []
+{{- end }}
+{{- end }}
+
+{{/* The flags that the operator and the API server need for isolated addons, as a YAML list. */}}
+{{- define "zae.appsArgs" -}}
+{{- with .Values.apps.domain }}
+{{- $scheme := (include "zae.url" $ | urlParse).scheme }}
+{{- if or (not $.Values.api.enabled) $.Values.operator.allNamespaces (not $.Values.operator.enabled) }}
+{{- fail "apps.domain requires zae's API server and zae's operator in this namespace" }}
+{{- else if and (ne $scheme "https") (not (regexMatch "(^|[.])localhost(:|$)" .)) }}
+{{- fail "apps.domain requires an https url" }}
+{{- end }}
+- --apps-url={{ $scheme }}://{{ . }}
+- --apps-issuer=http://zae-api.{{ $.Release.Namespace }}.svc/api/portal/identity
+{{- else }}[]{{ end }}
+{{- end }}

@@ -83,6 +83,13 @@ subjects:
 {{- $args = append $args (printf "--%s=%s" (kebabcase $key) (join "," $value)) }}
 {{- end }}
 {{- end }}
+{{- $args = include "zae.appsArgs" . | fromYamlArray | concat $args }}
+{{- with .Values.apps.sessionLifetime }}
+{{- $args = append $args (print "--session-lifetime=" .) }}
+{{- end }}
+{{- range .Values.api.trustedProxies }}
+{{- $args = append $args (print "--trusted-proxy=" .) }}
+{{- end }}
 {{- range .Values.catalog.sources }}
 {{- $args = append $args (printf "--catalog-source=%s=%s" .name .url) }}
 {{- end }}

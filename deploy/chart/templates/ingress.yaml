@@ -1,28 +1,30 @@
 {{- if and .Values.api.enabled .Values.ingress.enabled }}
-{{- $host := (include "zae.url" . | urlParse).hostname }}
+{{- range $route := include "zae.routes" . | fromYamlArray }}
+---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: zae-api
-  namespace: {{ toYaml .Release.Namespace }}
-  annotations: {{ toJson .Values.ingress.annotations }}
+  name: {{ .name }}
+  namespace: {{ toYaml $.Release.Namespace }}
+  annotations: {{ toJson $.Values.ingress.annotations }}
 spec:
-  {{- with .Values.ingress.className }}
+  {{- with $.Values.ingress.className }}
   ingressClassName: {{ quote . }}
   {{- end }}
-  {{- with .Values.ingress.tlsSecret }}
+  {{- with .tlsSecret }}
   tls:
-    - hosts: [{{ quote $host }}]
+    - hosts: [{{ quote $route.host }}]
       secretName: {{ quote . }}
   {{- end }}
   rules:
-    - host: {{ quote $host }}
+    - host: {{ quote .host }}
       http:
         paths:
-          {{- range list "/api/portal" "/portal/app" "/portal/settings/addons" }}
+          {{- range concat .prefixes .exact }}
           - path: {{ . }}
-            pathType: Prefix
+            pathType: {{ has . $route.exact | ternary "Exact" "Prefix" }}
             backend:
               service: {name: zae-api, port: {name: http}}
           {{- end }}
+{{- end }}
 {{- end }}

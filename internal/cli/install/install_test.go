@@ -54,7 +54,13 @@ func TestExport_Options(t *testing.T) {
 		"--export=values": {"privateCA:"},
 		"-n 123 --set services.enabled=true,templates.enabled=true,openshift=true": {`namespace: "123"`, "zae-api-capabilities.123", "!fsGroup"},
 		"--set operator.allNamespaces=true,api.enabled=false":                      {"kind: ClusterRole ", "!--watch-namespace", "!zae-api", "!kind: Zaentrum"},
-		"--set ingress.enabled=true,ingress.tlsSecret=tls,ingress.className=nginx": {"host: media.invalid", "secretName: tls", "path: /portal/app"},
+		"--set ingress.enabled=true,apps.domain=apps.invalid:8443,apps.tlsSecret=wildcard": {
+			"*.apps.invalid", "secretName: wildcard", "--apps-url=https://apps.invalid:8443", "pathType: Exact",
+			"--apps-issuer=http://zae-api.zaentrum.svc/api/portal/identity",
+		},
+		"--set httpRoute.enabled=true,httpRoute.parentRefs[0].name=edge,apps.domain=apps.invalid": {"kind: HTTPRoute", "*.apps.invalid", "request: 0s"},
+		"--set api.trustedProxies={10.42.0.0/16},apps.sessionLifetime=1h":                         {"--trusted-proxy=10.42.0.0/16", "--session-lifetime=1h"},
+		"--set ingress.enabled=true,ingress.tlsSecret=tls,ingress.className=nginx":                {"host: media.invalid", "secretName: tls", "path: /portal/app"},
 		"--set postgresql.url=postgres://zae@db:5432/zae,postgresql.passwordSecret.name=db,api.replicas=2,backup.claimName=b": {
 			"--database=postgres://zae@db:5432/zae", "PGPASSWORD", "kind: CronJob", "!Recreate", "!zae-api-registry", "--shutdown-delay=5s",
 		},
