@@ -100,6 +100,9 @@ components:
           description: Whether the addon is being deleted. If so, writes fail with
             409.
           type: boolean
+        deployedRoute:
+          $ref: '#/components/schemas/RouteStatus'
+          description: The deployed route. Omitted if none is deployed.
         deployedVersion:
           description: The deployed chart's version. Omitted until the addon is installed.
           type: string
@@ -546,6 +549,9 @@ components:
         keptValues:
           description: Whether a deleted addon's values Secrets were kept.
           type: boolean
+        route:
+          $ref: '#/components/schemas/Route'
+          description: The desired route, if the spec has one.
         secretInputs:
           items:
             type: string
@@ -1680,6 +1686,28 @@ components:
       required:
       - objects
       type: object
+    KeptService:
+      description: KeptService is a service that outlives an addon.
+      properties:
+        deleteCommand:
+          description: The command that deletes it after the removal. Omitted unless
+            it is known to have no other consumer.
+          type: string
+        note:
+          description: What happens to the addon's data in it.
+          type: string
+        service:
+          description: KIND/NAME.
+          type: string
+        usedBy:
+          description: Its other consumers, such as addon/notes.
+          items:
+            type: string
+          type: array
+      required:
+      - service
+      - note
+      type: object
     KeySet:
       description: KeySet is a JSON Web Key Set (RFC 7517). Fetch it again when a
         token has an unknown key ID.
@@ -1935,6 +1963,9 @@ components:
           type: string
         chart:
           type: string
+        clearRoute:
+          description: Removes the route, which makes the addon shared.
+          type: boolean
         clearSecrets:
           items:
             type: string
@@ -2015,7 +2046,7 @@ components:
         it.
       properties:
         changes:
-          description: 'What differs: any of chart, values, secrets and adoption.'
+          description: 'What differs: any of chart, values, secrets, route and adoption.'
           items:
             type: string
           type: array
@@ -2443,6 +2474,12 @@ components:
           description: The registration rows, as kind/key.
           items:
             type: string
+          type: array
+        services:
+          description: The services that the addon is bound to. Removal deletes neither
+            them nor the addon's data in them.
+          items:
+            $ref: '#/components/schemas/KeptService'
           type: array
         valuesSecrets:
           description: The Secrets with secret inputs and generated values. They are

@@ -47,6 +47,9 @@ type AtomicRequest struct {
 	Deadline metav1.Time `json:"deadline"`
 	// VolumeClaims are the PVCs that the addon had before the install. A rollback never deletes them.
 	VolumeClaims []string `json:"volumeClaims,omitempty"`
+	// ChangesRoute is true if the install changes the route. Route is then the previous one, which may be nil.
+	ChangesRoute bool   `json:"changesRoute,omitempty"`
+	Route        *Route `json:"route,omitempty"`
 	// Registered is true if the addon had a working manifest, which the install must not break.
 	Registered bool `json:"registered,omitempty"`
 	// User requested the install.

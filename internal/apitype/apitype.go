@@ -103,6 +103,8 @@ type PatchRequest struct {
 	Suspend    *bool                    `json:"suspend,omitempty"`
 	// Replaces the route.
 	Route *v1alpha1.Route `json:"route,omitempty"`
+	// Removes the route, which makes the addon shared.
+	ClearRoute bool `json:"clearRoute,omitempty"`
 	// If true, an addon that was suspended with suspendAddon stays suspended even if suspend is false.
 	KeepSuspended bool `json:"keepSuspended,omitempty"`
 	// Sets the zaentrum.io/adopt annotation and suspends the addon for planning. An empty string removes it.
@@ -203,6 +205,8 @@ type AddonChart struct {
 	ReleaseNotes []ReleaseNote `json:"releaseNotes,omitempty"`
 	// The desired route. Omitted if the spec has none, which means shared.
 	Route *v1alpha1.Route `json:"route,omitempty"`
+	// The deployed route. Omitted if none is deployed.
+	DeployedRoute *v1alpha1.RouteStatus `json:"deployedRoute,omitempty"`
 	// Where users open the addon: a URL, or a path on the portal's origin. Omitted until it is registered with a tile.
 	URL string `json:"url,omitempty"`
 	// Whether the registered manifest has a setup checklist.

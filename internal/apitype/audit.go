@@ -1,6 +1,10 @@
 package apitype
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
 
 // PathAudit is the audit log endpoint.
 const PathAudit = "/api/portal/audit"
@@ -60,6 +64,8 @@ type AuditState struct {
 	// The desired chart. Any query string is removed from its URL.
 	Chart     *Chart `json:"chart,omitempty"`
 	Suspended bool   `json:"suspended,omitempty"`
+	// The desired route, if the spec has one.
+	Route *v1alpha1.Route `json:"route,omitempty"`
 	// The sorted paths of the plain values.
 	Inputs       []string `json:"inputs,omitempty"`
 	SecretInputs []string `json:"secretInputs,omitempty"`

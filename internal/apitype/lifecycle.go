@@ -14,7 +14,7 @@ const LatestVersion = "*"
 // PendingChange is the difference between a suspended addon's spec and its deployed revision. Installing or
 // unsuspending the addon would apply it.
 type PendingChange struct {
-	// What differs: any of chart, values, secrets and adoption.
+	// What differs: any of chart, values, secrets, route and adoption.
 	Changes []string `json:"changes"`
 	// A one-line description, without values.
 	Summary string `json:"summary"`
@@ -27,6 +27,7 @@ const (
 	PendingChart    = "chart"
 	PendingValues   = "values"
 	PendingSecrets  = "secrets"
+	PendingRoute    = "route"
 	PendingAdoption = "adoption"
 )
 
@@ -105,4 +106,18 @@ type Removal struct {
 	Incomplete bool `json:"incomplete,omitempty"`
 	// What the deletion does to the addon's data and values. Omitted by servers that do not support keepData.
 	Impact *RemovalImpact `json:"impact,omitempty"`
+	// The services that the addon is bound to. Removal deletes neither them nor the addon's data in them.
+	Services []KeptService `json:"services,omitempty"`
+}
+
+// KeptService is a service that outlives an addon.
+type KeptService struct {
+	// KIND/NAME.
+	Service string `json:"service"`
+	// What happens to the addon's data in it.
+	Note string `json:"note"`
+	// Its other consumers, such as addon/notes.
+	UsedBy []string `json:"usedBy,omitempty"`
+	// The command that deletes it after the removal. Omitted unless it is known to have no other consumer.
+	DeleteCommand string `json:"deleteCommand,omitempty"`
 }

@@ -49,6 +49,9 @@ func (s *Service) newAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	owner, err := s.Store.Owner(ctx, a.Name)
 	request.Revision, request.Registered = a.Status.History[0].Revision, owner == store.OwnedByChart
 	request.VolumeClaims = a.Status.VolumeClaims
+	if !a.Spec.Route.Equal(a.DeployedRoute()) {
+		request.ChangesRoute, request.Route = true, a.DeployedRoute()
+	}
 	return request, err
 }
 
@@ -90,7 +93,7 @@ func carryAtomicRequest(r *cluster.Resource, next v1alpha1.ZaentrumAddonSpec) {
 		return
 	}
 	spec.Chart.Digest = ""
-	if spec.Chart == next.Chart && spec.Suspend == next.Suspend && slices.Equal(spec.ValuesFrom, next.ValuesFrom) &&
+	if spec.Chart == next.Chart && spec.Suspend == next.Suspend && slices.Equal(spec.ValuesFrom, next.ValuesFrom) && spec.Route.Equal(next.Route) &&
 		v1alpha1.ValuesDigest(spec.Values) == v1alpha1.ValuesDigest(next.Values) {
 		request.Current++
 		setAtomicRequest(r, request)

@@ -208,6 +208,13 @@ func (c *atomicController) rollBack(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		return err
 	}
 	spec, notes := restoredSpec(a, revision)
+	switch {
+	case !next.ChangesRoute:
+	case next.Route.Isolated() != spec.Route.Isolated(): // the mode sets values, so it may have caused the failure
+		spec.Route = next.Route
+	default:
+		notes = append(notes, "keeping the new route")
+	}
 	next.State, next.Note = v1alpha1.AtomicRollingBack, strings.Join(notes, "; ")
 	if revision.DigestPinned {
 		next.State = v1alpha1.AtomicRolledBack
@@ -260,7 +267,7 @@ func (c *atomicController) advance(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		},
 		change: func(live *v1alpha1.ZaentrumAddonSpec) {
 			if spec != nil {
-				live.Chart, live.ValuesFrom = spec.Chart, spec.ValuesFrom
+				live.Chart, live.ValuesFrom, live.Route = spec.Chart, spec.ValuesFrom, spec.Route
 				if v1alpha1.ValuesDigest(live.Values) != v1alpha1.ValuesDigest(spec.Values) {
 					live.Values = spec.Values
 				}

@@ -1,6 +1,7 @@
 package addons
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -72,10 +73,13 @@ func (s *Service) createMutation(c *httpx.Call, in apitype.CreateRequest) (mutat
 					return err
 				}
 			}
+			if err := s.checkRoute(addon, in.Route); err != nil {
+				return err
+			}
 			return rejectPlainSecrets(addon, source.Ref, in.Values)
 		},
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
-			spec.Chart, spec.Values, spec.Suspend = source, tree, true
+			spec.Chart, spec.Values, spec.Route, spec.Suspend = source, tree, cmp.Or(in.Route, spec.Route), true
 		},
 		annotate: func(r *cluster.Resource) {
 			from.record(r, source.Ref)

@@ -2,7 +2,6 @@ package addons
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"strings"
 
@@ -15,7 +14,6 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/registration"
-	"zaentrum.io/zae/internal/store"
 )
 
 // Get serves GET /api/portal/addon-charts/{name}.
@@ -46,6 +44,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
 		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore}, Replanning: replanning(a),
 		AutoUpdate: autoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
+		Route: a.Spec.Route, DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
 	}
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.RegistrationState = registration.StateOf(a, registered.Attempt)
@@ -53,30 +52,6 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 	out.PlanDigest, out.PlanSummary = apitype.PlanDigest(a.Status.Plan), plan.Summarize(a.Status.Plan)
 	var err error
 	out.Values, err = apiValues(a.Name, a.Spec.Values)
-	return out, err
-}
-
-// Registration is a chart addon's registration status.
-type Registration struct {
-	Registered bool
-	Error      string // from the last failed attempt
-	Attempt    store.Attempt
-}
-
-// RegistrationOf reads a chart addon's registration status from the database.
-func (s *Service) RegistrationOf(ctx context.Context, name string) (Registration, error) {
-	owner, err := s.Store.Owner(ctx, name)
-	if err != nil {
-		return Registration{}, err
-	}
-	out := Registration{Registered: owner == store.OwnedByChart}
-	if out.Attempt, err = s.Store.Attempt(ctx, name); err != nil {
-		return out, err
-	}
-	failure, err := s.Store.Failure(ctx, name)
-	if failure != nil {
-		out.Error = failure.Message
-	}
 	return out, err
 }
 
@@ -100,7 +75,7 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, erro
 		Metadata: apitype.ResourceMeta{Name: a.Name, Namespace: a.Namespace},
 		Spec: apitype.ResourceSpec{
 			Chart: apitype.Chart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend,
-			RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+			Route: a.Spec.Route, RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 		},
 	}
 	out.Metadata.Annotations = map[string]string{}

@@ -35,6 +35,10 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 	if err != nil {
 		return out, err
 	}
+	urls, err := s.urls(ctx)
+	if err != nil {
+		return out, err
+	}
 	for _, a := range inCluster {
 		known, ok := registered[a.Name]
 		item := apitype.Addon{
@@ -54,7 +58,7 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 		}
 		item.Message = cmp.Or(a.SpecError, a.StatusError, item.Message)
 		if ok && known.Source == store.SourceChart {
-			item.Registered, item.Title = true, known.Title
+			item.Registered, item.Title, item.URL, item.HasSetup = true, known.Title, urls[a.Name], hasSetup(known)
 			delete(registered, a.Name)
 		} else if a.Status.Plan != nil {
 			item.Title = a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationTitle]
@@ -63,6 +67,7 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 	}
 	for _, a := range registered {
 		item := apitype.Addon{Name: a.Key, Title: a.Title, Registered: true, Address: a.Address, Components: []v1alpha1.Component{}}
+		item.URL, item.HasSetup = urls[a.Key], hasSetup(a)
 		if !a.RegisteredAt.IsZero() {
 			item.ChangedAt = &metav1.Time{Time: a.RegisteredAt}
 		}

@@ -20,10 +20,10 @@ import (
 func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAnswer, error) {
 	var zero apitype.WriteAnswer
 	if in.Chart == nil && in.Version == nil && in.Digest == nil && in.Values == nil && in.Suspend == nil &&
-		in.ValuesFrom == nil && in.ValuesRevision == 0 &&
+		in.ValuesFrom == nil && in.ValuesRevision == 0 && in.Route == nil && !in.ClearRoute &&
 		in.Repo == "" && in.Adopt == nil && len(in.SecretValues) == 0 && len(in.SecretRefs) == 0 && len(in.ClearSecrets) == 0 {
 		return zero, httpx.Invalid("the patch is empty").
-			WithHint("set chart, repo, version, digest, values, valuesFrom, secretValues, secretRefs, clearSecrets, adopt or suspend")
+			WithHint("set chart, repo, version, digest, values, valuesFrom, secretValues, secretRefs, clearSecrets, route, clearRoute, adopt or suspend")
 	}
 	m, err := s.patchMutation(c, c.Name, in)
 	if err != nil {
@@ -38,6 +38,9 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 	adopt := ptr.Deref(in.Adopt, "")
 	if err := cmp.Or(checkPrecondition(in.Generation), checkAdopt(adopt)); err != nil {
 		return zero, err
+	}
+	if in.Route != nil && in.ClearRoute {
+		return zero, httpx.Invalid("route and clearRoute are mutually exclusive")
 	}
 	secrets, err := newSecretChanges(name, in.SecretValues, in.SecretRefs, in.ClearSecrets)
 	if err != nil {
@@ -54,6 +57,9 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 		name: name, generation: in.Generation, secrets: secrets,
 		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
 			if err := checkRestore(addon, in); err != nil {
+				return err
+			}
+			if err := s.checkRoute(addon, in.Route); err != nil {
 				return err
 			}
 			staySuspended = in.KeepSuspended && keepSuspended(addon)
@@ -77,6 +83,9 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 			spec.Chart = source
 			if in.Values != nil || in.ValuesRevision != 0 {
 				spec.Values = tree
+			}
+			if in.Route != nil || in.ClearRoute {
+				spec.Route = in.Route
 			}
 			if in.ValuesFrom != nil {
 				spec.ValuesFrom = *in.ValuesFrom

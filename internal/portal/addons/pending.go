@@ -32,7 +32,9 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 		return nil
 	}
 	var changes []string
-	if a.HasPendingChange() {
+	sameRoute := *a
+	sameRoute.Spec.Route = a.DeployedRoute()
+	if sameRoute.HasPendingChange() {
 		deployed := v1alpha1.Installation{Chart: *a.Status.LastAppliedChart, ValuesLeftOut: true, ValuesFrom: a.Spec.ValuesFrom}
 		if len(a.Status.History) > 0 {
 			deployed = a.Status.History[0]
@@ -40,6 +42,9 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 		if changes = differences(a, deployed); len(changes) == 0 {
 			changes = []string{apitype.PendingValues} // the only part that may be unrecorded
 		}
+	}
+	if !a.Spec.Route.Equal(a.DeployedRoute()) {
+		changes = append(changes, apitype.PendingRoute)
 	}
 	if adopts(a) {
 		changes = append(changes, apitype.PendingAdoption)

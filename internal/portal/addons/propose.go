@@ -46,23 +46,28 @@ func (s *Service) proposedMutation(c *httpx.Call, in apitype.PreviewRequest) (mu
 	if in.Patch != nil {
 		return s.patchMutation(c, in.Name, *in.Patch)
 	}
-	return specMutation(in.Name, *in.Spec)
+	return s.specMutation(in.Name, *in.Spec)
 }
 
 // specMutation replaces the whole spec. As with kubectl apply, the version is used as written, without a registry
 // lookup.
-func specMutation(name string, in apitype.ResourceSpec) (mutation, error) {
+func (s *Service) specMutation(name string, in apitype.ResourceSpec) (mutation, error) {
 	if _, err := chart.Source(in.Chart.Ref, in.Chart.Version, in.Chart.Digest); err != nil {
 		return mutation{}, err
 	}
 	tree, err := checkValues(in.Values)
 	return mutation{
 		name: name, create: true,
-		validate: func(addon *v1alpha1.ZaentrumAddon) error { return rejectPlainSecrets(addon, in.Chart.Ref, in.Values) },
+		validate: func(addon *v1alpha1.ZaentrumAddon) error {
+			if err := s.checkRoute(addon, in.Route); err != nil {
+				return err
+			}
+			return rejectPlainSecrets(addon, in.Chart.Ref, in.Values)
+		},
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			*spec = v1alpha1.ZaentrumAddonSpec{
 				Chart:  v1alpha1.ChartSource(in.Chart),
-				Values: tree, ValuesFrom: in.ValuesFrom, Suspend: in.Suspend,
+				Values: tree, ValuesFrom: in.ValuesFrom, Route: in.Route, Suspend: in.Suspend,
 			}
 		},
 	}, err

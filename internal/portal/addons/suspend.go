@@ -112,7 +112,9 @@ func revertedByReapply(a *v1alpha1.ZaentrumAddon, declared []string) []string {
 	if history := a.Status.History; len(history) == 0 || !history[0].ValuesKnown() || pending == nil || keepSuspended(a) {
 		return declared
 	}
-	fields := map[string]string{apitype.PendingChart: "chart", apitype.PendingValues: "values", apitype.PendingSecrets: "valuesFrom"}
+	fields := map[string]string{
+		apitype.PendingChart: "chart", apitype.PendingValues: "values", apitype.PendingSecrets: "valuesFrom", apitype.PendingRoute: "route",
+	}
 	for _, part := range pending.Changes {
 		if !slices.Contains(declared, fields[part]) {
 			return declared

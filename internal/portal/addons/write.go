@@ -101,6 +101,9 @@ func (s *Service) write(c *httpx.Call, m mutation) (apitype.WriteAnswer, error) 
 		if !changed && first != "" {
 			return m.finish(ctx, r)
 		}
+		if err := s.Cluster.CheckRouteSupported(ctx, r); err != nil {
+			return zero, err
+		}
 		if len(secret.Data) > 0 && !stored {
 			err := s.Cluster.DryRun(ctx, r)
 			if err == nil {

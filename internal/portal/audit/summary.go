@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"strings"
 	"unicode"
 
@@ -23,6 +24,9 @@ func spellOut(verb string) string {
 // summarize describes the effect of a write in one line.
 func summarize(c apitype.AuditChanges) string {
 	parts := stateChanges(c.Before, c.After)
+	if before := cmp.Or(c.Before, &apitype.AuditState{}); c.After != nil && c.After.Chart != nil && !before.Route.Equal(c.After.Route) {
+		parts = append(parts, "route: "+apitype.DescribeRoute(c.After.Route))
+	}
 	if len(c.Changed) > 0 {
 		parts = append(parts, "changed: "+fault.JoinFirst(c.Changed))
 	}

@@ -76,6 +76,19 @@ func (c *Client) DryRun(ctx context.Context, r *Resource) error {
 	return createOrUpdate(ctx, client.NewDryRunClient(c.API), r.Object.DeepCopy())
 }
 
+// CheckRouteSupported fails if r adds a route and an outdated CRD would drop it, which would leave the addon shared. Other
+// errors are left for Save to report.
+func (c *Client) CheckRouteSupported(ctx context.Context, r *Resource) error {
+	if r.Addon.Spec.Route != nil || !hasRoute(r.Object) {
+		return nil
+	}
+	if stored := r.Object.DeepCopy(); createOrUpdate(ctx, client.NewDryRunClient(c.API), stored) == nil && !hasRoute(stored) {
+		return fault.New(fault.Unavailable, "the ZaentrumAddon CRD does not support routes").
+			WithHint("apply this release's CRDs, for example with zae install")
+	}
+	return nil
+}
+
 func createOrUpdate(ctx context.Context, w client.Writer, object client.Object) error {
 	if object.GetUID() == "" {
 		return w.Create(ctx, object, FieldManager)

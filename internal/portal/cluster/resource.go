@@ -91,6 +91,12 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 			fields["valuesFrom"] = spec.ValuesFrom
 		}
 	}
+	if !old.Route.Equal(spec.Route) {
+		fields["route"] = nil
+		if spec.Route != nil {
+			fields["route"] = spec.Route
+		}
+	}
 	for field, value := range fields {
 		path := append([]string{"spec"}, strings.Split(field, ".")...)
 		if value == nil || value == "" {
@@ -106,6 +112,11 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 		}
 	}
 	return len(fields) > 0, nil
+}
+
+func hasRoute(addon *unstructured.Unstructured) bool {
+	_, found, _ := unstructured.NestedFieldNoCopy(addon.Object, "spec", "route")
+	return found
 }
 
 // SetTrace links the addon's next generation to the trace in ctx, if there is one.

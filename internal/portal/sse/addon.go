@@ -19,7 +19,6 @@ import (
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/store"
 )
 
 const (
@@ -151,7 +150,9 @@ func (s *addonStreams) resync(ctx context.Context) {
 	if quiet {
 		return
 	}
-	registrationOf, err := s.registrations(ctx)
+	ctx, cancel := context.WithTimeout(ctx, s.hub.RequestTimeout)
+	defer cancel()
+	registrationOf, err := s.hub.Addons.Registrations(ctx)
 	if err != nil {
 		return // the next resync retries
 	}
@@ -170,27 +171,6 @@ func (s *addonStreams) resync(ctx context.Context) {
 			s.enqueue(name)
 		}
 	}
-}
-
-// registrations reads all registrations at once, and returns a function that looks one up.
-func (s *addonStreams) registrations(ctx context.Context) (func(name string) addons.Registration, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.hub.RequestTimeout)
-	defer cancel()
-	sources, err := s.hub.Addons.Store.Sources(ctx)
-	if err != nil {
-		return nil, err
-	}
-	failures, err := s.hub.Addons.Store.Failures(ctx)
-	if err != nil {
-		return nil, err
-	}
-	attempts, err := s.hub.Addons.Store.Attempts(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return func(name string) addons.Registration {
-		return addons.Registration{Registered: sources[name] == store.SourceChart, Error: failures[name].Message, Attempt: attempts[name]}
-	}, nil
 }
 
 // process publishes a topic's pending states.
