@@ -33,6 +33,8 @@ type Options struct {
 	Primary string
 	// OperatorArgs and APIArgs are added to the programs' arguments.
 	OperatorArgs, APIArgs []string
+	// Apps serves isolated addons on the API's port, at the URLs that [Stack.AppURL] returns.
+	Apps bool
 	// OperatorProxy and APIProxy, if set, intercept the servers' requests to the cluster.
 	OperatorProxy func(http.Handler) http.Handler
 	APIProxy      func(http.Handler) http.Handler
@@ -73,10 +75,15 @@ func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 	if err = s.prepare(ctx); err != nil {
 		return nil, err
 	}
+	addr, err := o.Bed.FreeAddr()
+	if err != nil {
+		return nil, err
+	}
+	s.URL = "http://" + addr
 	if err = s.startOperator(ctx); err != nil {
 		return nil, err
 	}
-	if err = s.startAPI(ctx); err != nil {
+	if err = s.startAPI(ctx, addr); err != nil {
 		return nil, err
 	}
 	return s, nil
@@ -84,6 +91,19 @@ func Start(ctx context.Context, o Options) (_ *Stack, err error) {
 
 // Page returns the URL of the settings page.
 func (s *Stack) Page() string { return s.URL + "/portal/settings/addons" }
+
+// AppURL returns the origin of an isolated addon. Browsers resolve its host to loopback; other clients must connect to
+// [Stack.URL] and set the Host header.
+func (s *Stack) AppURL(addon string) string { return "http://" + addon + "." + s.appsDomain() }
+
+func (s *Stack) appsDomain() string { return "apps.localhost" + s.URL[strings.LastIndex(s.URL, ":"):] }
+
+func (s *Stack) appsArgs() []string {
+	if !s.options.Apps {
+		return nil
+	}
+	return []string{"--apps-url", "http://" + s.appsDomain(), "--apps-issuer", s.URL + "/api/portal/identity"}
+}
 
 // Binary returns the path of the zae binary.
 func (s *Stack) Binary() string { return s.options.Zae }
@@ -178,7 +198,7 @@ func (s *Stack) runOperator(ctx context.Context, o OperatorOptions) (*Operator, 
 	if err := s.intercept(o.Name, kubeconfig, o.Proxy); err != nil {
 		return nil, err
 	}
-	args := slices.Concat([]string{"--watch-namespace", s.Namespace}, s.options.OperatorArgs, o.Args)
+	args := slices.Concat([]string{"--watch-namespace", s.Namespace}, s.appsArgs(), s.options.OperatorArgs, o.Args)
 	operator, err := s.serveOperator(ctx, o.Name, kubeconfig, args)
 	if err != nil {
 		return nil, err
@@ -214,16 +234,12 @@ func (s *Stack) CacheDir(operator string) string {
 	return filepath.Join(s.Bed.Dir, "charts-"+operator)
 }
 
-func (s *Stack) startAPI(ctx context.Context) error {
+func (s *Stack) startAPI(ctx context.Context, addr string) error {
 	kubeconfig, err := s.Bed.KubeconfigFor(ctx, s.Namespace, "zae-api")
 	if err != nil {
 		return err
 	}
 	if err := s.intercept("zae-api-"+s.Namespace, kubeconfig, s.options.APIProxy); err != nil {
-		return err
-	}
-	addr, err := s.Bed.FreeAddr()
-	if err != nil {
 		return err
 	}
 	issuer, err := url.Parse(s.Bed.Issuer)
@@ -244,10 +260,9 @@ func (s *Stack) startAPI(ctx context.Context) error {
 		}
 		args = append(args, "--resolve", "example="+primary)
 	}
-	s.URL = "http://" + addr
 	s.logf("starting the API at %s as ServiceAccount zae-api", s.URL)
 	s.API, err = s.Bed.Run(ctx, testbed.Program{
-		Name: "zae-api-" + s.Namespace, Path: s.options.Zae, Args: append(args, s.options.APIArgs...),
+		Name: "zae-api-" + s.Namespace, Path: s.options.Zae, Args: slices.Concat(args, s.appsArgs(), s.options.APIArgs),
 		Ready: testbed.HTTPReady(http.DefaultClient, s.URL+"/readyz"),
 	})
 	return err
