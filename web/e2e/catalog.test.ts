@@ -43,7 +43,7 @@ test('shows an update to a viewer, who cannot act on it', async () => {
   expect(await controls.allTextContents()).toEqual(['Check for updates'])
   await v.link(name).click()
   await waitVisible(v.page.getByText('1.1.0 available'))
-  expect((await controls.allTextContents()).filter((text) => text !== 'Open console')).toEqual(['View plan'])
+  expect((await controls.allTextContents()).filter((text) => text !== 'Open')).toEqual(['View plan'])
   await v.button('View plan').click()
   await waitVisible(v.page.getByText('Workloads'))
   await v.link('Audit').click()

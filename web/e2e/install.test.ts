@@ -108,7 +108,7 @@ test('saves a secret once without leaking it, then installs', async () => {
     await waitVisible(v.page.getByRole('progressbar', { name: `${component}: 1 of 1 ready` }))
   }
   await v.checkPage()
-  expect(await v.link('Open console').getAttribute('href')).toMatch(/^\//)
+  expect(await v.link('Open').getAttribute('href')).toMatch(/^\//)
   const now = await addon()
   expect([now.phase, now.suspended, now.registered]).toEqual(['Ready', false, true])
 })

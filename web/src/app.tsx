@@ -188,7 +188,8 @@ function Settings({ api, userName, onSignOut, onDenied }: { api: Api; userName: 
     setFlashes((all) => all.filter((f) => !shownFlashes.includes(f)))
     setShownFlashes(flashes)
   }
-  const services = useMemo(() => ({ api, flash, isAdmin: !isViewer }), [api, flash, isViewer])
+  const appsDomain = availability?.appsDomain
+  const services = useMemo(() => ({ api, flash, isAdmin: !isViewer, appsDomain }), [api, flash, isViewer, appsDomain])
 
   if (error?.status === 403) return null
   return (

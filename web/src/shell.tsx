@@ -1,5 +1,6 @@
-import { useRef, useState, type ReactNode } from 'react'
+import { useCallback, useRef, useState, type ReactNode } from 'react'
 import type { ApiError } from './api/problem'
+import { useFetch } from './flow/watch'
 import { Link, useRouter, type Route } from './router'
 import { useServices, type Flash } from './services'
 import { Badge, Button, Icon, Notice, useEvent } from './ui'
@@ -105,11 +106,23 @@ const tabOf: Partial<Record<Route['page'], Tab>> = {
   rule: 'rules',
 }
 
+/** Reports whether the server has an optional feature. Any error but `unavailable` is left for its page to show. */
+function useFeature(probe: (signal: AbortSignal) => Promise<unknown>): boolean {
+  const { doc, error, reload } = useFetch(probe)
+  const available = doc !== undefined || (error !== undefined && error.code !== 'unavailable')
+  useEvent(available ? undefined : document, 'visibilitychange', reload)
+  return available
+}
+
 function Tabs() {
+  const { api } = useServices()
+  const services = useFeature(api.services)
+  const templates = useFeature(useCallback((signal: AbortSignal) => api.templateInstances({ limit: '1' }, signal), [api]))
   const current = tabOf[useRouter().route.page] ?? 'list'
+  const shown = (Object.keys(tabs) as Tab[]).filter((tab) => tab === current || ((tab !== 'services' || services) && (tab !== 'templates' || templates)))
   return (
     <nav aria-label="settings" className="tabs">
-      {(Object.keys(tabs) as Tab[]).map((page) => (
+      {shown.map((page) => (
         <Link key={page} to={{ page }} aria-current={page === current ? 'true' : undefined}>
           {tabs[page]}
         </Link>

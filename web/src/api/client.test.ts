@@ -89,7 +89,7 @@ describe('requests', () => {
 
   it('exposes the message, hint and trace ID', async () => {
     const { api } = instance([problem(409, 'conflict', { detail: 'changed meanwhile', hint: 'read it again', trace: 'abc' }, { 'Retry-After': '3' })])
-    expect(await refused(api.apps())).toMatchObject({
+    expect(await refused(api.tiles())).toMatchObject({
       status: 409,
       code: 'conflict',
       message: 'changed meanwhile',
@@ -105,7 +105,7 @@ describe('requests', () => {
     ['a non-JSON success', new Response('hello', { headers: { 'Content-Type': 'application/json' } }), 'foreign'],
   ])('classifies %s', async (_, answer, code) => {
     const { api } = instance(answer ? [answer] : [])
-    expect((await refused(api.apps())).code).toBe(code)
+    expect((await refused(api.tiles())).code).toBe(code)
   })
 })
 

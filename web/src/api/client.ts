@@ -5,7 +5,6 @@ import type {
   Addons,
   AddressAnswer,
   AddressRequest,
-  Apps,
   Audit,
   AutoUpdatePolicy,
   Availability,
@@ -33,6 +32,8 @@ import type {
   Service,
   ServiceChange,
   ServiceList,
+  SessionLink,
+  SessionRequest,
   Setup,
   TemplateInstance,
   TemplateInstances,
@@ -115,7 +116,6 @@ export class Api {
 
   availability = (signal?: AbortSignal) => this.read<Availability>(`${root}/addon-charts`, signal)
   addons = (signal?: AbortSignal) => this.read<Addons>(`${root}/addons`, signal)
-  apps = (signal?: AbortSignal) => this.read<Apps>(`${root}/apps`, signal)
   tiles = (signal?: AbortSignal) => this.read<Tiles>(`${root}/tiles`, signal)
   me = (signal?: AbortSignal) => this.read<Me>(`${root}/me`, signal)
   audit = (query: Record<string, string>, signal?: AbortSignal) => this.read<Audit>(withQuery(`${root}/audit`, query), signal)
@@ -153,8 +153,8 @@ export class Api {
   }
 
   /** Returns a single-use URL that signs the user in on the host of an isolated addon. */
-  async startSession(body: { addon: string; challenge: string; to?: string }, signal: AbortSignal): Promise<{ url: string }> {
-    return readJson<{ url: string }>(await this.send({ method: 'POST', path: `${root}/sessions`, body, signal }))
+  async startSession(body: SessionRequest, signal: AbortSignal): Promise<SessionLink> {
+    return readJson<SessionLink>(await this.send({ method: 'POST', path: `${root}/sessions`, body, signal }))
   }
 
   /** Ends the user's sessions on the hosts of all isolated addons. */

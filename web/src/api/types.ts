@@ -7,11 +7,12 @@ export type * from './schema.gen'
 export type Values = AddonChart['values']
 
 export type Phase = AddonChart['phase']
+export type AddonRoute = NonNullable<AddonChart['route']>
 export type InputType = Input['type']
 export type InputState = NonNullable<Input['state']>
 
 /** The part of a patch that the form edits. */
-export type Change = Pick<PatchRequest, 'values' | 'secretValues' | 'secretRefs' | 'clearSecrets'>
+export type Change = Pick<PatchRequest, 'values' | 'secretValues' | 'secretRefs' | 'clearSecrets' | 'route'>
 
 /** The page's config.json, which is not part of the API. */
 export interface PageConfig {

@@ -8,6 +8,11 @@ export const connectionKeys = ['uri', 'host', 'port', 'username', 'password', 'd
 
 export const serviceId = (s: ServiceRef) => `${s.kind}/${s.name}`
 
+export function parseServiceId(id: string): ServiceRef {
+  const [kind = '', name = ''] = id.split('/')
+  return { kind, name }
+}
+
 export function bindingRef(addon: string, service: ServiceRef, key: string): SecretRef {
   return { name: `zaentrum-addon-${addon}-bind.${service.kind}.${service.name}`, key }
 }

@@ -2,6 +2,8 @@ import { deepEqual, getOwn } from '../api/json'
 import type { AddonChart, Change, CreateRequest, Install, PatchRequest, SecretRef, Values } from '../api/types'
 import { isObject } from '../form/tree'
 import type { Route } from '../router'
+import { boundService } from './binding'
+import { sameRoute } from './route'
 
 /** A change that exists only in this tab's memory until the user confirms it. */
 export interface Draft {
@@ -11,6 +13,8 @@ export interface Draft {
   patch: PatchRequest
   /** Set for a new addon from the catalog. With repo, patch.chart is a name in that Helm repository. */
   catalog?: { source: string; name: string; repo?: string | undefined }
+  /** The chart's services were preselected, so an input that is empty now was cleared by the user. */
+  servicesSuggested?: boolean
   /** Set if the patch restores a revision. The notes list what it cannot restore. */
   rollback?: { notes: string[]; target?: Install }
 }
@@ -21,8 +25,18 @@ export const originOf = (draft: Draft | undefined): Route =>
 
 /** Returns the request that creates a new addon. */
 export function createRequest({ name, patch, catalog }: Draft): CreateRequest {
-  const { chart = '', version, digest, values, secretValues, secretRefs } = patch
-  return { name, chart, repo: catalog?.repo, version, digest, values, secretValues, secretRefs }
+  const { chart = '', version, digest, values, secretValues, secretRefs, route } = patch
+  return { name, chart, repo: catalog?.repo, version, digest, values, secretValues, secretRefs, route }
+}
+
+/** Returns the inputs that a new addon keeps when its chart is chosen again. Its own services are suggested again. */
+export function carriedOver(draft: Draft | undefined, name: string): PatchRequest {
+  if (!draft?.patch.secretRefs) return draft?.patch ?? {}
+  // A binding's Secret is named after the addon.
+  const refs = Object.entries(draft.patch.secretRefs).filter(
+    ([, ref]) => !boundService(ref) || (name === draft.name && !boundService(ref)?.endsWith(`/${name}`)),
+  )
+  return { ...draft.patch, secretRefs: refs.length > 0 ? Object.fromEntries(refs) : undefined }
 }
 
 /** Returns the secret references that a draft's edits apply to. A patch with valuesFrom replaces the stored ones. */
@@ -45,8 +59,10 @@ export function applyChange(draft: Draft, change: Change): Draft | undefined {
     Object.hasOwn(stored, path),
   )
   const values = change.values ?? old.values
+  const route = change.route ?? old.route
   const patch: PatchRequest = {
     ...old,
+    route: base && route && sameRoute(route, base.route) ? undefined : route,
     values: deepEqual(values, base?.values ?? {}) ? undefined : values,
     valuesRevision: change.values ? undefined : old.valuesRevision,
     secretValues: toRecord(merge(old.secretValues, change.secretValues)),

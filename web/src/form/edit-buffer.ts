@@ -61,6 +61,9 @@ export interface EditContext {
   announceError: (id: string, problem: string) => void
 }
 
+/** How long typing must pause before the text is passed on. */
+export const debounceMs = 700
+
 /** Holds edits until the values include them. Passes them on after a debounce or on blur. */
 export class EditBuffer {
   private edits: Edits = new Map()
@@ -68,8 +71,6 @@ export class EditBuffer {
   private base: EditContext | undefined
   private timer: ReturnType<typeof setTimeout> | undefined
   private focusedId: string | undefined
-
-  constructor(private readonly debounceMs = 700) {}
 
   subscribe = (changed: () => void) => {
     this.listeners.add(changed)
@@ -110,7 +111,7 @@ export class EditBuffer {
     next.set(id, { keys, control, draft, result, flushed: false })
     this.set(next)
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.flush(), this.debounceMs)
+    this.timer = setTimeout(() => this.flush(), debounceMs)
   }
 
   /** Tracks the focused field. */

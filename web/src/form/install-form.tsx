@@ -44,7 +44,7 @@ const noInputs: Input[] = []
 const noGroups: Group[] = []
 const noKept: ValuesSecret[] = []
 
-/** The form for a chart's inputs. Plain values are passed on after a debounce, secrets on blur. */
+/** The form for a chart's inputs. Edits are passed on after a debounce or on blur. */
 export function InstallForm(props: InstallFormProps) {
   const { doc, values, errors, kept = noKept, disabled = false, stale = false, before, onChange } = props
   const announce = useAnnounce()

@@ -1,5 +1,5 @@
 import { parse, deepEqual } from '../api/json'
-import type { Input, SecretRef, Values } from '../api/types'
+import type { AddonRoute, Input, SecretRef, Values } from '../api/types'
 import { inputKeys } from './fields'
 import { isNumber } from './validate'
 import { looksSecret } from './secret-detection'
@@ -13,6 +13,7 @@ export interface Pasted {
   version?: string
   digest?: string
   name?: string
+  route?: AddonRoute
   /** Excludes detected secrets. */
   values: Values
   secretValues: Record<string, string>
@@ -26,10 +27,11 @@ export interface Pasted {
 const maxLength = 1 << 20 // the API's request size limit
 
 /** Fields to import. API responses also have the status fields below, which are ignored. */
-const requestFields = new Set(['name', 'chart', 'ref', 'version', 'digest', 'values', 'secretValues', 'secretRefs'])
+const requestFields = new Set(['name', 'chart', 'ref', 'version', 'digest', 'values', 'secretValues', 'secretRefs', 'route'])
 const statusFields = new Set([
   ...['suspended', 'deleting', 'phase', 'message', 'generation', 'observedGeneration', 'plan', 'inputs', 'groups', 'components', 'jobs', 'lastAppliedChart'],
   ...['secretKeys', 'registered', 'registrationError', 'deployedVersion', 'desiredVersion', 'pending', 'managedBy', 'planDigest', 'adopt', 'repo'],
+  ...['url', 'hasSetup', 'networkWarning', 'deployedRoute'],
 ])
 
 /** Extra nesting allowed for the document that wraps the values. */
@@ -93,6 +95,7 @@ function fromRequest(doc: Values): Document {
   const chart = isObject(doc.chart) ? doc.chart : { ref: doc.chart ?? doc.ref, version: doc.version, digest: doc.digest }
   return {
     ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: doc.name }),
+    ...routeField(doc.route),
     values: object('values', doc.values),
     secretValues: secrets(doc.secretValues),
     secretRefs: references(doc.secretRefs),
@@ -113,10 +116,23 @@ function fromResource(doc: Values): Document {
   }
   return {
     ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: object('metadata', doc.metadata).name }),
+    ...routeField(spec.route),
     values: object('spec.values', spec.values),
     secretValues: {},
     secretRefs: references(Object.fromEntries(secretRefs)),
   }
+}
+
+/** Checks what the form reads. The API validates the rest. */
+function routeField(value: unknown): Pick<Document, 'route'> {
+  if (value === undefined || value === null) return {}
+  const route = object('route', value)
+  if (route.mode !== 'Isolated' && route.mode !== 'Shared') throw new ImportError('route.mode must be Isolated or Shared')
+  for (const list of [route.roles ?? [], route.publicPaths ?? []]) {
+    if (!Array.isArray(list) || list.some((item) => typeof item !== 'string'))
+      throw new ImportError('route.roles and route.publicPaths must be lists of strings')
+  }
+  return { route: { ...route, mode: route.mode } }
 }
 
 function stringFields(fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>): Pick<Document, 'ref' | 'version' | 'digest' | 'name'> {

@@ -2,9 +2,10 @@ import { memo, useCallback, useContext, useEffect, useId, useLayoutEffect, useRe
 import type { Change, InputState, SecretRef, ValuesSecret } from '../api/types'
 import { boundService } from '../flow/binding'
 import { Icon, Select } from '../ui'
+import { debounceMs } from './edit-buffer'
 import type { Field } from './fields'
 import { Action, FieldLayout } from './field-layout'
-import { Bindable, ServicePicker, Picker, type PickerProps } from './service-picker'
+import { Bindable, canBind, ServicePicker, Picker, useOwnService, type PickerProps } from './service-picker'
 import { parseInput } from './validate'
 import type { UnsavedTracker } from './unsaved'
 import { limitsText, requiredText } from './messages'
@@ -30,7 +31,7 @@ export interface SecretProps {
   onMove: (field: Field, secret: string | undefined) => void
 }
 
-/** A write-only field. On blur, the typed text moves from the DOM element to the draft and is never shown again. */
+/** A write-only field. The typed text is passed on when typing pauses. On blur, it is also erased and never shown again. */
 export const SecretField = memo(function SecretField(props: SecretProps) {
   const { field, group, state, secretRef: ref, before, compared, plain, kept, disabled, unsaved, onChange, onMove } = props
   const { input, id } = field
@@ -40,40 +41,81 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   const [choosing, setChoosing] = useState<'secret' | 'service'>()
   const [multiline, setMultiline] = useState(false)
   const [problem, setProblem] = useState<string>()
+  const [filled, setFilled] = useState(false)
+  /** Set once the text in the control is in the draft, with the reference that it replaced. */
+  const [sent, setSent] = useState<{ replaced: SecretRef | undefined }>()
+  /** The control has text that is not in the draft. */
+  const edited = useRef(false)
+  const pause = useRef<ReturnType<typeof setTimeout>>(undefined)
   const set = ref !== undefined
-  const typing = replacing || (!set && state !== 'generated' && plain === undefined)
+  const typing = replacing || sent !== undefined || (!set && state !== 'generated' && plain === undefined)
+
+  const setEdited = (value: boolean) => {
+    clearTimeout(pause.current)
+    edited.current = value
+    unsaved.setDirty(id, value)
+  }
 
   const drop = () => {
     if (control.current) control.current.value = ''
     setReplacing(false)
     setMultiline(false)
     setProblem(undefined)
-    unsaved.setDirty(id, false)
+    setFilled(false)
+    setSent(undefined)
+    setEdited(false)
   }
 
-  /** Passes on the typed text. Returns false if it is invalid. */
-  const submit = (): boolean => {
+  /** Takes back the text that was passed on during a pause. */
+  const retract = () => {
+    if (sent) onChange(sent.replaced ? { secretRefs: { [path]: sent.replaced } } : { clearSecrets: [path] })
+    setSent(undefined)
+  }
+
+  /** Passes on the typed text and leaves it in the control. Returns false if it is invalid. */
+  const send = (): boolean => {
+    if (!edited.current) return true
     const text = control.current?.value ?? ''
-    if (text === '') return true
-    const read = parseInput(input, text)
-    if ('problem' in read) {
+    const read = text === '' ? undefined : parseInput(input, text)
+    if (read && 'problem' in read) {
+      retract()
       setProblem(read.problem)
       return false
     }
-    drop()
-    onChange({ secretValues: { [path]: text } })
+    if (read) {
+      setSent(sent ?? { replaced: ref })
+      onChange({ secretValues: { [path]: text } })
+    } else retract()
+    setEdited(false)
     return true
   }
-  const part = useRef({ send: submit, drop })
+
+  /** Passes on the typed text and erases it. Returns false if it is invalid. */
+  const submit = (): boolean => {
+    const valid = send()
+    if (valid && control.current?.value) drop()
+    return valid
+  }
+  const part = useRef({ send, submit, drop })
   useLayoutEffect(() => {
-    part.current = { send: submit, drop }
+    part.current = { send, submit, drop }
   })
-  useEffect(() => unsaved.register(id, { send: () => part.current.send(), drop: () => part.current.drop() }), [unsaved, id])
+  useEffect(() => unsaved.register(id, { send: () => part.current.submit(), drop: () => part.current.drop() }), [unsaved, id])
+  useEffect(() => () => clearTimeout(pause.current), [])
+
+  const onInput = (text: string) => {
+    setProblem(undefined)
+    setFilled(text !== '')
+    setEdited(text !== '' || sent !== undefined)
+    // A secret that was typed earlier could not be restored, so it is replaced only on blur.
+    if (sent || ref?.name !== '') pause.current = setTimeout(() => part.current.send(), debounceMs)
+  }
   const focus = () => requestAnimationFrame(() => document.getElementById(id)?.focus())
   /** Discards the typed text, and passes on a change that replaces it. */
   const reset = (change?: Change) => {
-    drop()
     if (change) onChange(change)
+    else retract()
+    drop()
     focus()
   }
 
@@ -81,7 +123,10 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
   const changed = compared && !sameRef(before, ref, path)
   const { services } = useContext(Bindable)
   const bound = boundService(ref)
-  const setText = bound ? `Bound to ${bound} (${ref?.key ?? path})` : 'Set'
+  const own = useOwnService(input.service)
+  // A deployed binding to a deleted service does not create it again.
+  const creates = own !== undefined && own.id === bound && !own.exists && !sameRef(before, ref, path)
+  const setText = creates ? own.action : bound ? `Bound to ${bound} (${ref?.key ?? path})` : 'Set'
   const closePicker = () => {
     setChoosing(undefined)
     focus()
@@ -109,7 +154,8 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
       {choices.length > 0 && !choosing ? (
         <Action text="Use existing Secret" label={field.label} disabled={disabled} onPress={() => setChoosing('secret')} />
       ) : null}
-      {services.length > 0 && !choosing ? (
+      {own && own.id !== bound && !choosing ? <Action text={own.action} label={field.label} disabled={disabled} onPress={() => choose(own.ref)} /> : null}
+      {services?.some(canBind) && !choosing ? (
         <Action text="Bind to service" label={field.label} disabled={disabled} onPress={() => setChoosing('service')} />
       ) : null}
       {changed && before !== undefined ? (
@@ -133,9 +179,11 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         path={path}
         required={requiredText(field, group)}
         changed={changed}
-        missing={state === 'missing'}
+        missing={state === 'missing' && !filled}
         error={problem ?? props.error}
-        status={statusOf({ set, state, changed, before })}
+        status={
+          creates ? 'Nothing is created until you confirm the plan' : filled ? 'Hidden when you leave the field' : statusOf({ set, state, changed, before })
+        }
         help={input.description}
         limits={limitsText(field)}
         actions={actions}
@@ -150,10 +198,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
               disabled={disabled}
               controlRef={control}
               onMultiline={setMultiline}
-              onInput={() => {
-                if (problem) setProblem(undefined)
-                unsaved.setDirty(id, Boolean(control.current?.value))
-              }}
+              onInput={onInput}
               onCancel={() => reset()}
             />
           ) : (
@@ -186,7 +231,7 @@ interface SecretInputProps {
   disabled: boolean
   controlRef: RefObject<HTMLInputElement | HTMLTextAreaElement | null>
   onMultiline: (multiline: boolean) => void
-  onInput: () => void
+  onInput: (text: string) => void
   onCancel: () => void
 }
 
@@ -199,12 +244,13 @@ function SecretInput({ wiring, multiline, stays, disabled, controlRef, onMultili
     spellCheck: false,
     autoCapitalize: 'off',
     autoCorrect: 'off',
-    onInput,
+    onInput: (e: { currentTarget: { value: string } }) => onInput(e.currentTarget.value),
   }
   /** Switches between input and textarea, keeping the text. */
   const swap = (to: boolean, text: string) => {
     kept.current = text
     onMultiline(to)
+    onInput(text)
   }
   const attach = useCallback(
     (el: HTMLInputElement | HTMLTextAreaElement | null) => {

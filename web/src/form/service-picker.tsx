@@ -3,8 +3,24 @@ import type { SecretRef, Service } from '../api/types'
 import { bindingRef, connectionKeys, serviceId } from '../flow/binding'
 import { Select } from '../ui'
 
-/** The services that the addon's secret inputs can be bound to. */
-export const Bindable = createContext<{ addon: string; services: Service[] }>({ addon: '', services: [] })
+/** The services that the addon's secret inputs can be bound to. Undefined if they are unavailable. */
+export const Bindable = createContext<{ addon: string; services: Service[] | undefined }>({ addon: '', services: undefined })
+
+export const canBind = (service: Service) => Boolean(service.status.binding) && service.status.phase !== 'Deleting'
+
+/** Describes the service, named after the addon, that an input asks for. Undefined if services are unavailable. */
+export function useOwnService(kind: string | undefined) {
+  const { addon, services } = useContext(Bindable)
+  const existing = services?.find((s) => s.kind === kind && s.name === addon)
+  if (!kind || !services || existing?.status.phase === 'Deleting') return undefined
+  const id = serviceId({ kind, name: addon })
+  return {
+    id,
+    exists: existing !== undefined,
+    ref: bindingRef(addon, { kind, name: addon }, 'uri'),
+    action: existing ? `Use existing ${id}` : `Create ${id} for this addon`,
+  }
+}
 
 export interface PickerProps {
   label: string
@@ -16,7 +32,8 @@ export interface PickerProps {
 
 /** Selects a service and a key of its connection. */
 export function ServicePicker({ label, path, disabled, onChoose, onCancel }: PickerProps) {
-  const { addon, services } = useContext(Bindable)
+  const { addon, services: all = [] } = useContext(Bindable)
+  const services = all.filter(canBind)
   const id = useId()
   const [chosen, setChosen] = useState(0)
   const [key, setKey] = useState(path.toLowerCase().endsWith('password') ? 'password' : 'uri')

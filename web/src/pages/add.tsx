@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type SyntheticEvent } from 'react'
 import type { Availability } from '../api/types'
-import { applyChange } from '../flow/draft'
+import { applyChange, carriedOver } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { defaultName, validateDigest, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
@@ -58,7 +58,7 @@ export default function AddPage({ availability }: { availability: Availability |
     setInvalid(found)
     if ('invalid' in source || Object.values(found).some(Boolean)) return
     // Inputs entered earlier are kept only for the same chart.
-    const inputs = draft?.patch.chart === source.ref ? draft.patch : {}
+    const inputs = draft?.patch.chart === source.ref ? carriedOver(draft, addonName) : {}
     const start = {
       name: addonName,
       base: undefined,

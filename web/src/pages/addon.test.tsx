@@ -36,7 +36,7 @@ describe('install progress', () => {
     expect(screen.getByRole('progressbar', { name: 'worker: 0 of 1 ready' })).toBeTruthy()
     expect(screen.getByText('Job migrate')).toBeTruthy()
     expect(await screen.findByText('worker cannot pull its image', { exact: false })).toBeTruthy()
-    expect(screen.queryByRole('link', { name: 'Open console' })).toBeNull()
+    expect(screen.queryByRole('link', { name: 'Open' })).toBeNull()
     act(() =>
       instance.put('example', {
         phase: 'Ready',
@@ -45,8 +45,8 @@ describe('install progress', () => {
       }),
     )
     expect(await screen.findByText('Ready, waiting for registration')).toBeTruthy()
-    act(() => instance.put('example', { registered: true }))
-    const console = await screen.findByRole('link', { name: 'Open console' })
+    act(() => instance.put('example', { registered: true, url: '/apps/example/' }))
+    const console = await screen.findByRole('link', { name: 'Open' })
     expect(console.getAttribute('href')).toBe('/apps/example/')
     await waitFor(() =>
       expect([...document.querySelectorAll('[aria-live="polite"]')].map((e) => e.textContent).join()).toContain('example: Ready and registered'),
@@ -221,13 +221,14 @@ it.each([
 
 describe('address addons', () => {
   it('shows details', async () => {
-    instance.addresses = [{ name: 'far', title: 'Far away', address: 'http://far', suspended: false, registered: true, components: [] }]
-    instance.always('GET /apps', () => json({ apps: [{ key: 'far', addon: 'far', proxyKey: 'far', baseUrl: '/apps/far/', title: 'Far' }] }))
+    instance.addresses = [
+      { name: 'far', title: 'Far away', address: 'http://far', url: '/apps/far/', hasSetup: true, suspended: false, registered: true, components: [] },
+    ]
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Far away' }))
     await screen.findByText('http://far')
     await waitForPage('Far away')
-    expect((await screen.findByRole('link', { name: 'Open console' })).getAttribute('href')).toBe('/apps/far/')
+    expect((await screen.findByRole('link', { name: 'Open' })).getAttribute('href')).toBe('/apps/far/')
     expect(screen.getByRole('link', { name: 'Setup' })).toBeTruthy()
     expect(screen.queryByText(/not found/)).toBeNull()
     fireEvent.click(screen.getByRole('button', { name: 'Remove' }))

@@ -1,22 +1,26 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
+import { getOwn } from '../api/json'
 import type { Addon, AddonChart } from '../api/types'
+import { boundService } from '../flow/binding'
 import { countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { redactReference } from '../flow/reference'
+import { routeFacts } from '../flow/route'
 import { useAddon, useAddons, useFetch, useDebounced } from '../flow/watch'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
 import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow, Facts } from '../ui'
-import { safeLink } from '../ui/link'
-import { sanitize } from '../ui/text'
+import { capitalize, sanitize } from '../ui/text'
 import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
 import { Deployed, signerOf } from './chart-facts'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice, backToList } from './common'
 import { actionsOf, useLifecycle } from './lifecycle'
+import { OpenLink } from './open-link'
 import { PendingNotice, SuspendedNotice } from './pending'
 import { PendingPruneNotice } from './plan'
 import { RestartButton, WorkloadActions } from './restart'
 import { AtomicNotice, Revisions } from './revisions'
+import { Consumers } from './services/common'
 
 /** Shows an addon's install progress and live status. */
 export default function AddonPage({ name }: { name: string }) {
@@ -46,12 +50,18 @@ export default function AddonPage({ name }: { name: string }) {
         }
         sub={doc ? text : undefined}
       >
+        {doc && !doc.deleting ? <OpenLink url={doc.url} className={doc.pending ? 'plain' : 'primary'} /> : null}
         {doc && !doc.deleting ? <Actions doc={doc} /> : null}
       </PageHeader>
       {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc ? (
         <>
           <OperatorLagNotice doc={doc} />
+          {doc.networkWarning ? (
+            <Notice kind="warn" title={`Other pods can connect to ${name}`}>
+              <p>{capitalize(doc.networkWarning)}</p>
+            </Notice>
+          ) : null}
           <AtomicNotice doc={doc} />
           {doc.suspended ? <ManagedNotice addon={doc} /> : null}
           {doc.pending ? <PendingNotice doc={doc} /> : doc.suspended && !planned ? <SuspendedNotice name={name} /> : null}
@@ -131,6 +141,7 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
         }
         sub={addon ? 'Registered by address. This server lists the addon but does not manage it.' : undefined}
       >
+        <OpenLink url={addon?.url} className="primary" />
         {addon && isAdmin ? <Button onClick={() => setRefreshing(true)}>Refresh manifest</Button> : null}
         {addon && isAdmin ? <Button onClick={() => go({ page: 'remove', name })}>Remove</Button> : null}
       </PageHeader>
@@ -156,7 +167,7 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
 }
 
 function Address({ addon }: { addon: Addon }) {
-  const foot = useConsole(addon)
+  const foot = useSetupLink(addon)
   const registration = addon.registrationError ? (
     <span className="bad-text">{addon.registrationError}</span>
   ) : addon.registered ? (
@@ -173,29 +184,13 @@ function Address({ addon }: { addon: Addon }) {
   )
 }
 
-/** Renders the console and setup links of a registered addon. */
-function useConsole({ name, registered }: Pick<Addon, 'name' | 'registered'>) {
-  const { api, isAdmin } = useServices()
-  const apps = useFetch(registered ? api.apps : undefined)
-  if (!registered) return undefined
-  const app = apps.doc?.apps.find((a) => a.addon === name)
-  const console = app ? safeLink(app.baseUrl) : undefined
-  if (!console && !isAdmin) return undefined
-  return (
-    <div className="row">
-      {console ? (
-        <a className="button" href={console}>
-          <Icon name="open" />
-          Open console
-        </a>
-      ) : null}
-      {isAdmin ? (
-        <Link className="button" to={{ page: 'setup', name }}>
-          Setup
-        </Link>
-      ) : null}
-    </div>
-  )
+/** Returns the link to the addon's checklist, if it has one. */
+function useSetupLink({ name, hasSetup }: Pick<Addon, 'name' | 'hasSetup'>) {
+  return useServices().isAdmin && hasSetup ? (
+    <Link className="button" to={{ page: 'setup', name }}>
+      Setup
+    </Link>
+  ) : undefined
 }
 
 /** Summarizes an addon's status in one line. */
@@ -296,19 +291,41 @@ function Progress({ doc }: { doc: AddonChart }) {
 }
 
 function Details({ doc }: { doc: AddonChart }) {
-  const foot = useConsole(doc)
+  const { isAdmin, appsDomain } = useServices()
+  const setup = useSetupLink(doc)
+  const access =
+    isAdmin && appsDomain ? (
+      <Link className="button" to={{ page: 'values', name: doc.name }}>
+        Change access
+      </Link>
+    ) : undefined
+  const services = [...new Set(Object.values(doc.secretRefs).flatMap((ref) => boundService(ref) ?? []))]
+  const secrets = doc.secretKeys.filter((path) => !boundService(getOwn(doc.secretRefs, path)))
   const facts = {
     Name: doc.name,
+    Address: doc.url && <code>{doc.url}</code>,
+    ...routeFacts(doc.deployedRoute ?? (appsDomain && doc.lastAppliedChart ? { mode: 'Shared' } : undefined)),
+    Services: services.length > 0 && <Consumers ids={services} />,
     Chart: <code>{redactReference(doc.chart.ref)}</code>,
     Deployed: <Deployed doc={doc} />,
     Desired: doc.desiredVersion || doc.chart.version || 'Archive URL',
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
-    'Secret inputs': doc.secretKeys.length > 0 ? `${doc.secretKeys.join(', ')} set` : 'None set',
+    'Secret inputs': secrets.length > 0 ? `${secrets.join(', ')} set` : services.length === 0 && 'None set',
     Message: doc.message !== addonText(doc) && doc.message,
   }
   return (
-    <Card title="About" foot={foot}>
+    <Card
+      title="About"
+      actions={
+        (setup ?? access) && (
+          <>
+            {setup}
+            {access}
+          </>
+        )
+      }
+    >
       <Facts facts={facts} />
     </Card>
   )

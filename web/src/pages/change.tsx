@@ -1,12 +1,15 @@
-import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { AddonChart, Change } from '../api/types'
+import { boundService } from '../flow/binding'
 import { applyChange, canRebase, originOf, rebase } from '../flow/draft'
-import { useDraft, useUnloadWarning } from '../flow/draft-context'
+import { useDraft, useReloadableDraft, useUnloadWarning } from '../flow/draft-context'
 import { installReviewed, installVerb, saveDraft } from '../flow/install'
+import { useOwnServices, type OwnServices } from '../flow/own-services'
 import { valuesErrors, countBlockers } from '../flow/plan-errors'
 import { deletesData, nameOf } from '../flow/plan-rows'
 import { usePreview, type Review } from '../flow/preview'
+import { withSuggestions } from '../flow/suggestions'
 import { useAddon, useDelayedFlag } from '../flow/watch'
 import { UnsavedTracker } from '../form'
 import { useIsCurrentPage, useRouter } from '../router'
@@ -14,6 +17,7 @@ import { useServices } from '../services'
 import { Skeleton, Button, Checkbox, count, Dialog, Notice, useAnnounce } from '../ui'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
 import { Inputs } from './inputs'
+import { ServicePlans, ServiceProgress } from './own-services'
 import { PendingNotice } from './pending'
 import { revealAndFocus, ChangeChart, PlanView } from './plan'
 
@@ -23,6 +27,7 @@ type Mode = 'plan' | 'values'
 export default function ChangePage({ name, mode }: { name: string; mode: Mode }) {
   const { doc, stream, error, gone, refresh, reload } = useAddon(name)
   const [draft] = useDraft()
+  useReloadableDraft(name, gone)
   const isNew = draft !== undefined && !draft.base
   return (
     <>
@@ -62,7 +67,7 @@ function Loading() {
 }
 
 function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: AddonChart | undefined; reload: () => Promise<void> }) {
-  const { api, flash } = useServices()
+  const { api, flash, appsDomain } = useServices()
   const { go } = useRouter()
   const isCurrentPage = useIsCurrentPage()
   const announce = useAnnounce()
@@ -80,6 +85,12 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
   const [error, setError] = useState<ApiError>()
   const review = usePreview(name, stored, draft)
   const { doc, current } = review
+  const own = useOwnServices(doc, draft)
+  const suggested = draft && !frozen ? withSuggestions(draft, review, appsDomain, own.services) : draft
+  // Before paint, so that the plan without the suggestions cannot be installed.
+  useLayoutEffect(() => {
+    if (suggested !== draft) setDraft((now) => (now === draft ? suggested : now))
+  }, [draft, suggested, setDraft])
 
   const baseGeneration = draft?.base?.generation ?? 0
   const conflict = draft !== undefined && ((stored?.generation ?? 0) > baseGeneration || (current && doc?.generation !== baseGeneration))
@@ -88,10 +99,11 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
   const undecided = stored?.pending !== undefined && accepted !== stored.generation && !replacesPending
   const hasPlan = draft !== undefined || stored?.suspended === true
   const writeBlocker = blockerOf({ deleting: stored?.deleting === true, writing: frozen?.step === 'writing', conflict, undecided })
-  const installBlocker = writeBlocker ?? planBlocker(review)
+  const reviewBlocker = planBlocker(review) ?? own.blocker
+  const installBlocker = writeBlocker ?? reviewBlocker
   const verb = installVerb(stored, draft, doc)
 
-  const status = hasPlan && current ? (planBlocker(review) ?? 'The plan is ready to install') : ''
+  const status = hasPlan && current ? (reviewBlocker ?? 'The plan is ready to install') : ''
   useEffect(() => {
     if (status) announce(status)
   }, [status, announce])
@@ -114,7 +126,11 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
     }
   }
 
-  /** Stores the draft and, if a reviewed plan is passed, installs it. */
+  /** Unbinds a planned service that another user has created, so that sharing it is an explicit choice. */
+  const unbind = (id: string) =>
+    edit({ clearSecrets: Object.entries(draft?.patch.secretRefs ?? {}).flatMap(([path, ref]) => (boundService(ref) === id ? [path] : [])) })
+
+  /** Stores the draft and, if a reviewed plan is passed, creates its services first and installs it afterwards. */
   const write = async (reviewed?: AddonChart) => {
     setFrozen({ step: 'writing', stored })
     setError(undefined)
@@ -122,6 +138,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
     let saved: number | undefined
     let failure: ApiError | undefined
     try {
+      if (reviewed) await own.provision(unbind)
       if (draft) saved = await saveDraft(api, draft, reviewed)
       if (reviewed && (await installReviewed(api, reviewed, saved ?? reviewed.generation, atomic))) {
         announce(`${name} is being installed`)
@@ -210,7 +227,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       {stored ? <OperatorLagNotice doc={stored} /> : null}
       <div className="columns">
         {hasPlan ? (
-          <PlanColumn name={name} review={review} waiting={draft ? doc === stored : !doc?.plan && !current} />
+          <PlanColumn name={name} review={review} own={own} waiting={draft ? doc === stored : !doc?.plan && !current} />
         ) : (
           <Notice title="No changes yet">
             <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
@@ -223,6 +240,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
               stored={stored}
               draft={draft}
               previewSecrets={review.secrets}
+              services={own.services}
               stale={!current}
               unsaved={unsaved}
               disabled={stored?.deleting === true || frozen !== undefined || conflict}
@@ -250,8 +268,12 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
             />
           ) : null}
           <p className="bar-status small soft" aria-live="polite">
-            {installBlocker ?? `${draft ? 'This is a preview. ' : ''}Nothing changes until you select ${verb}.`}
+            {own.waitingFor
+              ? 'Keep this tab open. The installation continues when the service is ready.'
+              : (installBlocker ??
+                (own.created.length > 0 ? `Select ${verb} to continue.` : `${draft ? 'This is a preview. ' : ''}Nothing changes until you select ${verb}.`))}
           </p>
+          <ServiceProgress own={own} />
         </div>
       ) : null}
       {frozen?.step === 'confirming' && doc ? (
@@ -267,11 +289,19 @@ function focusInvalidInput() {
 }
 
 /** Shows the latest plan, dimmed if its replacement is slow. */
-function PlanColumn({ name, review: { doc, diff, current, error }, waiting }: { name: string; review: Review; waiting: boolean }) {
+function PlanColumn({ name, review: { doc, diff, current, error }, own, waiting }: { name: string; review: Review; own: OwnServices; waiting: boolean }) {
   const slow = useDelayedFlag(!current, 1)
   return (
     <div className={slow ? 'stack wide stale' : 'stack wide'} aria-busy={!current && !error} role="group" aria-label="plan">
-      {doc && !waiting ? <PlanView doc={doc} diff={diff} /> : error ? <ChangeChart name={name} isNew={!doc} /> : <Loading />}
+      {doc && !waiting ? (
+        <PlanView doc={doc} diff={diff}>
+          <ServicePlans own={own} />
+        </PlanView>
+      ) : error ? (
+        <ChangeChart name={name} isNew={!doc} />
+      ) : (
+        <Loading />
+      )}
     </div>
   )
 }

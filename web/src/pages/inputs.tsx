@@ -1,9 +1,10 @@
 import { useMemo } from 'react'
-import type { AddonChart, Change, ValuesSecret } from '../api/types'
+import type { AddonChart, Change, Service, ValuesSecret } from '../api/types'
 import { draftInputs, type Draft } from '../flow/draft'
 import { valuesErrors } from '../flow/plan-errors'
+import { isIsolated } from '../flow/route'
 import { useFetch } from '../flow/watch'
-import { Bindable, InstallForm, type DeployedValues, type UnsavedTracker } from '../form'
+import { Bindable, InstallForm, RouteForm, type DeployedValues, type UnsavedTracker } from '../form'
 import { useServices } from '../services'
 import { Notice } from '../ui'
 
@@ -15,6 +16,7 @@ interface Props {
   stored: AddonChart | undefined
   draft: Draft | undefined
   previewSecrets: ValuesSecret[] | undefined
+  services: Service[] | undefined
   stale: boolean
   unsaved: UnsavedTracker
   disabled: boolean
@@ -22,8 +24,8 @@ interface Props {
 }
 
 /** Connects the install form to the draft and the API. */
-export function Inputs({ doc: planned, stored, draft, previewSecrets, ...form }: Props) {
-  const { api } = useServices()
+export function Inputs({ doc: planned, stored, draft, previewSecrets, services, ...form }: Props) {
+  const { api, appsDomain } = useServices()
   const { name } = planned
   const edited = useMemo(() => draft && draftInputs(draft), [draft])
   const { values, secretRefs } = edited ?? planned
@@ -34,16 +36,22 @@ export function Inputs({ doc: planned, stored, draft, previewSecrets, ...form }:
   const kept = useFetch(useMemo(() => (listed ? (signal: AbortSignal) => api.valuesSecrets(name, signal) : undefined), [api, name, listed]))
   const errors = useMemo(() => valuesErrors(planned.planSummary), [planned.planSummary])
   const secrets = kept.doc?.secrets ?? previewSecrets ?? none
-  // If services are unavailable, the form simply offers no binding.
-  const services = useFetch(secret ? api.services : undefined).doc?.services
-  const bindable = useMemo(
-    () => ({ addon: name, services: (services ?? []).filter((s) => s.status.binding && s.status.phase !== 'Deleting') }),
-    [name, services],
-  )
+  const bindable = useMemo(() => ({ addon: name, services }), [name, services])
+  const route = draft?.patch.route ?? stored?.route
   return (
     <Bindable value={bindable}>
       {doc.lastAppliedChart ? null : <KeptSecretsNotice doc={doc} secrets={secrets} />}
       <InstallForm doc={doc} values={values} errors={errors} kept={secrets} before={before} {...form} />
+      {(appsDomain && (stored || route)) || isIsolated(stored?.route) ? (
+        <RouteForm
+          route={route}
+          initial={stored ? stored.route : planned.plan?.suggestedRoute}
+          host={`${name}.${appsDomain ?? '…'}`}
+          disabled={form.disabled}
+          unsaved={form.unsaved}
+          onChange={form.onChange}
+        />
+      ) : null}
     </Bindable>
   )
 }

@@ -61,6 +61,8 @@ describe('addon list', () => {
       'GET /audit',
       'GET /me',
       'GET /services',
+      'GET /services', // for its tab
+      'GET /template-instances',
       'GET /template-instances',
     ])
   })
@@ -281,16 +283,16 @@ describe('row actions', () => {
   }
 
   it('depend on the addon’s state', async () => {
-    instance.put('runs')
+    instance.put('runs', { hasSetup: true })
     instance.put('changed', { suspended: true, phase: 'Planned', pending })
     instance.put('paused', { suspended: true, phase: 'Planned' })
     instance.put('planned', { suspended: true, phase: 'Planned', registered: false })
     delete instance.get('planned').lastAppliedChart
-    instance.addresses = [{ name: 'address', address: 'http://address', suspended: false, registered: true, components: [] }]
+    instance.addresses = [{ name: 'address', address: 'http://address', hasSetup: true, suspended: false, registered: true, components: [] }]
     visit(instance, { page: 'list' })
     expect(await actions('runs')).toEqual(['Upgrade', 'Edit values', 'Logs', 'Setup', 'Roll back', 'Suspend', 'Remove'])
     expect(await actions('paused')).toContain('Resume')
-    expect(await actions('changed')).toEqual(['Review plan', 'Upgrade', 'Edit values', 'Logs', 'Setup', 'Roll back', 'Remove'])
+    expect(await actions('changed')).toEqual(['Review plan', 'Upgrade', 'Edit values', 'Logs', 'Roll back', 'Remove'])
     expect(await actions('planned')).toEqual(['Review plan', 'Change chart or version', 'Edit values', 'Cancel install'])
     expect(await actions('address')).toEqual(['Setup', 'Remove'])
   })

@@ -9,6 +9,7 @@ import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
 import { ago, Badge, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
 import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice } from './common'
+import { OpenLink } from './open-link'
 import { RowActions } from './row-actions'
 import { CheckUpdatesButton, UpdateStatus } from './update-status'
 import { sanitize } from '../ui/text'
@@ -288,7 +289,10 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
         {addon.update ? <UpdateStatus name={addon.name} update={addon.update} /> : <span className="faint wide-only">–</span>}
       </div>
       <div className="cell-last small">{change ? <LastChangeCell change={change} /> : <span className="faint wide-only">–</span>}</div>
-      {isAdmin ? <RowActions addon={addon} /> : null}
+      <div className="cell-actions">
+        <OpenLink url={addon.url} className="quiet small" />
+        {isAdmin ? <RowActions addon={addon} /> : null}
+      </div>
     </li>
   )
 })

@@ -56,6 +56,7 @@ export function ImportSummary({ pasted, onDrop, children }: { pasted: Pasted; on
             Values: <Paths of={values} />
           </li>
         ) : null}
+        {pasted.route ? <li>Route: {pasted.route.mode}</li> : null}
         {given.length > 0 ? (
           <li>
             Secret inputs: <Paths of={given} />

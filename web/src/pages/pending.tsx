@@ -45,7 +45,7 @@ export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart;
             </Button>
           }
         >
-          <p>The chart, values and secrets revert to the deployed revision. This discards: {sanitize(confirming.pending?.summary ?? '')}</p>
+          <p>The chart, values, secrets and route revert to the deployed revision. This discards: {sanitize(confirming.pending?.summary ?? '')}</p>
         </Dialog>
       ) : null}
     </>

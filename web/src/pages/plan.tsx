@@ -1,10 +1,11 @@
-import type { MouseEvent } from 'react'
+import type { MouseEvent, ReactNode } from 'react'
 import type { AddonChart, ObjectDiff, Plan, PlanNotice, Workload } from '../api/types'
 import { originOf } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
 import { isOlder, redactReference } from '../flow/reference'
 import { sortObjects, nameOf } from '../flow/plan-rows'
+import { routeFacts } from '../flow/route'
 import { extraValuesId } from '../form/edit-buffer'
 import { buildForm, fieldAt, type Form } from '../form/fields'
 import { Link } from '../router'
@@ -14,7 +15,8 @@ import { sanitize } from '../ui/text'
 import { ReleaseNotes, shortDigest, signerOf } from './chart-facts'
 import { ChangesCard, ObjectList } from './plan-changes'
 
-export function PlanView({ doc, diff }: { doc: AddonChart; diff: ObjectDiff[] }) {
+/** The children follow the chart's details. */
+export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: ObjectDiff[]; children?: ReactNode }) {
   const plan = doc.plan
   if (!plan) {
     return doc.message ? (
@@ -30,6 +32,7 @@ export function PlanView({ doc, diff }: { doc: AddonChart; diff: ObjectDiff[] })
       <DeletedData plan={plan} />
       <Warnings warnings={doc.planSummary?.warnings ?? []} />
       <ChartCard doc={doc} plan={plan} />
+      {children}
       {doc.planSummary ? <ChangesCard plan={plan} summary={doc.planSummary} diff={diff} /> : null}
       <Workloads plan={plan} open={!doc.lastAppliedChart} />
     </div>
@@ -154,6 +157,8 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
         {chart.appVersion ? <span className="faint"> (app {chart.appVersion})</span> : null}
       </>
     ),
+    Address: plan.route?.url && <code>{plan.route.url}</code>,
+    ...routeFacts(plan.route),
     Chart: <code>{redactReference(doc.chart.ref)}</code>,
     Digest: chart.digest && <code title={chart.digest}>{shortDigest(chart.digest)}</code>,
     'Signed by': signerOf(chart.signature),

@@ -1,9 +1,10 @@
 import { useCallback, useEffect, useState, type ReactNode, type SyntheticEvent } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { Addon, AddonChart, Removal, RemovalImpact } from '../api/types'
+import { parseServiceId } from '../flow/binding'
 import { nameOf } from '../flow/plan-rows'
 import { useAddon, useFetch } from '../flow/watch'
-import { useIsCurrentPage, useRouter } from '../router'
+import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Button, Card, Checkbox, Notice, TextInput } from '../ui'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
@@ -212,6 +213,12 @@ function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal
           Kept: <span className="mono">{pvcs.join(', ')}</span>
         </p>
       ) : null}
+      {removal.services?.map(({ service, note, deleteCommand }) => (
+        <p key={service}>
+          Kept: <Link to={{ page: 'service', ...parseServiceId(service) }}>{service}</Link>; {note}.
+          {deleteCommand ? ' Nothing else uses it, so you can delete it afterwards.' : null}
+        </p>
+      ))}
       {keepValues ? <p className="good-text">Kept: secrets and generated values</p> : null}
       {!keepValues && impact.keptSecrets.length > 0 ? (
         <p className="good-text">

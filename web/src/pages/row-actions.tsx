@@ -28,7 +28,7 @@ export function RowActions({ addon }: { addon: Addon }) {
     if (e instanceof KeyboardEvent && e.key === 'Escape') close()
   })
   const { name } = addon
-  const entries = actionsOf({ ...addon, external: !addon.chart, deployed: addon.chart?.lastApplied !== undefined, setup: addon.registered }, lifecycle)
+  const entries = actionsOf({ ...addon, external: !addon.chart, deployed: addon.chart?.lastApplied !== undefined, setup: addon.hasSetup }, lifecycle)
   // Open upwards if there is no room below.
   const press = () => {
     const at = button.current?.getBoundingClientRect()
@@ -36,7 +36,7 @@ export function RowActions({ addon }: { addon: Addon }) {
     setOpen(open ? undefined : at && at.bottom + high > window.innerHeight && at.top > high ? 'up' : 'down')
   }
   return (
-    <div className="cell-actions" ref={box}>
+    <div className="menu-anchor" ref={box}>
       <button
         ref={button}
         type="button"

@@ -37,7 +37,8 @@ beforeEach(() => {
   })
 })
 
-const queries = () => server.requests.filter((r) => r.path === '/template-instances').map((r) => r.query)
+/** Omits the request that decides whether the tab is shown. */
+const queries = () => server.requests.filter((r) => r.path === '/template-instances' && r.query !== '?limit=1').map((r) => r.query)
 
 describe('template instances', () => {
   it('pages through 1,000 children and searches once typing pauses', async () => {

@@ -14,6 +14,8 @@ beforeEach(() => {
   server.updates.set('notes', { version: '2.0.0', latest: '2.0.0', state: 'Available' })
   server.put('notes', {
     phase: 'Degraded',
+    url: '/portal/app/notes/',
+    hasSetup: true,
     suspended: true,
     pending,
     plan: { valuesErrors: ['url: is required'] },
@@ -29,8 +31,8 @@ beforeEach(() => {
 })
 
 it.each<[Route, string, string[]]>([
-  [{ page: 'list' }, '2.0.0 available', ['Check for updates', 'notes']],
-  [{ page: 'addon', name: 'notes' }, 'Revisions', ['Addons', 'View plan']],
+  [{ page: 'list' }, '2.0.0 available', ['Check for updates', 'notes', 'Open']],
+  [{ page: 'addon', name: 'notes' }, 'Revisions', ['Addons', 'Open', 'View plan']],
   [{ page: 'plan', name: 'notes' }, '1 input needed to plan', ['notes']],
   [{ page: 'values', name: 'notes' }, 'Admin access required', ['Addons']],
   [{ page: 'services' }, 'None yet', ['postgres/main']],
@@ -39,7 +41,7 @@ it.each<[Route, string, string[]]>([
   visit(server, route)
   await screen.findByText(text)
   const shown = [...screen.getByRole('main').querySelectorAll('a, button')].map((e) => e.textContent)
-  expect(shown.filter((name) => name !== 'Open console')).toEqual(controls)
+  expect(shown).toEqual(controls)
   expect(server.requests.filter((r) => r.method !== 'GET')).toEqual([])
 })
 

@@ -6,6 +6,7 @@ import type {
   Availability,
   Catalog,
   CreateRequest,
+  Input,
   ObjectDiff,
   PatchRequest,
   Plan,
@@ -45,6 +46,8 @@ export class FakeServer {
   /** What the server makes of the plan. Tests of rows, effects and rules set it. */
   summary: PlanSummary = {}
   diff: ObjectDiff[] = []
+  /** The inputs of a new addon. */
+  inputs: Input[] | undefined
   /** The version that a range resolves to. */
   latest = '2.0.0'
   readonly requests: RecordedRequest[] = []
@@ -138,6 +141,8 @@ export class FakeServer {
       pending: d.pending,
       update: this.updates.get(d.name),
       registered: d.registered,
+      url: d.url,
+      hasSetup: d.hasSetup,
       ...(d.registrationError ? { registrationError: d.registrationError } : {}),
       components: d.components,
     }))
@@ -201,12 +206,6 @@ export class FakeServer {
         return json(this.catalog)
       case 'GET /audit':
         return json(this.audit)
-      case 'GET /apps':
-        return json({
-          apps: [...this.charts.values()]
-            .filter((d) => d.registered)
-            .map((d) => ({ key: d.name, addon: d.name, proxyKey: d.name, baseUrl: `/apps/${d.name}/`, title: d.name })),
-        })
       case 'POST /addon-charts':
         return this.create(request.body as CreateRequest)
       case 'POST /addon-previews':
@@ -288,6 +287,7 @@ export class FakeServer {
     return {
       name,
       chart: { ref: body.chart, version: body.version ?? this.latest, ...(body.digest ? { digest: body.digest } : {}) },
+      inputs: this.inputs,
       suspended: true,
       phase: '',
       generation: 1,
@@ -295,6 +295,7 @@ export class FakeServer {
       components: [],
       jobs: [],
       values: body.values ?? {},
+      route: body.route,
       secretKeys: Object.keys(secretRefs).sort(),
       secretRefs,
       registered: false,
@@ -330,6 +331,7 @@ export class FakeServer {
       pending: doc.lastAppliedChart && pending,
       chart,
       values: body.values ?? doc.values,
+      route: body.route ?? doc.route,
       suspended: body.suspend ?? doc.suspended,
       secretRefs,
       secretKeys: Object.keys(secretRefs).sort(),
@@ -367,6 +369,7 @@ function withPlan(doc: AddonChart, plan: Plan, summary: PlanSummary): AddonChart
     warnings: plan.warnings?.map((text) => ({ text })),
     ...summary,
   }
+  if (doc.route) plan = { ...plan, route: doc.route }
   return { ...doc, plan, planSummary, planDigest: JSON.stringify(plan), observedGeneration: doc.generation, phase: refused ? 'PlanFailed' : 'Planned' }
 }
 

@@ -1,7 +1,7 @@
 import { Glyph, paths } from './icon'
 
 /** The icons that a manifest can name. Keep in sync with docs/settings-page.md. */
-export const appIcons = new Map(
+const appIcons = new Map(
   Object.entries({
     bell: 'M6 17v-6a6 6 0 0 1 12 0v6M4 17h16M10 20.5h4',
     book: 'M12 6v14M12 6c-2-1.5-5-2-9-1.5v14c4-.5 7 0 9 1.5 2-1.5 5-2 9-1.5v-14c-4-.5-7 0-9 1.5',

@@ -1,5 +1,6 @@
 import { lazy, Suspense, useCallback, useState, type SyntheticEvent } from 'react'
 import type { CatalogChart, Input } from '../../api/types'
+import { carriedOver } from '../../flow/draft'
 import { useDraft } from '../../flow/draft-context'
 import { validateName } from '../../flow/reference'
 import { useFetch } from '../../flow/watch'
@@ -57,7 +58,7 @@ function InstallForm({ chart, version, onVersion }: { chart: CatalogChart; versi
     const problem = validateName(name.trim())
     setInvalid(problem)
     if (problem || disabledReason) return
-    const patch = { ...draft?.patch, chart: chart.chart, version }
+    const patch = { ...carriedOver(draft, name.trim()), chart: chart.chart, version }
     review({ name: name.trim(), base: undefined, patch, catalog: { source: chart.source, name: chart.name, repo: chart.repo } })
   }
   return (
