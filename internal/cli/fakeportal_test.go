@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -326,6 +327,8 @@ func (p *fakePortal) route(w http.ResponseWriter, r *http.Request, body []byte) 
 		name = strings.TrimPrefix(r.URL.Path, apitype.PathAddons+"/")
 		delete(p.addons, name)
 		writeJSON(w, http.StatusOK, apitype.DeleteAnswer{Name: name, Removed: []string{"app/" + name, "tile/addon." + name}})
+	case r.URL.Path == apitype.PathPreviews && p.serves[apitype.PathAddonCharts] != "":
+		p.preview(w, body)
 	case !isChart:
 		problem(w, fault.NotFound, "no such path")
 	case r.Method == "POST" && name == "":
@@ -425,11 +428,23 @@ func (p *fakePortal) create(w http.ResponseWriter, body []byte) {
 		p.addons[name] = addon
 	}
 	addon.Chart = apitype.Chart{Ref: req.Chart, Version: req.Version, Digest: req.Digest}
-	addon.Values = req.Values
+	addon.Values, addon.Route = req.Values, cmp.Or(req.Route, addon.Route)
 	addon.Suspended = true
 	addon.secrets(req.SecretValues, req.SecretRefs, nil)
 	addon.changed()
 	written(w, addon)
+}
+
+// preview plans a new addon without storing it.
+func (p *fakePortal) preview(w http.ResponseWriter, body []byte) {
+	var req struct{ Create json.RawMessage }
+	_ = json.Unmarshal(body, &req)
+	scratch := &fakePortal{addons: map[string]*fakeAddon{}, plans: p.plans}
+	scratch.create(httptest.NewRecorder(), req.Create)
+	for _, addon := range scratch.addons {
+		scratch.plan(addon)
+		writeJSON(w, http.StatusOK, apitype.Preview{Addon: addon.AddonChart})
+	}
 }
 
 func (p *fakePortal) patch(w http.ResponseWriter, addon *fakeAddon, body []byte) {
@@ -464,6 +479,9 @@ func (p *fakePortal) patch(w http.ResponseWriter, addon *fakeAddon, body []byte)
 	if req.Chart != nil || req.Version != nil || req.Digest != nil {
 		addon.Suspended = true
 	}
+	if req.Route != nil || req.ClearRoute {
+		addon.Route = req.Route
+	}
 	if req.Suspend != nil {
 		addon.Suspended = *req.Suspend
 	}
@@ -489,7 +507,7 @@ func checkGeneration(w http.ResponseWriter, addon *fakeAddon, generation *int64)
 
 // specKey serializes the fields whose change increments the generation.
 func (a *fakeAddon) specKey() string {
-	text, _ := json.Marshal([]any{a.Chart, a.Values, a.Suspended, a.SecretRefs})
+	text, _ := json.Marshal([]any{a.Chart, a.Values, a.Suspended, a.SecretRefs, a.Route})
 	return string(text)
 }
 
@@ -599,6 +617,10 @@ func (p *fakePortal) plan(addon *fakeAddon) {
 			plan.ValuesErrors = append(plan.ValuesErrors, path+": is required")
 		}
 	}
+	if addon.Route != nil {
+		plan.Route = &v1alpha1.RouteStatus{Route: *addon.Route, URL: "https://" + addon.Name + ".apps.example.org"}
+		addon.PlanDigest = apitype.PlanDigest(&plan)
+	}
 	addon.Plan, addon.Phase, addon.Message = &plan, v1alpha1.PhasePlanned, fp.Message
 	if plan.Blocked() {
 		addon.Phase = v1alpha1.PhasePlanFailed
@@ -623,6 +645,10 @@ func (p *fakePortal) roll(addon *fakeAddon) {
 	addon.ObservedGeneration = addon.Generation
 	addon.Phase, addon.Message, addon.Components, addon.Jobs = f.Phase, f.Message, f.Components, f.Jobs
 	addon.Registered, addon.RegistrationError = f.Registered, f.RegistrationError
+	addon.URL, addon.NetworkWarning = f.URL, f.NetworkWarning
+	if addon.Plan != nil {
+		addon.DeployedRoute = addon.Plan.Route
+	}
 	addon.LastAppliedChart = &v1alpha1.AppliedChart{Ref: addon.Chart.Ref, Version: addon.Chart.Version}
 }
 

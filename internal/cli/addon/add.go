@@ -19,10 +19,12 @@ import (
 
 type addOptions struct {
 	changeFlags
-	values      valueflags.Flags
-	address     address.Options
-	chart       chartFlags
-	name, adopt string
+	values         valueflags.Flags
+	address        address.Options
+	chart          chartFlags
+	route          routeFlags
+	name, adopt    string
+	createServices bool
 }
 
 func newAdd(a *cmdutil.App) *cobra.Command {
@@ -36,8 +38,14 @@ https:// URL of a chart archive or, with --repo, a chart name. The version defau
 stable one. zae prompts for missing inputs, shows the plan and installs it when you confirm. A refused
 plan is never installed.
 
-With --plan-only, or if you decline, the addon is created but not installed. Any admin can apply it
-later with zae addon install, or discard it with zae addon remove.
+If the server has a domain for applications, a new addon is isolated on its own host, with the access
+and public paths that its chart suggests. On a terminal, zae then waits until it is Ready.
+
+If a required input asks for a service such as PostgreSQL, zae offers to create one for this addon in
+the same plan; scripts pass --create-services. If you decline that plan, nothing is created.
+
+With --plan-only, or if you decline any other plan, the addon is created but not installed. Any admin
+can apply it later with zae addon install, or discard it with zae addon remove.
 
 If the addon already exists, its chart and values are replaced. The change is reverted unless the
 plan is installed.
@@ -45,6 +53,7 @@ plan is installed.
 If REF is the http:// address of a Service in the cluster, zae registers the addon that is already
 running there. To reload its manifest, run zae addon refresh.`,
 		Example: `  zae addon add example
+  zae addon add miniflux --create-services --role readers --yes --wait
   zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 \
     --set worker.replicas=2 --set-secret database.url
   zae addon add oci://ghcr.io/example/charts/example:1.2.0 --plan-only --yes
@@ -75,6 +84,8 @@ running there. To reload its manifest, run zae addon refresh.`,
 	o.chart.register(flags)
 	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the last segment of REF)")
 	o.values.Register(flags, false)
+	o.route.register(flags)
+	flags.BoolVar(&o.createServices, "create-services", false, "create and bind a service for each required input that asks for one")
 	o.register(flags, true)
 	o.registerModes(flags)
 	o.address.Register(flags)
@@ -84,6 +95,9 @@ running there. To reload its manifest, run zae addon refresh.`,
 func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if flag := o.address.FirstSet(); flag != "" {
 		return fault.New(fault.Usage, "--%s applies only to an address such as http://my-addon, not to a chart", flag)
+	}
+	if o.createServices && o.planOnly {
+		return fault.New(fault.Usage, "--create-services and --plan-only are mutually exclusive").WithHint("pass --dry-run to see the plan")
 	}
 	if o.chart.repo == "" && cmdutil.IsCatalogName(o.chart.ref) {
 		if err := o.findInCatalog(ctx, a); err != nil {
@@ -118,7 +132,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err != nil {
 		return ch.noteCancelled(err)
 	}
-	if err := ch.checkPending(ctx, apitype.PendingChart, apitype.PendingValues); err != nil {
+	if err := ch.checkPending(ctx, append(o.route.replacedParts(before), apitype.PendingChart, apitype.PendingValues)...); err != nil {
 		return err
 	}
 	if err := ch.values.CheckPlainSecretsFor(ch.before, src.Ref); err != nil {
@@ -143,11 +157,27 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 		Name: o.name, Chart: src.Ref, Version: src.Version, Digest: src.Digest, Repo: o.chart.repo, Adopt: o.adopt,
 		Values: ch.values.Merged, SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs,
 	}
+	ch.replaces = before != nil && before.LastAppliedChart != nil
+	if ch.adding = !ch.replaces; ch.adding {
+		err = o.completeNew(ctx, ch, &body)
+	} else {
+		body.Route, err = ch.routeChange(ctx, &o.route)
+	}
+	if err != nil {
+		return ch.noteCancelled(err)
+	}
 	if o.dryRun {
 		return ch.dryRun(ctx, apitype.PreviewRequest{Create: &body})
 	}
+	// The user will want to open it next.
+	isolated := body.Route.Isolated() || (body.Route == nil && before != nil && before.Route.Isolated())
+	if ch.adding && (isolated || len(ch.services) > 0) && a.Interactive() && !o.planOnly && !o.waitFlag.Changed {
+		ch.flags.wait = true
+	}
+	if len(ch.services) > 0 {
+		return ch.addWithServices(ctx, body)
+	}
 	ch.resolveGuesses(ctx, apitype.PreviewRequest{Create: &body})
-	ch.replaces = before != nil && before.LastAppliedChart != nil
 	return ch.run(ctx, ch.create(ctx, body))
 }
 

@@ -34,6 +34,7 @@ type changeFlags struct {
 	dryRun         bool
 	atomic         bool
 	includePending bool
+	waitFlag       *pflag.Flag
 	timeoutFlag    *pflag.Flag
 	timeout        time.Duration
 	output         cmdutil.Format
@@ -46,6 +47,7 @@ func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {
 	if wait {
 		flags.Lookup("yes").Usage += "; a refused plan is never installed"
 		flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
+		g.waitFlag = flags.Lookup("wait")
 	}
 	flags.DurationVar(&g.timeout, "timeout", defaultTimeout, "maximum `DURATION` of each wait, such as 90s")
 	g.timeoutFlag = flags.Lookup("timeout")

@@ -74,7 +74,7 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 		if !registered {
 			ch.a.Err.Printf("note: %s is not registered, so it has no route: %s\n", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
 		}
-		ch.printReady(f.last.DeployedVersion, registered)
+		ch.printReady(f.last, f.last.DeployedVersion, registered)
 		return nil
 	}
 	return f.failure(err)

@@ -72,7 +72,11 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		a: ch.a, c: ch.c, name: ch.name, before: &now.Doc, values: &valueflags.Values{},
 		flags: changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
 	}
-	if err := back.installRevision(ctx, *ch.deployed, ch.before.Chart.Digest != ""); err != nil {
+	patch := revisionPatch(back.before, *ch.deployed)
+	if route := ch.before.Deployed(); route.Isolated() != now.Doc.Route.Isolated() { // the mode may have caused the failure
+		patch.Route, patch.ClearRoute = route, route == nil
+	}
+	if err := back.installRevision(ctx, patch, ch.deployed.Chart.Digest, ch.before.Chart.Digest != ""); err != nil {
 		if back.wrote {
 			back.abort(ctx) // do not leave the addon suspended
 		}
@@ -88,8 +92,8 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 }
 
 // installRevision plans and installs a revision without a confirmation.
-func (ch *change) installRevision(ctx context.Context, revision apitype.Install, keepPin bool) error {
-	if err := ch.sendRollback(ctx, revisionPatch(ch.before, revision), revision.Chart.Digest, keepPin); err != nil {
+func (ch *change) installRevision(ctx context.Context, patch apitype.PatchRequest, digest string, keepPin bool) error {
+	if err := ch.sendRollback(ctx, patch, digest, keepPin); err != nil {
 		return err
 	}
 	planned, err := ch.waitForPlan(ctx)

@@ -39,10 +39,15 @@ type change struct {
 	installSent bool
 	pinned      bool // the digest was set only to fetch a republished or deleted version
 	replaces    bool // zae addon add targets an installed addon
+	adding      bool // zae addon add targets an addon that has never been installed
 	cancelled   bool // by the user, rather than refused
 	noop        bool // the change turned out to change nothing
 	// serverRestores is set with --atomic if the server can restore the deployed revision.
 	serverRestores bool
+
+	// services are bound by zae addon add, and confirmedPreview is the digest of the plan that was confirmed with them.
+	services         []*ownService
+	confirmedPreview string
 
 	planned  *apitype.AddonChart // the latest plan; nil until there is one
 	deployed *apitype.Install    // the deployed revision, loaded on demand; may be nil
@@ -90,6 +95,7 @@ func (ch *change) create(ctx context.Context, body apitype.CreateRequest) error 
 	body.Generation = &generation
 	ch.sent = sentWrite{base: ch.before, patch: apitype.PatchRequest{
 		Repo: body.Repo, Chart: &body.Chart, Version: &body.Version, Digest: &body.Digest, Values: &body.Values, SecretValues: body.SecretValues, SecretRefs: body.SecretRefs,
+		Route: body.Route,
 	}}
 	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.c.Create(ctx, body)
@@ -146,7 +152,7 @@ const maxReplans = 5
 // reviewPlan shows the plan and installs it. If the operator replans meanwhile, because the tag moved or the cluster
 // changed, a plan that differs must be confirmed again.
 func (ch *change) reviewPlan(ctx context.Context) error {
-	replanned, announced, confirmedPlan, replans := false, false, "", 0
+	replanned, announced, confirmedPlan, replans := ch.confirmedPreview != "", false, "", 0
 	for {
 		got, err := ch.waitForPlan(ctx)
 		if err != nil {
@@ -156,6 +162,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		if ran := v.LoadDeployed(ctx, ch.c); ran != nil {
 			ch.deployed = ran
 		}
+		v.Adding = ch.adding
 		v.LoadKeptSecrets(ctx, ch.c)
 		ch.planned = &got.Doc
 		if changed := ch.values.Retype(v.Schema); len(changed) > 0 {
@@ -164,7 +171,8 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			}
 			continue
 		}
-		confirmed := replanned && replans < maxReplans && v.Fingerprint() == confirmedPlan
+		previewed := confirmedPlan == "" && got.Doc.PlanDigest == ch.confirmedPreview
+		confirmed := replanned && replans < maxReplans && (previewed || v.Fingerprint() == confirmedPlan)
 		if confirmed {
 			replanned, replans = false, replans+1
 		} else {
@@ -174,8 +182,8 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			announced = replanned
 			ch.printPlan(v)
 		}
-		if err := ch.a.Out.Err(); err != nil { // never install a plan that the user could not see
-			return fault.New(fault.Internal, "cannot print the plan; nothing was installed").WithCause(err)
+		if err := ch.checkPrinted(); err != nil {
+			return err
 		}
 		if err := ch.checkValues(v.Schema, "nothing was installed"); err != nil {
 			return ch.blockedIfCreated(err)
@@ -197,11 +205,23 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		case !v.OnlyMissing() || ch.flags.yes || !ch.a.Interactive():
 			return refusal
 		default:
-			if err := ch.promptMissing(ctx, v); err != nil {
+			answers, err := ch.askMissing(ctx, v)
+			if err != nil {
+				return err
+			}
+			if err := ch.patch(ctx, answers); err != nil {
 				return err
 			}
 		}
 	}
+}
+
+// checkPrinted prevents installing a plan that the user could not see.
+func (ch *change) checkPrinted() error {
+	if err := ch.a.Out.Err(); err != nil {
+		return fault.New(fault.Internal, "cannot print the plan; nothing was installed").WithCause(err)
+	}
+	return nil
 }
 
 // checkValues checks the value flags against the planned chart. outcome is appended to the error message.
@@ -261,6 +281,7 @@ func (ch *change) printPlan(v *planview.View) {
 		}
 		to = ch.a.Err
 	}
+	ch.printServices(to)
 	addonview.PrintReleaseNotes(to, v.Doc.Name+" "+v.Doc.Plan.Chart.Version, v.Doc.ReleaseNotes)
 	v.Print(to)
 	if planview.ChangesNothing(v.Doc.Plan) && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) &&
@@ -272,15 +293,14 @@ func (ch *change) printPlan(v *planview.View) {
 	}
 }
 
-// promptMissing prompts for missing inputs and sends them, which triggers a new plan.
-func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
+// askMissing prompts for missing inputs, and returns the patch that sets them.
+func (ch *change) askMissing(ctx context.Context, v *planview.View) (patch apitype.PatchRequest, _ error) {
 	ch.a.Err.Printf("Required values are missing (%s)\n", ch.a.Prompter().KeyHelp())
 	tree, err := valueflags.Normalize(v.Doc.Values)
 	if err != nil {
-		return err
+		return patch, err
 	}
-	secrets := map[string]string{}
-	changed := false
+	patch.SecretValues = map[string]string{}
 	for _, in := range v.MissingInputs() {
 		q := prompt.NewQuestion(in)
 		if ref := v.Kept[in.Path]; ref != "" {
@@ -290,24 +310,31 @@ func (ch *change) promptMissing(ctx context.Context, v *planview.View) error {
 		if in.Secret {
 			text, err := ch.a.AskSecret(ctx, q)
 			if err != nil {
-				return err
+				return patch, err
 			}
-			secrets[in.Path] = text
+			patch.SecretValues[in.Path] = text
 			ch.values.Secrets[in.Path] = text
 			continue
 		}
 		value, err := ch.a.AskValue(ctx, in, q)
 		if err != nil {
-			return err
+			return patch, err
 		}
 		values.Set(tree, strings.Split(in.Path, "."), value)
-		changed = true
-	}
-	patch := apitype.PatchRequest{SecretValues: secrets}
-	if changed {
 		patch.Values = &tree
 	}
-	return ch.patch(ctx, patch)
+	return patch, nil
+}
+
+// confirm asks whether to install a plan, unless --yes is set.
+func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
+	if ch.flags.yes {
+		return nil
+	}
+	if ch.replaces { // the first warning may have scrolled out of view
+		ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
+	}
+	return ch.a.ConfirmWithDefault(ctx, "Install this plan?", lowRisk(doc))
 }
 
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
@@ -322,11 +349,8 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 	if ch.before != nil && ch.before.LastAppliedChart != nil && ch.before.Supports(apitype.FeatureRestore) {
 		ch.deployedRevision(ctx) // for the undo command
 	}
-	if !ch.flags.yes && !confirmed {
-		if ch.replaces { // the first warning may have scrolled out of view
-			ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
-		}
-		if err := ch.a.Confirm(ctx, "Install this plan?"); err != nil {
+	if !confirmed {
+		if err := ch.confirm(ctx, ch.planned); err != nil {
 			return false, err
 		}
 	}
@@ -386,7 +410,7 @@ func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
 	}
 	return planview.ChangesNothing(doc.Plan) && doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
 		sameTree(doc.Values, previous.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(previous.SecretRefs)) &&
-		slices.Equal(doc.ValuesFrom, previous.ValuesFrom)
+		slices.Equal(doc.ValuesFrom, previous.ValuesFrom) && doc.Route.Equal(previous.Route)
 }
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
@@ -395,7 +419,7 @@ func (ch *change) isNoopPatch(patch apitype.PatchRequest) bool {
 		return false
 	}
 	after := sentWrite{base: ch.before, patch: patch}
-	return after.valuesMatch(ch.before) && after.secretsMatch(ch.before)
+	return after.valuesMatch(ch.before) && after.secretsMatch(ch.before) && after.routeMatches(ch.before)
 }
 
 // getIfExists returns nil if the addon is not found.

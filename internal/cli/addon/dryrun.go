@@ -20,11 +20,7 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 	if err != nil {
 		return err
 	}
-	doc := got.Doc.Addon
-	doc.Generation = 0 // the plan belongs to no generation
-	v := planview.New(&doc, ch.before, ch.values)
-	v.LoadDeployed(ctx, ch.c)
-	v.LoadKeptSecrets(ctx, ch.c)
+	v := ch.previewView(ctx, got.Doc.Addon)
 	if ch.printPlan(v); ch.flags.bulk {
 		return v.Refusal()
 	}
@@ -35,9 +31,18 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 	return v.Refusal()
 }
 
+func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *planview.View {
+	doc.Generation = 0 // the plan belongs to no generation
+	v := planview.New(&doc, ch.before, ch.values)
+	v.Adding = ch.adding
+	v.LoadDeployed(ctx, ch.c)
+	v.LoadKeptSecrets(ctx, ch.c)
+	return v
+}
+
 // preview plans a request and checks the value flags against the planned chart.
 func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*client.Response[apitype.Preview], error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, ch.flags.timeout, fault.New(fault.NotReady, "addon %s has no preview after %s", ch.name, ch.flags.timeout))
+	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
 	got, err := ch.c.Preview(ctx, req)
 	if err != nil {
@@ -71,13 +76,8 @@ func (ch *change) retype(req apitype.PreviewRequest, schema *inputs.Schema) bool
 // resolveGuesses previews a request for a new chart to learn how to read ambiguous --set flags, so that a wrong guess is
 // not stored and planned. Without a preview, reviewPlan corrects the values.
 func (ch *change) resolveGuesses(ctx context.Context, req apitype.PreviewRequest) {
-	if !ch.values.Guessed() {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, ch.flags.timeout)
-	defer cancel()
-	if got, err := ch.c.Preview(ctx, req); err == nil {
-		ch.retype(req, planview.New(&got.Doc.Addon, nil, nil).Schema)
+	if ch.values.Guessed() {
+		_, _ = ch.previewChart(ctx, req)
 	}
 }
 

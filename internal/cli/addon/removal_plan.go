@@ -120,11 +120,24 @@ func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 	} else if len(l.KeptSecrets) > 0 {
 		p.Printf("Kept: Secret/%s\n", strings.Join(l.KeptSecrets, ", Secret/"))
 	}
+	for _, s := range l.Services {
+		p.Printf("Kept: service %s; %s\n", s.Service, s.Note)
+	}
 	if len(deleted) > 0 && l.Impact != nil {
 		p.Printf("to keep the PVCs and values: --keep-data\n")
 	}
 	if !l.keepValues && len(l.SecretInputs)+len(l.GeneratedValues) > 0 {
 		p.Printf("to keep secret inputs and generated values: --keep-values\n")
+	}
+	l.printServiceHints(p)
+}
+
+// printServiceHints prints how to delete the services that no other consumer uses.
+func (l *removal) printServiceHints(p *ui.Printer) {
+	for _, s := range l.Services {
+		if s.DeleteCommand != "" {
+			p.Printf("%s has no other consumer; to delete it: %s\n", s.Service, s.DeleteCommand)
+		}
 	}
 }
 
@@ -144,13 +157,14 @@ func (l *removal) addValuesRows(t *ui.Table) {
 
 // removalPreview is the -o output of zae addon remove --dry-run. It lists what would be deleted.
 type removalPreview struct {
-	Name            string               `json:"name"`
-	DryRun          bool                 `json:"dryRun"`
-	Objects         []v1alpha1.ObjectRef `json:"objects"`
-	KeptData        []v1alpha1.ObjectRef `json:"keptData,omitempty"`
-	Incomplete      bool                 `json:"incomplete,omitempty"`
-	SecretInputs    []string             `json:"secretInputs,omitempty"`
-	GeneratedValues []string             `json:"generatedValues,omitempty"`
+	Name            string                `json:"name"`
+	DryRun          bool                  `json:"dryRun"`
+	Objects         []v1alpha1.ObjectRef  `json:"objects"`
+	KeptData        []v1alpha1.ObjectRef  `json:"keptData,omitempty"`
+	Incomplete      bool                  `json:"incomplete,omitempty"`
+	SecretInputs    []string              `json:"secretInputs,omitempty"`
+	GeneratedValues []string              `json:"generatedValues,omitempty"`
+	KeptServices    []apitype.KeptService `json:"keptServices,omitempty"`
 }
 
 // printDryRun prints the removal in the -o format, or calls table.
@@ -158,7 +172,7 @@ func (l *removal) printDryRun(a *cmdutil.App, f cmdutil.Format, name string, tab
 	deleted, kept := l.claims()
 	doc := removalPreview{
 		Name: name, DryRun: true, Incomplete: l.Incomplete && l.LosesVolumes,
-		Objects: append([]v1alpha1.ObjectRef{}, slices.Concat(deleted, l.Objects)...), KeptData: kept,
+		Objects: append([]v1alpha1.ObjectRef{}, slices.Concat(deleted, l.Objects)...), KeptData: kept, KeptServices: l.Services,
 	}
 	if !l.keepValues {
 		doc.SecretInputs, doc.GeneratedValues = l.SecretInputs, l.GeneratedValues

@@ -44,6 +44,8 @@ zaentrum.io/keep-data; pass --keep-data=false to delete such an addon's data.
 zae first lists what will be deleted. If that includes data, you must type the addon's name to
 confirm. Afterwards, zae prints the command to add the addon again.
 
+Services that the addon is bound to are kept, with its data in them.
+
 An addon that was registered by address is only unregistered and keeps running.`,
 		Example: `  zae addon remove example --keep-values
   zae addon remove example --keep-data
@@ -133,7 +135,8 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	return a.Print(o.output, removed.Raw, []string{removed.Doc.Name}, func() {
 		kept := func(secret string) bool { return removed.Doc.KeptValues || slices.Contains(l.KeptSecrets, secret) }
 		rows := slices.DeleteFunc(valuesSecrets(before, l.KeptSecrets), func(r keptSecret) bool { return !kept(r.name) })
-		printRemoved(a, &removed.Doc, keptClaims, rows)
+		printRemoved(a, &removed.Doc, keptClaims, rows, l.Services)
+		l.printServiceHints(a.Err)
 		if before != nil {
 			printReinstall(a, before, kept)
 		}
@@ -164,7 +167,7 @@ func waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 	}
 }
 
-func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, claims []v1alpha1.ObjectRef, kept []keptSecret) {
+func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, claims []v1alpha1.ObjectRef, kept []keptSecret, services []apitype.KeptService) {
 	var t ui.Table
 	t.Row("removed", "addon "+doc.Name)
 	for _, row := range doc.Removed {
@@ -175,6 +178,9 @@ func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, claims []v1alpha1.O
 	}
 	for _, r := range kept {
 		t.Row("kept", "Secret/"+r.name, strings.Join(r.paths, ", "))
+	}
+	for _, s := range services {
+		t.Row("kept", "service "+s.Service, s.Note)
 	}
 	if doc.KeptValues && len(kept) == 0 {
 		t.Row("kept", "secret inputs and generated values, if any")
@@ -221,7 +227,7 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	args = append(args, pinChartFlags(doc.Chart.Ref, &v1alpha1.AppliedChart{Ref: doc.Chart.Ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})...)
 	args = append(args, "--name", doc.Name)
 	plain, file := reinstallValues(doc)
-	args = append(args, plain...)
+	args = slices.Concat(args, plain, reinstallRoute(doc))
 	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
 		if bound := isBound(doc, path); bound || kept(doc.SecretRefs[path].Name) {
@@ -246,6 +252,15 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	if len(missing) > 0 {
 		a.Err.Printf("not shown, but also needed: %s\n", strings.Join(missing, "; "))
 	}
+}
+
+// reinstallRoute returns the flags that set an addon's route, whatever its chart suggests.
+func reinstallRoute(doc *apitype.AddonChart) []string {
+	var suggested *v1alpha1.Route
+	if doc.Plan != nil {
+		suggested = doc.Plan.SuggestedRoute
+	}
+	return routeArgs(suggested, doc.Route)
 }
 
 // reinstallValues returns flags that restore the plain values and, if --set cannot express them, the content of a
@@ -291,7 +306,7 @@ func removeExternal(ctx context.Context, a *cmdutil.App, c *client.Client, exter
 		return err
 	}
 	return a.Print(o.output, removed.Raw, []string{removed.Doc.Name}, func() {
-		printRemoved(a, &removed.Doc, nil, nil)
+		printRemoved(a, &removed.Doc, nil, nil, nil)
 		a.Err.Printf("to add it again: %s\n", ui.CommandLine("zae addon add", external.Doc.Address))
 	})
 }

@@ -133,7 +133,7 @@ func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string 
 			return "to start over without the secret: zae addon remove " + ch.name
 		}
 		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, args...)...)
-	case v.Refusal() == nil:
+	case v.Refusal() == nil, lacksBindingSecret(doc): // zae addon install waits for it
 		return ""
 	case v.OnlyMissing():
 		args := []string{ch.name}
@@ -235,7 +235,13 @@ func (s sentWrite) couldHaveProduced(now *apitype.AddonChart) bool {
 	if now.Generation == previous.Generation {
 		return true
 	}
-	return now.Generation == previous.Generation+1 && (s.resolvedByServer() || s.chart() == now.Chart) && s.valuesMatch(now) && s.secretsMatch(now)
+	return now.Generation == previous.Generation+1 && (s.resolvedByServer() || s.chart() == now.Chart) && s.valuesMatch(now) && s.secretsMatch(now) &&
+		s.routeMatches(now)
+}
+
+// routeMatches reports whether now has the route that the write would produce.
+func (s sentWrite) routeMatches(now *apitype.AddonChart) bool {
+	return cmp.Or(s.patch.Route, s.base.Route).Equal(now.Route)
 }
 
 // resolvedByServer reports whether the write left the exact version to the server.
@@ -312,6 +318,9 @@ func restorePatch(now, before *apitype.AddonChart) apitype.PatchRequest {
 	patch := apitype.PatchRequest{Suspend: &suspended}
 	if now.Adopt != before.Adopt {
 		patch.Adopt = &before.Adopt
+	}
+	if !now.Route.Equal(before.Route) {
+		patch.Route, patch.ClearRoute = before.Route, before.Route == nil
 	}
 	if now.Chart != before.Chart {
 		c := before.Chart

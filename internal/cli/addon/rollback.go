@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -81,7 +82,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	if err := ch.checkPending(ctx, replaced...); err != nil {
 		return err
 	}
-	if pending := ch.before.Pending; pending != nil && !target.ValuesLeftOut {
+	if pending := ch.before.Pending; pending != nil && !target.ValuesLeftOut && !slices.Contains(pending.Changes, apitype.PendingRoute) {
 		a.Err.Printf("note: this discards the pending change (%s), which is not in the history\n", pending.Summary)
 	}
 	ch.printNotes(rollback)

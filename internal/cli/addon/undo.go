@@ -38,6 +38,8 @@ func (ch *change) undo() string {
 // rollbackCommand returns the command that rolls back to the revision that was deployed at planning time, or "".
 func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 	switch {
+	case now != nil && !now.Route.Equal(now.Deployed()): // a rollback keeps the route
+		return ""
 	case ch.deployed == nil || ch.deployed.ValuesLeftOut || now == nil || !differsFrom(now, ch.deployed):
 		return ""
 	case !ch.installed: // the deployed revision is still the latest one
@@ -109,7 +111,7 @@ func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 	if !ok {
 		return ""
 	}
-	args = append(args, plain...)
+	args = slices.Concat(args, plain, routeArgs(now.Route, ch.before.Route))
 	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
 		if _, had := ch.before.SecretRefs[path]; !had {
 			args = append(args, "--clear-secret", path)

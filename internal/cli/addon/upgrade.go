@@ -19,6 +19,7 @@ type upgradeOptions struct {
 	changeFlags
 	values      valueflags.Flags
 	chart       chartFlags
+	route       routeFlags
 	resetValues bool
 	adopt       string // set by zae addon adopt
 	loopback    []string
@@ -30,10 +31,13 @@ func newUpgrade(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "upgrade NAME",
 		Aliases: []string{"update"},
-		Short:   "change an addon's chart, values or secret inputs",
+		Short:   "change an addon's chart, values, secret inputs or route",
 		Long: `Change an addon's version, chart, values or secret inputs. New values are merged over the current
 ones, unless you pass --reset-values. The deployed version keeps running until you confirm the plan;
 if the plan is not installed, the change is reverted.
+
+The route changes only with --mode, --access, --role, --public-path and --peer, never because a new
+version suggests it.
 
 If you specify no change, zae offers the newer versions in the chart's registry. Without a terminal,
 it lists them and exits with status 2. If the server cannot list versions, zae queries the registry
@@ -48,6 +52,7 @@ another tool. With --yes, it installs no plan that deletes data or is waiting fo
   zae addon upgrade example --version ^1.2 --reset-values --values values.yaml --dry-run
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
   zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes
+  zae addon upgrade example --role staff --public-path /api
   zae addon upgrade --all --atomic --yes`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if all {
@@ -75,6 +80,7 @@ another tool. With --yes, it installs no plan that deletes data or is waiting fo
 func (o *upgradeOptions) registerSpec(flags *pflag.FlagSet) {
 	flags.StringVar(&o.chart.ref, "chart", "", "use the chart at `REF`")
 	o.chart.register(flags)
+	o.route.register(flags)
 	o.registerValues(flags)
 }
 
@@ -86,7 +92,7 @@ func (o *upgradeOptions) registerValues(flags *pflag.FlagSet) {
 // empty reports whether no flag asks for a change. Invalid flags are reported when they are loaded.
 func (o *upgradeOptions) empty() bool {
 	parsed, err := o.values.Parse()
-	return err == nil && parsed.Empty() && o.chart.empty() && !o.resetValues && o.adopt == ""
+	return err == nil && parsed.Empty() && o.chart.empty() && o.route.empty() && !o.resetValues && o.adopt == ""
 }
 
 func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) (err error) {
@@ -128,6 +134,9 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 	if err != nil {
 		return patch, err
 	}
+	if patch.Route, err = ch.routeChange(ctx, &o.route); err != nil {
+		return patch, err
+	}
 	if err := ch.checkPending(ctx, o.replacedParts(ch.before)...); err != nil {
 		return patch, err
 	}
@@ -147,7 +156,7 @@ func (o *upgradeOptions) replacedParts(doc *apitype.AddonChart) (parts []string)
 	if o.adopt != "" {
 		parts = append(parts, apitype.PendingAdoption)
 	}
-	return parts
+	return append(parts, o.route.replacedParts(doc)...)
 }
 
 // patch builds the request. It always suspends the addon, so that the change is planned first.

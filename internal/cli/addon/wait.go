@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addondebug"
+	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -29,7 +30,7 @@ func (ch *change) waitReady(ctx context.Context) error {
 	}
 	switch {
 	case err == nil:
-		ch.printReady(f.version, true)
+		ch.printReady(f.last, f.version, true)
 		return nil
 	case errors.Is(err, watch.ErrTimeout):
 		return ch.notReady("%s is not Ready after %s: %s", ch.name, ch.flags.timeout, f.state())
@@ -38,7 +39,10 @@ func (ch *change) waitReady(ctx context.Context) error {
 	}
 }
 
-func (ch *change) printReady(version string, registered bool) {
+func (ch *change) printReady(doc *apitype.AddonChart, version string, registered bool) {
+	if doc.NetworkWarning != "" {
+		ch.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), doc.NetworkWarning)
+	}
 	if ch.flags.output != cmdutil.FormatTable {
 		return
 	}
@@ -47,6 +51,11 @@ func (ch *change) printReady(version string, registered bool) {
 		suffix = " and registered"
 	}
 	ch.a.Out.Printf("%s%s is %s%s\n", ch.a.Out.Mark(ui.Good), strings.Join(ui.NonEmpty(ch.name, version), " "), ui.Style(ui.Good, "Ready"), suffix)
+	if server, err := ch.a.Instance(); err == nil && (ch.before == nil || ch.before.LastAppliedChart == nil) {
+		if address, err := addonview.Address(server, ch.name, doc.URL); err == nil {
+			ch.a.Out.Printf("open it at %s\n", ui.Style(ui.Strong, address))
+		}
+	}
 }
 
 // newProgress returns the view of a wait. Success is reported once: on stdout or, with -o, by the view.

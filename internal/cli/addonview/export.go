@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
@@ -140,6 +141,11 @@ func newExport(doc *apitype.AddonChart, r *apitype.Resource) (*export, error) {
 	}
 	if len(from) > 0 {
 		spec["valuesFrom"] = from
+	}
+	if r.Spec.Route != nil {
+		if spec["route"], err = runtime.DefaultUnstructuredConverter.ToUnstructured(r.Spec.Route); err != nil {
+			return nil, err
+		}
 	}
 	if limit := r.Spec.RevisionHistoryLimit; limit != 0 {
 		spec["revisionHistoryLimit"] = int64(limit)

@@ -23,9 +23,9 @@ func NewOpen(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "open NAME",
-		Short: "open an addon's console in a browser",
-		Long: `Print the URL of a registered addon's console and open it in a browser. No browser is opened with
---print or -o, or without a terminal.`,
+		Short: "open an addon in a browser",
+		Long: `Print the address of a registered addon and open it in a browser. No browser is opened with --print
+or -o, or without a terminal.`,
 		Example: `  zae addon open example
   zae addon open example --print`,
 		Args: cmdutil.AddonArg,
@@ -59,7 +59,7 @@ func runOpen(ctx context.Context, a *cmdutil.App, name string, printOnly bool, o
 	if index < 0 {
 		return notRegisteredError(ctx, c, name)
 	}
-	address, err := consoleAddress(i, got.Doc.Apps[index].BaseURL)
+	address, err := Address(i, name, got.Doc.Apps[index].BaseURL)
 	if err != nil {
 		return err
 	}
@@ -103,16 +103,20 @@ func notRegisteredError(ctx context.Context, c *client.Client, name string) erro
 	}
 }
 
-// consoleAddress resolves path against the server's origin. It rejects anything that could lead to another origin.
-func consoleAddress(i client.Instance, path string) (string, error) {
+// Address returns the URL of an addon's own host, or resolves a path against the server's origin. It rejects anything
+// that could lead elsewhere.
+func Address(i client.Instance, name, path string) (string, error) {
 	origin, err := url.Parse(i.String())
 	if err != nil {
 		return "", fault.New(fault.Internal, "invalid server URL").WithCause(err)
 	}
 	to, err := url.Parse(path)
+	if err == nil && (to.Scheme == "https" || to.Scheme == "http") && to.User == nil && strings.HasPrefix(to.Host, name+".") {
+		return to.String(), nil
+	}
 	if err != nil || to.Scheme != "" || to.Host != "" || to.User != nil || !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") ||
 		strings.ContainsAny(path, "\\\r\n\t") {
-		return "", fault.New(fault.Unreachable, "%s returned a console URL that is not a path on the server", i)
+		return "", fault.New(fault.Unreachable, "%s returned a URL that is neither a path on the server nor on the addon's host", i)
 	}
 	origin.Path, origin.RawPath, origin.RawQuery, origin.Fragment = to.Path, to.RawPath, to.RawQuery, to.Fragment
 	return origin.String(), nil

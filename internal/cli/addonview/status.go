@@ -97,6 +97,10 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	}
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
+	planview.AddRouteRows(&t, doc.DeployedRoute)
+	if doc.NetworkWarning != "" {
+		t.Row("network", ui.Style(ui.Changed, "warning: "+doc.NetworkWarning))
+	}
 	t.Field("secrets set", strings.Join(doc.SecretKeys, ", "))
 	for _, path := range doc.SecretKeys {
 		if b, ok := doc.SecretRefs[path].Binding(doc.Name, path); ok {

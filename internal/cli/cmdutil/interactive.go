@@ -52,7 +52,12 @@ func (a *App) supportsForms() bool { return a.Env("TERM") != "" && a.Env("TEA_TR
 
 // Confirm asks a yes/no question and returns fault.Declined unless the answer is yes.
 func (a *App) Confirm(ctx context.Context, title string) error {
-	yes, err := a.Prompter().Confirm(ctx, title)
+	return a.ConfirmWithDefault(ctx, title, false)
+}
+
+// ConfirmWithDefault is like Confirm, and lets Enter answer yes if byDefault is set.
+func (a *App) ConfirmWithDefault(ctx context.Context, title string, byDefault bool) error {
+	yes, err := a.Prompter().Confirm(ctx, title, byDefault)
 	if err == nil && !yes {
 		return fault.New(fault.Declined, "declined")
 	}

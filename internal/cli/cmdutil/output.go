@@ -82,6 +82,9 @@ func (a *App) Print(f Format, doc any, names []string, table func()) error {
 	return a.PrintDocument(f, raw)
 }
 
+// AnnotationChoices on a flag lists the values that the shell completes.
+const AnnotationChoices = "choices"
+
 // Formats returns the choices of an -o flag, or nil for any other flag.
 func Formats(f *pflag.Flag) []string {
 	value, _ := f.Value.(formatFlag)

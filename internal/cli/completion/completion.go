@@ -396,5 +396,8 @@ func fixedChoices(f *pflag.Flag) []string {
 	if f.Name == "allow-rule" {
 		return guard.AllowableIDs()
 	}
+	if choices := f.Annotations[cmdutil.AnnotationChoices]; choices != nil {
+		return choices
+	}
 	return cmdutil.Formats(f)
 }

@@ -40,6 +40,8 @@ type View struct {
 	Kept map[string]string
 	// FromFile is true if the spec comes from a manifest, which flags cannot change.
 	FromFile bool
+	// Adding is true for zae addon add of a new addon, which can create its services.
+	Adding bool
 	// Rendered is true for zae addon render.
 	Rendered bool
 	// ChartValues is true if input defaults come from values.yaml rather than the schema.
@@ -110,6 +112,7 @@ func (v *View) Print(p *ui.Printer) {
 	}
 	v.printHead(p)
 	v.PrintObjects(p)
+	v.printRoute(p)
 	v.printNotices(p)
 	v.printInputs(p)
 	n := v.counts()

@@ -29,9 +29,9 @@ type Forms struct {
 func (f *Forms) KeyHelp() string { return "Enter to confirm, Esc to cancel" }
 
 // Confirm implements Prompter.
-func (f *Forms) Confirm(ctx context.Context, title string) (bool, error) {
-	title = f.Printer.Sanitize(title) + " [y/N]"
-	yes := false
+func (f *Forms) Confirm(ctx context.Context, title string, byDefault bool) (bool, error) {
+	title = withChoices(f.Printer.Sanitize(title), byDefault)
+	yes := byDefault
 	field := huh.NewConfirm().Title(title + " ").Inline(true).WithButtonAlignment(lipgloss.Left).Value(&yes)
 	if err := f.run(ctx, field, title, new(keyFilter)); err != nil {
 		return false, err

@@ -77,13 +77,13 @@ func (l *Lines) wait(ctx context.Context, title string, read func() (string, err
 func (l *Lines) KeyHelp() string { return "? for help, Ctrl-C to cancel" }
 
 // Confirm implements Prompter.
-func (l *Lines) Confirm(ctx context.Context, title string) (bool, error) {
-	text, err := l.ask(ctx, title+" [y/N]", l.next)
+func (l *Lines) Confirm(ctx context.Context, title string, byDefault bool) (bool, error) {
+	text, err := l.ask(ctx, withChoices(title, byDefault), l.next)
 	if err != nil {
 		return false, err
 	}
 	answer := strings.ToLower(strings.TrimSpace(text))
-	return answer == "y" || answer == "yes", nil
+	return answer == "y" || answer == "yes" || (answer == "" && byDefault), nil
 }
 
 // Text implements Prompter.

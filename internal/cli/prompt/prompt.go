@@ -12,8 +12,8 @@ import (
 // Prompter asks questions on a terminal. Canceling (Ctrl-D, Esc) returns fault.Declined, and an interrupt returns the
 // context's cause.
 type Prompter interface {
-	// Confirm asks a yes/no question that defaults to no.
-	Confirm(ctx context.Context, title string) (bool, error)
+	// Confirm asks a yes/no question. Enter answers byDefault.
+	Confirm(ctx context.Context, title string, byDefault bool) (bool, error)
 	// Text reads one line.
 	Text(ctx context.Context, q Question) (string, error)
 	// Choose returns the index of the selected option.
@@ -30,6 +30,13 @@ type Question struct {
 	Default string
 	// Validate is optional. If it fails, the question is repeated.
 	Validate func(text string) error
+}
+
+func withChoices(title string, byDefault bool) string {
+	if byDefault {
+		return title + " [Y/n]"
+	}
+	return title + " [y/N]"
 }
 
 func noAnswer(because error) error {

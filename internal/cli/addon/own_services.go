@@ -1,0 +1,179 @@
+package addon
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/service"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// ownService is a service that is named after the addon it is for.
+type ownService struct {
+	ref servicesv1.Ref
+	// creation is the dry run that creates the service, or nil if it exists.
+	creation *apitype.ServiceChange
+	created  bool
+}
+
+// bindOwnServices binds each missing input that asks for a service, after asking unless all is set. It creates nothing.
+func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all bool) error {
+	paths := map[string][]string{} // by kind
+	for _, in := range v.MissingInputs() {
+		if in.Service != "" {
+			paths[in.Service] = append(paths[in.Service], in.Path)
+		}
+	}
+	for _, kind := range slices.Sorted(maps.Keys(paths)) {
+		own, err := ch.planOwnService(ctx, kind)
+		if err != nil && (all || ctx.Err() != nil) {
+			return err
+		}
+		if err != nil {
+			ch.a.Err.Printf("note: cannot offer a %s service: %s\n", kind, strings.Join(ui.NonEmpty(fault.From(err).Message, fault.From(err).Hint), "; "))
+			continue
+		}
+		if !all {
+			question := "Create the service %s for %s?"
+			if own.creation == nil {
+				question = "Use the existing service %s, with any data in it, for %s?"
+			}
+			yes, err := ch.a.Prompter().Confirm(ctx, fmt.Sprintf(question, own.ref, fault.JoinFirst(paths[kind])), true)
+			if err != nil {
+				return err
+			}
+			if !yes {
+				continue
+			}
+		}
+		for _, path := range paths[kind] {
+			ch.values.Refs[path] = apitype.SecretRef{Name: own.ref.BindingSecretName(ch.name), Key: servicesv1.KeyURI}
+		}
+		ch.services = append(ch.services, own)
+	}
+	return nil
+}
+
+// planOwnService plans the addon's service of a kind. An unused one is reused: a removed addon or an interrupted
+// command left it.
+func (ch *change) planOwnService(ctx context.Context, kind string) (*ownService, error) {
+	const bind = "create another one with zae service create, and pass --bind PATH=KIND/NAME"
+	ref, err := servicesv1.ParseRef(kind + "/" + ch.name)
+	if err != nil {
+		return nil, fault.New(fault.Invalid, "cannot name a service after the addon: %s", err).WithHint(bind)
+	}
+	got, err := ch.c.Service(ctx, ref)
+	if fault.CodeOf(err) == fault.NotFound {
+		planned, err := ch.c.CreateService(ctx, ref, nil, client.WriteOptions{DryRun: true})
+		if err != nil {
+			return nil, err
+		}
+		return &ownService{ref: ref, creation: &planned.Doc}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	others := slices.DeleteFunc(got.Doc.Status.UsedBy, func(user string) bool { return user == "addon/"+ch.name })
+	switch {
+	case got.Doc.Status.Phase == servicesv1.PhaseDeleting:
+		return nil, fault.New(fault.Deleting, "service %s is being deleted", ref).WithHint("retry after the deletion finishes")
+	case len(others) > 0:
+		return nil, fault.New(fault.NameTaken, "service %s is used by %s", ref, fault.JoinFirst(others)).WithHint(bind)
+	}
+	return &ownService{ref: ref}, nil
+}
+
+func (ch *change) printServices(p *ui.Printer) {
+	for _, own := range ch.services {
+		switch {
+		case own.created:
+		case own.creation != nil:
+			service.PrintChange(p, own.ref, own.creation)
+		default:
+			p.Printf("%s\n  use the existing service, with any data in it\n", ui.Style(ui.Strong, "Plan for "+own.ref.String()))
+		}
+	}
+}
+
+// addWithServices writes nothing until one plan for the addon and its services is confirmed. It stores the addon before
+// it waits for the services, so that an interruption loses no input.
+func (ch *change) addWithServices(ctx context.Context, body apitype.CreateRequest) (err error) {
+	if err := ch.reviewPreview(ctx, &body); err != nil {
+		return ch.noteCancelled(err)
+	}
+	defer func() {
+		for _, own := range ch.services {
+			if own.created && err != nil {
+				ch.a.Err.Printf("%s was kept, and this command reuses it; to delete it once it is unused: zae service delete %[1]s\n", own.ref)
+			}
+		}
+	}()
+	for _, own := range ch.services {
+		if own.creation == nil {
+			continue
+		}
+		writeCtx, cancel := ch.a.WriteContext(ctx)
+		_, err := ch.c.CreateService(writeCtx, own.ref, nil, client.WriteOptions{Confirm: own.creation.Confirm})
+		cancel()
+		if err != nil {
+			return err
+		}
+		own.created = true
+		ch.a.Err.Printf("created %s\n", own.ref)
+	}
+	return ch.run(ctx, ch.create(ctx, body))
+}
+
+// reviewPreview is like reviewPlan for a request that is not stored yet. It adds the missing inputs to body.
+func (ch *change) reviewPreview(ctx context.Context, body *apitype.CreateRequest) error {
+	for {
+		got, err := ch.preview(ctx, apitype.PreviewRequest{Create: body})
+		if err != nil {
+			return err
+		}
+		v := ch.previewView(ctx, got.Doc.Addon)
+		if v.OnlyMissing() && !ch.flags.yes && ch.a.Interactive() {
+			answers, err := ch.askMissing(ctx, v) // its secrets are in body.SecretValues, the same map as ch.values.Secrets
+			if err != nil {
+				return err
+			}
+			if answers.Values != nil {
+				body.Values = *answers.Values
+			}
+			continue
+		}
+		ch.printPlan(v)
+		if err := ch.checkPrinted(); err != nil {
+			return err
+		}
+		if err := v.Refusal(); err != nil {
+			return err
+		}
+		ch.confirmedPreview = v.Doc.PlanDigest
+		return ch.confirm(ctx, v.Doc)
+	}
+}
+
+// waitForOwnServices waits until the services of an addon that has never been installed are Ready. Until then, its plan
+// may lack a connection, and its pods could not start.
+func (ch *change) waitForOwnServices(ctx context.Context, doc *apitype.AddonChart) error {
+	if doc.LastAppliedChart != nil || ch.flags.planOnly {
+		return nil
+	}
+	for _, path := range doc.SecretKeys {
+		if b, ok := doc.SecretRefs[path].Binding(doc.Name, path); ok && b.Service.Name == doc.Name {
+			if err := service.WaitReady(ctx, ch.a, ch.c, b.Service, ch.flags.timeout); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,185 @@
+package addon
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/fault"
+)
+
+var (
+	routeModes  = map[string]v1alpha1.RouteMode{"isolated": v1alpha1.RouteIsolated, "shared": v1alpha1.RouteShared}
+	accessRules = map[string]v1alpha1.Access{"signed-in": v1alpha1.AccessSignedIn, "roles": v1alpha1.AccessRoles, "public": v1alpha1.AccessPublic}
+)
+
+// routeFlags change a route. A list is nil unless its flag is set.
+type routeFlags struct {
+	mode, access              string
+	roles, publicPaths, peers []string
+}
+
+func (f *routeFlags) register(flags *pflag.FlagSet) {
+	flags.StringVar(&f.mode, "mode", "", "`MODE`: isolated, on its own host, or shared, where the addon can act as its users")
+	flags.StringVar(&f.access, "access", "", "`WHO` may use an isolated addon: signed-in, roles or public")
+	flags.StringSliceVar(&f.roles, "role", nil, "admit only users with this `ROLE`; repeatable, replaces the list")
+	flags.StringSliceVar(&f.publicPaths, "public-path", nil, "serve the prefix `PATH` without sign-in; repeatable, replaces the list, and '' clears it")
+	flags.StringArrayVar(&f.peers, "peer", nil, "let other `PODS` connect, as NAMESPACE[:LABEL=VALUE,...]; repeatable, replaces the list, and '' clears it")
+	flags.Lookup("mode").Annotations = map[string][]string{cmdutil.AnnotationChoices: slices.Sorted(maps.Keys(routeModes))}
+	flags.Lookup("access").Annotations = map[string][]string{cmdutil.AnnotationChoices: slices.Sorted(maps.Keys(accessRules))}
+}
+
+func (f *routeFlags) empty() bool { return f.mode == "" && !f.needIsolation() }
+
+func (f *routeFlags) needIsolation() bool {
+	return f.access != "" || f.roles != nil || f.publicPaths != nil || f.peers != nil
+}
+
+// apply returns base, which may be nil, with the flags applied. The server validates the paths and the peers.
+func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
+	if f.empty() {
+		return base, nil
+	}
+	route := base.DeepCopy()
+	mode, access := routeModes[strings.ToLower(f.mode)], accessRules[strings.ToLower(f.access)]
+	if mode != "" && (route == nil || route.Mode != mode) {
+		route = &v1alpha1.Route{Mode: mode}
+	}
+	switch {
+	case f.mode != "" && mode == "":
+		return nil, fault.New(fault.Usage, "--mode must be isolated or shared")
+	case f.access != "" && access == "":
+		return nil, fault.New(fault.Usage, "--access must be signed-in, roles or public")
+	case f.needIsolation() && !route.Isolated():
+		return nil, fault.New(fault.Usage, "--access, --role, --public-path and --peer require --mode isolated")
+	case f.roles != nil && (len(f.roles) == 0 || slices.Contains(f.roles, "")): // an unset variable must not widen the access
+		return nil, fault.New(fault.Usage, "--role is empty").WithHint("to admit every user, pass --access signed-in")
+	case f.roles != nil && access != "" && access != v1alpha1.AccessRoles:
+		return nil, fault.New(fault.Usage, "--role and --access %s are mutually exclusive", f.access)
+	case f.roles != nil:
+		route.Access, route.Roles = v1alpha1.AccessRoles, f.roles
+	case access == v1alpha1.AccessRoles && len(route.Roles) == 0:
+		return nil, fault.New(fault.Usage, "--access roles requires --role")
+	case access != "" && access != v1alpha1.AccessRoles:
+		route.Access, route.Roles = access, nil
+	}
+	if f.publicPaths != nil {
+		route.PublicPaths = f.publicPaths
+	}
+	var err error
+	if f.peers != nil {
+		route.Peers, err = parsePeers(f.peers)
+	}
+	return route, err
+}
+
+// parsePeers is the inverse of apitype.FormatPeers. It skips empty arguments.
+func parsePeers(args []string) (peers []v1alpha1.Peer, _ error) {
+	for _, arg := range args {
+		namespace, selector, found := strings.Cut(arg, ":")
+		if !found && strings.Contains(arg, "=") {
+			namespace, selector = "", arg
+		}
+		set, err := labels.ConvertSelectorToLabelsMap(selector)
+		switch {
+		case err != nil:
+			return nil, fault.New(fault.Usage, "--peer needs NAMESPACE, LABEL=VALUE or NAMESPACE:LABEL=VALUE").
+				WithHint("for example --peer monitoring:app.kubernetes.io/name=prometheus")
+		case len(set) > 0:
+			peers = append(peers, v1alpha1.Peer{Namespace: namespace, PodLabels: set})
+		case arg != "":
+			peers = append(peers, v1alpha1.Peer{Namespace: namespace})
+		}
+	}
+	return peers, nil
+}
+
+// replacedParts returns apitype.PendingRoute if the flags override all of a pending change to the route.
+func (f *routeFlags) replacedParts(doc *apitype.AddonChart) []string {
+	if doc == nil {
+		return nil
+	}
+	deployed, err := f.apply(doc.Deployed())
+	if desired, _ := f.apply(doc.Route); err != nil || !deployed.Equal(desired) {
+		return nil
+	}
+	return []string{apitype.PendingRoute}
+}
+
+// routeArgs returns the flags that change one route to another. Either may be nil.
+func routeArgs(from, to *v1alpha1.Route) (args []string) {
+	switch {
+	case from.Equal(to):
+		return nil
+	case !to.Isolated():
+		return []string{"--mode", "shared"}
+	case !from.Isolated():
+		from, args = &v1alpha1.Route{}, []string{"--mode", "isolated"}
+	}
+	list := func(flag string, old, updated []string) {
+		if len(updated) == 0 && len(old) > 0 {
+			updated = []string{""}
+		}
+		for _, value := range updated {
+			args = append(args, flag, value)
+		}
+	}
+	switch to.Access {
+	case v1alpha1.AccessRoles:
+		list("--role", nil, to.Roles)
+	case v1alpha1.AccessPublic:
+		args = append(args, "--access", "public")
+	default:
+		args = append(args, "--access", "signed-in")
+	}
+	list("--public-path", from.PublicPaths, to.PublicPaths)
+	list("--peer", apitype.FormatPeers(from.Peers), apitype.FormatPeers(to.Peers))
+	return args
+}
+
+// availability returns what the server offers, or nil if it does not report that.
+func (ch *change) availability(ctx context.Context) (*apitype.Availability, error) {
+	got, err := ch.c.Availability(ctx)
+	if code := fault.CodeOf(err); code == fault.NotFound || code == fault.Unavailable {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &got.Doc, nil
+}
+
+// routeChange returns the route to send for the flags, or nil to send none. A server without a domain may not know
+// routes, and the platform's would ignore one.
+func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Route, error) {
+	var current *v1alpha1.Route
+	if ch.before != nil {
+		current = ch.before.Route
+	}
+	route, err := f.apply(current)
+	switch {
+	case err != nil || route.Equal(current):
+		return nil, err
+	case current != nil:
+		return route, nil
+	}
+	server, err := ch.availability(ctx)
+	switch {
+	case err != nil:
+		return nil, err
+	case server != nil && server.AppsDomain != "":
+		return route, nil
+	case route.Isolated():
+		return nil, fault.New(fault.Invalid, "the isolated mode needs a domain for applications, and this server has none; %s", valueflags.NothingSent).
+			WithHint("set apps.domain in zae's chart")
+	}
+	return nil, nil
+}
