@@ -9,6 +9,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -42,6 +43,8 @@ type Request struct {
 	Namespace string
 	Chart     v1alpha1.ChartSource
 	Platform  *v1alpha1.Zaentrum
+	Route     *v1alpha1.Route // spec.route
+	Apps      values.Apps
 	// Deployed lists the digests of archives that are used even if the trust policy refuses them.
 	Deployed []string
 
@@ -102,6 +105,9 @@ type Checked struct {
 	Retryable bool
 	// PartOf is the value of the label app.kubernetes.io/part-of.
 	PartOf string
+	// Route is the planned route, and SuggestedRoute the chart's. Either may be nil.
+	Route          *v1alpha1.RouteStatus
+	SuggestedRoute *v1alpha1.Route
 	// Objects are the rendered, undecorated objects; nil if there are values errors.
 	Objects manifest.Set
 	// Findings come from the guardrails. Notices are informational and never block.
@@ -181,6 +187,10 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if err != nil {
 		return nil, err
 	}
+	route := r.routeFacts(platform)
+	if r.Route.Isolated() {
+		platform = cmp.Or(r.Apps, values.ExampleApps(route.PortalHost, r.Namespace)).Isolate(platform, r.Name) // without a domain, the plan is blocked
+	}
 	archive, err := e.fetch(ctx, r)
 	if err != nil {
 		return nil, err
@@ -226,6 +236,8 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	slices.Sort(out.ValuesErrors)
 	out.ValuesErrors = slices.Compact(out.ValuesErrors)
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
+	facts.Route = route
+	out.setRoutes(route)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
 	return out, nil
 }
@@ -264,6 +276,7 @@ func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platf
 		Addon: addon, Namespace: namespace,
 		Chart: guard.ChartFacts{
 			APIVersion: c.APIVersion, Type: c.Type, Annotations: c.Facts.Annotations, CRDs: c.CRDs,
+			ManifestError: manifestError(addon, c.Facts.Annotations),
 		},
 		Objects: objects, NotRendered: !rendered,
 	}

@@ -58,7 +58,7 @@ func (c *Converged) currentRuns(r Request, owner apply.Owner) []v1alpha1.JobRun 
 	if c.Blocked() || len(c.Report.Refused) > 0 || len(r.Jobs) == 0 {
 		return r.Jobs
 	}
-	marks := Decoration(owner, c.PartOf, c.Checksum)
+	marks := c.Decoration(owner)
 	wanted := map[string]bool{}
 	for _, o := range c.Objects {
 		if o.ID().Kind == "Job" {

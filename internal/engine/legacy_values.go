@@ -21,16 +21,18 @@ import (
 // fields affect its objects; otherwise upgrading zae would roll every pod and rerun every Job.
 func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, job worker.Job) (_ *worker.Result, err error) {
 	job.Legacy = r.isLegacy(archive)
-	if len(r.Workloads)+len(r.Jobs) > 0 {
+	if len(r.Workloads)+len(r.Jobs) > 0 && !r.Route.Isolated() {
 		if job.LegacyPlatform, err = values.LegacyPlatform(r.Platform); err != nil {
 			return nil, err
 		}
 	}
 	current, err := e.Worker.Render(ctx, archive, job)
-	if err == nil && slices.ContainsFunc(current.ValuesErrors, forbidsVPNKey) {
-		job.Platform = maps.Clone(job.Platform)
-		delete(job.Platform, "vpn")
-		current, err = e.Worker.Render(ctx, archive, job)
+	for _, key := range []string{"vpn", "url"} {
+		if err == nil && forbidsKey(current.ValuesErrors, key) {
+			job.Platform = maps.Clone(job.Platform)
+			delete(job.Platform, key)
+			current, err = e.Worker.Render(ctx, archive, job)
+		}
 	}
 	if err != nil || len(current.ValuesErrors) > 0 || !r.deployedWith(current.LegacyChecksum, current.Objects) {
 		return current, err
@@ -44,10 +46,10 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 	return current, nil
 }
 
-// forbidsVPNKey reports whether a values error is about zaentrum.vpn. A schema that predates this key rejects it if it
-// allows no additional properties.
-func forbidsVPNKey(valuesError string) bool {
-	return strings.HasPrefix(valuesError, v1alpha1.PlatformKey+".vpn: ")
+// forbidsKey reports whether a values error is about a key under zaentrum. A schema that predates the key rejects it if
+// it allows no additional properties.
+func forbidsKey(valuesErrors []string, key string) bool {
+	return slices.ContainsFunc(valuesErrors, func(e string) bool { return strings.HasPrefix(e, v1alpha1.PlatformKey+"."+key+": ") })
 }
 
 // deployedWith reports whether a live workload, or the recorded run of a rendered Job, has the values checksum.

@@ -58,6 +58,16 @@ func Decoration(owner apply.Owner, partOf, checksum string) decorate.Options {
 	}
 }
 
+// Decoration returns the decoration for the checked objects.
+func (c *Checked) Decoration(owner apply.Owner) decorate.Options {
+	marks := Decoration(owner, c.PartOf, c.Checksum)
+	if c.Route != nil && c.Route.Isolated() {
+		// Every isolated addon admits the proxy and trusts its headers, so the proxy must reach only this addon's pods.
+		marks.PinnedService = c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationPrimary]
+	}
+	return marks
+}
+
 // Preview computes the plan with dry runs, which are cached while nothing changes. It writes nothing.
 func (e *Engine) Preview(ctx context.Context, r Request, owner apply.Owner) (*Previewed, error) {
 	out, err := e.preview(ctx, r, owner, true)
@@ -107,7 +117,7 @@ type observer func(context.Context, apply.Owner, []manifest.ID) (*apply.Observat
 // plan compares a checked chart with the cluster.
 func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked Checked, observe observer, reuse reusable) (_ *Previewed, err error) {
 	out := &Previewed{Checked: &checked}
-	marks := Decoration(owner, checked.PartOf, checked.Checksum)
+	marks := checked.Decoration(owner)
 	checked.Objects = r.withRestarts(checked.Objects, nil)
 	// Finished Jobs need no live lookup: they are either cached, or deleted and not to be recreated.
 	ids := without(checked.Objects, skippedJobs(checked.Objects, marks, r.Jobs, nil)).IDs()
@@ -174,6 +184,7 @@ func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 		Chart: c.Chart.Facts, Schema: string(inputs.WithoutSecretDefaults(c.Chart.Schema)), ValuesErrors: c.ValuesErrors, Desired: c.Objects, Owned: owned,
 	})
 	p.Inputs, p.ValuesOutline = c.Inputs, c.Chart.ValuesOutline
+	p.Route, p.SuggestedRoute = c.Route, c.SuggestedRoute
 	setFindings(p, c)
 	return p
 }

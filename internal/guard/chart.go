@@ -31,6 +31,10 @@ func chartPrimary(s *scope) []hit {
 	return failIf(s.primary() == "", "annotation "+v1alpha1.ChartAnnotationPrimary+" is missing")
 }
 
+func declaredManifest(s *scope) []hit {
+	return failIf(s.Chart.ManifestError != "", "annotation "+v1alpha1.ChartAnnotationManifest+": "+s.Chart.ManifestError)
+}
+
 func chartCRDs(s *scope) []hit {
 	var hits []hit
 	for _, path := range s.Chart.CRDs {

@@ -73,7 +73,7 @@ type Finding struct {
 // String returns "Kind/name: problem (path)", or "Chart: problem".
 func (f Finding) String() string {
 	subject := cmp.Or(f.Kind, "(no kind)") + "/" + cmp.Or(f.Name, "(no name)")
-	if f.Kind == ChartKind && f.Name == "" {
+	if (f.Kind == ChartKind || f.Kind == routeKind) && f.Name == "" {
 		subject = f.Kind
 	}
 	s := subject + ": " + f.Message

@@ -1,6 +1,7 @@
 package guard
 
 import (
+	"encoding/json"
 	"maps"
 	"os"
 	"path/filepath"
@@ -228,6 +229,8 @@ func overrideFacts(t *testing.T, f *Facts, c value) {
 			for _, a := range v.keys() {
 				f.Chart.Annotations[a] = v.at(a).text()
 			}
+		case "manifestError":
+			f.Chart.ManifestError = v.text()
 		case "crds":
 			f.Chart.CRDs = texts(v)
 		default:
@@ -239,6 +242,11 @@ func overrideFacts(t *testing.T, f *Facts, c value) {
 		switch k {
 		case "vpn":
 			f.VPN = v.raw == true
+		case "route":
+			text, _ := json.Marshal(v.raw)
+			if err := json.Unmarshal(text, &f.Route); err != nil {
+				t.Fatal(err)
+			}
 		case "mediaClaim":
 			f.MediaClaim = v.text()
 		case "eventsTLSSecret":

@@ -30,7 +30,8 @@ type Facts struct {
 	EventsTLSSecret  string   // zaentrum.events.tlsSecret; empty for none
 	ImagePullSecrets []string // zaentrum.imagePullSecrets
 
-	VPN bool // the platform has a VPN
+	VPN   bool // the platform has a VPN
+	Route RouteFacts
 }
 
 // ChartFacts is the chart metadata that the rules check.
@@ -39,6 +40,8 @@ type ChartFacts struct {
 	Type        string
 	Annotations map[string]string
 	CRDs        []string // paths of files under crds/, subcharts included
+	// ManifestError explains why the declared manifest is invalid.
+	ManifestError string
 }
 
 // Check runs every rule except the notices. It returns the chart's findings first, then each object's in rule order.
@@ -60,7 +63,7 @@ func check(rules []Rule, f Facts) []Finding {
 			continue
 		}
 		for _, h := range r.chart(s) {
-			found = append(found, r.finding(ChartKind, "", "", h))
+			found = append(found, r.finding(r.Kinds[0], "", "", h))
 		}
 	}
 	for _, o := range s.objects {
@@ -155,9 +158,10 @@ func (o *object) withPaths() *object {
 	return &object{source: o.source, id: o.id, root: value{raw: o.root.raw}, duplicate: o.duplicate}
 }
 
-// The allowed kinds. ChartKind identifies findings about the chart itself.
+// The allowed kinds. ChartKind and routeKind identify findings about the chart itself and about spec.route.
 const (
 	ChartKind          = "Chart"
+	routeKind          = "Route"
 	kindServiceAccount = "ServiceAccount"
 	kindSecret         = "Secret"
 	kindConfigMap      = "ConfigMap"

@@ -40,8 +40,8 @@ func TestRules_AreWellFormed(t *testing.T) {
 		if ways != 1 {
 			t.Errorf("%s has %d checks, want 1", r.ID, ways)
 		}
-		if (r.chart != nil) != slices.Equal(r.Kinds, []string{ChartKind}) {
-			t.Errorf("%s: exactly the chart rules must have kind %s", r.ID, ChartKind)
+		if (r.chart != nil) != (slices.Equal(r.Kinds, []string{ChartKind}) || slices.Equal(r.Kinds, []string{routeKind})) {
+			t.Errorf("%s: exactly the chart rules must have kind %s or %s", r.ID, ChartKind, routeKind)
 		}
 		if found, ok := RuleByID(r.ID); !ok || found.Title != r.Title {
 			t.Errorf("%s is not found by its id", r.ID)

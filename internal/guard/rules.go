@@ -4,6 +4,7 @@ package guard
 func Rules() []Rule {
 	var (
 		chart    = []string{ChartKind}
+		route    = []string{routeKind}
 		services = []string{kindService}
 		claims   = []string{kindClaim}
 		pods     = []string{kindDeployment, kindJob}
@@ -27,7 +28,7 @@ func Rules() []Rule {
 		},
 		{
 			ID: "chart-primary", Title: "chart names its primary Service", Level: Refuse, Kinds: chart, chart: chartPrimary,
-			Why: "The platform registers the addon from the manifest that this Service serves.",
+			Why: "The proxy sends the addon's requests to this Service.",
 			Fix: "Annotate Chart.yaml with zaentrum.io/primary: NAME.",
 		},
 		{
@@ -39,6 +40,23 @@ func Rules() []Rule {
 			ID: "primary-service", Title: "chart renders its primary Service", Level: Refuse, Kinds: chart, chart: primaryService,
 			Why: "The addon cannot be registered without the Service named by zaentrum.io/primary.",
 			Fix: "Always render a Service with exactly that name. If the chart names it after the release, install the addon under that name.",
+		},
+		{
+			ID: "declared-manifest", Title: "a declared manifest is valid", Level: Refuse, ZaeOnly: true, Kinds: chart, chart: declaredManifest,
+			Why: "The addon could be installed, but not registered or opened.",
+			Fix: "Set the annotation zaentrum.io/manifest to a JSON object of at most 64 KiB, in quotes. '{}' is enough for one tile.",
+		},
+
+		// The route.
+		{
+			ID: "valid-route", Title: "an isolated addon can be served", Level: Refuse, ZaeOnly: true, Kinds: route, chart: validRoute,
+			Why: "An isolated addon needs a host of its own and a NetworkPolicy. It never falls back to the shared mode.",
+			Fix: "Set apps.domain in zae's chart, use a name whose host is not the portal's or the provider's, list valid peers, and give the primary Service a selector.",
+		},
+		{
+			ID: "shared-origin", Title: "the addon cannot act as its users", Level: Warn, ZaeOnly: true, Kinds: route, chart: sharedOrigin,
+			Why: "In the shared mode, an addon's pages run on the portal's origin and its pods receive tokens that zae's API accepts.",
+			Fix: "Use the isolated mode, unless you trust the addon as much as an admin.",
 		},
 
 		// Objects of every kind.

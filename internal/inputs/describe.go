@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/values"
 )
@@ -306,6 +307,9 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 	}
 	if !in.Required {
 		in.RequiredWhen = d.limitText(formatConditions(at.when))
+	}
+	if service, err := services.ParseKind(v.text(ServiceKeyword)); err == nil && in.Secret && kind == TypeString && generate == "" && !in.Unaddressable {
+		in.Service = service.Alias()
 	}
 	if d.enumFits(v) {
 		in.Enum = v.enum()

@@ -5,6 +5,9 @@ import "encoding/json"
 // GenerateKeyword is the schema keyword that marks a generated input. Its value names a generator.
 const GenerateKeyword = "x-zaentrum-generate"
 
+// ServiceKeyword is the schema keyword that names the kind of service whose connection URI a secret input expects.
+const ServiceKeyword = "x-zaentrum-service"
+
 // Input types. TypeJSON covers arrays, maps, and values that can have several types.
 const (
 	TypeString  = "string"

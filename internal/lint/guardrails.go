@@ -44,6 +44,7 @@ var chartRules = map[string][]string{
 	"chart-type":        {"type"},
 	"chart-addon":       {"annotations", v1alpha1.ChartAnnotationAddon},
 	"chart-primary":     {"annotations", v1alpha1.ChartAnnotationPrimary},
+	"declared-manifest": {"annotations", v1alpha1.ChartAnnotationManifest},
 	"primary-service":   {"annotations", v1alpha1.ChartAnnotationPrimary},
 }
 
@@ -102,5 +103,5 @@ func (l *linter) facts(set manifest.Set, notRendered bool, platform map[string]a
 	return f
 }
 
-// primary returns the name of the Service that serves the addon's manifest.
+// primary returns the name of the primary Service.
 func (l *linter) primary() string { return l.chart.Facts.Annotations[v1alpha1.ChartAnnotationPrimary] }

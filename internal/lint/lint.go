@@ -83,6 +83,7 @@ type linter struct {
 	out      *report.Report
 	findings *collector
 	platform map[string]any // the default platform values
+	alt      map[string]any // the values of another platform
 	files    []chart.File
 	chart    *worker.Chart
 	checker  *static.Checker
@@ -130,6 +131,7 @@ func (l *linter) run(ctx context.Context) error {
 	if err != nil {
 		return cmp.Or(ctx.Err(), l.addLoadError(err))
 	}
+	l.chooseModes()
 	if l.checker, err = static.NewChecker(l.chart, loaded, l.Files, func(f report.Finding) { l.findings.add(f, explore.Always) }); err != nil {
 		return err
 	}

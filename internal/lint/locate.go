@@ -73,7 +73,7 @@ func (l *linter) unlocated() []*locateBatch {
 		}
 		index, platform := e.scenarios[0], l.platform
 		if index == explore.OnAltPlatform {
-			platform = explore.AltPlatform()
+			platform = l.alt
 		}
 		if index < 0 || index == 0 && e.Object != "" {
 			index = l.baseline

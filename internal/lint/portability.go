@@ -5,18 +5,35 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
+// chooseModes renders a chart that names its mode in that mode. Any other chart is rendered as a shared addon on the
+// default platform, and as an isolated one on the other.
+func (l *linter) chooseModes() {
+	l.alt = explore.AltPlatform()
+	mode := plan.ParseMode(l.chart.Facts.Annotations[v1alpha1.ChartAnnotationMode])
+	if mode == v1alpha1.RouteIsolated {
+		l.platform = explore.Isolated(l.platform, l.name())
+	}
+	if mode != v1alpha1.RouteShared {
+		aliasIP := l.alt["issuerHostAliasIP"] // kept, so that the templates that use it are still rendered
+		l.alt = explore.Isolated(l.alt, l.name())
+		l.alt["issuerHostAliasIP"] = aliasIP
+	}
+}
+
 // checkPortability renders the baseline for a platform with non-default settings.
 func (l *linter) checkPortability(ctx context.Context, vals explore.ValueSet) error {
-	platform := explore.AltPlatform()
+	platform := l.alt
 	result, err := l.renderValues(ctx, l.src.Archive, vals, platform, explore.OnAltPlatform)
 	if err != nil || result == nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
@@ -153,13 +154,18 @@ const (
 	maxListed = 256
 )
 
+// MaxManifestBytes limits the manifest annotation. A longer one is truncated, but still exceeds the limit.
+const MaxManifestBytes = 64 << 10
+
 func truncateMetadata(f v1alpha1.PlanChart) v1alpha1.PlanChart {
 	for _, t := range []*string{&f.Name, &f.Version, &f.AppVersion, &f.Description} {
 		*t = display.Truncate(*t, maxText)
 	}
 	kept := make(map[string]string, min(len(f.Annotations), maxListed))
 	for _, key := range slices.Sorted(maps.Keys(f.Annotations)) {
-		if ours := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"); ours || len(kept) < maxListed && len(key) <= maxText {
+		if key == v1alpha1.ChartAnnotationManifest {
+			kept[key] = display.Truncate(f.Annotations[key], MaxManifestBytes+utf8.UTFMax)
+		} else if ours := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"); ours || len(kept) < maxListed && len(key) <= maxText {
 			kept[key] = display.Truncate(f.Annotations[key], maxText)
 		}
 	}

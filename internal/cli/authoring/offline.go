@@ -3,6 +3,7 @@ package authoring
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -26,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -35,6 +37,7 @@ type offlineFlags struct {
 	chart          chartFlags
 	values         valueflags.Flags
 	platform, name string
+	mode           string
 	allow          guard.AllowList
 
 	verbatim bool // show template errors in full if no secret is set
@@ -45,6 +48,7 @@ func (o *offlineFlags) register(flags *pflag.FlagSet) {
 	cmdutil.RegisterAllowRules(flags, &o.allow)
 	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the chart name)")
 	flags.StringVar(&o.platform, "platform", "", "`FILE` with the platform's Zaentrum resource (default: a default platform in namespace zaentrum)")
+	flags.StringVar(&o.mode, "mode", "", "serve the addon in `MODE` isolated or shared (default: the chart's zaentrum.io/mode, or no route)")
 	o.values.RegisterInputs(flags)
 	o.values.RegisterUnset(flags, "the --values files")
 }
@@ -70,6 +74,9 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 		if err := cmdutil.CheckNewName(o.name); err != nil {
 			return nil, err
 		}
+	}
+	if o.mode != "" && plan.ParseMode(o.mode) == "" {
+		return nil, fault.New(fault.Usage, "--mode must be isolated or shared")
 	}
 	platform := values.DefaultPlatform()
 	if o.platform != "" {
@@ -194,10 +201,24 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 		Spec:  env.values.Merged, Generated: c.placeholder,
 		Verbatim: env.flags.verbatim && len(env.values.Secrets) == 0,
 	}
+	c.setRoute()
 	for _, path := range slices.Sorted(maps.Keys(env.values.Secrets)) {
 		c.request.From = append(c.request.From, values.From{TargetPath: path, Text: env.values.Secrets[path], Secret: true})
 	}
 	return c, nil
+}
+
+// setRoute requests the route of the mode that --mode or the chart names, if any.
+func (c *offlineChart) setRoute() {
+	annotations := c.facts.Facts.Annotations
+	mode := plan.ParseMode(cmp.Or(c.flags.mode, annotations[v1alpha1.ChartAnnotationMode]))
+	if mode == "" {
+		return
+	}
+	c.request.Apps = values.ExampleApps(c.platform.Spec.Hostname, c.platform.Namespace)
+	if c.request.Route, _ = plan.SuggestedRoute(annotations); c.request.Route.Mode != mode { // the plan reports invalid suggestions
+		c.request.Route = &v1alpha1.Route{Mode: mode}
+	}
 }
 
 // resolveValues checks the flag values against a chart and converts them to its types. It returns a nil schema if the

@@ -22,6 +22,8 @@ type Options struct {
 	LabelPrefix string
 	// PodLabel is the key in Labels that is also set on pods.
 	PodLabel string
+	// PinnedService names a Service whose selector gets PodLabel, so that it cannot select another owner's pods.
+	PinnedService string
 	// ChecksumAnnotation is set to Checksum on pod templates, so that a new checksum rolls the pods.
 	ChecksumAnnotation, Checksum string
 }
@@ -50,6 +52,8 @@ func decorate(o manifest.Object, m Options) {
 			labels[m.ComponentLabel] = o.ID().Name
 			podLabels[m.ComponentLabel] = o.ID().Name
 		}
+	case m.PinnedService != "" && o.ID().Name == m.PinnedService && object.Is(o, "", "Service"):
+		object.Child(o.Tree, "spec", "selector")[m.PodLabel] = m.Labels[m.PodLabel]
 	case object.IsJob(o):
 		delete(object.Child(o.Tree, "spec"), "ttlSecondsAfterFinished") // a finished Job must stay, or it would run again
 		decorateTemplate(o, m)

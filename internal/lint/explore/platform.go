@@ -18,3 +18,10 @@ func AltPlatform() map[string]any {
 		"vpn":    map[string]any{"proxy": "socks5h://zs-vpn.example.net:1080"},
 	}
 }
+
+// Isolated sets the values of an isolated addon in platform, and returns it.
+func Isolated(platform map[string]any, addon string) map[string]any {
+	hostname, _ := platform["hostname"].(string)
+	namespace, _ := platform["namespace"].(string)
+	return values.ExampleApps(hostname, namespace).Isolate(platform, addon)
+}

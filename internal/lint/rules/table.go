@@ -20,6 +20,11 @@ func Rules() []Rule {
 			Fix: "Write a constraint such as \">=1.29.0-0\", or remove kubeVersion.",
 		},
 		{
+			ID: "route-suggestion", Title: "the suggested route is valid", Severity: Error,
+			Why: "An invalid suggestion is ignored, so a new addon may admit more users than the chart intends.",
+			Fix: "Correct the annotation in Chart.yaml, or remove it.",
+		},
+		{
 			ID: "helm-lint", Title: "helm lint passes", Severity: Warning,
 			Why: "An addon chart is an ordinary Helm chart and should pass helm lint. Findings keep Helm's severity.",
 			Fix: "Fix the reported problem. Run helm lint for details.",
@@ -69,7 +74,7 @@ func Rules() []Rule {
 		{
 			ID: "unknown-platform-value", Title: "templates read only known platform values", Severity: Warning,
 			Why: "The platform sets a fixed list of keys under zaentrum. Any other key is always empty.",
-			Fix: "Use one of namespace, hostname, issuer, issuerHostAliasIP, imagePullSecrets, partOf, events.brokers, events.topicPrefix, events.tlsSecret, media.claimName and vpn.proxy.",
+			Fix: "Use one of namespace, hostname, url, issuer, issuerHostAliasIP, imagePullSecrets, partOf, events.brokers, events.topicPrefix, events.tlsSecret, media.claimName and vpn.proxy.",
 		},
 		{
 			ID: "required-may-be-empty", Title: "a required string cannot be empty", Severity: Warning,
@@ -90,6 +95,11 @@ func Rules() []Rule {
 			ID: "secret-lost", Title: "writeOnly and generators are placed correctly", Severity: Error,
 			Why: "A misplaced writeOnly leaves the secret stored and shown as a plain value. A misplaced generator generates nothing.",
 			Fix: "Put writeOnly and x-zaentrum-generate on a string property of an object, not next to $ref or inside a list or map.",
+		},
+		{
+			ID: "service-keyword", Title: "x-zaentrum-service is used correctly", Severity: Error,
+			Why: "zae offers to create a service only for a secret input that names a known kind.",
+			Fix: `Put "x-zaentrum-service": "postgres", or another kind, on a string property that has writeOnly and no generator.`,
 		},
 		{
 			ID: "input-name", Title: "input names use only letters, digits, _ and -", Severity: Warning,

@@ -9,6 +9,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/inputs"
@@ -16,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -73,6 +75,10 @@ func (s *Checker) Run() bool {
 			Message: v1alpha1.PlatformKey + ": this key is reserved for the platform", Fix: "Remove it; the operator supplies these values.",
 		}, s.yaml.Position([]string{v1alpha1.PlatformKey}))
 	}
+	_, invalid := plan.SuggestedRoute(s.facts.Facts.Annotations)
+	for _, suggestion := range invalid {
+		s.Add(report.Finding{Rule: "route-suggestion", Message: suggestion.String()}, s.files.LocateKey(source.ChartFile, "annotations", suggestion.Annotation))
+	}
 	s.checkYAML11Keys()
 	if s.facts.SchemaError != "" {
 		at := source.Position{}
@@ -94,6 +100,7 @@ func (s *Checker) Run() bool {
 	}
 	s.addSchemaWarnings()
 	s.checkMisplacedKeywords()
+	s.checkServiceKeywords()
 	s.checkConditions()
 	for _, in := range s.inputs {
 		s.checkInput(in)
@@ -168,6 +175,34 @@ func (s *Checker) checkMisplacedKeywords() {
 				s.Add(report.Finding{Rule: "secret-lost", File: source.SchemaFile, Path: place, Message: keyword + " has no effect here"}, s.document.Position(k))
 			}
 		}
+	})
+}
+
+// checkServiceKeywords reports each service keyword that no input uses.
+func (s *Checker) checkServiceKeywords() {
+	used := map[*source.JSONNode]bool{}
+	for _, in := range s.inputs {
+		if in.Service == "" {
+			continue
+		}
+		for _, declared := range s.document.Properties(strings.Split(in.Path, ".")) {
+			for _, n := range s.document.Expand(declared) {
+				used[n] = true
+			}
+		}
+	}
+	s.document.Root.Walk(nil, func(path []string, n *source.JSONNode) {
+		k := n.Fields[inputs.ServiceKeyword]
+		if k == nil || used[n] || len(path) > 0 && nameMaps[path[len(path)-1]] {
+			return
+		}
+		message := "has no effect here"
+		kind, _ := k.Value().(string)
+		if _, err := services.ParseKind(kind); err != nil {
+			message = "names an " + err.Error()
+		}
+		place := "#/" + strings.Join(append(slices.Clone(path), inputs.ServiceKeyword), "/")
+		s.Add(report.Finding{Rule: "service-keyword", File: source.SchemaFile, Path: place, Message: inputs.ServiceKeyword + " " + message}, s.document.Position(k))
 	})
 }
 

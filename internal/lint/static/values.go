@@ -57,7 +57,7 @@ func (s *Checker) checkUndeclaredDefaults() {
 
 // checkReads reports values that templates read but nothing defines.
 func (s *Checker) checkReads() {
-	platform := explore.DefaultPlatform()
+	platform := explore.Isolated(explore.DefaultPlatform(), "addon")
 	var first *read // first read of one of the chart's own values
 	for _, r := range s.Usage.list {
 		if len(r.path) == 0 || r.bySubchart || strings.HasSuffix(r.file, "NOTES.txt") { // notes are never rendered

@@ -1,0 +1,59 @@
+package guard
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/labels"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// Rules for spec.route.
+
+// RouteFacts describe where the addon is to be served.
+type RouteFacts struct {
+	Spec *v1alpha1.Route // nil if the spec has none
+	URL  string          // the addon's own origin; empty if the installation has no domain for applications
+
+	PortalHost, Issuer string // the platform's
+}
+
+func sharedOrigin(s *scope) []hit {
+	return failIf(s.Route.Spec != nil && !s.Route.Spec.Isolated(),
+		"the addon can act as its users: it shares the portal's origin and receives their tokens, including an admin's")
+}
+
+func validRoute(s *scope) []hit {
+	r := s.Route
+	if !r.Spec.Isolated() {
+		return nil
+	}
+	host := hostname(r.URL)
+	primary := s.primaryObject()
+	return slices.Concat(
+		failIf(r.URL == "", "the mode Isolated needs a domain for applications; set apps.domain in zae's chart, or choose the mode Shared"),
+		failIf(host != "" && host == hostname("//"+r.PortalHost), "the addon's host would be the portal's host, "+host+"; choose another name"),
+		failIf(host != "" && host == hostname(r.Issuer), "the addon's host would be the identity provider's host, "+host+"; choose another name"),
+		failIf(!ValidPeers(r.Spec.Peers), "a peer has an invalid label name or value"),
+		failIf(primary.raw != nil && primary.at("spec", "selector").blank(), "the primary Service of an isolated addon must have a selector"),
+	)
+}
+
+// ValidPeers reports whether the peers can be used in a NetworkPolicy.
+func ValidPeers(peers []v1alpha1.Peer) bool {
+	return !slices.ContainsFunc(peers, func(p v1alpha1.Peer) bool {
+		_, err := labels.ValidatedSelectorFromSet(p.PodLabels)
+		return err != nil
+	})
+}
+
+// hostname ignores the port, as cookies do.
+func hostname(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	return strings.TrimSuffix(strings.ToLower(u.Hostname()), ".")
+}
