@@ -2,6 +2,7 @@ package serve
 
 import (
 	"context"
+	"net"
 	"runtime/debug"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon"
+	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -24,10 +26,17 @@ func addonsController(flags *pflag.FlagSet) runController {
 	flags.DurationVar(&c.Resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
 	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	flags.StringVar(&compat, "compat", "", "compatibility `MODE`: platform writes plans in the format of the platform's own operator")
+	registerApps(flags, &c.Apps)
 	cmdutil.RegisterAllowRules(flags, &c.AllowRules)
 	return func(ctx context.Context, o *operatorOptions) (err error) {
 		if c.PlatformCompat = compat == "platform"; compat != "" && !c.PlatformCompat {
 			return fault.New(fault.Usage, "--compat: unknown mode %q", compat).WithHint("the only mode is platform")
+		}
+		if err := checkApps(c.Apps); err != nil {
+			return err
+		}
+		if inPodNetwork(o) {
+			c.Prober = &netpol.Prober{Dial: new(net.Dialer).DialContext, Namespace: o.app.Env("POD_NAMESPACE")}
 		}
 		if o.Namespaces, err = watchNamespaces(o.Options); err != nil {
 			return err
@@ -59,4 +68,11 @@ func addonsController(flags *pflag.FlagSet) runController {
 		c.Options, c.Workers, c.Fetcher, c.Worker = o.Options, o.workers, fetcher, pool
 		return addon.Run(ctx, c)
 	}
+}
+
+// inPodNetwork reports whether the operator runs in a pod of the cluster that it manages. Anywhere else, a cluster IP
+// may be the address of an unrelated host.
+func inPodNetwork(o *operatorOptions) bool {
+	ip := net.ParseIP(o.app.Env("KUBERNETES_SERVICE_HOST"))
+	return o.kubeconfig == "" && o.app.Env("KUBECONFIG") == "" && o.app.Env("KUBERNETES_SERVICE_HOST") != "localhost" && !ip.IsLoopback()
 }

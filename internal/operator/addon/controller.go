@@ -33,9 +33,10 @@ import (
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
-	"zaentrum.io/zae/internal/operator/addon/vpn"
 	"zaentrum.io/zae/internal/telemetry"
+	"zaentrum.io/zae/internal/values"
 )
 
 // kinds are the kinds that a chart may render, all of which are watched.
@@ -72,6 +73,10 @@ type Options struct {
 	AllowRules guard.AllowList
 	// PlatformCompat writes plan.changes in the format of the platform's own operator.
 	PlatformCompat bool
+	// Apps is where isolated addons are served. Without it, their plans are blocked.
+	Apps values.Apps
+	// Prober checks whether their NetworkPolicies are enforced. It must be nil outside the pod network.
+	Prober *netpol.Prober
 
 	Workers       int           // concurrent reconciles per shard; default 8
 	Resync        time.Duration // longest time between reconciles of an addon; default 5m
@@ -142,6 +147,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	fetcher := newAsyncFetcher(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
 	r := &reconciler{
 		shard: s, client: mgr.GetClient(), live: s.Live, charts: fetcher, telemetry: c.Telemetry, log: c.Log,
+		apps: c.Apps, probes: &probeRunner{prober: c.Prober},
 		now: c.Now, resync: c.Resync, maxRetryDelay: c.MaxRetryDelay, format: statuspatch.Format{Platform: c.PlatformCompat},
 		engine: &engine.Engine{
 			Fetch: fetcher, Worker: c.Worker, Cluster: newCluster(mgr, pods), OnStep: c.Telemetry.Step,
@@ -156,7 +162,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if r.namespace, err = watchNamespace(mgr, s.Namespace); err != nil {
 		return nil, err
 	}
-	if r.policies, err = vpn.New(mgr, s.Namespace); err != nil {
+	if r.policies, err = netpol.New(mgr, s.Namespace); err != nil {
 		return nil, err
 	}
 	collector := &secretCollector{
@@ -171,6 +177,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		waitPreviews()
 		fetcher.Wait()
 		pods.running.Wait()
+		r.probes.running.Wait()
 	}
 	return wait, errors.Join(
 		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(addonByLabel)), pods),

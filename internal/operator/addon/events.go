@@ -26,6 +26,7 @@ const (
 	reasonDrift          = "DriftCorrected"
 	reasonContentChanged = "ContentChanged"
 	reasonDataDeleted    = "DataDeleted"
+	reasonNetworkOpen    = "NetworkPolicyNotEnforced"
 	reasonDataKept       = "DataKept"
 )
 

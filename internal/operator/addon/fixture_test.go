@@ -40,11 +40,13 @@ import (
 	"zaentrum.io/zae/internal/lenient"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon"
+	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/testutil/charttest"
 	"zaentrum.io/zae/internal/testutil/clustertest"
 	"zaentrum.io/zae/internal/testutil/workertest"
 	"zaentrum.io/zae/internal/trust"
+	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
@@ -68,7 +70,7 @@ func TestMain(m *testing.M) {
 }
 
 func configure(env *envtest.Environment) {
-	env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{"../../../deploy/crds"}, true
+	env.CRDDirectoryPaths, env.ErrorIfCRDPathMissing = []string{"../../../deploy/crds", "../../../deploy/crds/services"}, true
 	// This plugin requires extra permissions, and some distributions enable it.
 	env.ControlPlane.GetAPIServer().Configure().Append("enable-admission-plugins", "OwnerReferencesPermissionEnforcement")
 }
@@ -138,6 +140,8 @@ type fixture struct {
 	api            *interceptor
 	metrics        *prometheus.Registry // of the most recently started operator
 	collector      string               // OTLP endpoint; empty disables tracing
+	apps           values.Apps
+	prober         *netpol.Prober
 	elect          bool
 	resync         time.Duration
 	allowRules     guard.AllowList
@@ -255,7 +259,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 				MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: logger, Now: h.clock.now,
 			},
 			Fetcher: counted, Worker: counted, Telemetry: reported, AllowRules: h.allowRules, PlatformCompat: h.platformCompat,
-			Resync: h.resync, FetchWait: h.fetchWait, MaxRetryDelay: time.Second,
+			Apps: h.apps, Prober: h.prober, Resync: h.resync, FetchWait: h.fetchWait, MaxRetryDelay: time.Second,
 		})
 	}()
 	var once sync.Once

@@ -48,7 +48,8 @@ type outcome struct {
 	applied, reviewed *v1alpha1.AppliedChart
 	claims            []string
 	keptClaims        []string
-	pendingPrune      []v1alpha1.ObjectRef // counts only if claims is set
+	pendingPrune      []v1alpha1.ObjectRef  // counts only if claims is set
+	route             *v1alpha1.RouteStatus // counts only if applied is set
 
 	republished *republished
 	unchanged   *unchanged    // set if repeating the reconcile would change nothing
@@ -147,6 +148,7 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		o.plan.Changes, o.plan.DeletesData, o.plan.Effects = v1alpha1.Changes{}, nil, nil
 		o.planned.message = summarizePlan(o.plan)
 		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
+		o.route = c.Route
 		if c.Settled() {
 			o.markUnchanged(c.Previewed)
 		}

@@ -1,6 +1,7 @@
 package addon
 
 import (
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 )
@@ -64,9 +65,13 @@ func (addonController) Permissions() []operator.Permission {
 	optional(group, "zaentrumaddonpreviews", "compute previews; delete expired ones", noPreviews, "list", "watch", "delete")
 	optional(group, "zaentrumaddonpreviews/status", "report preview results", noPreviews, "patch")
 	const networking, policies = "networking.k8s.io", "networkpolicies"
-	optional(networking, policies, "restrict the egress of VPN pods", "addons with VPN pods fail and are not applied", "get", "create", "update")
-	optional(networking, policies, "detect drift of VPN policies", "drift is corrected only on resync, and unused policies remain", "list", "watch")
-	optional(networking, policies, "remove unused VPN policies", "unused policies remain", "delete")
+	optional(networking, policies, "restrict the ingress of isolated addons and the egress of VPN pods", "these addons fail and are not applied", "get", "create", "update")
+	optional(networking, policies, "detect drift of policies", "drift is corrected only on resync, and unused policies remain", "list", "watch")
+	optional(networking, policies, "remove unused policies", "unused policies remain", "delete")
+	for _, kind := range services.Kinds() {
+		optional(services.GroupVersion.Group, kind.GVR().Resource, "check a newly bound service and name its other consumers",
+			"the plan warns that the service cannot be read, and fails until the binding Secret exists", "get")
+	}
 	return append(all, []operator.Permission{
 		{Resource: "pods", Verb: "list", Purpose: "diagnose failing pods" + overlap, Impact: "addons with new selectors or pod labels fail"},
 		{Resource: "pods", Verb: "watch", Optional: true, Purpose: "diagnose failing pods; wait for a previous Job's pods",

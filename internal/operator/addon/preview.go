@@ -51,7 +51,7 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 		e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
 		run := previewRun{&reconciler{
 			shard: r.shard, client: dryRun, live: r.live, charts: c.Fetcher, engine: &e, telemetry: r.telemetry, log: r.log,
-			now: r.now, shuttingDown: r.shuttingDown, states: map[types.NamespacedName]*addonState{},
+			apps: r.apps, now: r.now, shuttingDown: r.shuttingDown, states: map[types.NamespacedName]*addonState{},
 		}, recorder, current}
 		r.mu.Lock()
 		if state := r.states[key]; state != nil {
@@ -115,6 +115,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	}
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
+	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a)...)
 	r.listGenerated(a, o, known.generated)
 
 	var proposed, deployed manifest.Set
@@ -142,7 +143,7 @@ func (r previewRun) renderDeployed(ctx context.Context, platform *v1alpha1.Zaent
 	if history := a.Status.History; len(history) > 0 && !history[0].ValuesLeftOut {
 		a.Spec.Values, a.Spec.ValuesFrom = history[0].Values, history[0].ValuesFrom
 	}
-	a.Spec.Chart = v1alpha1.ChartSource(*a.Status.LastAppliedChart)
+	a.Spec.Chart, a.Spec.Route = v1alpha1.ChartSource(*a.Status.LastAppliedChart), a.DeployedRoute()
 	request, err := r.buildRequest(ctx, a, platform, known)
 	if err != nil {
 		return nil

@@ -90,7 +90,7 @@ func TestPreview_MatchesStoredPlan(t *testing.T) {
 	}
 	bound := a.DeepCopy()
 	bound.Spec.ValuesFrom[0].Name, bound.Spec.ValuesFrom[0].ValuesKey = "zaentrum-addon-example-bind.postgres.main", "uri"
-	if s := h.waitPreview(h.createPreview(bound, ""), v1alpha1.PhasePlanned); !strings.Contains(fmt.Sprint(s.Plan.Warnings), "not bound yet") {
+	if s := h.waitPreview(h.createPreview(bound, ""), v1alpha1.PhasePlanned); !strings.Contains(fmt.Sprint(s.Plan.Warnings), "service postgres/main does not exist yet") {
 		t.Errorf("warnings: %v", s.Plan.Warnings)
 	}
 	same(install.Plan, h.create(a, v1alpha1.PhasePlanned).Status.Plan)

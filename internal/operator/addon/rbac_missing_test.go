@@ -43,8 +43,9 @@ func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
 		{"create", "events.events.k8s.io"}, {"create", "leases.coordination.k8s.io"},
 	}
 	for _, permission := range tier.Pick(sample, permissionsOf(role.Rules)) {
-		if strings.HasPrefix(permission.resource, "networkpolicies") || strings.HasPrefix(permission.resource, "zaentrumaddonpreviews") {
-			continue // not part of this lifecycle; the VPN and preview tests cover them
+		if strings.HasPrefix(permission.resource, "networkpolicies") || strings.HasPrefix(permission.resource, "zaentrumaddonpreviews") ||
+			strings.HasSuffix(permission.resource, ".services.zaentrum.io") {
+			continue // not part of this lifecycle; the policy, preview and binding tests cover them
 		}
 		t.Run(strings.ReplaceAll(permission.String(), "/", "."), func(t *testing.T) {
 			t.Parallel()

@@ -25,8 +25,8 @@ import (
 	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
-	"zaentrum.io/zae/internal/operator/addon/vpn"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
@@ -38,7 +38,9 @@ type reconciler struct {
 	live      client.Reader // reads from the API server
 	addons    cache.Informer
 	namespace *informer.Informer[*corev1.Namespace] // nil if cluster-wide
-	policies  *vpn.Policies
+	policies  *netpol.Policies
+	probes    *probeRunner
+	apps      values.Apps
 	format    statuspatch.Format
 	charts    Fetcher
 	engine    *engine.Engine
@@ -77,6 +79,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 		return requeue(staleCacheRetry, err)
 	}
 	r.checkPolicyDrift(a)
+	defer r.probeNetwork(ctx, a) // after the status is written
 	versions, err := r.readVersions(ctx, a)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -120,7 +123,7 @@ func (r *reconciler) getAddon(ctx context.Context, key types.NamespacedName) (*v
 	switch err := r.client.Get(ctx, key, a); {
 	case apierrors.IsNotFound(err):
 		r.forget(key)
-		result, err := r.releaseOrphanedPolicy(ctx, key)
+		result, err := r.releaseOrphanedPolicies(ctx, key)
 		return nil, result, err
 	case err != nil:
 		return nil, ctrl.Result{}, err
@@ -139,6 +142,9 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err := chart.CheckName(a.Name); err != nil {
 		return nil, &preconditionError{reasonName, err}
 	}
+	if err := r.ensureIngressPolicy(ctx, a); err != nil {
+		return nil, err
+	}
 	if a.SpecError != "" {
 		return nil, &preconditionError{reasonUndecodable, errors.New(a.SpecError + "; correct it with kubectl edit")}
 	}
@@ -147,6 +153,9 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	}
 	platform, err := r.getPlatform(ctx, a.Namespace)
 	if err != nil {
+		return nil, err
+	}
+	if err := r.waitForBindings(ctx, a); err != nil {
 		return nil, err
 	}
 	request, err := r.buildRequest(ctx, a, platform, known)
@@ -231,6 +240,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
+		Route: a.Spec.Route, Apps: r.apps,
 		Deployed:       deployedDigests(a),
 		KeepsClaimSize: keepsClaimSize(a),
 		Legacy:         func(digest string) bool { return isLegacy(a, digest) },
@@ -253,13 +263,16 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 	}
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
+	if !previewed.Blocked() {
+		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a)...)
+	}
 	return o, nil
 }
 
 // converge plans and applies an addon.
 func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *secretSet) (*outcome, error) {
 	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
-	ensurePolicy := r.policyEnsurer(a, request.Platform.Spec.VPN)
+	ensurePolicy := r.vpnEnsurer(a, request.Platform.Spec.VPN)
 	if err := ensurePolicy(ctx, request.Workloads); err != nil {
 		return nil, err
 	}
@@ -285,7 +298,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	r.recordPrune(ctx, a, known, converged)
 	o := convergeOutcome(a, converged)
 	o.addPin(a, pin)
-	r.releasePolicy(ctx, a, converged, o)
+	r.releasePolicies(ctx, a, converged, o)
 	return o, nil
 }
 

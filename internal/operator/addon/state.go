@@ -30,8 +30,11 @@ type addonState struct {
 	contention contention.Detector
 	// chartURLs is the content of the chart URL Secret, or nil if it has not been read.
 	chartURLs map[string]string
-	// policyVersion is the resource version of the VPN policy, or "" if there is none.
-	policyVersion string
+	policies  policyVersions
+	probe     *probeRun
+	// generation was first reconciled at generationSeenAt.
+	generation       int64
+	generationSeenAt time.Time
 	// lookedUpGenerated is set after the first lookup of the generated values.
 	lookedUpGenerated bool
 	// unapplied holds the paths of generated values that are not deployed yet. Every plan lists them until they are.

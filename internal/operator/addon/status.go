@@ -38,7 +38,7 @@ func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.Val
 	}
 	o.setObjects(&s)
 	if o.applied != nil {
-		s.LastAppliedChart = o.applied
+		s.LastAppliedChart, s.Route = o.applied, o.route
 		s.History = updateHistory(s.History, a, o, now)
 	}
 	s = *s.DeepCopy()
@@ -68,6 +68,7 @@ func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	r.warnOnce(ctx, a, v1alpha1.ReasonStatusRejected, message)
 	rejected := failedOutcome(a, v1alpha1.ReasonStatusRejected, message, 0)
 	rejected.ready, rejected.health, rejected.applied, rejected.keptClaims = rejected.planned, o.health, o.applied, o.keptClaims
+	rejected.route = o.route
 	r.state(a).steady = nil
 	if _, err = r.writeStatus(ctx, a, rejected, known, max(len(a.Status.History), v1alpha1.MaxHistory)); apierrors.IsInvalid(err) {
 		err = nil // only the event and the log can report it
@@ -86,6 +87,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		objects, _ = r.valuesObjects(ctx, a)
 	}
 	status := computeStatus(a, o, secrets, metav1.NewTime(r.now()))
+	r.setNetworkCondition(&status, a)
 	status.History = trimHistory(a, status.History, maxRevisions)
 	if objects != nil {
 		trackSources(status.History, objects, o.applied != nil)
@@ -132,6 +134,7 @@ func (r *reconciler) sendStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	state.recordWrite(patched, r.now())
 	r.telemetry.StatusWritten(ctx)
 	r.recordPhaseChange(ctx, patched, &a.Status)
+	r.recordNotEnforced(patched, &a.Status)
 	r.recordRepublished(ctx, patched, &a.Status, o.republished)
 	*a = *patched
 	return 0, nil

@@ -114,6 +114,9 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	for k, v := range p.Chart.Annotations {
 		annotations[display.Fit(display.Visible(k), maxChartText)] = display.Fit(display.Visible(v), maxChartText)
 	}
+	if declared, ok := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]; ok {
+		annotations[v1alpha1.ChartAnnotationManifest] = display.Visible(declared) // registration needs all of it
+	}
 	p.Chart.Annotations = annotations
 	for i := range p.Inputs {
 		in := &p.Inputs[i]

@@ -50,6 +50,9 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if !slices.ContainsFunc(deployments, func(d manifest.Object) bool { return isStopped(a, d.Unstructured()) }) {
 		return r.planAndApply(ctx, a, known)
 	}
+	if err := r.ensureIngressPolicy(ctx, a); err != nil {
+		return nil, err
+	}
 	starting := &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}
 	remaining, err := r.resume(ctx, a, func(s resumeState) bool { return s.Bindings == bindings })
 	if err != nil || !remaining {

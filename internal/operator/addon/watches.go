@@ -22,7 +22,7 @@ func (r *reconciler) register(b *builder.Builder, pods *podWatch) error {
 	b = b.For(&v1alpha1.ZaentrumAddon{}, builder.WithPredicates(onUpdate(specOrMetadataChanged), r.markQueued())).
 		Watches(&v1alpha1.Zaentrum{}, handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		WatchesRawSource(pods)
+		WatchesRawSource(pods).WatchesRawSource(r.probes)
 	for _, gvk := range kinds {
 		b = b.Watches(object(gvk), handler.EnqueueRequestsFromMapFunc(addonByLabel))
 	}

@@ -3,7 +3,6 @@ package preview
 import (
 	"context"
 	"encoding/base64"
-	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -13,9 +12,9 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// withPlaceholderBindings returns a client that serves a placeholder Secret for each new service binding, and a warning
-// for each. The real Secret is created only after the binding is stored in the addon.
-func withPlaceholderBindings(ctx context.Context, c client.Client, p *v1alpha1.ZaentrumAddonPreview) (_ client.Client, warnings []string) {
+// withPlaceholderBindings returns a client that serves a placeholder Secret for each new service binding. The real
+// Secret is created only after the binding is stored in the addon.
+func withPlaceholderBindings(ctx context.Context, c client.Client, p *v1alpha1.ZaentrumAddonPreview) client.Client {
 	for _, src := range p.Spec.Proposed.ValuesFrom {
 		binding, ok := services.BindingOf(p.Spec.Addon, src)
 		if !ok {
@@ -30,9 +29,8 @@ func withPlaceholderBindings(ctx context.Context, c client.Client, p *v1alpha1.Z
 		secret.SetName(src.Name)
 		secret.Object["data"] = placeholderConnection(binding.Service)
 		c = withSecret(c, p, secret)
-		warnings = append(warnings, fmt.Sprintf("service %s is not bound yet; the preview uses placeholder values and does not check that it exists", binding.Service))
 	}
-	return c, warnings
+	return c
 }
 
 func placeholderConnection(service services.Ref) map[string]any {

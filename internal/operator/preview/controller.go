@@ -117,12 +117,9 @@ func (r *reconciler) answer(ctx context.Context, p *v1alpha1.ZaentrumAddonPrevie
 	} else if err != nil {
 		return status, err
 	}
-	c, warnings := withPlaceholderBindings(ctx, c, p)
+	c = withPlaceholderBindings(ctx, c, p)
 	if status, err = r.plan(ctx, c, p); errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return failed(fmt.Sprintf("planning timed out after %s", planTimeout)), nil
-	}
-	if status.Plan != nil {
-		status.Plan.Warnings = append(status.Plan.Warnings, warnings...)
 	}
 	return status, cmp.Or(ctx.Err(), err)
 }

@@ -54,7 +54,9 @@ func (r *Recorder) PublicRender(ctx context.Context, checked *engine.Checked, ow
 			break
 		}
 		if len(result.ValuesErrors) == 0 {
-			return decorate.Objects(result.Objects, engine.Decoration(owner, checked.PartOf, result.Checksum))
+			marks := checked.Decoration(owner)
+			marks.Checksum = result.Checksum
+			return decorate.Objects(result.Objects, marks)
 		}
 	}
 	return nil

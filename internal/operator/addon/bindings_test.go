@@ -1,0 +1,65 @@
+package addon_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// boundExample creates a Ready service with these consumers, and returns a suspended addon that binds it.
+func (h *fixture) boundExample(usedBy ...any) *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	service := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{}}}
+	service.SetGroupVersionKind(services.KindPostgres.GVK())
+	service.SetNamespace(h.namespace)
+	service.SetName("main")
+	h.must(h.Create(h.Context(), service))
+	service.Object["status"] = map[string]any{"phase": "Ready", "usedBy": usedBy}
+	h.must(h.Status().Update(h.Context(), service))
+	a := h.addon("example", "example", "1.2.0")
+	binding := services.Binding{Path: "database.url", Service: services.Ref{Kind: services.KindPostgres, Name: "main"}, Key: services.KeyURI}
+	a.Spec.Suspend, a.Spec.ValuesFrom = true, []v1alpha1.ValuesSource{binding.ValuesSource(a.Name)}
+	return a
+}
+
+func TestBinding_WaitingForItsSecretIsNotAFailure(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, func(h *fixture) { h.clock.stop() })
+	a := h.boundExample("addon/example")
+	if warnings := fmt.Sprint(h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan.Warnings); strings.Contains(warnings, "postgres/main") {
+		t.Errorf("warnings for a Ready service without other consumers: %s", warnings)
+	}
+	h.must(h.Create(t.Context(), a))
+	h.waitMessage("example", "", "waiting for the connection to service postgres/main")
+	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
+	h.waitFor("the plan's event", func() bool { return slices.Contains(h.events(), "example: Planned (1)") })
+	if events := h.events(); len(events) != 1 {
+		t.Errorf("events: %q", events)
+	}
+}
+
+func TestBinding_SharedServiceAndMissingSecret(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, func(h *fixture) { h.clock.stop() })
+	a := h.boundExample("addon/example", "addon/notes", "gateway/llm")
+	previewed := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan
+	h.must(h.Create(t.Context(), a))
+	h.waitMessage("example", "", "waiting for the connection")
+	h.clock.step(time.Minute)
+	if p := h.waitPhase("example", v1alpha1.PhasePlanFailed).Status.Plan; !strings.Contains(fmt.Sprint(p.ValuesErrors), "bind.postgres.main not found") {
+		t.Errorf("values errors: %q", p.ValuesErrors)
+	}
+	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
+	for _, p := range []*v1alpha1.Plan{previewed, h.waitPhase("example", v1alpha1.PhasePlanned).Status.Plan} {
+		if !strings.Contains(fmt.Sprint(p.Warnings), "postgres/main is also used by addon/notes, gateway/llm:") {
+			t.Errorf("warnings: %q", p.Warnings)
+		}
+	}
+}
