@@ -12492,12 +12492,13 @@ paths:
                 properties:
                   code:
                     enum:
+                    - addon-unreachable
                     - database-failed
                     - sign-in-unavailable
                   status:
                     const: 503
-          description: 'database-failed: database failed; sign-in-unavailable: sign-in
-            not available'
+          description: 'addon-unreachable: addon unreachable; database-failed: database
+            failed; sign-in-unavailable: sign-in not available'
           headers:
             Retry-After:
               description: Seconds to wait before retrying.
@@ -12505,7 +12506,7 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: List launchpad tiles in display order.
+      summary: List the launchpad tiles that the caller may open, in display order.
       x-access: any valid token
   /healthz:
     get:

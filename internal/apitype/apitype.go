@@ -25,6 +25,8 @@ const (
 	PathApps = "/api/portal/apps"
 	// PathSettingsPage is the prefix of the settings page. It is not an API endpoint.
 	PathSettingsPage = "/portal/settings/addons"
+	// PathHomePage is the part of the settings page that shows every user their tiles.
+	PathHomePage = PathSettingsPage + "/home"
 )
 
 // Idempotency headers.

@@ -79,9 +79,12 @@ func TestMe_DescribesCaller(t *testing.T) {
 
 func TestPage_RootRedirects(t *testing.T) {
 	t.Parallel()
-	w := httptest.NewRecorder()
-	newClusterlessFixture(t).portal.Handler().ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/", nil))
-	if w.Code != http.StatusFound || w.Header().Get("Location") != apitype.PathSettingsPage {
-		t.Errorf("got %d %v", w.Code, w.Header())
+	handler := newClusterlessFixture(t).portal.Handler()
+	for _, path := range []string{"/", "/portal", "/portal/", "/portal/app/"} {
+		w := httptest.NewRecorder()
+		handler.ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))
+		if w.Code != http.StatusFound || w.Header().Get("Location") != apitype.PathHomePage {
+			t.Errorf("%s: got %d %v", path, w.Code, w.Header())
+		}
 	}
 }

@@ -210,7 +210,7 @@ func cacheableEndpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out])
 	r.header = []parameter{{"If-None-Match", "ETags of responses the client has cached."}}
 	r.responseHeaders = []parameter{{"ETag", "Identifies the response body."}}
 	r.otherStatuses = map[int]string{http.StatusNotModified: "The cached response is still current."}
-	r.codes = []fault.Code{fault.Malformed}
+	r.codes = append(r.codes, fault.Malformed)
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
 		out, _, err := invoke(s, r, w, req, do)
 		if err != nil {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
-	"strings"
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
@@ -15,27 +14,18 @@ import (
 	"zaentrum.io/zae/internal/trace"
 )
 
-// instrument adds security headers, panic recovery, metrics, tracing and request logging. It records a request's route,
-// but never its query, headers or body.
+// instrument adds panic recovery, metrics and request logging, and sends requests for an addon's host to the proxy. The
+// others get security headers and tracing. It records a request's route, but never its query, headers or body.
 func (s *Server) instrument(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.o.Now()
 		o := &httpx.Recorder{ResponseWriter: w}
-		r, end := s.startTrace(w, r)
-		for name, value := range map[string]string{
-			"Cache-Control":                "no-store",
-			"Content-Security-Policy":      "default-src 'none'; frame-ancestors 'none'",
-			"Cross-Origin-Opener-Policy":   "same-origin",
-			"Cross-Origin-Resource-Policy": "same-origin",
-			"Permissions-Policy":           "camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), serial=(), usb=()",
-			"Referrer-Policy":              "no-referrer",
-			"X-Content-Type-Options":       "nosniff",
-			"X-Frame-Options":              "DENY",
-		} {
-			w.Header().Set(name, value)
-		}
-		if strings.HasPrefix(s.o.PublicOrigin, "https:") {
-			w.Header().Set("Strict-Transport-Security", "max-age=31536000")
+		handler, end := next, func(string, int) {}
+		if s.proxy.HandlesHost(r) { // the response is the application's own, so zae adds no headers
+			handler = http.HandlerFunc(s.proxy.ServeHost)
+		} else {
+			r, end = s.startTrace(w, r)
+			httpx.SetSecurityHeaders(w.Header(), s.proxy.Origin)
 		}
 		defer func() {
 			if p := recover(); p != nil {
@@ -57,7 +47,7 @@ func (s *Server) instrument(next http.Handler) http.Handler {
 			s.recordRequest(o, r, s.o.Now().Sub(start))
 			end(routeOf(r), o.Status)
 		}()
-		next.ServeHTTP(o, r)
+		handler.ServeHTTP(o, r)
 	})
 }
 

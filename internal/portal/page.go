@@ -126,7 +126,9 @@ func pagePolicy(issuerOrigins []string) string {
 }
 
 func (p *page) register(mux *http.ServeMux) {
-	mux.Handle("GET /{$}", http.RedirectHandler(apitype.PathSettingsPage, http.StatusFound))
+	for _, path := range []string{"/{$}", "/portal", "/portal/{$}", "/portal/app", "/portal/app/{$}"} {
+		mux.Handle("GET "+path, http.RedirectHandler(apitype.PathHomePage, http.StatusFound))
+	}
 	for _, pattern := range []string{apitype.PathSettingsPage, apitype.PathSettingsPage + "/{file...}"} {
 		mux.HandleFunc("GET "+pattern, p.get)
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {

@@ -220,7 +220,8 @@ func TestRegistration_ReportsFailures(t *testing.T) {
 	}{
 		"another service": {answer: serveText(`{"service":"other"}`), want: "service other does not match"},
 		"no manifest":     {answer: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotFound) }, want: "returned HTTP 404"},
-		"no JSON":         {answer: serveText("<html>" + canary), want: "not valid JSON"},
+		"no JSON":         {answer: serveText("hello " + canary), want: "not valid JSON"},
+		"HTML":            {answer: serveText("<html>" + canary), want: "returned HTML instead of a manifest"},
 		"too large":       {answer: serveText(`{"service":"example","version":"` + strings.Repeat("x", 256<<10) + `"}`), want: "larger than 256 KiB"},
 		"an invalid field": {
 			answer: serveText(`{"service":"example","ui":{"tiles":[{"key":"a","target":"https://` + canary + `"}]}}`), want: "ui.tiles[0].target",

@@ -114,7 +114,8 @@ func (s *Server) coreRoutes() []route {
 		}, s.registration.Apps),
 		cacheableEndpoint(s, route{
 			method: "GET", path: apitype.PathTiles, id: "listTiles", access: signedIn, status: http.StatusOK,
-			summary: "List launchpad tiles in display order.",
+			summary: "List the launchpad tiles that the caller may open, in display order.",
+			codes:   []fault.Code{fault.AddonDown},
 		}, s.registration.Tiles),
 		cacheableEndpoint(s, route{
 			method: "GET", path: apitype.PathSlots, id: "listSlots", access: signedIn, status: http.StatusOK,

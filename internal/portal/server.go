@@ -100,13 +100,14 @@ func New(o Options) (*Server, error) {
 	s.registration = &registration.Service{
 		Cluster: s.cluster, Store: db, Fetcher: registration.NewFetcher(dialer, o.Tracing), Election: o.Election,
 		RefreshInterval: o.RefreshInterval, RetryInterval: o.RetryInterval, NameInterval: o.NameInterval,
-		PublicOrigin: o.PublicOrigin, Metrics: s.metrics, Log: o.Log, Now: o.Now,
+		PublicOrigin: o.PublicOrigin, Hosts: o.Apps, Auth: s.auth, Metrics: s.metrics, Log: o.Log, Now: o.Now,
 	}
 	s.sessions = sessions.New(sessions.Options{
 		Store: db, Auth: s.auth, Cluster: s.cluster, Apps: o.Apps, Portal: strings.TrimSuffix(o.PublicOrigin, "/"), Lifetime: o.SessionLifetime, Now: o.Now,
 	})
 	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, Now: o.Now}
 	s.proxy = proxy.New(dialer, proxy.Options{
+		Apps: o.Apps, Sessions: s.sessions, Identity: s.identity, TrustedProxies: o.TrustedProxies,
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
 		RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
 	})

@@ -66,7 +66,8 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 		token, before, denied := b.tokenWithRoles("zae", "reader"), b.state(), 0
 		for _, call := range b.portal.Calls() {
 			method, path, id := call[0], examplePath(call[1]), call[2]
-			if method == http.MethodGet && !slices.Contains(sensitiveReads, id) {
+			ownSession := path == apitype.PathSessions // every user may sign in and out
+			if ownSession || (method == http.MethodGet && !slices.Contains(sensitiveReads, id)) {
 				continue
 			}
 			denied++

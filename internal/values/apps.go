@@ -63,6 +63,5 @@ func (a Apps) Subdomain(host string) (string, bool) {
 
 // Hostname returns the name in a Host header: in lower case, without the port and a trailing dot.
 func Hostname(host string) string {
-	name, _, _ := strings.Cut(host, ":")
-	return strings.ToLower(strings.TrimSuffix(name, "."))
+	return strings.ToLower(strings.TrimSuffix((&url.URL{Host: host}).Hostname(), "."))
 }

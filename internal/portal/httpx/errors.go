@@ -26,6 +26,17 @@ type Error struct {
 
 func (f *Error) Unwrap() error { return f.Fault }
 
+// WithHint returns a copy of err with another hint, and the same status and headers.
+func WithHint(err error, hint string) error {
+	f := *fault.From(err)
+	f.Hint = hint
+	out := &Error{Fault: &f}
+	if own, ok := errors.AsType[*Error](err); ok {
+		out.Status, out.Header = own.Status, own.Header
+	}
+	return out
+}
+
 // StatusOf returns the HTTP status for err.
 func StatusOf(err error) int {
 	if e, ok := errors.AsType[*Error](err); ok && e.Status != 0 {

@@ -16,18 +16,28 @@ import (
 	"zaentrum.io/zae/internal/trace"
 )
 
-// Reject drains a limited amount of the request body and writes err as a problem response. Without draining, a client
-// that is still sending would see a connection reset instead. A client waiting for 100 Continue is not asked for its
-// body.
+// Reject drains the request body and writes err as a problem response.
 func Reject(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) {
+	Drain(r)
+	WriteProblem(log, w, r, err)
+}
+
+// Drain discards a limited amount of the request body. Without it, a client that is still sending would see a
+// connection reset instead of the response. A client waiting for 100 Continue is not asked for its body.
+func Drain(r *http.Request) {
 	if r.Header.Get("Expect") == "" {
 		_, _ = io.CopyN(io.Discard, r.Body, maxBody)
 	}
-	WriteProblem(log, w, r, err)
 }
 
 // WriteProblem writes err as an RFC 9457 problem.
 func WriteProblem(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) {
+	p := problemOf(log, w, r, err)
+	WriteJSON(w, p.Status, apitype.ProblemType, p)
+}
+
+// problemOf describes err, sets its response headers, and logs what the response leaves out.
+func problemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) apitype.Problem {
 	f := fault.From(err)
 	meaning := f.Code.Meaning()
 	p := apitype.Problem{
@@ -60,7 +70,7 @@ func WriteProblem(log *slog.Logger, w http.ResponseWriter, r *http.Request, err 
 	if usesPlatformShapes(w) {
 		p.Message = p.Detail
 	}
-	WriteJSON(w, p.Status, apitype.ProblemType, p)
+	return p
 }
 
 // WriteJSON writes a JSON response with the given media type.

@@ -3,8 +3,8 @@ package proxy
 import (
 	"errors"
 	"maps"
-	"net"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"slices"
 	"strings"
@@ -21,23 +21,37 @@ const consolePolicy = "default-src 'self'; style-src 'self' 'unsafe-inline'; img
 // apiPolicy keeps an app's API responses from being rendered as pages.
 const apiPolicy = "default-src 'none'; sandbox; frame-ancestors 'none'"
 
-// isSpoofableHeader reports whether a backend might trust this header to come from its proxy. Clients may not set
-// these.
+// proxyHeaders are the prefixes of headers that a backend might trust to come from its proxy: the user, the client's
+// address, or the request's real target.
+var proxyHeaders = []string{
+	"remote-", "x-remote-", "x-auth-request-", "x-webauth-", "x-zaentrum-", "x-ssl-", "x-envoy-", "x-accel-", "x-sendfile-",
+	"forwarded", "x-forwarded-", "x-real-", "x-client-ip", "x-cluster-client-", "cf-connecting-", "true-client-", "x-original-", "x-rewrite-",
+}
+
+// isProxyHeader matches proxyHeaders in every spelling. CGI-style servers do not tell separators apart.
+func isProxyHeader(name string) bool {
+	var buffer [32]byte // longer than every prefix
+	folded := buffer[:copy(buffer[:], name)]
+	for i, c := range folded {
+		switch {
+		case 'A' <= c && c <= 'Z':
+			folded[i] = c - 'A' + 'a'
+		case (c < 'a' || c > 'z') && (c < '0' || c > '9'):
+			folded[i] = '-'
+		}
+	}
+	lower := string(folded)
+	return lower == "proxy" || lower == "x-host" || hasAnyPrefix(lower, proxyHeaders...)
+}
+
+// isSpoofableHeader matches the headers that clients may not send to an app on the portal's origin.
 func isSpoofableHeader(name string) bool {
 	lower := strings.ToLower(name)
-	if hasAnyPrefix(lower,
-		"x-forwarded-", "x-real-", "x-original-", "x-rewrite-", "x-remote-", "x-auth-request-", "x-webauth-", "x-envoy-", "x-client-",
-		"x-cluster-client-", "x-ssl-", "x-zaentrum-", "remote-", "cf-connecting-", "true-client-", "x-http-method",
-		"x-accel-", "x-sendfile-",
-	) {
-		return true
-	}
 	switch lower {
-	case "forwarded", "via", "x-host", "x-user", "x-method-override", "proxy", "proxy-authorization", "te", "http2-settings":
+	case "via", "x-user", "x-method-override", "proxy-authorization", "te", "http2-settings":
 		return true
 	}
-	// CGI-style servers treat underscores as dashes.
-	return strings.ContainsRune(lower, '_')
+	return isProxyHeader(name) || hasAnyPrefix(lower, "x-client-", "x-http-method") || strings.ContainsRune(lower, '_')
 }
 
 // droppedResponseHeaders are removed because they would affect the portal's whole origin, not just the app.
@@ -51,11 +65,14 @@ var droppedResponseHeaders = []string{
 	"X-Content-Type-Options", "X-Frame-Options", "X-Permitted-Cross-Domain-Policies", "X-Xss-Protection", "Traceparent", "Traceresponse",
 }
 
-// isDroppedResponseHeader matches droppedResponseHeaders, CORS headers and instructions to an ingress proxy, such as
-// X-Accel-Redirect.
+// isDroppedResponseHeader matches droppedResponseHeaders, CORS headers and instructions to an ingress proxy.
 func isDroppedResponseHeader(name string) bool {
-	return slices.Contains(droppedResponseHeaders, name) ||
-		hasAnyPrefix(name, "Access-Control-", "X-Accel-", "X-Sendfile", "X-Lighttpd-", "X-Reproxy-", "Surrogate-")
+	return slices.Contains(droppedResponseHeaders, name) || strings.HasPrefix(name, "Access-Control-") || isIngressInstruction(name)
+}
+
+// isIngressInstruction matches headers such as X-Accel-Redirect, which make an ingress proxy serve something else.
+func isIngressInstruction(name string) bool {
+	return hasAnyPrefix(name, "X-Accel-", "X-Sendfile", "X-Lighttpd-", "X-Reproxy-", "Surrogate-")
 }
 
 func hasAnyPrefix(name string, prefixes ...string) bool {
@@ -63,12 +80,10 @@ func hasAnyPrefix(name string, prefixes ...string) bool {
 }
 
 // rewriteRequestHeaders removes spoofable headers and other apps' cookies, and sets the forwarding headers.
-func (ex *exchange) rewriteRequestHeaders(in *http.Request, out http.Header) {
+func (p *Proxy) rewriteRequestHeaders(ex *exchange, in *http.Request, out http.Header) {
 	maps.DeleteFunc(out, func(name string, _ []string) bool { return isSpoofableHeader(name) })
 	out.Del("Authorization")
-	if ex.token != "" {
-		out.Set("Authorization", "Bearer "+ex.token)
-	}
+	ex.setIdentity(out)
 	out.Del("Cookie")
 	for _, c := range in.Cookies() {
 		if name, ours := strings.CutPrefix(c.Name, ex.cookiePrefix()); ours && name != "" {
@@ -81,9 +96,7 @@ func (ex *exchange) rewriteRequestHeaders(in *http.Request, out http.Header) {
 			}
 		}
 	}
-	if host, _, err := net.SplitHostPort(in.RemoteAddr); err == nil {
-		out.Set("X-Forwarded-For", host)
-	}
+	p.setForwardedFor(in, out)
 	out.Set("X-Forwarded-Prefix", ex.base)
 	if ex.origin != nil {
 		out.Set("X-Forwarded-Host", ex.origin.Host)
@@ -100,6 +113,21 @@ func (ex *exchange) rewriteRequestHeaders(in *http.Request, out http.Header) {
 	if ex.trace.Valid() {
 		out.Set("Traceparent", ex.trace.String())
 	}
+}
+
+// setForwardedFor names the client. If the request comes from a trusted proxy, it extends that proxy's list.
+func (p *Proxy) setForwardedFor(in *http.Request, out http.Header) {
+	peer, err := netip.ParseAddrPort(in.RemoteAddr)
+	if err != nil {
+		return
+	}
+	address := peer.Addr().Unmap()
+	list := address.String()
+	trusted := slices.ContainsFunc(p.TrustedProxies, func(network netip.Prefix) bool { return network.Contains(address) })
+	if earlier := in.Header["X-Forwarded-For"]; trusted && len(earlier) > 0 {
+		list = strings.Join(earlier, ", ") + ", " + list
+	}
+	out["X-Forwarded-For"] = []string{list}
 }
 
 // cookiePrefix namespaces an app's cookies in the browser, so that the app cannot read or overwrite the cookies of the
@@ -151,6 +179,9 @@ const maxCookies = 16
 func (ex *exchange) rewriteCookies(res *http.Response) {
 	cookies := res.Cookies()
 	res.Header.Del("Set-Cookie")
+	if ex.isolated() {
+		return
+	}
 	for _, c := range cookies[:min(len(cookies), maxCookies)] {
 		path := ex.base + "/"
 		switch {

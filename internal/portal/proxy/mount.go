@@ -8,12 +8,14 @@ import (
 	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
-// mount is one of an app's two URL prefixes: its API, which requires a token, or its console, which does not.
+// mount is where an app is served: below the portal, as its API, which requires a token, or its console, which does
+// not; or on its own host.
 type mount int
 
 const (
 	mountAPI mount = iota
 	mountConsole
+	mountHost
 )
 
 func (m mount) base(key string) string {
@@ -25,8 +27,11 @@ func (m mount) base(key string) string {
 
 // pattern is the route label in metrics and logs.
 func (m mount) pattern() string {
-	if m == mountConsole {
-		return appmanifest.BaseURL("{key}") + "/{path...}"
+	switch m {
+	case mountConsole:
+		return "/portal/app/{key}/{path...}"
+	case mountHost:
+		return "{key}.{domain}/{path...}"
 	}
 	return apitype.PathApps + "/{key}/{path...}"
 }

@@ -1,4 +1,5 @@
-// Package proxy is the reverse proxy to registered apps. Apps share the portal's origin, but are not trusted.
+// Package proxy is the reverse proxy to registered apps. No app is trusted. An isolated addon is served on its own
+// host and gets an identity of its own; a shared one is confined to a path on the portal's origin.
 package proxy
 
 import (
@@ -10,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httputil"
+	"net/netip"
 	"net/url"
 	"strings"
 	"sync/atomic"
@@ -17,43 +19,28 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/identity"
+	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/proxy/apppath"
+	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/store/appmanifest"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/values"
 )
-
-// Limits restricts proxied requests. Zero fields use their defaults.
-type Limits struct {
-	// Header is how long an app may take to send response headers after receiving the request. Default 1 minute.
-	Header time.Duration
-	// Idle is how long a connection to an app may be without traffic. Default 5 minutes.
-	Idle time.Duration
-	// Caller is the timeout for each read from or write to the client. Default 1 minute.
-	Caller time.Duration
-	// Limits on concurrent requests, with their defaults: per app (100), per caller and app (25), for one console's
-	// files (64) and in total (1000).
-	PerApp, PerCaller, Files, All int
-}
-
-func (l Limits) withDefaults() Limits {
-	l.Header = cmp.Or(max(l.Header, 0), time.Minute)
-	l.Idle = cmp.Or(max(l.Idle, 0), 5*time.Minute)
-	l.Caller = cmp.Or(max(l.Caller, 0), time.Minute)
-	l.PerApp = cmp.Or(max(l.PerApp, 0), 100)
-	l.PerCaller = cmp.Or(max(l.PerCaller, 0), 25)
-	l.Files = cmp.Or(max(l.Files, 0), 64)
-	l.All = cmp.Or(max(l.All, 0), 1000)
-	return l
-}
 
 // Options configures a Proxy.
 type Options struct {
 	Store          store.Store
 	Auth           *auth.Authenticator
+	Apps           values.Apps
+	Sessions       *sessions.Service
+	Identity       *identity.Issuer
+	TrustedProxies []netip.Prefix
 	CrossOrigin    *http.CrossOriginProtection
 	Origin         *url.URL // the portal's public origin, or nil
 	AnonymousReads bool     // also serve console files without a token on the API mount
@@ -68,9 +55,12 @@ type Options struct {
 // Proxy forwards requests to registered apps.
 type Proxy struct {
 	Options
-	transport *rotatingTransport
-	reverse   *httputil.ReverseProxy
-	open      httpx.ConcurrencyLimiter
+	transport, hostTransport *rotatingTransport
+	reverse, hostReverse     *httputil.ReverseProxy
+	open                     httpx.ConcurrencyLimiter
+	upstreams                memo.Cache[string, upstream]
+	users                    memo.Cache[string, auth.User]
+	identities               memo.Cache[identityKey, http.Header]
 	// closed is done after Close.
 	closed context.Context
 	close  context.CancelFunc
@@ -79,7 +69,12 @@ type Proxy struct {
 // New returns a Proxy that connects through d.
 func New(d *Dialer, o Options) *Proxy {
 	o.Limits = o.Limits.withDefaults()
-	p := &Proxy{Options: o}
+	p := &Proxy{
+		Options:    o,
+		upstreams:  memo.Cache[string, upstream]{MaxAge: lookupAge, Now: o.Now},
+		users:      memo.Cache[string, auth.User]{MaxAge: lookupAge, Now: o.Now},
+		identities: memo.Cache[identityKey, http.Header]{MaxAge: identityAge, Now: o.Now},
+	}
 	p.closed, p.close = context.WithCancel(context.Background())
 	transport := &http.Transport{
 		Proxy: nil, // ignore HTTP_PROXY
@@ -96,13 +91,21 @@ func New(d *Dialer, o Options) *Proxy {
 		ExpectContinueTimeout:  time.Second,
 		IdleConnTimeout:        maxReuse,
 		MaxIdleConns:           256,
-		MaxIdleConnsPerHost:    8,
+		MaxIdleConnsPerHost:    128,
 		MaxResponseHeaderBytes: 64 << 10,
 		DisableCompression:     true, // pass encoded bodies through
 	}
 	p.transport = &rotatingTransport{now: o.Now, current: transport}
-	p.reverse = &httputil.ReverseProxy{
-		Transport:      p.transport,
+	patient := transport.Clone()
+	patient.DialContext, patient.ResponseHeaderTimeout = d.Dial, 0
+	p.hostTransport = &rotatingTransport{now: o.Now, current: patient}
+	p.reverse, p.hostReverse = p.newReverse(p.transport), p.newReverse(p.hostTransport)
+	return p
+}
+
+func (p *Proxy) newReverse(transport http.RoundTripper) *httputil.ReverseProxy {
+	return &httputil.ReverseProxy{
+		Transport:      transport,
 		Rewrite:        p.rewrite,
 		ModifyResponse: p.modifyResponse,
 		ErrorHandler:   p.handleError,
@@ -110,13 +113,13 @@ func New(d *Dialer, o Options) *Proxy {
 		BufferPool:     &bufferPool{},
 		ErrorLog:       slog.NewLogLogger(slog.DiscardHandler, slog.LevelDebug), // its messages would quote app responses
 	}
-	return p
 }
 
 // Close stops all event streams and WebSockets, and rejects new ones.
 func (p *Proxy) Close() {
 	p.close()
 	p.transport.CloseIdleConnections()
+	p.hostTransport.CloseIdleConnections()
 }
 
 // exchange is the state of one proxied request.
@@ -127,8 +130,15 @@ type exchange struct {
 	// base and otherBase are the app's prefixes on this mount and the other one. rest is the raw path after base.
 	base, otherBase, rest string
 	origin                *url.URL
-	token                 string
-	expires               time.Time
+	// token is the bearer token for the app: the provider's, or an isolated addon's own.
+	token   string
+	expires time.Time
+	// identity holds the headers that name the user to an isolated addon.
+	identity http.Header
+	// allowed is set for an isolated addon, and reports whether the request may continue.
+	allowed func(context.Context) bool
+	// foreign is set on an addon's host if another origin's page sent the request.
+	foreign bool
 	// protocols holds the requested WebSocket subprotocols without the token. It is nil for other requests.
 	protocols []string
 	trace     trace.Context
@@ -163,25 +173,32 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer release()
-	if rest == "" { // relative URLs in the console need the trailing slash
-		to := ex.base + "/"
-		if r.URL.RawQuery != "" {
-			to += "?" + r.URL.RawQuery
-		}
-		w.Header().Set("Location", to)
-		w.WriteHeader(http.StatusPermanentRedirect)
-		return
+	switch {
+	case ex.isolated() && m == mountConsole:
+		// The redirect is temporary, because the mode can change.
+		p.redirect(w, p.Apps.URL(ex.app.Key)+cmp.Or(rest, "/")+rawQuery(r), http.StatusTemporaryRedirect)
+	case rest == "": // relative URLs in the console need the trailing slash
+		p.redirect(w, ex.base+"/"+rawQuery(r), http.StatusPermanentRedirect)
+	default:
+		p.forward(w, r, ex)
 	}
-	p.forward(w, r, ex)
 }
+
+func (ex *exchange) isolated() bool { return ex.allowed != nil }
 
 func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 	ctx, cancel := context.WithCancel(context.WithValue(r.Context(), exchangeKey{}, ex))
 	defer cancel()
 	ex.w, ex.cancel, ex.untrack = w, cancel, func() {}
 	defer func() { ex.untrack() }()
-	span, end := p.Tracing.Call(trace.From(ctx), "proxy")
-	ex.trace = span
+	if ex.isolated() {
+		defer p.cancelWhenRevoked(ctx, ex).Stop()
+	}
+	reverse, end := p.hostReverse, func(int, string) {} // on its own host, an addon receives the client's trace
+	if ex.mount != mountHost {
+		reverse = p.reverse
+		ex.trace, end = p.Tracing.Call(trace.From(ctx), "proxy")
+	}
 	ex.result = telemetry.ProxyAborted // until the outcome is known
 	closed := p.Metrics.Proxying(ex.mount.pattern())
 	defer func() {
@@ -202,7 +219,7 @@ func (p *Proxy) forward(w http.ResponseWriter, r *http.Request, ex *exchange) {
 		cancel()
 	}}
 	defer writer.done()
-	p.reverse.ServeHTTP(writer, r)
+	reverse.ServeHTTP(writer, r)
 	if ex.result == telemetry.ProxyAborted && ex.status != 0 {
 		ex.result = telemetry.ProxyAnswered
 	}
@@ -235,6 +252,9 @@ func (p *Proxy) admit(r *http.Request, w mount, key, rest string) (*exchange, fu
 	if ex.target, err = targetOf(ex.app); err != nil {
 		return nil, nil, err
 	}
+	if err := p.replaceToken(ctx, ex, access.Admits); err != nil {
+		return nil, nil, err
+	}
 	release, err := p.acquire(ex, from)
 	return ex, release, err
 }
@@ -260,7 +280,7 @@ func (p *Proxy) authenticate(ctx context.Context, r *http.Request, ex *exchange)
 	if ex.mount == mountConsole || p.AnonymousReads && read && anonymous {
 		switch {
 		case !read:
-			return "", httpx.MethodNotAllowed("GET, HEAD")
+			return "", errConsoleWrite
 		case r.Header.Get("Service-Worker") != "":
 			// A service worker would keep serving the app's paths after the app is replaced.
 			return "", fault.New(fault.Forbidden, "consoles may not register service workers")
@@ -269,6 +289,9 @@ func (p *Proxy) authenticate(ctx context.Context, r *http.Request, ex *exchange)
 		}
 	}
 	who, err := p.Auth.Authenticate(ctx, r)
+	if ex.mount == mountConsole && fault.CodeOf(err) == fault.Unauthenticated {
+		err = httpx.WithHint(err, "a console accepts only the provider's tokens; an application's own credentials need an isolated addon with a public path")
+	}
 	if err != nil {
 		return "", err
 	}
@@ -276,6 +299,9 @@ func (p *Proxy) authenticate(ctx context.Context, r *http.Request, ex *exchange)
 	ex.expires = who.Expires
 	return who.Key(), err
 }
+
+var errConsoleWrite = httpx.WithHint(httpx.MethodNotAllowed("GET, HEAD"),
+	"use GET or HEAD for a shared console; send writes and WebSockets to /api/portal/apps/KEY/ with a token, or isolate the addon")
 
 // checkSameOrigin treats a WebSocket handshake as a write, because browsers allow cross-origin WebSockets.
 func (p *Proxy) checkSameOrigin(r *http.Request) error {
@@ -326,30 +352,14 @@ func targetOf(app *store.App) (*url.URL, error) {
 	return u, nil
 }
 
-// acquire takes a concurrency slot and returns the function that releases it.
-func (p *Proxy) acquire(ex *exchange, from string) (func(), error) {
-	key, name := ex.app.Key, displayName(ex.app)
-	total := httpx.Quota{Max: p.Limits.All}
-	perCaller := httpx.Quota{Key: "calls " + key + " " + from, Max: p.Limits.PerCaller}
-	quotas := []httpx.Quota{total, {Key: "calls " + key, Max: p.Limits.PerApp}, perCaller}
-	if ex.mount == mountConsole || from == "" {
-		quotas = []httpx.Quota{total, {Key: "files " + key, Max: p.Limits.Files}}
-	}
-	release, full := p.open.Acquire(quotas...)
-	switch {
-	case release != nil:
-		return release, nil
-	case full == total:
-		return nil, fault.New(fault.AddonDown, "cannot forward to %s: the proxy has too many open requests", name)
-	case full == perCaller:
-		return nil, httpx.RetryAfter(fault.New(fault.RateLimited, "you have reached the limit of %d open requests to %s", full.Max, name), time.Second)
-	}
-	return nil, fault.New(fault.AddonDown, "%s has reached its limit of %d open requests", name, full.Max)
-}
-
 func (p *Proxy) rewrite(r *httputil.ProxyRequest) {
 	ex := exchangeFrom(r.In.Context())
 	out := r.Out
+	out.Trailer = nil
+	if ex.mount == mountHost {
+		p.rewriteForHost(ex, r.In, out)
+		return
+	}
 	out.URL = &url.URL{Scheme: ex.target.Scheme, Host: ex.target.Host, RawQuery: r.In.URL.RawQuery}
 	// Forward exactly the bytes that were validated.
 	path := strings.TrimSuffix(ex.target.EscapedPath(), "/") + ex.rest
@@ -357,8 +367,7 @@ func (p *Proxy) rewrite(r *httputil.ProxyRequest) {
 		out.URL.Path, out.URL.RawPath = decoded, path
 	}
 	out.Host = "" // use the URL's host
-	out.Trailer = nil
-	ex.rewriteRequestHeaders(r.In, out.Header)
+	p.rewriteRequestHeaders(ex, r.In, out.Header)
 }
 
 var (
@@ -373,6 +382,10 @@ func (p *Proxy) modifyResponse(res *http.Response) error {
 		if ex.protocols == nil || !strings.EqualFold(res.Header.Get("Upgrade"), "websocket") {
 			return errProtocol
 		}
+		if ex.mount == mountHost {
+			confineResponse(res.Header)
+			return p.trackStream(ex, res)
+		}
 		header := http.Header{}
 		for _, name := range []string{"Connection", "Upgrade", "Sec-Websocket-Accept", "Sec-Websocket-Protocol", "Sec-Websocket-Extensions"} {
 			if values := res.Header.Values(name); len(values) > 0 {
@@ -385,7 +398,9 @@ func (p *Proxy) modifyResponse(res *http.Response) error {
 	if res.StatusCode < 200 {
 		return errStatus
 	}
-	if err := ex.rewriteResponseHeaders(res); err != nil {
+	if ex.mount == mountHost {
+		confineResponse(res.Header)
+	} else if err := ex.rewriteResponseHeaders(res); err != nil {
 		return err
 	}
 	ex.status = res.StatusCode
@@ -421,7 +436,11 @@ func (p *Proxy) handleError(_ http.ResponseWriter, r *http.Request, err error) {
 	ex := exchangeFrom(r.Context())
 	result, f := upstreamFault(ex, r, err)
 	ex.result = result
-	httpx.WriteProblem(p.Log, ex.w, r, f)
+	if ex.mount == mountHost {
+		p.writeHostProblem(ex.w, r, f)
+	} else {
+		httpx.WriteProblem(p.Log, ex.w, r, f)
+	}
 }
 
 // upstreamFault classifies a failed request to an app, without quoting the app's response.

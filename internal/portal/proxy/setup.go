@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
@@ -80,6 +81,10 @@ func (p *Proxy) fetchSetup(ctx context.Context, r *http.Request, from string, ap
 	if ex.token, err = auth.BearerToken(r); err != nil {
 		return status, err
 	}
+	// An admin sees the checklist even without a role that the addon admits.
+	if err := p.replaceToken(ctx, ex, func(*v1alpha1.ZaentrumAddon, []string) bool { return true }); err != nil {
+		return status, err
+	}
 	release, err := p.acquire(ex, from)
 	if err != nil {
 		return status, err
@@ -93,7 +98,7 @@ func (p *Proxy) fetchSetup(ctx context.Context, r *http.Request, from string, ap
 	if err != nil || appmanifest.PathProblem(path) != "" { // do not trust the stored path
 		return status, fault.New(fault.AddonFailed, "%s is registered with an invalid setup path", displayName(app))
 	}
-	ex.rewriteRequestHeaders(&http.Request{RemoteAddr: r.RemoteAddr}, request.Header)
+	p.rewriteRequestHeaders(ex, &http.Request{RemoteAddr: r.RemoteAddr}, request.Header)
 	request.Header.Set("Accept", "application/json")
 	response, err := p.transport.RoundTrip(request) // does not follow redirects
 	if err != nil {

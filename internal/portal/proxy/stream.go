@@ -109,6 +109,7 @@ func (a *isolatedWriter) WriteHeader(status int) {
 		return
 	}
 	a.wroteHeader = true
+	a.w.Header()["Content-Type"] = nil // the server must not guess one
 	maps.Copy(a.w.Header(), a.header)
 	_ = a.control.SetWriteDeadline(time.Now().Add(a.timeout))
 	a.w.WriteHeader(status)
@@ -161,6 +162,18 @@ func (c *deadlineConn) Write(p []byte) (int, error) {
 		return 0, err
 	}
 	return c.Conn.Write(p)
+}
+
+// socketBuffer is smaller than io.Copy's buffer, because each idle WebSocket holds two.
+const socketBuffer = 4 << 10
+
+// ReadFrom and WriteTo implement io.Copy with a small buffer. The wrappers hide these methods from io.CopyBuffer.
+func (c *deadlineConn) ReadFrom(r io.Reader) (int64, error) {
+	return io.CopyBuffer(struct{ io.Writer }{c}, struct{ io.Reader }{r}, make([]byte, socketBuffer))
+}
+
+func (c *deadlineConn) WriteTo(w io.Writer) (int64, error) {
+	return io.CopyBuffer(struct{ io.Writer }{w}, struct{ io.Reader }{c}, make([]byte, socketBuffer))
 }
 
 // streamBody ends with a clean EOF once the proxy has ended the stream.

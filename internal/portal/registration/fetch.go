@@ -1,10 +1,12 @@
 package registration
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
 	"net/http"
+	"strings"
 	"time"
 
 	"zaentrum.io/zae/internal/fault"
@@ -20,7 +22,11 @@ const (
 	maxRedirects    = 3
 )
 
-var errRedirect = errors.New("redirected to another host or too many times")
+var (
+	errRedirect = errors.New("redirected to another host or too many times")
+	// errNoManifest is the cause if an application answers, but evidently knows nothing of manifests.
+	errNoManifest = errors.New("no manifest")
+)
 
 // Fetcher downloads addon manifests. It uses no proxy, follows only same-host redirects and limits the response size.
 type Fetcher struct {
@@ -74,19 +80,30 @@ func (f *Fetcher) read(ctx context.Context, span trace.Context, address string) 
 	}
 	response, err := f.client.Do(request)
 	if errors.Is(err, errRedirect) {
-		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, errRedirect).WithCause(err)
+		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, errRedirect).WithCause(errNoManifest)
 	}
 	if err != nil {
 		return 0, nil, fault.New(fault.Unreachable, "%s %s", address, proxy.DescribeError(err)).WithCause(err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode != http.StatusOK {
-		return response.StatusCode, nil, fault.New(fault.Unreachable, "%s returned HTTP %d for its manifest", address, response.StatusCode)
+		failure := fault.New(fault.Unreachable, "%s returned HTTP %d for its manifest", address, response.StatusCode)
+		if response.StatusCode < 500 && response.StatusCode != http.StatusTooManyRequests {
+			failure = failure.WithCause(errNoManifest)
+		}
+		return response.StatusCode, nil, failure
 	}
 	raw, err := io.ReadAll(io.LimitReader(response.Body, appmanifest.MaxBytes+1))
 	if err != nil {
 		return response.StatusCode, nil, fault.New(fault.Unreachable, "%s %s", address, proxy.DescribeError(err)).WithCause(err)
 	}
 	manifest, err := appmanifest.Parse(raw)
+	switch {
+	case err == nil:
+	case strings.HasPrefix(http.DetectContentType(raw), "text/html"):
+		err = fault.New(fault.Invalid, "%s returned HTML instead of a manifest", address).WithCause(errNoManifest)
+	case !bytes.Contains(raw, []byte(`"service"`)):
+		err = fault.From(err).WithCause(errNoManifest)
+	}
 	return response.StatusCode, manifest, err
 }

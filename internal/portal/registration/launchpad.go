@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/store/appmanifest"
@@ -39,11 +40,34 @@ func (s *Service) Tiles(c *httpx.Call, _ httpx.Empty) (apitype.Tiles, error) {
 	if err := httpx.CheckQuery(c.Request); err != nil {
 		return apitype.Tiles{}, err
 	}
-	all, err := s.Store.Tiles(c.Ctx)
+	all, err := s.visibleTiles(c)
 	slices.SortFunc(all, func(a, b appmanifest.TileRow) int {
 		return cmp.Or(cmp.Compare(a.Space.Ord, b.Space.Ord), cmp.Compare(a.Space.Key, b.Space.Key), cmp.Compare(a.Ord, b.Ord), cmp.Compare(a.Key, b.Key))
 	})
 	return apitype.Tiles{Tiles: convert(all, apiTile)}, err
+}
+
+// visibleTiles leaves out the tiles of isolated addons that do not admit the caller.
+func (s *Service) visibleTiles(c *httpx.Call) (visible []appmanifest.TileRow, _ error) {
+	all, err := s.Store.Tiles(c.Ctx)
+	if err != nil {
+		return nil, err
+	}
+	var roles []string
+	if user, err := s.Auth.Identify(c.Ctx, c.Request); err == nil { // the roles in another client's token do not count
+		roles = user.Roles
+	}
+	for _, tile := range all {
+		addon, known := s.Cluster.Cached(tile.App)
+		isolated := access.IsHostURL(tile.Target)
+		if isolated && !known {
+			return nil, access.ErrUnknown
+		}
+		if !isolated || access.Admits(addon, roles) {
+			visible = append(visible, tile)
+		}
+	}
+	return visible, nil
 }
 
 func apiTile(t appmanifest.TileRow) apitype.Tile {

@@ -21,11 +21,14 @@ import (
 	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/portal/access"
+	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/store"
 	"zaentrum.io/zae/internal/store/appmanifest"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -45,6 +48,8 @@ type Service struct {
 	Fetcher      *Fetcher
 	Election     *Election
 	PublicOrigin string
+	Hosts        values.Apps
+	Auth         *auth.Authenticator
 	Metrics      *telemetry.Portal
 	Log          *slog.Logger
 	Now          func() time.Time
@@ -270,8 +275,14 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	if parent, ok := trace.Parse(addon.Traceparent()); ok {
 		ctx = trace.With(ctx, parent)
 	}
-	address := "http://" + primary
-	manifest, err := r.svc.Fetcher.manifest(ctx, address)
+	place := appmanifest.Place{ProxyURL: "http://" + primary, Workload: primary, PublicOrigin: r.svc.PublicOrigin}
+	if access.Isolated(addon) {
+		if !r.svc.Hosts.Enabled() {
+			return fault.New(fault.Invalid, "the addon is isolated, but the API server has no domain for applications; set the value apps.domain")
+		}
+		place.Origin = r.svc.Hosts.URL(addon.Name)
+	}
+	manifest, err := r.svc.manifestOf(ctx, addon, place.ProxyURL)
 	if err != nil {
 		return err
 	}
@@ -291,10 +302,9 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	}
 	applied := addon.Status.LastAppliedChart
 	desired := store.Registration{
-		Source:   store.SourceChart,
-		Chart:    store.Chart{Ref: v1alpha1.HideQuery(applied.Ref), Version: applied.Version, Digest: applied.Digest},
-		Place:    appmanifest.Place{ProxyURL: address, Workload: primary, PublicOrigin: r.svc.PublicOrigin},
-		Manifest: manifest, At: r.svc.Now(),
+		Source: store.SourceChart,
+		Chart:  store.Chart{Ref: v1alpha1.HideQuery(applied.Ref), Version: applied.Version, Digest: applied.Digest},
+		Place:  place, Manifest: manifest, At: r.svc.Now(),
 	}
 	same, err := r.upToDate(ctx, desired)
 	if err != nil {

@@ -77,7 +77,7 @@ func (s *Service) Addon(name string) (*v1alpha1.ZaentrumAddon, error) {
 	case !s.Apps.Enabled():
 		return nil, httpx.ErrNoAppsDomain
 	case !known:
-		return nil, fault.New(fault.AddonDown, "the access rules have not been read from the cluster yet").WithHint("try again in a few seconds")
+		return nil, access.ErrUnknown
 	case !access.Isolated(addon):
 		return nil, fault.New(fault.NotFound, "no application is installed as %s", httpx.Sanitize(name))
 	}

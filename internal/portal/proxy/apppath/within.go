@@ -3,6 +3,7 @@ package apppath
 import (
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // Within reports whether every server would read a raw path as one of the prefixes or a path below it. The prefix must
@@ -26,7 +27,7 @@ func hasDotSegmentVariant(path string) bool {
 			if end := strings.IndexAny(segment, ";?#"); end >= 0 {
 				segment = segment[:end]
 			}
-			if strings.Contains(segment, ".") && strings.Trim(segment, ". +") == "" {
+			if strings.Contains(segment, ".") && strings.TrimFunc(segment, isPadding) == "" {
 				return true
 			}
 		}
@@ -34,6 +35,8 @@ func hasDotSegmentVariant(path string) bool {
 	}
 	return false
 }
+
+func isPadding(r rune) bool { return r == '.' || r == '+' || unicode.IsSpace(r) }
 
 // lookalikes become dots, slashes, backslashes or percent signs under compatibility normalization.
 const lookalikes = "\u2024\u2025\u2026\uFE19\uFE30\uFE52\uFF0E\uFF0F\uFE68\uFF3C\uFE6A\uFF05\u2100\u2101\u2105\u2106"

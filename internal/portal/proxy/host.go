@@ -1,0 +1,198 @@
+package proxy
+
+import (
+	"crypto/rand"
+	"net/http"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/access"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/sessions"
+	"zaentrum.io/zae/internal/values"
+)
+
+const (
+	// reservedPrefix is the only path on an addon's host that is not forwarded.
+	reservedPrefix = "/.zae/"
+	// Browsers accept a __Host- cookie only from the host itself, so a sibling cannot set one.
+	ownCookies     = "__Host-zae-"
+	sessionCookie  = ownCookies + "session"
+	nonceCookie    = ownCookies + "sign-in"
+	signInLifetime = 30 * time.Minute
+)
+
+// HandlesHost reports whether r is addressed to a host under the applications' domain.
+func (p *Proxy) HandlesHost(r *http.Request) bool {
+	_, ok := p.Apps.Subdomain(r.Host)
+	return ok && values.Hostname(r.Host) != values.Hostname(p.Origin.Host)
+}
+
+// ServeHost forwards a request for which HandlesHost is true.
+func (p *Proxy) ServeHost(w http.ResponseWriter, r *http.Request) {
+	name, _ := p.Apps.Subdomain(r.Host)
+	r.Pattern = mountHost.pattern()
+	if o, ok := w.(*httpx.Recorder); ok {
+		o.Addon = name
+	}
+	if err := p.serveHost(w, r, name); err != nil {
+		httpx.Drain(r)
+		p.writeHostProblem(w, r, err)
+	}
+}
+
+func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) error {
+	addon, err := p.Sessions.Addon(name)
+	if err != nil {
+		return err
+	}
+	ex := &exchange{mount: mountHost, rest: rawPath(r)}
+	switch {
+	case r.Method == http.MethodConnect:
+		return httpx.MethodNotAllowed("")
+	case ex.rest == sessions.CallbackPath && r.Method == http.MethodGet:
+		return p.completeSignIn(w, r, addon)
+	case strings.HasPrefix(ex.rest, reservedPrefix):
+		return httpx.ErrUnknownEndpoint
+	}
+	if socket, _ := isWebSocket(r); socket {
+		ex.protocols = []string{}
+	} else {
+		r.Header.Del("Upgrade") // h2c would let later requests bypass the checks
+	}
+	ex.foreign = isForeign(r, ex.protocols != nil)
+	who, err := p.hostCaller(r, addon, ex)
+	public := access.Public(addon, ex.rest)
+	switch {
+	case err != nil && (who.token || !public):
+		return err
+	case who.user != nil && access.Admits(addon, who.user.Roles):
+	case public:
+		who = caller{}
+	case ex.foreign && !who.token:
+		return fault.New(fault.Forbidden, "other sites may link to %s, but not send requests to it or embed it", name)
+	case isNavigation(r) && !who.token:
+		// This includes a user who is no longer admitted, since their roles may have changed too.
+		p.beginSignIn(w, r, name)
+		return nil
+	case who.user != nil:
+		return sessions.NotAdmitted(name)
+	default:
+		return errNoSession
+	}
+	if err := p.isolate(r.Context(), ex, addon, who); err != nil {
+		return err
+	}
+	release, err := p.acquire(ex, who.key())
+	if err != nil {
+		return err
+	}
+	defer release()
+	p.forward(w, r, ex)
+	return nil
+}
+
+var errNoSession = &httpx.Error{
+	Fault: fault.New(fault.Unauthenticated, "this path requires a sign-in").
+		WithHint("reload the page, or send the token of zae login as a bearer token; an application's own credentials work only on its public paths"),
+	Header: http.Header{"Www-Authenticate": {`Bearer realm="zaentrum"`}},
+}
+
+// hostCaller removes the provider's token from a request and returns its user, or else the user of the session.
+func (p *Proxy) hostCaller(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex *exchange) (who caller, err error) {
+	if token := p.takeProviderToken(r.Header); token != "" {
+		return p.tokenCaller(r.Context(), token)
+	}
+	if who.credential = cookieValue(r, sessionCookie); who.credential != "" && !ex.foreign {
+		who.user, err = p.Sessions.User(r.Context(), addon, who.credential)
+	}
+	return who, err
+}
+
+// rawPath returns the path exactly as the client sent it.
+func rawPath(r *http.Request) string {
+	if path, _, _ := strings.Cut(r.RequestURI, "?"); strings.HasPrefix(path, "/") {
+		return path
+	}
+	return "/" + strings.TrimPrefix(r.URL.EscapedPath(), "/") // the absolute form
+}
+
+func rawQuery(r *http.Request) string {
+	if r.URL.RawQuery == "" && !r.URL.ForceQuery {
+		return ""
+	}
+	return "?" + r.URL.RawQuery
+}
+
+var sameOriginOnly = http.NewCrossOriginProtection()
+
+// isForeign reports whether another origin's page caused a request, other than by navigating to it. Such a request
+// cannot use the session. Reads count too, because an application's CORS headers or scripts could reveal them.
+func isForeign(r *http.Request, socket bool) bool {
+	if sameOriginOnly.Check(&http.Request{Method: http.MethodPost, Host: r.Host, URL: r.URL, Header: r.Header}) == nil {
+		return false
+	}
+	// A navigation that passes through a service worker has the destination empty.
+	destination := r.Header.Get("Sec-Fetch-Dest")
+	topLevel := r.Header.Get("Sec-Fetch-Mode") == "navigate" && (destination == "document" || destination == "empty")
+	return socket || r.Method != http.MethodGet || !topLevel
+}
+
+func isNavigation(r *http.Request) bool {
+	return r.Method == http.MethodGet && r.Header.Get("Upgrade") == "" && wantsPage(r)
+}
+
+func wantsPage(r *http.Request) bool {
+	return r.Header.Get("Sec-Fetch-Mode") == "navigate" || strings.HasPrefix(r.Header.Get("Accept"), "text/html")
+}
+
+// beginSignIn sends the browser to the portal. Tabs share the nonce, so that several can sign in at once.
+func (p *Proxy) beginSignIn(w http.ResponseWriter, r *http.Request, name string) {
+	nonce := cookieValue(r, nonceCookie)
+	if nonce == "" {
+		nonce = rand.Text()
+	}
+	setCookie(w, nonceCookie, nonce, signInLifetime)
+	p.redirect(w, p.Sessions.SignInURL(name, nonce, rawPath(r)+rawQuery(r)), http.StatusFound)
+}
+
+func (p *Proxy) completeSignIn(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
+	secret, to, err := p.Sessions.Complete(r.Context(), addon, r.URL.Query().Get("code"), cookieValue(r, nonceCookie))
+	if err != nil {
+		return err
+	}
+	setCookie(w, sessionCookie, secret, 0)
+	p.redirect(w, to, http.StatusFound)
+	return nil
+}
+
+func (p *Proxy) redirect(w http.ResponseWriter, to string, status int) {
+	httpx.SetSecurityHeaders(w.Header(), p.Origin)
+	w.Header().Set("Location", to)
+	w.WriteHeader(status)
+}
+
+func setCookie(w http.ResponseWriter, name, value string, lifetime time.Duration) {
+	http.SetCookie(w, &http.Cookie{
+		Name: name, Value: value, Path: "/", MaxAge: int(lifetime.Seconds()), Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+	})
+}
+
+func cookieValue(r *http.Request, name string) string {
+	if cookie, err := r.Cookie(name); err == nil {
+		return cookie.Value
+	}
+	return ""
+}
+
+// writeHostProblem writes an error as a page for a browser, and as JSON otherwise.
+func (p *Proxy) writeHostProblem(w http.ResponseWriter, r *http.Request, err error) {
+	httpx.SetSecurityHeaders(w.Header(), p.Origin)
+	if wantsPage(r) {
+		httpx.WriteProblemPage(p.Log, w, r, err, p.Origin)
+	} else {
+		httpx.WriteProblem(p.Log, w, r, err)
+	}
+}
