@@ -68,6 +68,6 @@ func (s *Stack) startController(ctx context.Context, controller, namespace strin
 	if err != nil {
 		return nil, err
 	}
-	s.extraOperators = append(s.extraOperators, operator.Process)
+	s.replicas = append(s.replicas, operator.Process)
 	return operator, nil
 }

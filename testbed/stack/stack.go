@@ -55,8 +55,9 @@ type Stack struct {
 	MetricsURL string
 	Credential string
 
-	options        Options
-	extraOperators []*testbed.Process
+	options  Options
+	apiArgs  []string
+	replicas []*testbed.Process // further operators and API servers
 }
 
 // Start runs zae on a testbed that has the CRDs; see [InstallCRDs]. On error it stops the processes but leaves the
@@ -117,7 +118,7 @@ func (s *Stack) logf(format string, args ...any) {
 // Stop stops all of the stack's processes.
 func (s *Stack) Stop() error {
 	var errs []error
-	for _, p := range append([]*testbed.Process{s.API, s.Operator, s.Primary}, s.extraOperators...) {
+	for _, p := range append([]*testbed.Process{s.API, s.Operator, s.Primary}, s.replicas...) {
 		if p != nil {
 			errs = append(errs, p.Stop())
 		}
@@ -179,7 +180,7 @@ type Operator struct {
 func (s *Stack) AddOperator(ctx context.Context, o OperatorOptions) (*Operator, error) {
 	operator, err := s.runOperator(ctx, o)
 	if err == nil {
-		s.extraOperators = append(s.extraOperators, operator.Process)
+		s.replicas = append(s.replicas, operator.Process)
 	}
 	return operator, err
 }
@@ -247,11 +248,14 @@ func (s *Stack) startAPI(ctx context.Context, addr string) error {
 		return err
 	}
 	args := []string{
-		"serve-api", "--kubeconfig", kubeconfig, "--namespace", s.Namespace, "--listen", addr,
+		"serve-api", "--kubeconfig", kubeconfig, "--namespace", s.Namespace,
 		"--issuer", s.Bed.Issuer, "--database", filepath.Join(s.Bed.Dir, "registry-"+s.Namespace+".db"),
 		"--allow-loopback-registry", s.Bed.Registry,
 		// Pods are simulated. Requests for their Services get a 404 from the issuer instead of causing DNS lookups.
 		"--resolve", "*=" + issuer.Host,
+	}
+	if s.options.Apps {
+		args = append(args, "--public-origin", s.URL)
 	}
 	if s.options.Primary != "" {
 		primary, err := s.startPrimary(ctx)
@@ -261,11 +265,27 @@ func (s *Stack) startAPI(ctx context.Context, addr string) error {
 		args = append(args, "--resolve", "example="+primary)
 	}
 	s.logf("starting the API at %s as ServiceAccount zae-api", s.URL)
-	s.API, err = s.Bed.Run(ctx, testbed.Program{
-		Name: "zae-api-" + s.Namespace, Path: s.options.Zae, Args: slices.Concat(args, s.appsArgs(), s.options.APIArgs),
-		Ready: testbed.HTTPReady(http.DefaultClient, s.URL+"/readyz"),
-	})
+	s.apiArgs = slices.Concat(args, s.appsArgs(), s.options.APIArgs)
+	s.API, err = s.serveAPI(ctx, "zae-api-"+s.Namespace, addr)
 	return err
+}
+
+// AddAPI starts a second replica of the API on the same database, and returns its URL.
+func (s *Stack) AddAPI(ctx context.Context, args ...string) (string, error) {
+	addr, err := s.Bed.FreeAddr()
+	if err != nil {
+		return "", err
+	}
+	replica, err := s.serveAPI(ctx, "zae-api-2-"+s.Namespace, addr, args...)
+	s.replicas = append(s.replicas, replica)
+	return "http://" + addr, err
+}
+
+func (s *Stack) serveAPI(ctx context.Context, name, addr string, args ...string) (*testbed.Process, error) {
+	return s.Bed.Run(ctx, testbed.Program{
+		Name: name, Path: s.options.Zae, Args: slices.Concat(s.apiArgs, []string{"--listen", addr}, args),
+		Ready: testbed.HTTPReady(http.DefaultClient, "http://"+addr+"/readyz"),
+	})
 }
 
 // startPrimary runs the example addon's server and returns its address.
