@@ -136,7 +136,7 @@ func TestAddress_RejectsWithoutWriting(t *testing.T) {
 		"portal-api itself":       {body: `{"proxyUrl":"http://PORTAL-API"}`, status: 409, code: fault.NameTaken, want: "portal-api is a platform service"},
 		"unreachable":             {body: `{"proxyUrl":"http://no-such-service-anywhere"}`, status: 503, code: fault.AddonDown, want: "http://no-such-service-anywhere"},
 		"no manifest":             {answer: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(404) }, status: 503, code: fault.AddonDown, want: "returned HTTP 404"},
-		"no JSON":                 {answer: serves("<html>" + canary), status: 422, code: fault.Manifest, want: "not valid JSON"},
+		"no JSON":                 {answer: serves("hello " + canary), status: 422, code: fault.Manifest, want: "not valid JSON"},
 		"too large":               {answer: serves(`{"service":"example","version":"` + strings.Repeat("x", 256<<10) + `"}`), status: 422, code: fault.Manifest, want: "256 KiB"},
 		"an invalid field":        {answer: serves(`{"service":"example","ui":{"tiles":[{"key":"a","target":"//` + canary + `"}]}}`), status: 422, code: fault.Manifest, want: "ui.tiles[0].target"},
 		"no answer in time":       {answer: func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, status: 503, code: fault.AddonDown, want: "timed out"},

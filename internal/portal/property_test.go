@@ -145,6 +145,10 @@ func (m *generator) object(schema map[string]any, depth int) any {
 		if name == "generation" && (m.valid || m.IntN(4) > 0) {
 			continue // a random generation would rarely match
 		}
+		if m.valid && name == "route" { // its fields depend on each other
+			out[name] = json.RawMessage(pick(m.Rand, []string{`{"mode":"Shared"}`, `{"mode":"Isolated","access":"Roles","roles":["a"],"publicPaths":["/v1"]}`}))
+			continue
+		}
 		if m.valid && property["type"] == "string" && validStrings[name] != nil {
 			out[name] = validStrings[name][m.IntN(len(validStrings[name]))]
 			continue
@@ -222,6 +226,7 @@ func TestAPI_RandomRequests(t *testing.T) {
 		o.WritesPerSecond, o.WriteBurst = 1e6, 1e6
 		o.Resolve = map[string]string{"my-addon": down, "other": down}
 		o.FetchProxy = denying.URL
+		o.Apps.Scheme, o.Apps.Domain, o.Apps.Issuer = "https", appsDomain, appsIssuer
 	})
 	b.grant("api-services.yaml", apitype.PathServices, apitype.PathCapabilities)
 	m := &generator{Rand: rand.New(rand.NewPCG(*propertySeed, 0)), schemas: doc.Components.Schemas} //nolint:gosec // the same each time
