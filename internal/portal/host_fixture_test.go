@@ -128,9 +128,15 @@ func handshake(more ...string) []string {
 	return append([]string{"Connection: Upgrade", "Upgrade: websocket"}, more...)
 }
 
-// cookie returns the Cookie header with which a browser would answer the response.
+// lastCookie returns the response's last Set-Cookie header.
+func (r reply) lastCookie() string {
+	all := append([]string{""}, r.header["Set-Cookie"]...)
+	return all[len(all)-1]
+}
+
+// cookie returns the Cookie header with which a browser would answer lastCookie.
 func (r reply) cookie() string {
-	pair, _, _ := strings.Cut(r.header.Get("Set-Cookie"), ";")
+	pair, _, _ := strings.Cut(r.lastCookie(), ";")
 	return "Cookie: " + pair
 }
 

@@ -26,7 +26,7 @@ func TestHost_SignIn(t *testing.T) {
 		if got, want := done.header.Get("Location"), "https://notes."+appsDomain+target; got != want {
 			t.Errorf("returned to %q, want %q", got, want)
 		}
-		if set := done.header.Get("Set-Cookie"); !strings.HasPrefix(set, sessionCookie+"=") || !strings.HasSuffix(set, "; Path=/; HttpOnly; Secure; SameSite=Lax") {
+		if set := done.lastCookie(); !strings.HasPrefix(set, sessionCookie+"=") || !strings.HasSuffix(set, "; Path=/; HttpOnly; Secure; SameSite=Lax") {
 			t.Errorf("the cookie is %q", set)
 		}
 		h.must(h.visit("notes", "GET", "/", done.cookie()).wantStatus(http.StatusOK))
@@ -57,6 +57,23 @@ func TestHost_SignIn(t *testing.T) {
 	_, secret, _ := strings.Cut(session, "=")
 	if log := h.log.String(); strings.Contains(log, secret) || strings.Contains(log, code) {
 		t.Error("the log contains a session's secret or a code")
+	}
+}
+
+func TestHost_NextUserGetsNoCookies(t *testing.T) {
+	t.Parallel()
+	h := newHostFixture(t)
+	mark := ""
+	for i, c := range []struct {
+		user    string
+		expired bool
+	}{{"ada", true}, {"ada", false}, {"bo", true}, {"ada", true}} {
+		callback, nonce := h.beginSignIn("notes", h.userToken(c.user), "/")
+		set := h.visit("notes", "GET", callback, nonce+"; login=1; "+mark).header["Set-Cookie"]
+		if expired := strings.HasPrefix(set[0], "login=; Path=/; Max-Age=0"); expired != c.expired {
+			t.Errorf("sign-in %d, by %s: got the cookies %q", i, c.user, set)
+		}
+		mark, _, _ = strings.Cut(set[len(set)-2], ";")
 	}
 }
 

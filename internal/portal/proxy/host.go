@@ -1,10 +1,8 @@
 package proxy
 
 import (
-	"crypto/rand"
 	"net/http"
 	"strings"
-	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
@@ -14,15 +12,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-const (
-	// reservedPrefix is the only path on an addon's host that is not forwarded.
-	reservedPrefix = "/.zae/"
-	// Browsers accept a __Host- cookie only from the host itself, so a sibling cannot set one.
-	ownCookies     = "__Host-zae-"
-	sessionCookie  = ownCookies + "session"
-	nonceCookie    = ownCookies + "sign-in"
-	signInLifetime = 30 * time.Minute
-)
+// reservedPrefix is the only path on an addon's host that is not forwarded.
+const reservedPrefix = "/.zae/"
 
 // HandlesHost reports whether r is addressed to a host under the applications' domain.
 func (p *Proxy) HandlesHost(r *http.Request) bool {
@@ -148,43 +139,10 @@ func wantsPage(r *http.Request) bool {
 	return r.Header.Get("Sec-Fetch-Mode") == "navigate" || strings.HasPrefix(r.Header.Get("Accept"), "text/html")
 }
 
-// beginSignIn sends the browser to the portal. Tabs share the nonce, so that several can sign in at once.
-func (p *Proxy) beginSignIn(w http.ResponseWriter, r *http.Request, name string) {
-	nonce := cookieValue(r, nonceCookie)
-	if nonce == "" {
-		nonce = rand.Text()
-	}
-	setCookie(w, nonceCookie, nonce, signInLifetime)
-	p.redirect(w, p.Sessions.SignInURL(name, nonce, rawPath(r)+rawQuery(r)), http.StatusFound)
-}
-
-func (p *Proxy) completeSignIn(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
-	secret, to, err := p.Sessions.Complete(r.Context(), addon, r.URL.Query().Get("code"), cookieValue(r, nonceCookie))
-	if err != nil {
-		return err
-	}
-	setCookie(w, sessionCookie, secret, 0)
-	p.redirect(w, to, http.StatusFound)
-	return nil
-}
-
 func (p *Proxy) redirect(w http.ResponseWriter, to string, status int) {
 	httpx.SetSecurityHeaders(w.Header(), p.Origin)
 	w.Header().Set("Location", to)
 	w.WriteHeader(status)
-}
-
-func setCookie(w http.ResponseWriter, name, value string, lifetime time.Duration) {
-	http.SetCookie(w, &http.Cookie{
-		Name: name, Value: value, Path: "/", MaxAge: int(lifetime.Seconds()), Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
-	})
-}
-
-func cookieValue(r *http.Request, name string) string {
-	if cookie, err := r.Cookie(name); err == nil {
-		return cookie.Value
-	}
-	return ""
 }
 
 // writeHostProblem writes an error as a page for a browser, and as JSON otherwise.
