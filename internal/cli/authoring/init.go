@@ -25,9 +25,9 @@ func NewInit(a *cmdutil.App) *cobra.Command {
 		Use:        "init NAME",
 		SuggestFor: []string{"new"},
 		Short:      "create a new addon chart",
-		Long: `Create a working addon chart with a primary Deployment, a Service, a Secret and one input of each
-kind. NAME is the addon name and the service name in its manifest. Existing files are never
-overwritten.`,
+		Long: `Create an addon chart for an ordinary web application, with a Deployment, a Service, a Secret and
+one input of each kind. The chart declares its manifest, so the application needs to know nothing
+about zae. NAME is the addon name. Existing files are never overwritten.`,
 		Example: `  zae addon init example
   zae addon init example --dir chart`,
 		Args: cmdutil.ExactArgs("NAME"),

@@ -8,8 +8,13 @@ version: 0.1.0
 appVersion: "0.1.0"
 annotations:
   zaentrum.io/addon: "true"
-  # The Service that serves /.well-known/zaentrum-capability.json on port 80. That manifest must name the service @NAME@.
+  # The Service to which zae's proxy sends requests, on port 80.
   zaentrum.io/primary: "@NAME@"
+  # The tile on the home page.
   zaentrum.io/title: "@NAME@"
   zaentrum.io/description: What the addon does, in one sentence
   zaentrum.io/icon: puzzle
+  # Remove this only if the application serves /.well-known/zaentrum-capability.json itself.
+  zaentrum.io/manifest: "{}"
+  # Suggest paths that need no sign-in, if the application protects them itself:
+  # zaentrum.io/public-paths: /api

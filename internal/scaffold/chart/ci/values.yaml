@@ -6,6 +6,7 @@ config:
 zaentrum:
   namespace: zaentrum
   hostname: media.example.org
+  url: https://@NAME@.apps.example.org
   issuer: https://media.example.org/auth/realms/zaentrum
   issuerHostAliasIP: ""
   imagePullSecrets: []

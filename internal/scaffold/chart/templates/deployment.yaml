@@ -36,6 +36,11 @@ spec:
             - name: UPSTREAM_URL
               value: {{ .Values.upstream.url | quote }}
             # Read platform settings from .Values.zaentrum instead of declaring inputs for them.
+            {{- with (.Values.zaentrum).url }}
+            # On its own host, the application can trust the header Remote-User.
+            - name: BASE_URL
+              value: {{ . | quote }}
+            {{- end }}
             - name: OIDC_ISSUER
               value: {{ (.Values.zaentrum).issuer | default "" | quote }}
           envFrom:

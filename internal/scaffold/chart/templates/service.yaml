@@ -1,4 +1,4 @@
-# The primary Service. portal-api registers the addon from http://@NAME@.
+# The primary Service, to which zae's proxy sends requests.
 apiVersion: v1
 kind: Service
 metadata:
