@@ -15,8 +15,8 @@ import (
 
 var errUnauthenticated = errors.New("a valid bearer token is required")
 
-// authenticator verifies bearer tokens. The portal's proxy has done so too, but other pods can reach the addon's
-// Service without it.
+// authenticator verifies bearer tokens: the provider's in the shared mode, and those that zae signs for this addon in
+// the isolated mode. The proxy has checked the caller too, but other pods may reach the addon's Service without it.
 type authenticator struct {
 	issuer   string
 	verifier atomic.Pointer[oidc.IDTokenVerifier] // nil until discovery succeeds
@@ -54,7 +54,7 @@ func (a *authenticator) discover(ctx context.Context) (*oidc.IDTokenVerifier, er
 	if err != nil {
 		return nil, fmt.Errorf("discover OIDC_ISSUER: %w", err)
 	}
-	// Every user of the platform may add notes, whichever client they signed in with.
+	// Every user may add notes, whichever client they signed in with. An isolated addon has an issuer of its own.
 	verifier := provider.Verifier(&oidc.Config{SkipClientIDCheck: true})
 	a.verifier.Store(verifier)
 	return verifier, nil
