@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -65,14 +66,17 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 }
 
 // bindingWarnings reports the newly bound services that are missing, not ready or already in use.
-func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAddon) (warnings []string) {
+func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input) (warnings []string) {
 	for _, ref := range newBindings(a) {
 		warn := func(format string, args ...any) {
 			warnings = append(warnings, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
 		}
 		service, err := r.getService(ctx, a.Namespace, ref)
 		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
-			warn("does not exist yet; the plan uses placeholder values")
+			// Clients preview an addon's own service before they create it.
+			if own := ref.Name == a.Name && slices.ContainsFunc(declared, func(in inputs.Input) bool { return in.Service == ref.Kind.Alias() }); !own {
+				warn("does not exist yet; the plan uses placeholder values")
+			}
 			continue
 		} else if err != nil {
 			warn("cannot be read (%s), so its state and other consumers are unknown", reasonOf(err))

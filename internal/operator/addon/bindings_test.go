@@ -63,3 +63,18 @@ func TestBinding_SharedServiceAndMissingSecret(t *testing.T) {
 		}
 	}
 }
+
+func TestBinding_OwnServiceNeedNotExistInAPreview(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChartWithSchema("notes", "1.0.0", `{"properties":{"url":{"type":"string","writeOnly":true,"x-zaentrum-service":"postgres"}}}`, "")
+	for service, want := range map[string]bool{"notes": false, "typo": true} {
+		a := h.addon("notes", "notes", "1.0.0")
+		binding := services.Binding{Path: "url", Service: services.Ref{Kind: services.KindPostgres, Name: service}, Key: services.KeyURI}
+		a.Spec.ValuesFrom = []v1alpha1.ValuesSource{binding.ValuesSource(a.Name)}
+		warnings := fmt.Sprint(h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan.Warnings)
+		if strings.Contains(warnings, "does not exist yet") != want {
+			t.Errorf("postgres/%s: warnings %s", service, warnings)
+		}
+	}
+}

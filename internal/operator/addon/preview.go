@@ -115,7 +115,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	}
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
-	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a)...)
+	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
 	r.listGenerated(a, o, known.generated)
 
 	var proposed, deployed manifest.Set

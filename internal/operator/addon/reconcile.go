@@ -264,7 +264,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
 	if !previewed.Blocked() {
-		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a)...)
+		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
 	}
 	return o, nil
 }
