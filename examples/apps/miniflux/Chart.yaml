@@ -1,0 +1,17 @@
+apiVersion: v2
+name: miniflux
+description: A minimalist feed reader
+type: application
+version: 1.0.0
+appVersion: "2.3.6"
+home: https://miniflux.app
+annotations:
+  zaentrum.io/addon: "true"
+  zaentrum.io/primary: miniflux
+  zaentrum.io/title: Miniflux
+  zaentrum.io/description: A minimalist feed reader
+  zaentrum.io/icon: rss
+  zaentrum.io/manifest: "{}"
+  zaentrum.io/mode: isolated
+  # Its own API, and the Fever and Google Reader APIs. Miniflux checks their credentials itself.
+  zaentrum.io/public-paths: /v1,/fever,/reader/api/0,/accounts/ClientLogin

@@ -1,0 +1,75 @@
+{{- if not (.Values.zaentrum).url }}
+{{- fail "Miniflux trusts the Remote-User header, so it must be isolated: set apps.domain in zae's chart and choose the isolated mode" }}
+{{- end }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: miniflux
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: miniflux
+  template:
+    metadata:
+      labels:
+        app: miniflux
+    spec:
+      automountServiceAccountToken: false
+      {{- with .Values.zaentrum.imagePullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ . | quote }}
+        {{- end }}
+      {{- end }}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65534
+        runAsGroup: 65534
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: miniflux
+          image: "docker.io/miniflux/miniflux:{{ .Chart.AppVersion }}"
+          ports:
+            - name: http
+              containerPort: 8080
+          env:
+            - {name: LISTEN_ADDR, value: ":8080"}
+            - {name: BASE_URL, value: {{ .Values.zaentrum.url | quote }} }
+            - {name: RUN_MIGRATIONS, value: "1"}
+            - {name: AUTH_PROXY_HEADER, value: Remote-User}
+            - {name: AUTH_PROXY_USER_CREATION, value: "1"}
+            - {name: DISABLE_LOCAL_AUTH, value: "1"}
+            # zae's NetworkPolicy decides who can connect.
+            - {name: TRUSTED_REVERSE_PROXY_NETWORKS, value: "0.0.0.0/0,::/0"}
+            - {name: FETCHER_ALLOW_PRIVATE_NETWORKS, value: {{ .Values.feeds.allowPrivateNetworks | quote }} }
+            {{- with .Values.admin.username }}
+            - {name: CREATE_ADMIN, value: "1"}
+            - {name: ADMIN_USERNAME, value: {{ . | quote }} }
+            {{- end }}
+          envFrom:
+            - secretRef:
+                name: miniflux
+          startupProbe:
+            httpGet: {path: /healthz, port: http}
+            periodSeconds: 2
+            failureThreshold: 300 # migrations run first
+          readinessProbe:
+            httpGet: {path: /readyz, port: http}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          livenessProbe:
+            httpGet: {path: /healthz, port: http}
+            timeoutSeconds: 5
+          lifecycle:
+            preStop:
+              sleep: {seconds: 5}
+          resources:
+            requests: {cpu: 20m, memory: 64Mi}
+            limits: {memory: 256Mi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: ["ALL"]

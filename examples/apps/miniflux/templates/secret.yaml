@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: Secret
+metadata:
+  name: miniflux
+data:
+  DATABASE_URL: {{ .Values.database.url | b64enc | quote }}
+  ADMIN_PASSWORD: {{ .Values.admin.password | b64enc | quote }}

@@ -1,0 +1,4 @@
+admin:
+  username: ""
+feeds:
+  allowPrivateNetworks: false

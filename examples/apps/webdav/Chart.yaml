@@ -1,0 +1,15 @@
+apiVersion: v2
+name: webdav
+description: A shared folder over WebDAV
+type: application
+version: 1.0.0
+appVersion: "1.73.3"
+home: https://rclone.org/commands/rclone_serve_webdav/
+annotations:
+  zaentrum.io/addon: "true"
+  zaentrum.io/primary: webdav
+  zaentrum.io/title: Files
+  zaentrum.io/description: A shared folder over WebDAV
+  zaentrum.io/icon: folder
+  zaentrum.io/manifest: "{}"
+  zaentrum.io/mode: isolated

@@ -1,0 +1,8 @@
+{{- with .Values.password }}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: webdav
+data:
+  RCLONE_PASS: {{ . | b64enc | quote }}
+{{- end }}

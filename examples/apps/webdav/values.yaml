@@ -1,0 +1,2 @@
+storage:
+  size: 10Gi
