@@ -44,7 +44,7 @@ RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client eng
 LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
-PAGE          ?= $(if $(NODE)$(filter test test-all test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+PAGE          ?= $(if $(NODE)$(filter test test-all test-node test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
 PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json docs/openapi.yaml $(wildcard web/*.ts) \
 	-type f ! -name '*.test.*' ! -name '*.gen.ts' 2>/dev/null)
 
@@ -183,7 +183,7 @@ test-all: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
 test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(call releases,$(OLD_RELEASES)) lint crosscheck verify-release test-race test test-node test-versions ## also run the slow tests and release checks
 
 .PHONY: test-node
-test-node: bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
+test-node: need-browser bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
 	@hack/need iproute2 postgresql
 	$(NODE_TESTS)
 

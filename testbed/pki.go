@@ -22,6 +22,12 @@ type PKI struct{ dir string }
 // CAFile returns the path of the CA's certificate.
 func (p PKI) CAFile() string { return p.path(caCert) }
 
+// ServerCertFile returns the path of the server certificate.
+func (p PKI) ServerCertFile() string { return p.path(serverCert) }
+
+// ServerKeyFile returns the path of the server certificate's key.
+func (p PKI) ServerKeyFile() string { return p.path(serverKey) }
+
 // ServerCertificate returns the API server's certificate.
 func (p PKI) ServerCertificate() (tls.Certificate, error) {
 	return tls.LoadX509KeyPair(p.path(serverCert), p.path(serverKey))

@@ -37,7 +37,15 @@ func (n *Node) startCluster(ctx context.Context, b *boot, started time.Time) err
 		return err
 	}
 	b.background(n.provisionVolumes)
-	return b.await(ctx, "the node", func() error { return n.checkReady(ctx, started) })
+	if err := b.await(ctx, "the node", func() error { return n.checkReady(ctx, started) }); err != nil {
+		return err
+	}
+	if !n.options.IgnoreNetworkPolicies { // the controller needs the Node's address
+		if err := b.run([]program{{Name: "netpol", Args: []string{n.programs.netpol, n.Kubeconfig, serviceCIDR}}}); err != nil {
+			return err
+		}
+	}
+	return n.startIngress(ctx, b)
 }
 
 func (n *Node) firstPrograms() []program {

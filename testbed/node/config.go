@@ -19,13 +19,14 @@ func (n *Node) writeConfig() error {
 	if err != nil {
 		return err
 	}
-	values := map[string]string{
+	values := map[string]any{
 		"Dir": n.Dir, "Debian": n.programs.debian, "CA": n.CAFile, "Kubeconfig": n.Kubeconfig, "Socket": containerdSocket,
 		"NodeIP": nodeIP, "EdgeIP": edgeIP, "PodCIDR": podCIDR, "Zone": zone, "Registry": Registry, "Pause": pauseImage,
+		"ServerCert": n.pki.ServerCertFile(), "ServerKey": n.pki.ServerKeyFile(), "PublishedPort": n.edge.publishedPort(),
 	}
 	for _, path := range []string{
 		"etc/containerd.toml", "etc/cni/bridge.conflist", "etc/kubelet.yaml", "etc/kube-proxy.yaml", "etc/Corefile",
-		"etc/hosts", "etc/resolv.conf", "bin/iptables", "enter",
+		"etc/hosts", "etc/resolv.conf", "etc/traefik.yaml", "etc/traefik-tls.yaml", "bin/iptables", "bin/ipset", "enter",
 	} {
 		var text strings.Builder
 		if err := templates.ExecuteTemplate(&text, filepath.Base(path), values); err != nil {

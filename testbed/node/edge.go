@@ -16,8 +16,8 @@ import (
 	"zaentrum.io/zae/testbed/registry"
 )
 
-// edge is the reverse proxy in front of the registry, the OpenID provider and zae's API. It routes by the first label
-// of the host name: registry, id, or the namespace of a Service zae-api.
+// edge is the reverse proxy in front of the registry and the OpenID provider. On a published node, it also forwards
+// requests from the host's loopback to Traefik.
 type edge struct {
 	node     *Node
 	registry *registry.Server
@@ -65,7 +65,13 @@ func (e *edge) url(name string) string {
 	return fmt.Sprintf("http://%s.localhost:%d", name, e.publishedPort())
 }
 
-func (e *edge) publishedPort() int { return e.published.Addr().(*net.TCPAddr).Port }
+// publishedPort returns 0 unless the node is published.
+func (e *edge) publishedPort() int {
+	if e.published == nil {
+		return 0
+	}
+	return e.published.Addr().(*net.TCPAddr).Port
+}
 
 // listen serves the edge inside the node until it is killed.
 func (e *edge) listen(b *boot) error {
@@ -101,14 +107,14 @@ func (e *edge) serve(ctx context.Context, listener net.Listener) {
 
 func (e *edge) route(r *httputil.ProxyRequest) {
 	r.SetXForwarded()
-	r.Out.URL.Scheme = "http"
-	switch name, _, _ := strings.Cut(r.In.Host, "."); name {
-	case "registry":
+	r.Out.URL.Scheme, r.Out.URL.RawQuery = "http", r.In.URL.RawQuery
+	switch name, _, _ := strings.Cut(r.In.Host, ":"); name {
+	case Registry:
 		r.Out.URL.Host = e.registry.Addr()
-	case "id":
+	case "id." + zone, "id.localhost":
 		r.Out.URL.Host = e.node.Identity.Addr()
 	default:
-		r.Out.URL.Host = "zae-api." + name + ".svc.cluster.local"
+		r.Out.URL.Host = fmt.Sprint(nodeIP, ":", e.publishedPort())
 	}
 }
 

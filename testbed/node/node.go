@@ -1,8 +1,8 @@
-// Package node runs a one-node Kubernetes with a real kubelet, containerd, kube-proxy and DNS. It needs root, but no
-// container engine. The node has its own namespaces and cgroup subtree and no route out, and it never outlives the
-// process that started it.
+// Package node runs a one-node Kubernetes with a real kubelet, containerd, kube-proxy, DNS, a NetworkPolicy
+// controller and Traefik. It needs root, but no container engine. The node has its own namespaces and cgroup subtree and
+// no route out, and it never outlives the process that started it.
 //
-// The registry, the OpenID provider and the ingress run in the calling process, so they survive [Node.Kill].
+// The registry and the OpenID provider run in the calling process, so they survive [Node.Kill].
 package node
 
 import (
@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -27,13 +28,13 @@ import (
 
 // Addresses in the node's network namespace.
 const (
-	nodeIP      = "10.200.0.1" // the API server, the kubelet and DNS
-	edgeIP      = "10.200.0.2" // the registry, the OpenID provider and the ingress
+	nodeIP      = "10.200.0.1" // the API server, the kubelet, DNS and Traefik
+	edgeIP      = "10.200.0.2" // the registry and the OpenID provider
 	serviceCIDR = "10.96.0.0/16"
 	podCIDR     = "10.244.0.0/24"
 	apiServer   = "https://" + nodeIP + ":6443"
 
-	// zone resolves to edgeIP.
+	// Names in zone resolve to nodeIP, except those of the registry and the provider.
 	zone = "zae.test"
 	// Registry is the host of the node's registry. containerd looks for every image there first, whatever its host.
 	Registry = "registry." + zone
@@ -46,6 +47,8 @@ type Options struct {
 	// Publish serves the ingress and the OpenID provider on a port of the host's loopback too, for a browser. Their
 	// URLs then use plain HTTP and names under localhost.
 	Publish bool
+	// IgnoreNetworkPolicies runs no policy controller, like a cluster whose network plugin has none.
+	IgnoreNetworkPolicies bool
 }
 
 // Node is a running cluster. Its fields are set by [Start] and must not be changed.
@@ -61,7 +64,7 @@ type Node struct {
 	// Transport reaches the node's network, resolves its names and trusts its CA.
 	Transport *http.Transport
 
-	progress  io.Writer
+	options   Options
 	programs  programs
 	pki       testbed.PKI
 	edge      *edge
@@ -75,7 +78,7 @@ func Start(ctx context.Context, o Options) (_ *Node, err error) {
 	if err := Supported(); err != nil {
 		return nil, err
 	}
-	n := &Node{progress: o.Progress}
+	n := &Node{options: o}
 	if n.programs, err = provide(ctx, o.Progress); err != nil {
 		return nil, err
 	}
@@ -91,6 +94,9 @@ func Start(ctx context.Context, o Options) (_ *Node, err error) {
 		return nil, err
 	}
 	if n.edge, err = startEdge(n, o.Publish); err != nil {
+		return nil, err
+	}
+	if err := n.writeConfig(); err != nil {
 		return nil, err
 	}
 	if err := n.pushPause(ctx); err != nil {
@@ -118,7 +124,7 @@ func (n *Node) prepare() (err error) {
 			return err
 		}
 	}
-	if n.pki, err = testbed.CreatePKI(n.path("pki"), net.ParseIP(nodeIP), "*."+zone); err != nil {
+	if n.pki, err = testbed.CreatePKI(n.path("pki"), net.ParseIP(nodeIP), "*."+zone, "*.apps."+zone); err != nil {
 		return err
 	}
 	for _, name := range []string{"admin", "kube-controller-manager", "kube-scheduler"} {
@@ -128,9 +134,6 @@ func (n *Node) prepare() (err error) {
 	}
 	n.LogDir, n.CAFile = n.path("logs"), n.pki.CAFile()
 	n.Kubeconfig, n.Enter = n.path("etc", "admin.kubeconfig"), n.path("enter")
-	if err := n.writeConfig(); err != nil {
-		return err
-	}
 	config, err := n.RestConfig()
 	if err != nil {
 		return err
@@ -158,8 +161,15 @@ func (n *Node) RestConfig() (*rest.Config, error) {
 	return config, nil
 }
 
-// URL returns the ingress URL of the Service zae-api in a namespace.
-func (n *Node) URL(namespace string) string { return n.edge.url(namespace) }
+// URL returns the origin at which Traefik serves the Ingresses for a host. name is the host's part before the node's
+// zone: a single label, or one under apps.
+func (n *Node) URL(name string) string { return n.edge.url(name) }
+
+// AppsDomain returns the domain, with its port if it has one, whose subdomains reach Traefik.
+func (n *Node) AppsDomain() string {
+	_, domain, _ := strings.Cut(n.URL("apps"), "://")
+	return domain
+}
 
 // Boot starts a node again after [Node.Kill], with the data that it had.
 func (n *Node) Boot(ctx context.Context) error {
@@ -175,8 +185,8 @@ func (n *Node) Boot(ctx context.Context) error {
 	if err := n.startCluster(ctx, b, start); err != nil {
 		return errors.Join(err, n.Kill())
 	}
-	if n.progress != nil {
-		fmt.Fprintf(n.progress, "the node is ready after %.1f s\n", time.Since(start).Seconds())
+	if n.options.Progress != nil {
+		fmt.Fprintf(n.options.Progress, "the node is ready after %.1f s\n", time.Since(start).Seconds())
 	}
 	return nil
 }

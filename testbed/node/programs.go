@@ -10,11 +10,15 @@ import (
 	"zaentrum.io/zae/testbed/internal/debian"
 )
 
+const traefikVersion = "3.7.1"
+
 // programs locates what the node runs.
 type programs struct {
 	testbed.Binaries
-	conda  string // the prefix with the kubelet, kube-proxy and CoreDNS
-	debian string // the root of the unpacked packages
+	conda   string // the prefix with the kubelet, kube-proxy and CoreDNS
+	debian  string // the root of the unpacked packages
+	traefik string // the prefix with Traefik
+	netpol  string // the NetworkPolicy controller
 }
 
 func provide(ctx context.Context, progress io.Writer) (p programs, err error) {
@@ -27,8 +31,16 @@ func provide(ctx context.Context, progress io.Writer) (p programs, err error) {
 	}); err != nil {
 		return p, fmt.Errorf("the real node needs the kubelet from conda-forge: %w", err)
 	}
+	if p.traefik, err = testbed.Cached(ctx, "traefik-"+traefikVersion, progress, func(prefix string) error {
+		return testbed.CondaCreate(ctx, prefix, "traefik="+traefikVersion)
+	}); err != nil {
+		return p, err
+	}
+	if p.netpol, err = images.BuildPolicyController(ctx, progress); err != nil {
+		return p, err
+	}
 	p.debian, err = debian.Unpack(ctx, progress, "containerd", "runc", "containernetworking-plugins",
-		"iptables", "libip4tc2", "libip6tc2", "libxtables12", "libnetfilter-conntrack3", "libnfnetlink0", "libmnl0")
+		"iptables", "libip4tc2", "libip6tc2", "libxtables12", "libnetfilter-conntrack3", "libnfnetlink0", "libmnl0", "ipset", "libipset13")
 	return p, err
 }
 
@@ -36,7 +48,7 @@ const pauseImage = Registry + "/pause:3.10"
 
 // pushPause pushes the sandbox image. Through the mirror, it also serves as the stand-in charts' registry.k8s.io/pause.
 func (n *Node) pushPause(ctx context.Context) error {
-	pause, err := images.Pause(ctx, n.progress)
+	pause, err := images.Pause(ctx, n.options.Progress)
 	if err != nil {
 		return err
 	}

@@ -72,7 +72,7 @@ func TestAtomic_RollsBackWithDataIntact(t *testing.T) {
 		t.Run(test.fault, func(t *testing.T) {
 			h, name := newHarness(t), "atomic-"+test.fault
 			h.own("zaddon/" + name)
-			h.run(0, "addon add "+h.pushChart(name, "{fault: none, claim: first}", atomicTemplate)+" --version 1.0.0 --yes --wait")
+			h.run(0, "addon add "+h.pushChart(name, "{fault: none, claim: first}", atomicTemplate)+" --version 1.0.0 --mode shared --yes --wait")
 			h.exec("deploy/"+name, "echo written before the upgrade > /data/note")
 
 			r := h.run(1, "addon upgrade "+name+" --set claim=second --set fault="+test.fault+" --atomic --yes --timeout "+test.timeout,

@@ -12,6 +12,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -24,7 +25,8 @@ type harness struct {
 }
 
 // newHarness marks the test as parallel and returns the shared installation. On the node, it has services with the real
-// CloudNativePG. Call own for each addon and service that the test creates, and disturb no others.
+// CloudNativePG, the catalog of examples/apps, and a domain, so new addons are isolated. Call own for each addon and
+// service that the test creates, and disturb no others.
 func newHarness(t *testing.T) *harness {
 	t.Helper()
 	t.Parallel()
@@ -45,9 +47,14 @@ func newNamespace(t *testing.T, namespace string) *harness {
 // newNode marks the test as parallel and starts a node for it alone, without zae. Call install.
 func newNode(t *testing.T) *harness {
 	t.Helper()
+	return newNodeWith(t, node.Options{})
+}
+
+func newNodeWith(t *testing.T, o node.Options) *harness {
+	t.Helper()
 	needNode(t)
 	t.Parallel()
-	n, err := startNode(t.Context())
+	n, err := startNode(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -210,13 +217,24 @@ func (h *harness) waitPhase(name, phase string) {
 
 // request sends a request to a path of the installation's URL as an admin. It is safe for concurrent use.
 func (h *harness) request(method, path, body string) (status int, answer string, err error) {
+	return h.requestURL(method, h.URL+path, body)
+}
+
+func (h *harness) requestURL(method, url, body string) (status int, answer string, err error) {
+	return h.send(method, url, body, "Authorization", "Bearer "+h.Token)
+}
+
+// send sends a request with only the given headers, which are pairs of name and value.
+func (h *harness) send(method, url, body string, headers ...string) (status int, answer string, err error) {
 	ctx, cancel := context.WithTimeout(h.ctx, time.Minute)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, method, h.URL+path, strings.NewReader(body))
+	req, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(body))
 	if err != nil {
 		return 0, "", err
 	}
-	req.Header.Set("Authorization", "Bearer "+h.Token)
+	for pair := range slices.Chunk(headers, 2) {
+		req.Header.Set(pair[0], pair[1])
+	}
 	if json.Valid([]byte(body)) {
 		req.Header.Set("Content-Type", "application/json")
 	}

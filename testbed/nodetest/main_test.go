@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"sync"
 	"testing"
 
@@ -53,15 +54,16 @@ func run(m *testing.M) (err error) {
 
 // sharedNode is started by the first test that needs it.
 var sharedNode = sync.OnceValues(func() (*node.Node, error) {
-	n, err := startNode(context.Background())
+	n, err := startNode(context.Background(), node.Options{})
 	if err == nil {
 		stopShared = n.Stop
 	}
 	return n, err
 })
 
-func startNode(ctx context.Context) (*node.Node, error) {
-	return node.Start(ctx, node.Options{Progress: os.Stderr})
+func startNode(ctx context.Context, o node.Options) (*node.Node, error) {
+	o.Progress = os.Stderr
+	return node.Start(ctx, o)
 }
 
 // shared is the installation that most tests use.
@@ -82,7 +84,11 @@ var shared = sync.OnceValues(func() (*stack.Real, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r, r.Install(ctx, append(services, smallInstallation...)...)
+	apps, err := r.PushApplications(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return r, r.Install(ctx, slices.Concat(services, apps, smallInstallation)...)
 })
 
 // smallInstallation lets several installations and their addons fit the allocatable CPU of a two-core node.

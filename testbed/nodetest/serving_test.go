@@ -103,7 +103,7 @@ func (h *harness) addServingAddon(name, values string) {
 	_, err = h.PushImage(h.ctx, name+":1", image)
 	h.must(err)
 	h.own("zaddon/" + name)
-	h.run(0, "addon add "+h.pushChart(name, values, servingTemplate)+" --version 1.0.0 --yes --wait")
+	h.run(0, "addon add "+h.pushChart(name, values, servingTemplate)+" --version 1.0.0 --mode shared --yes --wait")
 }
 
 // upgradeRelease upgrades an addon, and checks that the new release is registered and served when --wait returns.

@@ -94,7 +94,7 @@ func (r *Real) attach(o Options, config *rest.Config, url, enter string) error {
 func (r *Real) InstallArgs() []string {
 	return []string{
 		"install", "-n", r.Namespace, "--url", r.URL, "--issuer", r.Node.Identity.Issuer(), "--push-image", r.Registry + "/tools",
-		"--set-file", "privateCA=" + r.Node.CAFile, "--yes",
+		"--set-file", "privateCA=" + r.Node.CAFile, "--set", "ingress.enabled=true", "--yes",
 	}
 }
 
@@ -110,10 +110,10 @@ func (r *Real) Install(ctx context.Context, args ...string) error {
 	return r.WaitForAPI(ctx)
 }
 
-// WaitForAPI waits until the API is ready behind its Service.
+// WaitForAPI waits until the API answers through the ingress.
 func (r *Real) WaitForAPI(ctx context.Context) error {
 	var last error
-	ready := testbed.HTTPReady(r.HTTP, r.URL+"/readyz")
+	ready := testbed.HTTPReady(r.HTTP, r.URL+"/api/portal/cli/discovery")
 	err := wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, 5*time.Minute, true, func(ctx context.Context) (bool, error) {
 		last = ready(ctx)
 		return last == nil, nil

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/testbed/node"
@@ -15,12 +16,11 @@ import (
 )
 
 const (
-	consolePath = "/portal/app/example/"
-	notesPath   = "/api/portal/apps/example/api/notes"
-	demoNote    = "Stored in PostgreSQL before the upgrade"
+	notesPath = "/api/portal/apps/example/api/notes"
+	demoNote  = "Stored in PostgreSQL before the upgrade"
 )
 
-// realDemo runs the example addon on a node with a real kubelet.
+// realDemo runs the example addon and Miniflux on a node with a real kubelet.
 type realDemo struct {
 	demo
 	real *stack.Real
@@ -41,7 +41,7 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 		return err
 	}
 
-	title("Push the example addon, CloudNativePG and PostgreSQL to the cluster's registry")
+	title("Push the example addon, Miniflux, rclone, CloudNativePG and PostgreSQL to the cluster's registry")
 	chart, err := r.PushExample(ctx)
 	if err != nil {
 		return err
@@ -50,22 +50,30 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 	if err != nil {
 		return err
 	}
+	apps, err := r.PushApplications(ctx)
+	if err != nil {
+		return err
+	}
 
 	title("Install zae")
-	if err := r.Install(ctx, append(services, "--set", "operator.replicas=1,services.replicas=1")...); err != nil {
+	if err := r.Install(ctx, slices.Concat(services, apps, []string{"--set", "operator.replicas=1,services.replicas=1"})...); err != nil {
 		return err
 	}
 	d := &realDemo{demo: demo{ctx: ctx, stack: r.Stack}, real: r}
 	d.storeNote(chart)
+	d.step("Install Miniflux from the catalog, with a database of its own")
+	d.zae("addon", "add", "miniflux", "--set", "admin.username=admin", "--create-services", "--yes", "--wait")
 	if keep && d.err == nil {
 		return d.keepRunning()
 	}
-	d.step("Remove the addon and the database")
-	d.zae("addon", "remove", "example", "--yes")
-	d.waitFor("delete", "zaddon/example")
-	d.zae("service", "delete", "postgres/main", "--yes", "--wait")
+	d.step("Remove the addons and their databases")
+	for _, pair := range [][2]string{{"example", "postgres/main"}, {"miniflux", "postgres/miniflux"}} {
+		d.zae("addon", "remove", pair[0], "--yes")
+		d.waitFor("delete", "zaddon/"+pair[0])
+		d.zae("service", "delete", pair[1], "--yes", "--wait")
+	}
 	if d.err == nil {
-		fmt.Println("\ndemo: done; make demo REAL=1 KEEP=1 leaves the addon running for a browser")
+		fmt.Println("\ndemo: done; make demo REAL=1 KEEP=1 leaves the addons running for a browser")
 	}
 	return d.err
 }
@@ -82,14 +90,14 @@ func (d *realDemo) storeNote(chart string) {
 
 	d.step("Store a note through the proxy")
 	body, _ := json.Marshal(map[string]string{"text": demoNote})
-	fmt.Print(d.request(http.MethodPost, notesPath, string(body)))
+	fmt.Print(d.request(http.MethodPost, d.real.URL+notesPath, string(body)))
 
 	d.step("Upgrade to 1.3.0")
 	d.zae("addon", "upgrade", "example", "--version", "1.3.0", "--yes", "--wait")
 
 	d.step("Read the note from the database and from the addon's console")
 	d.kubectl("exec", "main-1", "-c", "postgres", "--", "psql", "-d", "app", "-c", "TABLE notes")
-	page := d.request(http.MethodGet, consolePath, "")
+	page := d.request(http.MethodGet, d.real.AddonURL("example"), "")
 	if d.err != nil {
 		return
 	}
@@ -107,12 +115,12 @@ func (d *realDemo) step(text string) {
 }
 
 // request sends a request as the admin and returns the body of a successful response.
-func (d *realDemo) request(method, path, body string) string {
+func (d *realDemo) request(method, url, body string) string {
 	if d.err != nil {
 		return ""
 	}
-	fmt.Println("\n" + strings.TrimSpace(method+" "+d.real.URL+path+" "+body))
-	req, err := http.NewRequestWithContext(d.ctx, method, d.real.URL+path, strings.NewReader(body))
+	fmt.Println("\n" + strings.TrimSpace(method+" "+url+" "+body))
+	req, err := http.NewRequestWithContext(d.ctx, method, url, strings.NewReader(body))
 	if err != nil {
 		d.err = err
 		return ""
@@ -126,7 +134,7 @@ func (d *realDemo) request(method, path, body string) string {
 	defer resp.Body.Close()
 	answer, err := io.ReadAll(resp.Body)
 	if err == nil && resp.StatusCode >= http.StatusMultipleChoices {
-		err = fmt.Errorf("%s %s: %s: %s", method, path, resp.Status, answer)
+		err = fmt.Errorf("%s %s: %s: %s", method, url, resp.Status, answer)
 	}
 	d.err = err
 	return string(answer)
@@ -138,7 +146,11 @@ func (d *realDemo) keepRunning() error {
 	if err := printPageURL(d.ctx, d.real.HTTP, d.stack); err != nil {
 		return err
 	}
-	fmt.Println("example console: " + d.real.URL + consolePath)
+	fmt.Println("home page:     " + d.stack.Page() + "/home")
+	fmt.Println("Miniflux:      " + d.real.AddonURL("miniflux") + "  (sign in as viewer, an ordinary user)")
+	fmt.Println("example addon: " + d.real.AddonURL("example"))
+	fmt.Println("Chromium and Firefox resolve names under localhost to this machine, so nothing needs to be set up.")
+	fmt.Println("From another machine, forward the same port with ssh -L.")
 	fmt.Println("\nTo continue manually, run as root in another terminal:")
 	fmt.Printf("alias zae=%s\n", d.stack.Binary())
 	fmt.Printf("alias kubectl='%s -n %s'\n", d.stack.Bed.Binaries.Kubectl, d.stack.Namespace)

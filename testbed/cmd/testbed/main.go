@@ -26,6 +26,8 @@ const usage = `usage:
              [--run-pods]                          also run the Deployments of zae install, under bubblewrap
              [--host-port PORT]...                 let those pods connect to 127.0.0.1:PORT
   testbed node [--env-file F]                      run a cluster with real pods until interrupted; needs root
+               [--publish]                         also serve it on loopback, for a browser
+               [--ignore-network-policies]         run no NetworkPolicy controller
   testbed approve USER_CODE --issuer URL [--user admin]
   testbed token --issuer URL [--user admin] [--client zae]
   testbed kubeconfig --dir D --namespace N --service-account S -o FILE

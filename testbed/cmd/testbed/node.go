@@ -12,17 +12,19 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// upNode runs an empty real node whose registry has the example addon, BusyBox and CloudNativePG.
+// upNode runs an empty real node whose registry has the example addon and applications, BusyBox and CloudNativePG.
 func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error) {
 	fs := flag.NewFlagSet("node", flag.ContinueOnError)
 	envFile := fs.String("env-file", "", "write the node's addresses and paths to this file as shell export commands")
+	publish := fs.Bool("publish", false, "serve the ingress on the host's loopback too, with names under localhost, for a browser")
+	ignore := fs.Bool("ignore-network-policies", false, "run no NetworkPolicy controller")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
 	}
 	if _, err := exec.LookPath("zae"); err != nil {
 		return fmt.Errorf("%w; run make build, and add the directory bin to PATH", err)
 	}
-	n, err := node.Start(ctx, node.Options{Progress: stdout})
+	n, err := node.Start(ctx, node.Options{Progress: stdout, Publish: *publish, IgnoreNetworkPolicies: *ignore})
 	if err != nil {
 		return err
 	}
@@ -37,6 +39,9 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	if _, err := r.PushExample(ctx); err != nil {
 		return err
 	}
+	if _, err := r.PushApplications(ctx); err != nil {
+		return err
+	}
 	if err := r.PushBusybox(ctx); err != nil {
 		return err
 	}
@@ -46,6 +51,7 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 		{"TESTBED_ISSUER", n.Identity.Issuer()},
 		{"TESTBED_CA", n.CAFile},
 		{"TESTBED_CATALOG", r.Catalog()},
+		{"TESTBED_APPS_DOMAIN", n.AppsDomain()},
 		{"TESTBED_LOGS", n.LogDir},
 		{"ZAE_URL", r.URL},
 		{"ZAE_TOKEN", r.Token},

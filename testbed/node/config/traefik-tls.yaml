@@ -1,0 +1,4 @@
+tls:
+  stores:
+    default:
+      defaultCertificate: {certFile: "{{.ServerCert}}", keyFile: "{{.ServerKey}}"}

@@ -1,0 +1,15 @@
+global: {checkNewVersion: false, sendAnonymousUsage: false}
+log: {level: INFO, noColor: true}
+accessLog: {}
+entryPoints:
+  websecure:
+    address: "{{.NodeIP}}:443"
+    http: {tls: {}}
+  {{- with .PublishedPort}}
+  published:
+    address: "{{$.NodeIP}}:{{.}}"
+  {{- end}}
+providers:
+  file: {filename: "{{.Dir}}/etc/traefik-tls.yaml"}
+  kubernetesIngress:
+    ingressEndpoint: {ip: "{{.NodeIP}}"}
