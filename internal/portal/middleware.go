@@ -88,9 +88,10 @@ func (s *Server) recordRequest(o *httpx.Recorder, r *http.Request, took time.Dur
 	if isProbe(r.URL.Path) {
 		level = slog.LevelDebug
 	}
-	attrs := []slog.Attr{
-		slog.String("route", route), slog.Int("status", o.Status), slog.Int64("bytes", o.Bytes),
-		slog.Int64("ms", took.Milliseconds()), slog.String(telemetry.KeyTrace, trace.From(r.Context()).ID()),
+	attrs := append(make([]slog.Attr, 0, 7),
+		slog.String("route", route), slog.Int("status", o.Status), slog.Int64("bytes", o.Bytes), slog.Int64("ms", took.Milliseconds()))
+	if span := trace.From(r.Context()); span.Valid() {
+		attrs = append(attrs, slog.String(telemetry.KeyTrace, span.ID()))
 	}
 	if name := cmp.Or(o.Addon, r.PathValue("name")); httpx.ValidName(name) {
 		attrs = append(attrs, slog.String(telemetry.KeyAddon, name))

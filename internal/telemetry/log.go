@@ -31,21 +31,16 @@ func NewLog(w io.Writer, debug bool) *slog.Logger {
 	if debug {
 		level = slog.LevelDebug
 	}
-	return slog.New(&handler{slog.NewJSONHandler(w, &slog.HandlerOptions{Level: level, ReplaceAttr: plainLevel})})
-}
-
-// plainLevel reports logr's verbosity levels as DEBUG.
-func plainLevel(groups []string, a slog.Attr) slog.Attr {
-	if level, ok := a.Value.Any().(slog.Level); ok && len(groups) == 0 && a.Key == slog.LevelKey && level < slog.LevelInfo {
-		return slog.String(slog.LevelKey, slog.LevelDebug.String())
-	}
-	return a
+	return slog.New(&handler{slog.NewJSONHandler(w, &slog.HandlerOptions{Level: level})})
 }
 
 // handler sanitizes records and adds the trace ID that an error carries.
 type handler struct{ slog.Handler }
 
 func (h *handler) Handle(ctx context.Context, r slog.Record) error {
+	if r.Level < slog.LevelInfo { // logr's verbosity levels
+		r.Level = slog.LevelDebug
+	}
 	out := slog.NewRecord(r.Time, r.Level, sanitizeMessage(r.Message), r.PC)
 	id, has := "", false
 	r.Attrs(func(a slog.Attr) bool {
@@ -83,7 +78,11 @@ func sanitizeMessage(message string) string {
 }
 
 func errorOf(a slog.Attr) error {
-	err, _ := a.Value.Resolve().Any().(error)
+	value := a.Value.Resolve()
+	if value.Kind() != slog.KindAny { // Any would allocate
+		return nil
+	}
+	err, _ := value.Any().(error)
 	return err
 }
 
