@@ -251,6 +251,10 @@ load: testbed bin/zae ## measure the operator under load; ADDONS=500, RESYNC=5m
 load-api: testbed bin/zae ## measure the API under load; ADDONS=1000, STREAMS=200
 	cd testbed && go run ./cmd/apiload -zae "$(CURDIR)/bin/zae" -addons $(or $(ADDONS),1000) -streams $(or $(STREAMS),200)
 
+.PHONY: bench-proxy
+bench-proxy: testbed bin/zae ## compare the proxy of an isolated addon with Traefik; IDLE=10s
+	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -idle $(or $(IDLE),10s)
+
 .PHONY: fuzz
 fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
 	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'

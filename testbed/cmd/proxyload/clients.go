@@ -1,0 +1,120 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+const connections = 32
+
+// saturate sends requests for a while and returns their number. The client is minimal, because it shares the cores.
+func saturate(ctx context.Context, p *proxy, duration time.Duration) (int64, error) {
+	var request bytes.Buffer
+	if err := p.request(ctx, http.MethodGet, "/small").Write(&request); err != nil {
+		return 0, err
+	}
+	var requests atomic.Int64
+	until := time.Now().Add(duration)
+	repeat := func() error {
+		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", p.address)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = conn.Close() }()
+		for reader := bufio.NewReader(conn); time.Now().Before(until); requests.Add(1) {
+			if _, err := conn.Write(request.Bytes()); err != nil {
+				return err
+			}
+			if err := readHead(reader, "200"); err != nil {
+				return err
+			}
+			if _, err := reader.Discard(len(small)); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	errs := make([]error, connections)
+	var group sync.WaitGroup
+	for i := range errs {
+		group.Go(func() { errs[i] = repeat() })
+	}
+	group.Wait()
+	return requests.Load(), errors.Join(errs...)
+}
+
+// readHead reads a response up to its body, and requires a status.
+func readHead(reader *bufio.Reader, status string) error {
+	line, err := reader.ReadSlice('\n')
+	if err == nil && !bytes.HasPrefix(line, []byte("HTTP/1.1 "+status)) {
+		return fmt.Errorf("got %q, want status %s", line, status)
+	}
+	for err == nil && len(line) > 2 {
+		line, err = reader.ReadSlice('\n')
+	}
+	return err
+}
+
+func transfer(ctx context.Context, p *proxy) error {
+	request := p.request(ctx, http.MethodPut, "/large")
+	request.Body, request.ContentLength = io.NopCloser(io.LimitReader(zeros{}, large)), large
+	response, err := http.DefaultTransport.RoundTrip(request)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }()
+	n, err := io.Copy(io.Discard, response.Body)
+	if err == nil && n != large {
+		err = fmt.Errorf("got %s with %d bytes", response.Status, n)
+	}
+	return err
+}
+
+// holdSockets opens WebSockets, waits, and then uses each of them.
+func holdSockets(ctx context.Context, p *proxy, idle time.Duration) error {
+	request := p.request(ctx, http.MethodGet, "/socket")
+	request.Header.Set("Connection", "Upgrade")
+	request.Header.Set("Upgrade", "websocket")
+	var open []net.Conn
+	defer func() {
+		for _, conn := range open {
+			_ = conn.Close()
+		}
+	}()
+	for range sockets {
+		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", p.address)
+		if err != nil {
+			return err
+		}
+		open = append(open, conn)
+		if err := request.Write(conn); err != nil {
+			return err
+		}
+		if err := readHead(bufio.NewReader(conn), "101"); err != nil {
+			return err
+		}
+	}
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(idle):
+	}
+	for _, conn := range open {
+		if _, err := conn.Write([]byte{1}); err != nil {
+			return err
+		}
+		if _, err := conn.Read(make([]byte, 1)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

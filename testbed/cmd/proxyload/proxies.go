@@ -1,0 +1,140 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/bench"
+	"zaentrum.io/zae/testbed/stack"
+)
+
+// proxy is a running proxy, and the Host and Cookie headers to send it.
+type proxy struct {
+	*testbed.Process
+	address, host, cookie string
+}
+
+func (p *proxy) request(ctx context.Context, method, path string) *http.Request {
+	r := &http.Request{Method: method, URL: &url.URL{Scheme: "http", Host: p.address, Opaque: path}, Host: p.host, Header: http.Header{"Cookie": {p.cookie}}}
+	return r.WithContext(ctx)
+}
+
+// startZae installs an isolated addon whose Service leads to app, and signs in to it.
+func startZae(ctx context.Context, bed *testbed.Bed, binary, app string) (*proxy, error) {
+	if err := stack.InstallCRDs(ctx, bed); err != nil {
+		return nil, err
+	}
+	s, err := stack.Start(ctx, stack.Options{Bed: bed, Zae: binary, Namespace: bench.Namespace, Apps: true, APIArgs: []string{"--resolve", "*=" + app}})
+	if err != nil {
+		return nil, err
+	}
+	if err := bench.PushCharts(ctx, bed, 1, "1.0.0"); err != nil {
+		return nil, err
+	}
+	name := bench.Name(0)
+	if err := s.Apply(ctx, bench.Addon(bed, 0, "1.0.0")); err != nil {
+		return nil, err
+	}
+	for _, args := range [][]string{
+		{"patch", "zaddon", name, "--type=merge", "-p", `{"spec":{"route":{"mode":"Isolated"}}}`},
+		{"wait", "zaddon", name, "--for=jsonpath={.status.route.mode}=Isolated", "--timeout=5m"},
+	} {
+		if _, err := s.Kubectl(ctx, "", args...); err != nil {
+			return nil, err
+		}
+	}
+	token, err := bed.Token("viewer", "zaentrum-web")
+	if err != nil {
+		return nil, err
+	}
+	p := &proxy{Process: s.API, address: strings.TrimPrefix(s.URL, "http://"), host: strings.TrimPrefix(s.AppURL(name), "http://")}
+	for deadline := time.Now().Add(5 * time.Minute); ; time.Sleep(time.Second) { // until the addon is registered
+		if err = p.signIn(ctx, name, token); err == nil || ctx.Err() != nil || time.Now().After(deadline) {
+			return p, err
+		}
+	}
+}
+
+// signIn does what a browser and the settings page do.
+func (p *proxy) signIn(ctx context.Context, addon, token string) error {
+	get := func(path string, status int) (location string, _ error) {
+		r := p.request(ctx, http.MethodGet, path)
+		r.Header.Set("Accept", "text/html")
+		response, err := http.DefaultTransport.RoundTrip(r)
+		if err != nil {
+			return "", err
+		}
+		defer func() { _ = response.Body.Close() }()
+		if response.StatusCode != status {
+			return "", fmt.Errorf("sign in: %s", response.Status)
+		}
+		for _, cookie := range response.Cookies() {
+			p.cookie = cookie.Name + "=" + cookie.Value
+		}
+		return response.Header.Get("Location"), nil
+	}
+	p.cookie = ""
+	location, err := get("/", http.StatusFound)
+	if err != nil {
+		return err
+	}
+	page, err := url.Parse(location)
+	if err != nil {
+		return err
+	}
+	body := fmt.Appendf(nil, `{"addon":%q,"challenge":%q}`, addon, page.Query().Get("challenge"))
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+p.address+"/api/portal/sessions", bytes.NewReader(body))
+	if err != nil {
+		return err
+	}
+	r.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
+	response, err := http.DefaultClient.Do(r)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = response.Body.Close() }()
+	var link struct{ URL string }
+	if err := json.NewDecoder(response.Body).Decode(&link); err != nil {
+		return err
+	}
+	if _, err := get(strings.TrimPrefix(link.URL, "http://"+p.host), http.StatusFound); err != nil {
+		return err
+	}
+	_, err = get("/small", http.StatusOK)
+	return err
+}
+
+// startTraefik routes the same host to app, with Traefik's defaults and its access log.
+func startTraefik(ctx context.Context, bed *testbed.Bed, app string, like *proxy) (*proxy, error) {
+	program, err := testbed.Traefik(ctx, os.Stdout)
+	if err != nil {
+		return nil, err
+	}
+	address, err := bed.FreeAddr()
+	if err != nil {
+		return nil, err
+	}
+	hostname, _, _ := strings.Cut(like.host, ":")
+	routes := filepath.Join(bed.Dir, "routes.yaml")
+	config := fmt.Sprintf("http:\n  routers: {app: {rule: 'Host(`%s`)', service: app}}\n  services: {app: {loadBalancer: {servers: [{url: %q}]}}}\n", hostname, app)
+	if err := os.WriteFile(routes, []byte(config), 0o600); err != nil {
+		return nil, err
+	}
+	process, err := bed.Run(ctx, testbed.Program{
+		Name: "traefik", Path: program, Ready: testbed.HTTPReady(http.DefaultClient, "http://"+address+"/ping"),
+		Args: []string{
+			"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--entryPoints.web.address=" + address,
+			"--ping.entryPoint=web", "--providers.file.filename=" + routes, "--accessLog",
+		},
+	})
+	return &proxy{Process: process, address: address, host: like.host, cookie: like.cookie}, err
+}
