@@ -19,14 +19,20 @@ import (
 	"zaentrum.io/zae/internal/testutil/postgrestest"
 )
 
-// databaseRows is the content of every release's database.
-const databaseRows = "testdata/4a91e65/database.json"
+// databaseRows returns the content of a release's database, which is that of the first release unless it added a table.
+func databaseRows(t *testing.T, fixture string) string {
+	rows := filepath.Join(filepath.Dir(fixture), "database.json")
+	if _, err := os.Stat(rows); err != nil {
+		rows = "testdata/4a91e65/database.json"
+	}
+	return read(t, rows)
+}
 
 func TestStoredData_SQLite(t *testing.T) {
 	forEachRelease(t, "sqlite.db", func(t *testing.T, fixture string) {
 		path := filepath.Join(t.TempDir(), "portal.db")
 		must(t, os.WriteFile(path, []byte(read(t, fixture)), 0o600))
-		containsJSON(t, read(t, databaseRows), readDatabase(t, path))
+		containsJSON(t, databaseRows(t, fixture), readDatabase(t, path))
 	})
 }
 
@@ -38,7 +44,7 @@ func TestStoredData_PostgreSQL(t *testing.T) {
 		defer db.Close()
 		_, err = db.Exec(read(t, dump))
 		must(t, err)
-		containsJSON(t, read(t, databaseRows), readDatabase(t, url))
+		containsJSON(t, databaseRows(t, dump), readDatabase(t, url))
 	})
 }
 
@@ -59,6 +65,7 @@ func readDatabase(t *testing.T, location string) string {
 		"tiles":    rows(db.Tiles(ctx)),
 		"slots":    rows(db.Slots(ctx)),
 		"failures": rows(db.Failures(ctx)),
+		"attempts": rows(db.Attempts(ctx)),
 		"audit":    rows(db.Audit(ctx, store.AuditQuery{Limit: 10})),
 		"replay": rows(db.BeginRequest(ctx, store.Request{
 			ID: "key", Fingerprint: "request", Attempt: "second", At: recordedAt, BusyUntil: later, Expires: later,

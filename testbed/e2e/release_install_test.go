@@ -11,16 +11,24 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// TestUpgradeFromRelease_Installation runs the latest release's zae install with every component, both extensions and
-// one resource of each kind, and then the current one. The operator charts are stand-ins, and CloudNativePG is a fake.
-func TestUpgradeFromRelease_Installation(t *testing.T) {
+func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
+
+func TestUpgradeFromRelease_SecondInstallation(t *testing.T) { upgradeInstallation(t, secondRelease) }
+
+// upgradeInstallation runs a release's zae install with every component, both extensions and one resource of each kind,
+// and then the current one. The operator charts are stand-ins, and CloudNativePG is a fake.
+func upgradeInstallation(t *testing.T, release string) {
 	slow(t)
 	runParallel(t, false)
 	binary := filepath.Join(t.TempDir(), "zae")
 	h := newEmptyCluster(t, binary)
-	h.must(os.Symlink(filepath.Join(releaseDir(t, latestRelease), "bin", "zae"), binary))
+	h.must(os.Symlink(filepath.Join(releaseDir(t, release), "bin", "zae"), binary))
 	h.must(h.empty.UseStandIns(h.ctx))
-	h.install(0, h.pushFlags()+" --yes --set services.enabled=true,templates.enabled=true,operator.replicas=1,services.replicas=1,templates.replicas=1")
+	values := "services.enabled=true,templates.enabled=true,operator.replicas=1,services.replicas=1,templates.replicas=1"
+	if release != secondRelease {
+		values += ",catalog.updateInterval=2s"
+	}
+	h.install(0, h.pushFlags()+" --yes --set "+values)
 	h.login()
 	h.apply(h.run(0, "install --export=tenancy-crds"))
 	resources, err := os.ReadFile("testdata/one-of-each-kind.yaml")
@@ -39,9 +47,12 @@ func TestUpgradeFromRelease_Installation(t *testing.T) {
 	}
 	waitReady()
 	h.run(0, "addon add oci://"+h.Bed.Registry+"/charts/example --version 1.2.0 --bind database.url=postgres/main --yes --wait")
+	useRecords := func() {}
+	if release != secondRelease {
+		useRecords = h.createRecords()
+	}
 	if file := os.Getenv("RECORD_OBJECTS"); file != "" {
 		h.recordObjects(file)
-		t.Skip("recorded the fixture for internal/compat")
 	}
 
 	const data = "pvc,clusters.postgresql.cnpg.io,statefulsets,appprojects -A"
@@ -61,6 +72,7 @@ func TestUpgradeFromRelease_Installation(t *testing.T) {
 	}
 	h.install(0, "", "zae unchanged")
 	h.run(0, "addon upgrade example --version 1.3.0 --yes --wait")
+	useRecords()
 }
 
 // recordObjects writes zae's resources, the objects that carry its marks and the Helm releases to a file. Of other
@@ -85,7 +97,11 @@ spec:
 	for _, selection := range []string{
 		strings.Join(resources, ",") + " -A",
 		"clusters.postgresql.cnpg.io,appprojects -A",
-		"secrets -l app.kubernetes.io/managed-by",
+		"secrets -l app.kubernetes.io/managed-by,!zaentrum.io/addon",
+		"secrets,pvc -l zaentrum.io/addon",
+		"configmaps -l zaentrum.io/revision-values",
+		"objectstores,scheduledbackups -l zaentrum.io/backup-of",
+		"serviceaccounts --field-selector metadata.name=shared",
 	} {
 		var list unstructured.UnstructuredList
 		h.must(json.Unmarshal([]byte(h.kubectl(strings.Fields("get -o json "+selection)...)), &list))

@@ -15,7 +15,8 @@ import (
 // The commits that upgrades are tested from.
 const (
 	firstRelease  = "4a91e65"
-	latestRelease = "4e9ff69"
+	secondRelease = "4e9ff69"
+	latestRelease = "e70cd4f4"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -73,10 +74,17 @@ func (h *upgradeHarness) metadata(field string, kinds ...string) (lines string) 
 	return lines
 }
 
-// The operator charts are stand-ins, and CloudNativePG is a fake. The CRDs are the current ones from the start;
-// TestUpgradeFromRelease_Installation upgrades those too.
-func TestUpgradeFromRelease_Latest(t *testing.T) {
-	h := newUpgradeHarness(t, latestRelease)
+func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestRelease) }
+
+func TestUpgradeFromRelease_Second(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, secondRelease)
+}
+
+// upgradeControllers upgrades the API server and all controllers. The operator charts are stand-ins, and CloudNativePG is
+// a fake. The CRDs are the current ones from the start; TestUpgradeFromRelease_Installation upgrades those too.
+func upgradeControllers(t *testing.T, release string) {
+	h := newUpgradeHarness(t, release)
 	services := h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	templates := h.startController(&templatesLock, h.StartTemplates)
@@ -106,7 +114,7 @@ func TestUpgradeFromRelease_Latest(t *testing.T) {
 			h.kubectl("get", "secrets,pods", "-n", "cnpg-system", "-o", "name")
 	}
 	dataBefore, before := data(), snapshot()
-	if owners := datastores("ownerReferences[*].name"); owners != "unbound" {
+	if owners := datastores("ownerReferences[*].name"); release == secondRelease && owners != "unbound" {
 		t.Fatalf("the release left datastores with the owners %q, want unbound", owners)
 	}
 
