@@ -48,6 +48,8 @@ type options struct {
 	apiArgs      []string
 	// binary and manifests replace the zae binary and the deploy directory.
 	binary, manifests string
+	// apps sets a domain for isolated addons.
+	apps bool
 	// serial runs the test alone, so that it can disrupt the control plane.
 	serial bool
 	// first starts a long test before the other parallel tests.
@@ -73,7 +75,7 @@ func newHarnessWith(t *testing.T, o options) *harness {
 		t.Fatal(err)
 	}
 	s, err := stack.Start(ctx, stack.Options{
-		Bed: bed, Zae: cmp.Or(o.binary, zae), Manifests: o.manifests, Namespace: name, Primary: primary,
+		Bed: bed, Zae: cmp.Or(o.binary, zae), Manifests: o.manifests, Namespace: name, Primary: primary, Apps: o.apps,
 		OperatorArgs: o.operatorArgs, APIArgs: o.apiArgs, OperatorProxy: o.operatorProxy, APIProxy: o.apiProxy,
 	})
 	if err != nil {

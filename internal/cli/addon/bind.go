@@ -48,10 +48,7 @@ func (ch *change) resolveBindings(ctx context.Context) error {
 // if the plan reports that Secret as missing, it waits for the next plan.
 func (ch *change) waitForPlan(ctx context.Context) (*client.Response[apitype.AddonChart], error) {
 	got, err := watch.Plan(ctx, ch.a, ch.c, ch.name, ch.generation, ch.flags.timeout)
-	if err != nil {
-		return nil, err
-	}
-	if err := ch.waitForOwnServices(ctx, &got.Doc); err != nil || !lacksBindingSecret(&got.Doc) {
+	if err != nil || !lacksBindingSecret(&got.Doc) {
 		return got, err
 	}
 	ch.a.Err.Printf("waiting for the service connection …\n")

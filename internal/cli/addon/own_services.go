@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // ownService is a service that is named after the addon it is for.
@@ -91,6 +92,13 @@ func (ch *change) planOwnService(ctx context.Context, kind string) (*ownService,
 	return &ownService{ref: ref}, nil
 }
 
+// aboutNewService reports whether a warning is about a service that the same plan creates.
+func (ch *change) aboutNewService(warning plan.Notice) bool {
+	return slices.ContainsFunc(ch.services, func(own *ownService) bool {
+		return own.creation != nil && strings.HasPrefix(warning.Text, "service "+own.ref.String()+" ")
+	})
+}
+
 func (ch *change) printServices(p *ui.Printer) {
 	for _, own := range ch.services {
 		switch {
@@ -103,8 +111,8 @@ func (ch *change) printServices(p *ui.Printer) {
 	}
 }
 
-// addWithServices writes nothing until one plan for the addon and its services is confirmed. It stores the addon before
-// it waits for the services, so that an interruption loses no input.
+// addWithServices writes nothing until one plan for the addon and its services is confirmed. It stores the addon only
+// once they are Ready, because its plan would fail without their connections.
 func (ch *change) addWithServices(ctx context.Context, body apitype.CreateRequest) (err error) {
 	if err := ch.reviewPreview(ctx, &body); err != nil {
 		return ch.noteCancelled(err)
@@ -128,6 +136,12 @@ func (ch *change) addWithServices(ctx context.Context, body apitype.CreateReques
 		}
 		own.created = true
 		ch.a.Err.Printf("created %s\n", own.ref)
+	}
+	for _, own := range ch.services {
+		if err := service.WaitReady(ctx, ch.a, ch.c, own.ref, ch.flags.timeout); err != nil {
+			ch.a.Err.Printf("%s was not installed; run the command again to continue\n", ch.name)
+			return err
+		}
 	}
 	return ch.run(ctx, ch.create(ctx, body))
 }
@@ -160,20 +174,4 @@ func (ch *change) reviewPreview(ctx context.Context, body *apitype.CreateRequest
 		ch.confirmedPreview = v.Doc.PlanDigest
 		return ch.confirm(ctx, v.Doc)
 	}
-}
-
-// waitForOwnServices waits until the services of an addon that has never been installed are Ready. Until then, its plan
-// may lack a connection, and its pods could not start.
-func (ch *change) waitForOwnServices(ctx context.Context, doc *apitype.AddonChart) error {
-	if doc.LastAppliedChart != nil || ch.flags.planOnly {
-		return nil
-	}
-	for _, path := range doc.SecretKeys {
-		if b, ok := doc.SecretRefs[path].Binding(doc.Name, path); ok && b.Service.Name == doc.Name {
-			if err := service.WaitReady(ctx, ch.a, ch.c, b.Service, ch.flags.timeout); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }

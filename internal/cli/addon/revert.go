@@ -133,7 +133,7 @@ func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string 
 			return "to start over without the secret: zae addon remove " + ch.name
 		}
 		return "to fix it: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, args...)...)
-	case v.Refusal() == nil, lacksBindingSecret(doc): // zae addon install waits for it
+	case v.Refusal() == nil:
 		return ""
 	case v.OnlyMissing():
 		args := []string{ch.name}
