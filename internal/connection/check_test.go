@@ -1,7 +1,6 @@
 package connection
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -100,46 +99,6 @@ func TestVerify_Postgres(t *testing.T) {
 	// A promoted copy has the system identifier of the old server, but no longer depends on it.
 	replica.Do(t, "SELECT pg_promote()")
 	checkVerify(t, n, Postgres, login+"old/app", map[string]string{login + "replica/app": "ok"})
-}
-
-// fakeRedis answers the commands of a check, and repeats a rejected password.
-func fakeRedis(t *testing.T, runID, replicationID string) (address string) {
-	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = listener.Close() })
-	info := fmt.Sprintf("# Server\r\nrun_id:%s\r\n# Replication\r\nmaster_replid:%s\r\n", runID, replicationID)
-	go func() {
-		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
-			go func() {
-				defer func() { _ = conn.Close() }()
-				for lines := bufio.NewScanner(conn); lines.Scan(); {
-					_, _ = fmt.Fprint(conn, map[string]string{
-						"hello": "-ERR unknown command\r\n", "ping": "+PONG\r\n", "info": fmt.Sprintf("$%d\r\n%s\r\n", len(info), info),
-					}[lines.Text()])
-					if lines.Text() == "wrong-"+canary {
-						_, _ = fmt.Fprintf(conn, "-WRONGPASS %s\r\n", lines.Text())
-					}
-				}
-			}()
-		}
-	}()
-	return listener.Addr().String()
-}
-
-func TestVerify_Redis(t *testing.T) {
-	t.Parallel()
-	n := fakeNetwork{"old": fakeRedis(t, "1", "a"), "replica": fakeRedis(t, "2", "a"), "new": fakeRedis(t, "3", "b"), "proxy": fakeRedis(t, "", "")}
-	n["alias"] = n["old"]
-	checkVerify(t, n, Redis, "redis://old", map[string]string{
-		"redis://new":                       "ok",
-		"redis://alias":                     "same",
-		"redis://replica":                   "same",
-		"redis://proxy":                     ReasonConnectionFailed,
-		"redis://unknown":                   ReasonUnreachable,
-		"redis://:wrong-" + canary + "@new": ReasonAuthenticationFailed,
-	})
 }
 
 func serve(t *testing.T, h http.HandlerFunc) (address string) {

@@ -3,13 +3,15 @@ package connection
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
+	"net"
+	"net/url"
+	"slices"
 	"strconv"
-	"sync"
+	"strings"
 
-	"github.com/redis/go-redis/v9"
-	"github.com/redis/go-redis/v9/logging"
-	"github.com/redis/go-redis/v9/maintnotifications"
+	"github.com/gomodule/redigo/redis"
 )
 
 // Redis is the protocol of Redis and compatible servers.
@@ -17,57 +19,116 @@ var Redis = &Protocol{
 	schemes: []scheme{{"redis", "6379"}, {"rediss", "6379"}},
 	parse: func(uri string, s scheme) (Connection, bool) {
 		c, ok := parseURL(uri, s)
-		if options, err := redis.ParseURL(uri); err == nil {
-			c.setAddresses([]string{options.Addr}, s.port)
-			if options.DB != 0 { // it can also come from the parameter db
-				c.Database = strconv.Itoa(options.DB)
-			}
-		} else { // other clients have other options
+		if options, supported := parseRedisOptions(uri); !supported { // other clients have other options
 			c.unchecked = "the URI has a database or a parameter that the controller's Redis client does not support"
+		} else if options.database != 0 { // it can also come from the parameter db
+			c.Database = strconv.Itoa(options.database)
 		}
 		return c, ok
 	},
 	ping: func(ctx context.Context, dial Dialer, c Connection) error {
-		return withRedis(dial, c, func(client *redis.Client) error { return client.Ping(ctx).Err() })
+		_, err := queryRedis(ctx, dial, c, "PING")
+		return err
 	},
 	distinct: distinctRedis,
 }
 
-// disableRedisLog stops go-redis from printing addresses to standard error.
-var disableRedisLog = sync.OnceFunc(logging.Disable)
+// redisTuning lists the parameters of go-redis that affect neither the server nor the credentials. A check ignores them.
+var redisTuning = strings.Fields(`client_name conn_max_idle_time conn_max_lifetime conn_max_lifetime_jitter conn_max_lifetime_reap_interval
+	context_timeout_enabled dial_timeout dialer_retries dialer_retry_timeout disable_identity identity_suffix idle_timeout
+	max_active_conns max_concurrent_dials max_conn_age max_idle_conns max_retries max_retry_backoff min_idle_conns min_retry_backoff
+	pipeline_min_idle_conns pipeline_pool_size pipeline_read_buffer_size pipeline_write_buffer_size pool_fifo pool_size pool_timeout
+	protocol read_buffer_size read_timeout write_buffer_size write_timeout`)
 
-func withRedis(dial Dialer, c Connection, use func(*redis.Client) error) error {
-	disableRedisLog()
-	parsed, err := redis.ParseURL(c.URI)
+type redisOptions struct {
+	database int
+	tls      *tls.Config
+}
+
+// parseRedisOptions returns false if the URI may select something that a check would not use.
+func parseRedisOptions(uri string) (options redisOptions, supported bool) {
+	u, err := url.Parse(uri)
 	if err != nil {
-		return err
+		return options, false
 	}
-	// The URI's other options tune the pool, and could make it open any number of connections.
-	client := redis.NewClient(&redis.Options{
-		Addr: parsed.Addr, DB: parsed.DB, Username: c.Username, Password: c.Password, Dialer: dial.withTLS(parsed.TLSConfig),
-		Protocol: 2, PoolSize: 1, MaxRetries: -1, DialerRetries: 1, DisableIdentity: true, ContextTimeoutEnabled: true,
-		MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled},
-	})
-	defer func() { _ = client.Close() }()
-	err = use(client)
-	if redis.IsAuthError(err) {
-		return errAuthentication
+	if u.Scheme == "rediss" {
+		options.tls = &tls.Config{MinVersion: tls.VersionTLS12}
 	}
-	if _, ok := errors.AsType[redis.Error](err); ok {
-		return failure("the server refused a command; check the credentials and the user's permissions")
+	database := cmp.Or(strings.Trim(u.Path, "/"), "0")
+	for name, values := range u.Query() {
+		switch last := values[len(values)-1]; {
+		case name == "db":
+			database = cmp.Or(last, database)
+		case name == "skip_verify" && options.tls != nil:
+			options.tls.InsecureSkipVerify = last == "true" || last == "1"
+		case !slices.Contains(redisTuning, name):
+			return options, false
+		}
+	}
+	options.database, err = strconv.Atoi(database)
+	return options, err == nil && options.database >= 0
+}
+
+// queryRedis sends one command on a new connection.
+func queryRedis(ctx context.Context, dial Dialer, c Connection, command string) (string, error) {
+	options, _ := parseRedisOptions(c.URI)
+	socket, err := dial.withTLS(options.tls)(ctx, "tcp", net.JoinHostPort(c.Host, c.Port))
+	if err != nil {
+		return "", err
+	}
+	conn := redis.NewConn(socket, 0, 0)
+	defer func() { _ = conn.Close() }()
+	if err := authenticateRedis(conn, c); err != nil {
+		return "", redisError(err)
+	}
+	if options.database != 0 {
+		if _, err := conn.Do("SELECT", options.database); err != nil {
+			return "", redisError(err)
+		}
+	}
+	reply, err := redis.String(conn.Do(command))
+	return reply, redisError(err)
+}
+
+// authenticateRedis names the default user, so that a server without a password accepts any. Servers before Redis 6
+// have no users.
+func authenticateRedis(conn redis.Conn, c Connection) error {
+	if c.Password == "" {
+		return nil
+	}
+	_, err := conn.Do("AUTH", cmp.Or(c.Username, "default"), c.Password)
+	if refused, _ := errors.AsType[redis.Error](err); c.Username == "" && strings.HasPrefix(string(refused), "ERR") {
+		_, err = conn.Do("AUTH", c.Password)
 	}
 	return err
+}
+
+func redisError(err error) error {
+	refused, ok := errors.AsType[redis.Error](err)
+	if !ok {
+		return err
+	}
+	for _, text := range []string{"NOAUTH ", "WRONGPASS ", "invalid password", "unauthenticated"} {
+		if strings.Contains(string(refused), text) {
+			return errAuthentication
+		}
+	}
+	return failure("the server refused a command; check the credentials and the user's permissions")
 }
 
 // redisIdentity identifies a server process and its data set. Replicas share the replication ID of their primary.
 type redisIdentity struct{ run, replication string }
 
 func identifyRedis(ctx context.Context, dial Dialer, c Connection) (id redisIdentity, _ error) {
-	err := withRedis(dial, c, func(client *redis.Client) error {
-		info := client.InfoMap(ctx)
-		id = redisIdentity{info.Item("Server", "run_id"), info.Item("Replication", "master_replid")}
-		return info.Err()
-	})
+	info, err := queryRedis(ctx, dial, c, "INFO")
+	for line := range strings.Lines(info) {
+		switch name, value, _ := strings.Cut(strings.TrimSpace(line), ":"); name {
+		case "run_id":
+			id.run = value
+		case "master_replid":
+			id.replication = value
+		}
+	}
 	if id.run == "" || id.replication == "" {
 		return id, cmp.Or[error](err, failure("the server does not report its identity"))
 	}
