@@ -46,6 +46,11 @@ type browserConfig struct {
 
 func newPageHarness(t *testing.T, o oidc.Options, apiArgs ...string) *pageHarness {
 	t.Helper()
+	return newPageHarnessWith(t, o, options{apiArgs: apiArgs})
+}
+
+func newPageHarnessWith(t *testing.T, o oidc.Options, opts options) *pageHarness {
+	t.Helper()
 	for _, needed := range []string{chromium, filepath.Join(webDir(), "node_modules", "playwright-core", "package.json")} {
 		if _, err := os.Stat(needed); err != nil {
 			t.Fatalf("%v: run through make test", err)
@@ -58,13 +63,12 @@ func newPageHarness(t *testing.T, o oidc.Options, apiArgs ...string) *pageHarnes
 	}
 	t.Cleanup(func() { _ = listener.Close() }) // in case the ingress never starts
 	h := &pageHarness{ingress: &ingress{}}
-	h.oidcHarness = newOIDCHarnessWith(t, o, options{
-		first: true, timeout: 20 * time.Minute,
-		apiArgs: append([]string{
-			"--public-origin", "http://" + listener.Addr().String(),
-			"--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t),
-		}, apiArgs...),
-	})
+	opts.first, opts.timeout = true, 20*time.Minute
+	opts.apiArgs = append([]string{
+		"--public-origin", "http://" + listener.Addr().String(),
+		"--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t),
+	}, opts.apiArgs...)
+	h.oidcHarness = newOIDCHarnessWith(t, o, opts)
 	h.ingress.serve(h.harness, listener, h.URL)
 	h.control = serveControl(h)
 	resp, err := http.Get(h.ingress.url + pagePath) //nolint:noctx // in-process server
@@ -284,6 +288,48 @@ func TestPage_ServicesAndTemplates(t *testing.T) {
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.startTemplates()
 	h.browse("services.test.ts")
+}
+
+const feedsSchema = `{"type":"object","required":["database","admin"],"properties":{
+	"database":{"type":"object","title":"Database","required":["url"],"properties":{
+		"url":{"type":"string","title":"Connection URL","writeOnly":true,"x-zaentrum-service":"postgres"}}},
+	"admin":{"type":"object","title":"Admin","required":["password"],"properties":{
+		"password":{"type":"string","title":"Password","writeOnly":true}}}}}`
+
+const feedsSecret = `---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: feeds
+stringData:
+  url: {{ .Values.database.url | quote }}
+  password: {{ .Values.admin.password | quote }}
+`
+
+func TestPage_Application(t *testing.T) {
+	slow(t)
+	const manifest = "/.well-known/zaentrum-capability.json"
+	feeds := serveDocs(t, map[string]string{
+		manifest: `{"service":"feeds","kind":"addon","version":"1.0.0","ui":{"console":true,
+			"app":{"title":"Feeds","description":"Read your subscriptions","icon":"rss"}}}`,
+		"/": `"no unread entries"`,
+	})
+	office := serveDocs(t, map[string]string{
+		manifest: `{"service":"office","kind":"addon","version":"1.0.0","ui":{"app":{"title":"Office"},"space":{"key":"office","title":"Office","ord":1},"tiles":[
+			{"key":"calendar","title":"Calendar","description":"Meetings and rooms","icon":"calendar","target":"/calendar","ord":1},
+			{"key":"files","title":"Files","description":"Shared documents","icon":"folder","target":"/files","ord":2},
+			{"key":"wiki","title":"Wiki","description":"The team's handbook","target":"/wiki","ord":3}]}}`,
+	})
+	h := newPageHarnessWith(t, oidc.Options{}, options{apps: true, apiArgs: []string{"--resolve", "feeds=" + feeds, "--resolve", "office=" + office}})
+	h.startServices()
+	h.must(h.StartFakePostgresOperator(t.Context()))
+	tiny, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "tiny", "templates", "tiny.yaml"))
+	h.must(err)
+	objects := strings.NewReplacer("tiny", "feeds", "AppVersion", "Version").Replace(string(tiny))
+	h.push("feeds", "1.0.0", map[string]string{
+		"values.yaml": "{database: {}, admin: {}}", "values.schema.json": feedsSchema, "templates/objects.yaml": objects + feedsSecret,
+	})
+	h.browse("application.test.ts")
 }
 
 // setProcessGroup makes cancelling cmd also kill its children.
