@@ -28,7 +28,7 @@ test('creates the addon’s database, binds it and installs, in one step', async
   await v.expectAccessible()
   await v.expectNoOverflow()
   await v.screenshot('install-application')
-  expect(await v.page.getByText(/not bound|Missing/).count()).toBe(0)
+  expect(await v.page.getByText(/does not exist|Missing/).count()).toBe(0)
   expect(await clusters()).toBe('')
 
   await v.button('Install').click()

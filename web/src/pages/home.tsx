@@ -44,13 +44,20 @@ export default function HomePage({ api, userName, denied, onSignOut, onSwitchUse
   const hasSettings = me?.isAdmin === true || me?.isViewer === true
 
   const nav = (
-    <div className="row">
+    <>
       <span className="brand">
         <Icon name="puzzle" />
         <span>Applications</span>
       </span>
-      {hasSettings ? <Link to={{ page: 'list' }}>Settings</Link> : null}
-    </div>
+      {hasSettings ? (
+        <nav aria-label="pages" className="tabs home-tabs">
+          <Link to={{ page: 'home' }} aria-current="true">
+            Home
+          </Link>
+          <Link to={{ page: 'list' }}>Settings</Link>
+        </nav>
+      ) : null}
+    </>
   )
   return (
     <Layout nav={nav} userName={userName} onSignOut={onSignOut}>
