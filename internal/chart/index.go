@@ -2,21 +2,63 @@ package chart
 
 import (
 	"bufio"
-	"bytes"
 	"encoding/json"
 	"errors"
 	"io"
 	"strings"
+	"sync"
 
-	"go.yaml.in/yaml/v3"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
+	"zaentrum.io/zae/internal/lazy"
 )
 
+// Public indexes reach tens of megabytes, and decoding takes many times that in memory. An index is therefore decoded
+// in parts of a few versions each.
 const (
-	maxIndex        = 256 << 20 // bytes of an index.yaml, which is streamed
-	maxIndexDecoded = 16 << 20  // bytes of an index.yaml to hold in memory
+	maxIndex     = 256 << 20 // bytes of an index.yaml
+	maxIndexPart = 1 << 20   // bytes that are decoded at once
+	// maxIndexKept limits the memory for one chart's versions, of which each also takes indexEntryCost.
+	maxIndexKept, indexEntryCost = 8 << 20, 200
 )
+
+// indexDecoding lets the process decode one part at a time. It is never held during a read, so a slow repository delays
+// no other.
+var indexDecoding sync.Mutex
 
 var errInvalidIndex = errors.New("invalid repository index")
+
+func indexPartTooLarge() error {
+	return refuse("use the chart's OCI reference or archive URL", "an entry of the index is over the limit of %s", formatSize(maxIndexPart))
+}
+
+// indexFilter names what a caller needs, so that other parts of an index need not be decoded. The zero value selects
+// everything.
+type indexFilter struct {
+	chart string
+	// text occurs in each chart that is needed.
+	text string
+}
+
+// indexVisitor receives some of a chart's versions, in the order of the index. If problem is set, others were lost.
+// It may also receive charts that the filter does not select.
+type indexVisitor[T any] func(chart string, versions []T, problem error) error
+
+var jsonObjectStart = lazy.Regexp(`^\s*\{\s*"`)
+
+// walkIndex reads an index in YAML or JSON. An invalid chart does not affect the others.
+func walkIndex[T any](r io.Reader, filter indexFilter, visit indexVisitor[T]) error {
+	text := bufio.NewReaderSize(transform.NewReader(r, unicode.BOMOverride(transform.Nop)), 64<<10)
+	head, err := text.Peek(text.Size())
+	if err != nil && !errors.Is(err, io.EOF) {
+		return err
+	}
+	if isJSON := jsonObjectStart().Match(head) && (err == nil || json.Valid(head)); isJSON {
+		return walkJSONIndex(text, filter, visit)
+	}
+	return (&yamlIndex[T]{filter: filter, visit: visit}).walk(text)
+}
 
 // indexEntry is one version of a chart in a repository index.
 type indexEntry struct {
@@ -34,63 +76,27 @@ func (e indexEntry) digest() string {
 	return listed
 }
 
-// parseIndex returns the versions of one chart from a YAML or JSON index.
+// parseIndex returns the versions of one chart.
 func parseIndex(r io.Reader, name string) ([]indexEntry, error) {
-	data, err := dropOtherCharts(r, name)
+	var entries []indexEntry
+	size := 0
+	err := walkIndex(r, indexFilter{chart: name}, func(chart string, versions []indexEntry, problem error) error {
+		if chart != name {
+			return nil
+		}
+		for _, entry := range versions {
+			size += indexEntryCost + len(entry.Version) + len(entry.Digest)
+			for _, url := range entry.URLs {
+				size += len(url) + 16 // its string header
+			}
+		}
+		if entries = append(entries, versions...); size > maxIndexKept {
+			return refuse("use the chart's OCI reference or archive URL", "the chart's versions in the index are over the limit of %s", formatSize(maxIndexKept))
+		}
+		return problem
+	})
 	if err != nil {
 		return nil, err
 	}
-	var index struct {
-		APIVersion string                  `json:"apiVersion" yaml:"apiVersion"`
-		Entries    map[string][]indexEntry `json:"entries"    yaml:"entries"`
-	}
-	if unmarshalIndex(data, &index) != nil || index.APIVersion == "" {
-		return nil, errInvalidIndex
-	}
-	return index.Entries[name], nil
-}
-
-func unmarshalIndex(data []byte, into any) error {
-	if json.Valid(data) {
-		return json.Unmarshal(data, into)
-	}
-	return yaml.Unmarshal(data, into)
-}
-
-// dropOtherCharts removes the other charts from a block-style index, and leaves other styles unchanged.
-func dropOtherCharts(r io.Reader, name string) ([]byte, error) {
-	var kept []byte
-	err := scanIndex(r, func(chart string, line []byte) bool {
-		if chart == "" || chart == name {
-			kept = append(append(kept, line...), '\n')
-		}
-		return len(kept) <= maxIndexDecoded
-	})
-	return kept, err
-}
-
-// scanIndex passes each line of an index to visit, with the chart that it belongs to by its indentation. The chart is
-// empty for other lines, and for all lines unless the index is in block style. visit returns false if it holds more than
-// maxIndexDecoded. Public indexes reach tens of megabytes, and decoding YAML takes many times that in memory.
-func scanIndex(r io.Reader, visit func(chart string, line []byte) bool) error {
-	lines := bufio.NewScanner(r)
-	lines.Buffer(nil, maxIndexDecoded)
-	inEntries, fits, chart, chartIndent := false, true, "", 0
-	for fits && lines.Scan() {
-		line := lines.Bytes()
-		content := bytes.TrimLeft(line, " ")
-		switch indent := len(line) - len(content); {
-		case len(content) == 0 || content[0] == '#' || content[0] == '-':
-		case indent == 0:
-			inEntries, chart = string(bytes.TrimSpace(content)) == "entries:", ""
-		case inEntries && (chartIndent == 0 || indent == chartIndent):
-			key, _, _ := bytes.Cut(content, []byte(":"))
-			chartIndent, chart = indent, string(bytes.Trim(key, `"' `))
-		}
-		fits = visit(chart, line)
-	}
-	if !fits || errors.Is(lines.Err(), bufio.ErrTooLong) {
-		return refuse("use the chart's OCI reference or archive URL", "the chart's part of the index is over the limit of %s", formatSize(maxIndexDecoded))
-	}
-	return lines.Err()
+	return entries, nil
 }

@@ -1,16 +1,12 @@
 package chart
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"io"
 	"maps"
 	"slices"
 
 	"github.com/Masterminds/semver/v3"
-	"go.yaml.in/yaml/v3"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -47,65 +43,35 @@ func (f *Fetcher) ListAddons(ctx context.Context, repository string) (Listing, e
 	return listing, nil
 }
 
-// parseListing decodes a block-style index one chart at a time, so that an invalid chart does not affect the others.
+// parseListing keeps only the latest version of each chart.
 func parseListing(r io.Reader) (Listing, error) {
 	addons, invalid := map[string]Metadata{}, map[string]bool{}
-	add := func(charts map[string][]Metadata) {
-		for name, versions := range charts {
-			if latest := latestEntry(versions); latest.IsAddon() && chartNamePattern().MatchString(name) && len(addons) <= maxListedAddons {
-				latest.Name = name
-				addons[name] = latest.shortened()
-			}
+	var latest Metadata // of the current chart, so far
+	err := walkIndex(r, indexFilter{text: v1alpha1.ChartAnnotationAddon}, func(chart string, versions []Metadata, problem error) error {
+		if problem != nil && len(invalid) < maxListedAddons {
+			invalid[printable(chart)] = true
 		}
-	}
-	var current string
-	var block, rest []byte
-	flush := func() {
-		if bytes.Contains(block, []byte(v1alpha1.ChartAnnotationAddon)) {
-			var charts map[string][]Metadata
-			if yaml.Unmarshal(block, &charts) != nil && len(invalid) < maxListedAddons {
-				invalid[printable(current)] = true
-			}
-			add(charts)
+		if latest.Name == chart {
+			versions = append([]Metadata{latest}, versions...)
 		}
-		block = block[:0]
-	}
-	err := scanIndex(r, func(chart string, line []byte) bool {
-		if chart != current {
-			flush()
-			current = chart
+		latest = latestEntry(versions)
+		latest.Name = chart
+		if delete(addons, chart); latest.IsAddon() && chartNamePattern().MatchString(chart) {
+			addons[chart] = latest.shortened()
 		}
-		if chart == "" {
-			rest = append(append(rest, line...), '\n')
-		} else {
-			block = append(append(block, line...), '\n')
+		if len(addons) > maxListedAddons {
+			return refuse("split the repository", "the index has more than %d addon charts", maxListedAddons)
 		}
-		return len(rest)+len(block) <= maxIndexDecoded
+		return nil
 	})
 	if err != nil {
 		return Listing{}, err
-	}
-	flush()
-	var index struct {
-		APIVersion string                `json:"apiVersion" yaml:"apiVersion"`
-		Entries    map[string][]Metadata `json:"entries"    yaml:"entries"`
-	}
-	if err := unmarshalIndex(rest, &index); index.APIVersion == "" || (err != nil && !isTypeError(err)) {
-		return Listing{}, errInvalidIndex
-	}
-	if add(index.Entries); len(addons) > maxListedAddons {
-		return Listing{}, refuse("split the repository", "the index has more than %d addon charts", maxListedAddons)
 	}
 	listing := Listing{Invalid: slices.Sorted(maps.Keys(invalid))}
 	for _, name := range slices.Sorted(maps.Keys(addons)) {
 		listing.Addons = append(listing.Addons, addons[name])
 	}
 	return listing, nil
-}
-
-// isTypeError reports whether a decoder only skipped fields of the wrong type.
-func isTypeError(err error) bool {
-	return errors.As(err, new(*yaml.TypeError)) || errors.As(err, new(*json.UnmarshalTypeError))
 }
 
 // latestEntry returns the entry that Catalog.Latest would select, or the zero value.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/text/encoding/unicode"
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/fault"
@@ -43,6 +44,10 @@ func TestParseListing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	inUTF16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(listedIndex)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for name, tc := range map[string]struct {
 		index   string
 		invalid []string
@@ -51,6 +56,23 @@ func TestParseListing(t *testing.T) {
 		"CRLF":            {index: strings.ReplaceAll(listedIndex, "\n", "\r\n")},
 		"byte order mark": {index: "\ufeff" + listedIndex},
 		"JSON":            {index: string(asJSON)},
+		"UTF-16":          {index: inUTF16},
+		"flow style":      {index: strings.Replace(string(asJSON), `"apiVersion":`, "apiVersion: ", 1)},
+		"aliases": {
+			index: strings.NewReplacer(`1.9.0, annotations: {`, `1.9.0, annotations: &a {`, `beta, annotations: {zaentrum.io/addon: "true"`, `beta, annotations: {<<: *a`).Replace(listedIndex),
+		},
+		"alias without an anchor": {
+			index:   strings.Replace(listedIndex, "  beta:", "  a:\n  - &a {version: 1.0.0}\n  broken:\n  - *b\n  beta:", 1),
+			invalid: []string{"broken"},
+		},
+		"wrong type in JSON": {index: strings.Replace(string(asJSON), `"plain":[{`, `"plain":[{"keywords":1,`, 1), invalid: []string{"plain"}},
+		"one version over the limit": {
+			index:   strings.Replace(listedIndex, "  beta:", "  large:\n  - zaentrum.io/addon: "+strings.Repeat("x", maxIndexPart)+"\n  beta:", 1),
+			invalid: []string{"large"},
+		},
+		"latest version in another part": {
+			index: strings.Replace(listedIndex, "  - {version: 2.0.0}\n", "  - {version: 2.0.0, description: "+strings.Repeat("x", indexPartTarget)+"}\n", 1),
+		},
 		"one invalid chart": {
 			index: strings.Replace(listedIndex, "  beta:", "  broken:\n  - {zaentrum.io/addon: [\n  beta:", 1), invalid: []string{"broken"},
 		},
@@ -65,7 +87,7 @@ func TestParseListing(t *testing.T) {
 			t.Errorf("%s: got %q, invalid %q, %v; want %q, invalid %q", name, got, listing.Invalid, err, want, tc.invalid)
 		}
 	}
-	for _, index := range []string{"", "<html></html>", "entries: {}", "apiVersion: v1\nentries: {"} {
+	for _, index := range []string{"", "<html></html>", "entries: {}", "apiVersion: v1\nentries: {", `{"entries": {}}`} {
 		if _, err := parseListing(strings.NewReader(index)); err == nil {
 			t.Errorf("%q was accepted", index)
 		}

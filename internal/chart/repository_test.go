@@ -31,7 +31,7 @@ entries:
   - {version: 4.0.0, urls: [%[3]q]}
   - {version: 5.0.0, urls: ["file:///chart.tgz"]}
 `, strings.TrimPrefix(digestOf(one), "sha256:"), elsewhere.URL+"/two.tgz", unlisted.URL+"/two.tgz")
-	large := index + "  other:\n" + strings.Repeat("  - description: "+strings.Repeat("x", 1<<10)+"\n", maxIndexDecoded>>10)
+	large := index + "  other:\n" + strings.Repeat("  - description: "+strings.Repeat("x", 1<<10)+"\n", 4<<10) + "  - description: " + strings.Repeat("x", maxIndexPart) + "\n"
 	mux := http.NewServeMux()
 	mux.Handle("/charts/index.yaml", &archives{data: []byte(index)})
 	mux.Handle("/large/index.yaml", &archives{data: []byte(large)})
@@ -91,6 +91,9 @@ var indexSamples = []string{
 	"apiVersion: v1\nentries:\n  a:\n  - description: |\n      b:\n\n      entries:\n    version: 1.0.0\n  b:\n  - version: 2.0.0\ngenerated: x\n",
 	"---\r\nentries:\r\n# comment\r\n    \"a\":\r\n        - version: 1.0.0\r\n    'ab': []\r\napiVersion: v1\r\n",
 	`{"apiVersion": "v1", "entries": {"a": [{"version": "1.0.0", "urls": ["a.tgz"]}]}}`,
+	`{"apiVersion": v1, "entries": {"a": [{version: 1.0.0}]}}`,
+	"apiVersion: v1\nentries: # all\n  b:\n  - &base\n    urls: &urls [b.tgz]\n    version: 1.0.0\n  a: [\n    {<<: *base, digest: x},\n  ]\n" +
+		"  c:\n  - {urls: &urls [c.tgz], version: 2.0.0}\n  d:\n  - {urls: *urls, description: '*base & more'}",
 }
 
 // ZAE_REAL_INDEXES optionally names a directory of real indexes to check as well.
@@ -110,7 +113,7 @@ func TestParseIndex_MatchesFullDecoding(t *testing.T) {
 			t.Fatal(err)
 		}
 		for name, want := range full.Entries {
-			if got, err := parseIndex(strings.NewReader(sample), name); err != nil || !reflect.DeepEqual(got, want) {
+			if got, err := parseIndex(strings.NewReader(sample), name); err != nil || (len(got)+len(want) > 0 && !reflect.DeepEqual(got, want)) {
 				t.Errorf("chart %s: got %d versions, %v, want %d", name, len(got), err, len(want))
 			}
 		}

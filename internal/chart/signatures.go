@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"net/http"
 	"slices"
@@ -41,7 +42,9 @@ type signatureSearch struct {
 	repo   name.Repository
 	puller *remote.Puller
 	reads  int
-	outage bool // a request failed for a reason that may be temporary
+	// skipped is true if a limit kept a signature from being read.
+	skipped bool
+	outage  bool // a request failed for a reason that may be temporary
 }
 
 func (s *signatureSearch) run(ctx context.Context, req request) bool {
@@ -83,12 +86,24 @@ func (s *signatureSearch) failed(err error) bool {
 	if err == nil {
 		return false
 	}
+	if refused, ok := errors.AsType[*refusal](err); ok && refused.oversized {
+		s.skipped = true
+		return true
+	}
 	_, outage := s.f.explain(s.source, err)
 	s.outage = s.outage || outage
 	if s.puller != nil && (outage || isDenied(statusOf(err))) {
 		s.f.pullers.drop(s.repo, s.puller)
 	}
 	return true
+}
+
+// mayRead counts a download, and reports whether it is within the limits.
+func (s *signatureSearch) mayRead(size int64) bool {
+	s.reads++
+	allowed := s.reads <= maxSignatureReads && size <= maxSignatureBytes
+	s.skipped = s.skipped || !allowed
+	return allowed
 }
 
 // besideArchive reads the provenance file at the archive's URL plus .prov.
@@ -177,7 +192,7 @@ func (s *signatureSearch) inReferrers(ctx context.Context, subject string) bool 
 }
 
 func (s *signatureSearch) inManifest(ctx context.Context, ref name.Reference, subject string) bool {
-	if s.reads++; s.reads > maxSignatureReads {
+	if !s.mayRead(0) {
 		return false
 	}
 	desc, err := s.puller.Get(ctx, ref)
@@ -202,7 +217,7 @@ func (s *signatureSearch) inLayers(ctx context.Context, manifest []byte, subject
 		default:
 			continue
 		}
-		if s.reads++; s.reads > maxSignatureReads || layer.Size > maxSignatureBytes {
+		if !s.mayRead(layer.Size) {
 			continue
 		}
 		var err error

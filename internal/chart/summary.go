@@ -1,11 +1,16 @@
 package chart
 
 import (
+	"bytes"
 	"cmp"
+	"fmt"
+	"io"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -66,6 +71,8 @@ type Summary struct {
 	Schema       []byte
 	// Defaults is nil if values.yaml is large or invalid.
 	Defaults map[string]any
+	// Notes describes what the summary omits.
+	Notes []string
 }
 
 // Summarize reads an archive's top-level files. Unlike Load, it decodes only small files and no subcharts, so it needs no
@@ -85,17 +92,33 @@ func Summarize(a *Archive) (*Summary, error) {
 			}
 		case f.Name == "values.yaml" && small:
 			s.Defaults, _ = values.DecodeFile(f.Data) // the plan reports invalid values
+		case f.Name == "values.yaml":
+			s.Notes = append(s.Notes, fmt.Sprintf("the defaults of values.yaml are not shown, because it is larger than %d KiB", maxSummaryFile>>10))
 		case f.Name == "values.schema.json":
 			s.Schema = f.Data
 		case slices.Contains([]string{"readme.md", "readme.txt", "readme"}, strings.ToLower(f.Name)) && s.Readme == "":
-			s.Readme = strings.ToValidUTF8(string(f.Data[:min(len(f.Data), maxSummaryFile)]), "")
+			s.Readme = readmeText(f.Data)
 		}
 	}
 	if s.Name == "" {
 		return nil, invalidChart("", "Chart.yaml is missing or has no name")
 	}
+	if len(s.Keywords) > maxKeywords {
+		s.Notes = append(s.Notes, fmt.Sprintf("only the first %d of %d keywords are shown and searched", maxKeywords, len(s.Keywords)))
+	}
 	s.ReleaseNotes, s.Metadata = ReleaseNotes(s.Annotations), s.shortened()
 	return s, nil
+}
+
+// readmeText decodes UTF-8, or UTF-16 with a byte order mark, and replaces invalid bytes with U+FFFD.
+func readmeText(data []byte) string {
+	decoded := transform.NewReader(bytes.NewReader(data), unicode.BOMOverride(transform.Nop))
+	data, _ = io.ReadAll(io.LimitReader(decoded, maxSummaryFile+1)) // the decoder replaces what is invalid
+	text := strings.ToValidUTF8(string(data), "\ufffd")
+	if len(data) <= maxSummaryFile {
+		return text
+	}
+	return fmt.Sprintf("%s\n\n(Only the first %d KiB of the README are shown.)\n", display.Truncate(text, maxSummaryFile), maxSummaryFile>>10)
 }
 
 var releaseNoteKinds = []string{"added", "changed", "deprecated", "removed", "fixed", "security"}
@@ -125,6 +148,9 @@ func ReleaseNotes(annotations map[string]string) []apitype.ReleaseNote {
 		if note.Description != "" {
 			notes = append(notes, note)
 		}
+	}
+	if omitted := len(items) - maxReleaseNotes; omitted > 0 {
+		notes = append(notes, apitype.ReleaseNote{Description: fmt.Sprintf("and %d more", omitted)})
 	}
 	return notes
 }

@@ -25,6 +25,31 @@ func TestReleaseNotes(t *testing.T) {
 	}
 }
 
+func TestReleaseNotes_CountsOmitted(t *testing.T) {
+	t.Parallel()
+	notes := ReleaseNotes(map[string]string{annotationChanges: strings.Repeat("- A fix\n", maxReleaseNotes+3)})
+	if last := notes[len(notes)-1]; len(notes) != maxReleaseNotes+1 || last.Description != "and 3 more" {
+		t.Errorf("got %d notes that end with %+v", len(notes), last)
+	}
+}
+
+func TestReadmeText(t *testing.T) {
+	t.Parallel()
+	full := strings.Repeat("ü", maxSummaryFile/2)
+	for name, tc := range map[string]struct{ data, want string }{
+		"Windows-1252":    {"Gr\xfc\xdfe. It\x92s", "Gr\ufffde. It\ufffds"},
+		"byte order mark": {"\ufeff# Grüße", "# Grüße"},
+		"UTF-16LE":        {"\xff\xfe\xfc\x00\xac\x20", "ü€"},
+		"UTF-16BE":        {"\xfe\xff\x00\xfc\x20\xac", "ü€"},
+		"at the limit":    {full, full},
+		"over the limit":  {full + "ü", full + "…\n\n(Only the first 256 KiB of the README are shown.)\n"},
+	} {
+		if got := readmeText([]byte(tc.data)); got != tc.want {
+			t.Errorf("%s: got %d bytes that end with %q", name, len(got), got[max(0, len(got)-80):])
+		}
+	}
+}
+
 func FuzzReleaseNotes(f *testing.F) {
 	f.Add("- kind: added\n  description: x\n- y\n")
 	f.Add("- &a [*a]")

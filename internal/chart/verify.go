@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -72,6 +73,10 @@ func (f *Fetcher) verify(ctx context.Context, rule *trust.Rule, req request, a *
 	}
 	slices.Sort(problems) // a registry may list signatures in any order, and the message must be stable
 	problems = slices.Compact(problems)
+	if search.skipped {
+		problems = slices.Insert(problems, 0, fmt.Sprintf("some signatures were not read, because of the limits of %d downloads and %s each",
+			maxSignatureReads, formatSize(maxSignatureBytes)))
+	}
 	if search.outage {
 		problems = slices.Insert(problems, 0, unavailable)
 	}

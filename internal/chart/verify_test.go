@@ -195,6 +195,21 @@ func TestVerify_HelmRepository(t *testing.T) {
 	}
 }
 
+func TestVerify_ReportsUnreadSignatures(t *testing.T) {
+	t.Parallel()
+	archive := example(t, "a")
+	s := serve(t, true, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/a.tgz" {
+			_, _ = w.Write(archive)
+			return
+		}
+		_, _ = w.Write(make([]byte, maxSignatureBytes+1))
+	}))
+	f := fetcher(t, FetcherOptions{roots: roots(s), Trust: signtest.New(t, "release").Policy(s.URL, "enforce")}, s)
+	_, err := f.Fetch(t.Context(), link(s, "/a.tgz"))
+	wantFault(t, err, fault.Unverified, "some signatures were not read")
+}
+
 func TestIsOtherVersion(t *testing.T) {
 	for tag, want := range map[string]bool{"1.2.0+a": false, "v1.2.0_a": false, "1.2": false, "stable": false, "2.0.0": true} {
 		if got := IsOtherVersion(v1alpha1.ChartSource{Ref: "oci://example.org/a", Version: tag}, "1.2.0+a"); got != want {
