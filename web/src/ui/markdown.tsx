@@ -1,9 +1,10 @@
 import MarkdownIt from 'markdown-it'
 import { createElement, useMemo, type ReactNode } from 'react'
+import { htmlText } from './html-text'
 import { sanitize } from './text'
 import './markdown.css'
 
-// HTML is parsed only so that it can be dropped. The parser's own HTML output is never used.
+// HTML is parsed only so that its tags can be dropped. The parser's own HTML output is never used.
 const parser = new MarkdownIt({ html: true })
 
 type Token = ReturnType<typeof parser.parse>[number]
@@ -75,7 +76,20 @@ function leaf(token: Token, key: number): ReactNode {
           <code>{text}</code>
         </pre>
       )
+    case 'html_inline':
+      return withBreaks(htmlText(token.content, decodeEntity), key)
+    case 'html_block': {
+      const content = htmlText(token.content, decodeEntity).trim()
+      if (!content) return null
+      return /^\s*<pre\b/i.test(token.content) ? <pre key={key}>{sanitize(content)}</pre> : <p key={key}>{withBreaks(content, key)}</p>
+    }
     default:
       return null
   }
+}
+
+const decodeEntity = (entity: string) => parser.utils.unescapeAll(entity)
+
+function withBreaks(text: string, key: number): ReactNode[] {
+  return text.split('\n').flatMap((line, i) => (i === 0 ? [sanitize(line)] : [<br key={`${key}.${i}`} />, sanitize(line)]))
 }
