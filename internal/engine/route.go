@@ -28,6 +28,14 @@ func (c *Checked) setRoutes(route guard.RouteFacts) {
 			c.Route.URL = route.URL
 		}
 	}
+	// Such a chart may refuse to render, and its own message is hidden.
+	if !route.Spec.Isolated() && plan.ParseMode(c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationMode]) == v1alpha1.RouteIsolated {
+		warning := "the chart asks for the isolated mode, and may not work in the shared one"
+		if route.URL == "" {
+			warning += "; to use it, set apps.domain in zae's chart"
+		}
+		c.Warnings = append(c.Warnings, warning)
+	}
 	if route.URL == "" {
 		return
 	}
