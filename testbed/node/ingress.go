@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"net/http"
-	"path/filepath"
 
 	networkingv1 "k8s.io/api/networking/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -22,7 +21,7 @@ func (n *Node) startIngress(ctx context.Context, b *boot) error {
 	}
 	if err := b.run([]program{{
 		Name: "traefik", Env: []string{"KUBECONFIG=" + n.Kubeconfig},
-		Args: []string{filepath.Join(n.programs.traefik, "bin", "traefik"), "--configFile=" + n.path("etc/traefik.yaml")},
+		Args: []string{n.programs.traefik, "--configFile=" + n.path("etc/traefik.yaml")},
 	}}); err != nil {
 		return err
 	}

@@ -10,14 +10,12 @@ import (
 	"zaentrum.io/zae/testbed/internal/debian"
 )
 
-const traefikVersion = "3.7.1"
-
 // programs locates what the node runs.
 type programs struct {
 	testbed.Binaries
 	conda   string // the prefix with the kubelet, kube-proxy and CoreDNS
 	debian  string // the root of the unpacked packages
-	traefik string // the prefix with Traefik
+	traefik string
 	netpol  string // the NetworkPolicy controller
 }
 
@@ -31,9 +29,7 @@ func provide(ctx context.Context, progress io.Writer) (p programs, err error) {
 	}); err != nil {
 		return p, fmt.Errorf("the real node needs the kubelet from conda-forge: %w", err)
 	}
-	if p.traefik, err = testbed.Cached(ctx, "traefik-"+traefikVersion, progress, func(prefix string) error {
-		return testbed.CondaCreate(ctx, prefix, "traefik="+traefikVersion)
-	}); err != nil {
+	if p.traefik, err = testbed.Traefik(ctx, progress); err != nil {
 		return p, err
 	}
 	if p.netpol, err = images.BuildPolicyController(ctx, progress); err != nil {

@@ -139,7 +139,7 @@ func TestIsolatedAddon_RefusesOtherPods(t *testing.T) {
 	h.waitNetworkIsolated("guarded", "True")
 
 	pods := h.get("deploy/guarded", ".metadata.generation")
-	h.run(0, "addon upgrade guarded --peer "+h.Namespace+":app=neighbor-peer --yes --wait")
+	h.run(0, "addon upgrade guarded --peer "+h.Namespace+":zaentrum.io/addon=neighbor,app=neighbor-peer --yes --wait")
 	want["deploy/neighbor-peer"] = true
 	h.waitConnections("guarded", want)
 	if h.get("deploy/guarded", ".metadata.generation") != pods {
@@ -176,5 +176,5 @@ func TestIsolatedAddon_WarnsIfPoliciesAreIgnored(t *testing.T) {
 	h.addWorkloads("neighbor", "{neighbor: {}}")
 	h.waitConnections("exposed", map[string]bool{"deploy/neighbor": true})
 	h.waitNetworkIsolated("exposed", "False")
-	t.Log(h.run(0, "addon status exposed", "does not enforce"))
+	t.Log(h.run(0, "addon status exposed", "warning: the operator could connect to the addon"))
 }

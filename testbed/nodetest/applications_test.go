@@ -1,0 +1,188 @@
+package nodetest
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/images"
+)
+
+// feedServer serves one feed at http://feed.NAMESPACE.svc/feed.xml.
+const feedServer = `apiVersion: v1
+kind: ConfigMap
+metadata: {name: feed}
+data:
+  feed.xml: |
+    <?xml version="1.0"?>
+    <rss version="2.0"><channel><title>Harbor news</title><link>http://feed.invalid/</link>
+    <item><title>The ferry is back</title><link>http://feed.invalid/ferry</link><description>It leaves at seven.</description></item>
+    </channel></rss>
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: feed, labels: {app: feed}}
+spec:
+  volumes: [{name: feed, configMap: {name: feed}}]
+  containers:
+    - {name: httpd, image: REGISTRY/busybox:1, command: [httpd, -f, -p, "8080", -h, /feed], volumeMounts: [{name: feed, mountPath: /feed}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: feed}
+spec: {selector: {app: feed}, ports: [{port: 80, targetPort: 8080}]}
+`
+
+func TestMiniflux_InBrowser(t *testing.T) {
+	h := newNode(t)
+	services, err := h.PushCloudNativePG(h.ctx)
+	h.must(err)
+	apps, err := h.PushApplications(h.ctx)
+	h.must(err)
+	// The next release has the same program under another tag, so the upgrade replaces the pod.
+	image, version, err := images.Miniflux(h.ctx, nil)
+	h.must(err)
+	_, err = h.PushImage(h.ctx, "miniflux/miniflux:"+version+"-next", image)
+	h.must(err)
+	_, err = h.PushApplication(h.ctx, "miniflux", "version: 1.0.0", "version: 1.0.1", version, version+"-next")
+	h.must(err)
+	h.install(slices.Concat(services, apps)...)
+	h.apply(feedServer)
+	h.kubectl("label", "namespace", h.Namespace, "pod-security.kubernetes.io/enforce=restricted")
+
+	h.browse("miniflux.test.ts")
+
+	if got := h.get("deploy/miniflux", ".spec.template.spec.containers[0].image"); !strings.HasSuffix(got, "-next") {
+		t.Errorf("the image after the upgrade is %s", got)
+	}
+	got := h.psql("miniflux", "select username, title, status from entries join users on users.id = user_id")
+	if want := "viewer|The ferry is back|read"; got != want {
+		t.Errorf("the addon's database has %q, want %q", got, want)
+	}
+}
+
+// browse runs a test file from web/e2e in the node's network.
+func (h *harness) browse(file string) {
+	h.Helper()
+	chromium, err := exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
+	h.must(err)
+	// Chromium does not know the node's CA, and Playwright's option to ignore that does not apply to service workers.
+	wrapper := filepath.Join(h.TempDir(), "chromium")
+	h.must(os.WriteFile(wrapper, fmt.Appendf(nil, "#!/bin/sh\nexec %q --ignore-certificate-errors \"$@\"\n", chromium), 0o700))
+	// This mirrors Testbed in web/e2e/testbed.ts. There is no control server.
+	config, err := json.Marshal(map[string]string{"url": h.Page(), "chromium": wrapper, "canary": h.Token, "screenshots": ""})
+	h.must(err)
+	cmd := exec.CommandContext(h.ctx, h.Node.Enter, "node", "node_modules/vitest/vitest.mjs", "run", "--config", "e2e/vitest.config.ts",
+		"--reporter=verbose", "e2e/"+file)
+	cmd.Dir = filepath.Join(testbed.Root(), "web")
+	cmd.Env = append(os.Environ(), "ZAE_E2E="+string(config), "NODE_EXTRA_CA_CERTS="+h.Node.CAFile, "NO_COLOR=1", "CI=1")
+	cmd.Stdout, cmd.Stderr = h.Output(), h.Output()
+	h.must(cmd.Run())
+}
+
+func TestMiniflux_FromCLI(t *testing.T) {
+	needNode(t)
+	h := newHarness(t)
+	h.own("zaddon/miniflux", "postgresclusters.services.zaentrum.io/miniflux")
+	url := h.AddonURL("miniflux")
+	t.Log(h.run(0, "addon add miniflux --set admin.username=auditor --create-services --yes --wait", url))
+
+	// Miniflux signs a user in at its root. Its cookie is not kept, so the redirects that follow would not end.
+	client := *h.HTTP
+	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	installation := *h.Real
+	installation.HTTP, h.Real = &client, &installation
+	for _, user := range []string{"viewer", "auditor"} {
+		token, err := h.Node.Identity.Token(user, "zae")
+		h.must(err)
+		if status, body, err := h.send(http.MethodGet, url, "", "Authorization", "Bearer "+token, "Remote-User", "forged"); status != http.StatusFound {
+			t.Errorf("visit by %s: %d %s %v", user, status, body, err)
+		}
+	}
+	if got, want := h.psql("miniflux", "select username, is_admin from users where last_login_at is not null order by 1"), "auditor|t\nviewer|f"; got != want {
+		t.Errorf("the users who signed in are %q, want %q", got, want)
+	}
+	t.Log(h.run(1, "addon upgrade miniflux --mode shared --yes", "the plan is refused", "the chart asks for the isolated mode"))
+}
+
+func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {
+	needNode(t)
+	h := newHarness(t)
+	h.own("zaddon/webdav")
+	url := h.AddonURL("webdav")
+	h.run(0, "addon add webdav --yes --wait", url)
+	const content = "written before the restart"
+	want := func(status int, part, method, path string, headers ...string) {
+		t.Helper()
+		body := ""
+		if method == http.MethodPut {
+			body = content
+		}
+		if got, answer, err := h.send(method, url+path, body, headers...); got != status || !strings.Contains(answer, part) {
+			t.Fatalf("%s %s: got %d %s %v, want %d with %q", method, path, got, answer, err, status, part)
+		}
+	}
+	const auth = "Authorization"
+	token := "Bearer " + h.Token
+	want(http.StatusUnauthorized, "", http.MethodPut, "/anonymous.txt", "Remote-User", "admin")
+	want(http.StatusCreated, "", "MKCOL", "/my%20notes", auth, token)
+	want(http.StatusCreated, "", http.MethodPut, "/draft.txt", auth, token)
+	want(http.StatusCreated, "", "MOVE", "/draft.txt", auth, token, "Destination", url+"/my%20notes/100%25.txt")
+
+	before := h.list("pod", "app=webdav")
+	h.run(0, "addon restart webdav --wait")
+	if after := h.list("pod", "app=webdav"); len(after) != 1 || slices.Equal(before, after) {
+		t.Fatalf("the pods went from %q to %q, want one new pod", before, after)
+	}
+	want(http.StatusMultiStatus, "100%.txt", "PROPFIND", "/my%20notes/", auth, token, "Depth", "1")
+	want(http.StatusOK, content, http.MethodGet, "/my%20notes/100%25.txt", auth, token)
+
+	// As the chart's README describes for clients that only have a password field.
+	password := filepath.Join(t.TempDir(), "password")
+	h.must(os.WriteFile(password, []byte("sesame"), 0o600))
+	h.run(0, "addon upgrade webdav --access public --set-secret-file password="+password+" --yes --wait")
+	want(http.StatusUnauthorized, "", http.MethodGet, "/my%20notes/100%25.txt")
+	want(http.StatusOK, content, http.MethodGet, "/my%20notes/100%25.txt", auth, "Basic "+base64.StdEncoding.EncodeToString([]byte("webdav:sesame")))
+}
+
+func TestExample_WorksInBothModes(t *testing.T) {
+	needNode(t)
+	h := newHarness(t)
+	chart, err := h.PushExample(h.ctx)
+	h.must(err)
+	h.own("zaddon/example", "postgresclusters.services.zaentrum.io/notes")
+	h.run(0, "service create postgres/notes --yes --wait")
+	wantConsole := func(url string, notes ...string) {
+		t.Helper()
+		status, body, err := h.requestURL(http.MethodGet, url, "")
+		for _, note := range notes {
+			if !strings.Contains(body, note) {
+				t.Fatalf("GET %s lacks %q: %d %s %v", url, note, status, body, err)
+			}
+		}
+	}
+
+	h.run(0, "addon add "+chart+" --version 1.3.0 --bind database.url=postgres/notes --yes --wait", h.AddonURL("example"))
+	h.addNote("through the portal")
+	if status, body, err := h.requestURL(http.MethodPost, h.AddonURL("example")+"/api/notes", `{"text":"on its own host"}`); status != http.StatusCreated {
+		t.Fatalf("adding a note on the addon's host: %d %s %v", status, body, err)
+	}
+	wantConsole(h.AddonURL("example"), "through the portal", "on its own host")
+
+	h.run(0, "addon upgrade example --mode shared --yes --wait")
+	// An old pod expects the other issuer's tokens.
+	h.eventually("the old pods are gone", func() bool {
+		return !strings.Contains(h.kubectl("get", "pod", "-l", "zaentrum.io/addon=example"), "Terminating")
+	})
+	h.addNote("in the shared mode")
+	wantConsole(h.URL+"/portal/app/example/", "on its own host", "in the shared mode")
+}
