@@ -14,4 +14,5 @@ annotations:
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated
   # Its own API, and the Fever and Google Reader APIs. Miniflux checks their credentials itself.
-  zaentrum.io/public-paths: /v1,/fever,/reader/api/0,/accounts/ClientLogin
+  # /js has only static files. Browsers request the service worker there without cookies, because it is a module.
+  zaentrum.io/public-paths: /v1,/fever,/reader/api/0,/accounts/ClientLogin,/js
