@@ -160,10 +160,8 @@ describe('a service of its own', () => {
   })
 
   it('is preselected, created on Install, awaited and bound', async () => {
-    server.plan.warnings = ['service postgres/feeds does not exist yet', 'service redis/cache does not exist yet']
     await add()
     await screen.findByText('operator/cloudnative-pg')
-    expect(screen.getByRole('list', { name: 'warnings' }).textContent.trim()).toBe('service redis/cache does not exist yet')
     expect(choice()).toBe('Create postgres/feeds for this addon')
     expect(changes()).toEqual([])
     await click('Install')

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { AddonChart, Change } from '../api/types'
-import { boundService, serviceId } from '../flow/binding'
+import { boundService } from '../flow/binding'
 import { applyChange, canRebase, originOf, rebase } from '../flow/draft'
 import { useDraft, useReloadableDraft, useUnloadWarning } from '../flow/draft-context'
 import { installReviewed, installVerb, saveDraft } from '../flow/install'
@@ -294,7 +294,7 @@ function PlanColumn({ name, review: { doc, diff, current, error }, own, waiting 
   return (
     <div className={slow ? 'stack wide stale' : 'stack wide'} aria-busy={!current && !error} role="group" aria-label="plan">
       {doc && !waiting ? (
-        <PlanView doc={doc} diff={diff} creates={[...own.plans.map((plan) => plan.service), ...own.created].map(serviceId)}>
+        <PlanView doc={doc} diff={diff}>
           <ServicePlans own={own} />
         </PlanView>
       ) : error ? (

@@ -15,8 +15,8 @@ import { sanitize } from '../ui/text'
 import { ReleaseNotes, shortDigest, signerOf } from './chart-facts'
 import { ChangesCard, ObjectList } from './plan-changes'
 
-/** `creates` lists the services that are created with the addon. The children describe them. */
-export function PlanView({ doc, diff, creates = [], children }: { doc: AddonChart; diff: ObjectDiff[]; creates?: string[]; children?: ReactNode }) {
+/** The children describe the services that are created with the addon. */
+export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: ObjectDiff[]; children?: ReactNode }) {
   const plan = doc.plan
   if (!plan) {
     return doc.message ? (
@@ -30,7 +30,7 @@ export function PlanView({ doc, diff, creates = [], children }: { doc: AddonChar
     <div className="stack wide">
       <Blockers doc={doc} plan={plan} />
       <DeletedData plan={plan} />
-      <Warnings warnings={(doc.planSummary?.warnings ?? []).filter((w) => !creates.some((id) => w.text.startsWith(`service ${id} does not exist yet`)))} />
+      <Warnings warnings={doc.planSummary?.warnings ?? []} />
       <ChartCard doc={doc} plan={plan} />
       {children}
       {doc.planSummary ? <ChangesCard plan={plan} summary={doc.planSummary} diff={diff} /> : null}
