@@ -67,7 +67,7 @@ func (p *Proxy) Setup(c *httpx.Call, _ httpx.Empty) (apitype.Setup, error) {
 	if err != nil {
 		out.Note = err.Error()
 	}
-	out.State, out.Sections = setupState(status.State), setupSections(app, manifest.Setup.Sections, status)
+	out.State, out.Sections = setupState(status.State), setupSections(addon.Key, manifest.Setup.Sections, status)
 	return out, nil
 }
 
@@ -158,7 +158,7 @@ func setupState(state string) string {
 }
 
 // setupSections merges the reported states into the declared sections. If none are declared, it uses the reported ones.
-func setupSections(app *store.App, declared []appmanifest.SetupSection, status setupStatus) []apitype.SetupSection {
+func setupSections(addon string, declared []appmanifest.SetupSection, status setupStatus) []apitype.SetupSection {
 	declared = slices.Clone(declared)
 	if len(declared) == 0 {
 		for _, reported := range status.Sections {
@@ -172,7 +172,7 @@ func setupSections(app *store.App, declared []appmanifest.SetupSection, status s
 	for _, d := range declared {
 		item := apitype.SetupSection{
 			Key: d.Key, Title: cmp.Or(d.Title, d.Key), Description: d.Description, Required: d.Required,
-			Target: appmanifest.Target(app.Key, app.BaseURL, d.Target), State: apitype.SetupUnknown,
+			Target: appmanifest.Target(addon, appmanifest.BaseURL(addon), d.Target), State: apitype.SetupUnknown,
 		}
 		for _, reported := range status.Sections {
 			if reported.Key == d.Key {
