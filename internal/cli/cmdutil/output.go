@@ -8,13 +8,10 @@ import (
 	"strings"
 
 	"github.com/spf13/pflag"
-	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
-	"zaentrum.io/zae/internal/values"
 )
 
 // Format is the value of -o. The zero value is a table.
@@ -73,7 +70,7 @@ func (a *App) Print(f Format, doc any, names []string, table func()) error {
 		return nil
 	}
 	if raw, ok := doc.(json.RawMessage); ok {
-		return a.printRaw(f, a.redactJSON(raw))
+		return a.PrintDocument(f, a.redactJSON(raw))
 	}
 	raw, err := ui.JSON(doc)
 	if err != nil {
@@ -100,27 +97,6 @@ func Names[T any](items []T, name func(T) string) []string {
 	return names
 }
 
-// printRaw prints an API response as JSON or YAML.
-func (a *App) printRaw(f Format, raw json.RawMessage) error {
-	var text bytes.Buffer
-	if err := json.Indent(&text, bytes.TrimSpace(raw), "", "  "); err != nil {
-		return fault.New(fault.Internal, "cannot encode output as JSON").WithCause(err)
-	}
-	if f == FormatYAML {
-		out, err := yaml.JSONToYAML(text.Bytes())
-		if err != nil {
-			return fault.New(fault.Internal, "cannot encode output as YAML").WithCause(err)
-		}
-		if !strings.ContainsFunc(string(out), func(r rune) bool { return r != '\n' && display.IsControl(r) }) {
-			a.Out.Raw(string(out))
-			return nil
-		}
-		return a.PrintDocument(f, raw) // quotes and escapes control characters
-	}
-	a.Out.Raw(ui.EscapeControls(text.String()) + "\n")
-	return nil
-}
-
 var jsonString = lazy.Regexp(`"(?:[^"\\]|\\.)*"`)
 
 // redactJSON redacts this command's secrets in case the server echoes one. All other bytes are preserved.
@@ -142,17 +118,18 @@ func (a *App) redactJSON(raw json.RawMessage) json.RawMessage {
 
 // PrintDocument prints a JSON document as JSON or YAML, with control characters escaped.
 func (a *App) PrintDocument(f Format, raw []byte) error {
-	if f != "yaml" {
-		return a.printRaw(f, raw)
+	if f != FormatYAML {
+		var text bytes.Buffer
+		if err := json.Indent(&text, bytes.TrimSpace(raw), "", "  "); err != nil {
+			return fault.New(fault.Internal, "cannot encode output as JSON").WithCause(err)
+		}
+		a.Out.Raw(ui.EscapeControls(text.String()) + "\n")
+		return nil
 	}
 	var tree any
 	dec := json.NewDecoder(bytes.NewReader(raw))
 	dec.UseNumber()
-	err := dec.Decode(&tree)
-	if err == nil {
-		tree, err = values.Normalize(tree)
-	}
-	if err != nil {
+	if err := dec.Decode(&tree); err != nil {
 		return fault.New(fault.Internal, "cannot encode output as YAML").WithCause(err)
 	}
 	text, err := ui.YAML(tree)
@@ -177,7 +154,7 @@ func (a *App) StreamRaw(f Format, raw json.RawMessage) error {
 	raw = a.redactJSON(raw)
 	if f == FormatYAML {
 		a.Out.Raw("---\n")
-		if err := a.printRaw(f, raw); err != nil {
+		if err := a.PrintDocument(f, raw); err != nil {
 			return err
 		}
 		return a.Out.Err()

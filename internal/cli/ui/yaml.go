@@ -51,6 +51,8 @@ func yamlNode(v any) (*yaml.Node, error) {
 			return nil, fault.New(fault.Internal, "cannot encode a number as YAML").WithCause(err)
 		}
 		return scalar("!!float", string(text)), nil
+	case json.Number:
+		return scalar("", v.String()), nil
 	case string:
 		return yamlString(v), nil
 	case []any:
