@@ -9575,6 +9575,12 @@ paths:
         name: addon
         schema:
           type: string
+      - description: 'Only list entries for this service or capability: services/KIND/NAME
+          or capabilities/NAME.'
+        in: query
+        name: resource
+        schema:
+          type: string
       - description: Only list entries older than this id. Pass the value of the next
           field from the previous page.
         in: query

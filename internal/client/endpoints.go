@@ -120,8 +120,8 @@ func (c *Client) RemoveAddress(ctx context.Context, name string) (*Response[apit
 }
 
 // Audit returns a page of the audit log. Zero arguments mean all addons, the newest entries and the default page size.
-func (c *Client) Audit(ctx context.Context, addon string, before int64, limit int) (*Response[apitype.Audit], error) {
-	query := setParameters(map[string]any{"addon": addon, "before": before, "limit": limit})
+func (c *Client) Audit(ctx context.Context, addon, resource string, before int64, limit int) (*Response[apitype.Audit], error) {
+	query := setParameters(map[string]any{"addon": addon, "resource": resource, "before": before, "limit": limit})
 	return call[apitype.Audit](ctx, c, request{method: http.MethodGet, path: apitype.PathAudit, query: query})
 }
 

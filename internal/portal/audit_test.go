@@ -261,6 +261,22 @@ func TestAudit_Pagination(t *testing.T) {
 	}
 }
 
+func TestAudit_FiltersByResource(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	for _, name := range []string{"main", "main2", "main", "other"} {
+		b.do(http.MethodDelete, apitype.PathServices+"/postgres/"+name, nil)
+	}
+	first := b.audit("?resource=services/postgres/main&limit=1")
+	second := b.audit(fmt.Sprintf("?resource=services/postgres/main&before=%d", first.Next))
+	if all := append(first.Entries, second.Entries...); len(all) != 2 || all[0].Resource != "services/postgres/main" || all[1].Resource != all[0].Resource {
+		t.Errorf("got %+v, want the two entries of services/postgres/main", all)
+	}
+	for _, resource := range []string{"", "main", "services/postgres/%25", "capabilities/a_b"} {
+		b.expectProblem(b.do(http.MethodGet, apitype.PathAudit+"?resource="+resource, nil), http.StatusBadRequest, "malformed")
+	}
+}
+
 func TestAudit_Retention(t *testing.T) {
 	t.Parallel()
 	b := newClusterlessFixture(t, func(o *portal.Options) { o.Audit = audit.Limits{Age: time.Hour, Entries: 5} })

@@ -42,12 +42,12 @@ func TestClient_RegistrationEndpoints(t *testing.T) {
 	if len(removed.Doc.Removed) != 4 {
 		t.Errorf("%+v", removed.Doc)
 	}
-	audit, err := c.Audit(ctx, "example", 0, 1)
+	audit, err := c.Audit(ctx, "example", "", 0, 1)
 	b.must(err)
 	if len(audit.Doc.Entries) != 1 || audit.Doc.Entries[0].Verb != "removeAddon" || audit.Doc.Next == 0 {
 		t.Errorf("%+v", audit.Doc)
 	}
-	older, err := c.Audit(ctx, "example", audit.Doc.Next, 0)
+	older, err := c.Audit(ctx, "example", "", audit.Doc.Next, 0)
 	b.must(err)
 	if len(older.Doc.Entries) != 1 || older.Doc.Entries[0].Verb != "addAddon" {
 		t.Errorf("%+v", older.Doc)

@@ -127,6 +127,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "List audited writes and reads of logs, newest first.",
 			query: []parameter{
 				{"addon", "Only list entries for this addon."},
+				{"resource", "Only list entries for this service or capability: services/KIND/NAME or capabilities/NAME."},
 				{"before", "Only list entries older than this id. Pass the value of the next field from the previous page."},
 				{"limit", "Maximum number of entries, from 1 to 1000. Defaults to 100."},
 			},

@@ -45,6 +45,8 @@ type AuditEntry struct {
 type AuditQuery struct {
 	// Addon optionally filters by addon.
 	Addon string
+	// Resource optionally filters by apitype.AuditChanges.Resource. It must consist of letters, digits, '-' and '/'.
+	Resource string
 	// Before optionally selects entries with a lower id.
 	Before int64
 	Limit  int
@@ -82,6 +84,12 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error
 	if q.Addon != "" {
 		args = append(args, q.Addon)
 		where = append(where, fmt.Sprintf("addon = $%d", len(args)))
+	}
+	if q.Resource != "" {
+		// SQLite and PostgreSQL share no JSON operator for text. The pattern cannot match inside a string, where quotes
+		// are escaped.
+		args = append(args, `%"resource":"`+q.Resource+`"%`)
+		where = append(where, fmt.Sprintf("addon = '' AND changes LIKE $%d", len(args)))
 	}
 	if q.Before > 0 {
 		args = append(args, q.Before)

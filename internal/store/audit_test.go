@@ -11,6 +11,22 @@ import (
 	"zaentrum.io/zae/internal/store"
 )
 
+func TestAudit_FiltersByResource(t *testing.T) {
+	eachDatabase(t, func(t *testing.T, where string) {
+		s := open(t, where)
+		const want = `{"resource":"services/postgres/main","deletesData":true}`
+		for _, changes := range []string{want, `{"resource":"services/postgres/main2"}`, `{"note":"\"resource\":\"services/postgres/main\""}`, ""} {
+			if _, err := s.AddAudit(t.Context(), store.AuditEntry{At: noon(), Outcome: store.AuditDone, Changes: []byte(changes)}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		got, err := s.Audit(t.Context(), store.AuditQuery{Resource: "services/postgres/main", Limit: 10})
+		if err != nil || len(got) != 1 || string(got[0].Changes) != want {
+			t.Errorf("got %+v, %v, want only %s", got, err, want)
+		}
+	})
+}
+
 func TestAudit_Pagination(t *testing.T) {
 	eachDatabase(t, func(t *testing.T, where string) {
 		stores := []store.Store{open(t, where), open(t, where)}

@@ -23,7 +23,7 @@ const pageSize = 200
 
 type options struct {
 	output cmdutil.Format
-	// At most one of addon and resource is set. The server filters only by addon.
+	// At most one of addon and resource is set.
 	addon, resource string
 	limit           int
 	since           time.Duration
@@ -100,12 +100,17 @@ func run(ctx context.Context, a *cmdutil.App, o options) error {
 // read follows the pages until it has the entries that o selects. Next is set if the limit left some out.
 func read(ctx context.Context, c *client.Client, o options, now time.Time) (apitype.Audit, error) {
 	log := apitype.Audit{Entries: []apitype.AuditEntry{}, Next: o.before}
+	serverFilter := o.resource
 	for {
 		size := pageSize
-		if o.limit > 0 && o.resource == "" {
+		if o.limit > 0 && serverFilter == o.resource {
 			size = min(size, o.limit-len(log.Entries))
 		}
-		page, err := c.Audit(ctx, o.addon, log.Next, size)
+		page, err := c.Audit(ctx, o.addon, serverFilter, log.Next, size)
+		if serverFilter != "" && fault.CodeOf(err) == fault.Malformed { // an older server does not know the parameter
+			serverFilter = ""
+			continue
+		}
 		if err != nil {
 			return log, err
 		}

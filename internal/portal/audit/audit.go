@@ -16,6 +16,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/store"
@@ -217,10 +218,12 @@ func (n *Entry) SetNote(note string) { n.changes.Note = note }
 // SetDryRun marks the request as a dry run.
 func (n *Entry) SetDryRun() { n.dryRun = true }
 
+var resourcePattern = lazy.Regexp(`^(services/[a-z]+|capabilities)/[a-z0-9-]+$`)
+
 // List serves GET /api/portal/audit.
 func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 	out := apitype.Audit{Entries: []apitype.AuditEntry{}}
-	if err := httpx.CheckQuery(c.Request, "addon", "before", "limit"); err != nil {
+	if err := httpx.CheckQuery(c.Request, "addon", "resource", "before", "limit"); err != nil {
 		return out, err
 	}
 	query := c.Request.URL.Query()
@@ -236,7 +239,11 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 	if query.Has("addon") && !httpx.ValidName(addon) {
 		return out, httpx.Malformed("parameter addon is not a valid addon name")
 	}
-	all, err := a.Store.Audit(c.Ctx, store.AuditQuery{Addon: addon, Before: before, Limit: int(limit) + 1})
+	resource := query.Get("resource")
+	if query.Has("resource") && !resourcePattern().MatchString(resource) {
+		return out, httpx.Malformed("parameter resource must be services/KIND/NAME or capabilities/NAME")
+	}
+	all, err := a.Store.Audit(c.Ctx, store.AuditQuery{Addon: addon, Resource: resource, Before: before, Limit: int(limit) + 1})
 	if err != nil {
 		return out, err
 	}
