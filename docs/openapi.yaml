@@ -861,6 +861,11 @@ components:
         name:
           description: The chart's name, which is also the default name of the addon.
           type: string
+        notes:
+          description: What this response omits because of a limit.
+          items:
+            type: string
+          type: array
         readme:
           description: 'The first 256 KiB of the chart''s README, as Markdown. It
             is untrusted: render no HTML and load no images.'

@@ -69,6 +69,8 @@ type CatalogChart struct {
 	ReleaseNotes []ReleaseNote `json:"releaseNotes,omitempty"`
 	// Who signed the archive. Omitted if no trust rule covers the chart.
 	Signature *v1alpha1.ChartSignature `json:"signature,omitempty"`
+	// What this response omits because of a limit.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // ReleaseNote is an entry of a chart's artifacthub.io/changes annotation.

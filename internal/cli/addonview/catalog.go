@@ -130,6 +130,9 @@ func runShow(ctx context.Context, a *cmdutil.App, name, version string, output c
 	}
 	return a.Print(output, got.Raw, []string{got.Doc.ID}, func() {
 		printCatalogChart(a.Out, &got.Doc)
+		for _, note := range got.Doc.Notes {
+			a.Err.Printf("note: %s\n", note)
+		}
 		if signature := got.Doc.Signature; signature != nil && signature.Enforced && !signature.Verified {
 			a.Err.Printf("this version cannot be installed, because the trust policy requires a valid signature\n")
 			return

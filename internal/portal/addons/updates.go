@@ -159,13 +159,17 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 		}
 		item, check := &items[i], s.published.get(from)
 		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: cmp.Or(versionBeforeUpdate(a), deployed), Update: s.updateOf(a), Skip: upgradeObstacle(a)}
-		if check.err != nil {
+		switch {
+		case check.err != nil:
 			item.Error = check.err.Error()
-		} else if item.Update != nil && check.catalog != nil {
+		case check.catalog == nil:
+		case item.Update != nil:
 			downloads.Go(func() (err error) {
 				item.ReleaseNotes, err = s.VersionCache.releaseNotes(ctx, check.catalog, item.Update.Version)
 				return err
 			})
+		case check.catalog.Truncated:
+			item.Error = noteTooManyTags
 		}
 	}
 	_ = downloads.Wait() // release notes are optional

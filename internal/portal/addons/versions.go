@@ -2,6 +2,7 @@ package addons
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -27,7 +28,10 @@ const (
 	maxVersions = 500
 )
 
-const noteOneVersion = "the chart is an archive URL, so it has no other versions"
+const (
+	noteOneVersion  = "the chart is an archive URL, so it has no other versions"
+	noteTooManyTags = "the chart has too many tags to list; newer versions may be missing"
+)
 
 // Versions serves GET /api/portal/addon-charts/{name}/versions.
 func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions, error) {
@@ -59,7 +63,9 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 	}
 	all := catalog.Versions
 	if catalog.Truncated {
-		out.Note = "the chart has too many tags to list; newer versions may be missing"
+		out.Note = noteTooManyTags
+	} else if len(all) > maxVersions {
+		out.Note = fmt.Sprintf("only the newest %d of %d versions are listed", maxVersions, len(all))
 	}
 	out.Versions = append(out.Versions, all[:min(len(all), maxVersions)]...)
 	newer := chart.Newer(all, out.Chart.Version)

@@ -3,6 +3,7 @@ package catalog
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -90,9 +91,15 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 		return zero, fault.New(fault.Chart, "chart %s %s is not an addon: it lacks the annotation %s", name, selected.Version, v1alpha1.ChartAnnotationAddon)
 	}
 	summary.Name, summary.Version = name, selected.Version
+	if published.Truncated {
+		summary.Notes = append(summary.Notes, "the chart has too many tags to list; newer versions may be missing")
+	}
+	if len(published.Versions) > maxVersions {
+		summary.Notes = append(summary.Notes, fmt.Sprintf("only the newest %d of %d versions are listed", maxVersions, len(published.Versions)))
+	}
 	return apitype.CatalogChart{
 		CatalogEntry: s.apiEntry(summary.Metadata), Versions: append([]string{}, published.Versions[:min(len(published.Versions), maxVersions)]...),
 		Digest: archive.Digest, Readme: summary.Readme, Inputs: addons.DefaultInputs(summary), ReleaseNotes: summary.ReleaseNotes,
-		Signature: archive.Signature,
+		Signature: archive.Signature, Notes: summary.Notes,
 	}, nil
 }

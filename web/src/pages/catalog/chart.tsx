@@ -98,9 +98,14 @@ const inputColumns = {
   Description: (i: Input) => sanitize(i.description ?? i.title ?? '–'),
 }
 
-function Description({ chart: { version, readme, releaseNotes, inputs } }: { chart: CatalogChart }) {
+function Description({ chart: { version, readme, releaseNotes, inputs, notes } }: { chart: CatalogChart }) {
   return (
     <div className="stack wide">
+      {notes?.map((note) => (
+        <p key={note} className="soft">
+          Note: {note}.
+        </p>
+      ))}
       <Card title="README">
         <Suspense fallback={<Skeleton label="Loading the README" />}>
           {readme ? <Markdown text={readme} /> : <p className="soft">This chart has no README.</p>}
