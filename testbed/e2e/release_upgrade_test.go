@@ -33,6 +33,8 @@ func releaseDir(t *testing.T, commit string) string {
 type upgradeHarness struct {
 	*harness
 	released string
+	// apps sets a domain for isolated addons during the upgrade.
+	apps bool
 }
 
 func newUpgradeHarness(t *testing.T, commit string) *upgradeHarness {
@@ -43,7 +45,7 @@ func newUpgradeHarness(t *testing.T, commit string) *upgradeHarness {
 		t.Fatal(err)
 	}
 	o := options{binary: link, manifests: filepath.Join(dir, "deploy"), operatorArgs: []string{"--resync", "500ms"}}
-	return &upgradeHarness{newHarnessWith(t, o), released}
+	return &upgradeHarness{harness: newHarnessWith(t, o), released: released}
 }
 
 // use selects the binary of later CLI commands and server starts.
@@ -57,9 +59,13 @@ func (h *upgradeHarness) use(binary string) {
 func (h *upgradeHarness) upgrade() {
 	h.Helper()
 	h.use(zae)
-	for _, server := range []*testbed.Process{h.Operator, h.API} {
-		h.must(server.Stop())
-		h.must(server.Start(h.ctx))
+	if h.apps {
+		h.must(h.EnableApps(h.ctx))
+	} else {
+		for _, server := range []*testbed.Process{h.Operator, h.API} {
+			h.must(server.Stop())
+			h.must(server.Start(h.ctx))
+		}
 	}
 	h.eventually("the new operator has reconciled", func() bool { return h.reconciles() >= 10 })
 	h.waitIdle(4)
@@ -74,17 +80,23 @@ func (h *upgradeHarness) metadata(field string, kinds ...string) (lines string) 
 	return lines
 }
 
-func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestRelease) }
+func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestRelease, true) }
+
+func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, latestRelease, false)
+}
 
 func TestUpgradeFromRelease_Second(t *testing.T) {
 	slow(t)
-	upgradeControllers(t, secondRelease)
+	upgradeControllers(t, secondRelease, false)
 }
 
 // upgradeControllers upgrades the API server and all controllers. The operator charts are stand-ins, and CloudNativePG is
 // a fake. The CRDs are the current ones from the start; TestUpgradeFromRelease_Installation upgrades those too.
-func upgradeControllers(t *testing.T, release string) {
+func upgradeControllers(t *testing.T, release string, withDomain bool) {
 	h := newUpgradeHarness(t, release)
+	h.apps = withDomain
 	services := h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	templates := h.startController(&templatesLock, h.StartTemplates)
@@ -109,11 +121,11 @@ func upgradeControllers(t *testing.T, release string) {
 	}
 	data := func() string { return h.metadata("deletionTimestamp", "pvc") + datastores("uid") }
 	snapshot := func() string {
-		return data() + h.metadata("generation", "deploy", "rs", "pod", "job", "secret", "cm", "zaddon", "templateinstances") +
+		return data() + h.metadata("generation", "deploy", "rs", "pod", "job", "secret", "cm", "networkpolicies", "zaddon", "templateinstances") +
 			h.get("zaddon/example", "range .status.history[*]}{.revision} {.chart.digest}; {end") +
 			h.kubectl("get", "secrets,pods", "-n", "cnpg-system", "-o", "name")
 	}
-	dataBefore, before := data(), snapshot()
+	dataBefore, before, checkRoutes := data(), snapshot(), h.recordRoutes()
 	if owners := datastores("ownerReferences[*].name"); release == secondRelease && owners != "unbound" {
 		t.Fatalf("the release left datastores with the owners %q, want unbound", owners)
 	}
@@ -139,10 +151,19 @@ func upgradeControllers(t *testing.T, release string) {
 		t.Errorf("the upgrade changed objects:\nbefore:\n%s\nafter:\n%s", before, after)
 	}
 
+	checkRoutes()
+	if withDomain {
+		t.Log("only a new addon would get a host of its own")
+		h.checkOutput(h.zae(0, "addon", "add", h.ref("tiny"), "--version", "1.0.0", "--dry-run"), h.AppURL("tiny"))
+	}
+
 	t.Log("roll back to a revision that the release recorded")
 	h.zae(0, "addon", "rollback", "example", "--revision", "1", "--yes", "--wait")
 	h.waitField("deploy/example", ".spec.template.spec.containers[0].image", firstImage)
 	h.waitField("zaddon/example", ".status.history[*].revision", "3 2 1")
+	if route := h.get("zaddon/example", ".spec.route}{.status.route"); route != "" {
+		t.Errorf("the addon got the route %s", route)
+	}
 	if after := data(); after != dataBefore {
 		t.Errorf("the rollback changed data:\nbefore:\n%s\nafter:\n%s", dataBefore, after)
 	}
