@@ -325,7 +325,8 @@ func TestIsolated_OnThePortalsOrigin(t *testing.T) {
 
 func TestRegistration_OrdinaryApplication(t *testing.T) {
 	t.Parallel()
-	h := newHostFixture(t)
+	closed := refusingAddr(t)
+	h := newHostFixture(t, func(o *portal.Options) { o.Resolve["closed"] = closed })
 	page := func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = fmt.Fprint(w, "<!DOCTYPE html><title>Sign in</title>")
 	}
@@ -356,6 +357,13 @@ func TestRegistration_OrdinaryApplication(t *testing.T) {
 	h.createAddon("shared", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
 	h.setStatus("shared", running)
 	h.waitForRegistration("shared", false, "http://shared returned HTML instead of a manifest; serve one at /.well-known/zaentrum-capability.json, or declare it")
+
+	h.createAddon("closed", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	h.setStatus("closed", func(a *v1alpha1.ZaentrumAddon) {
+		running(a)
+		a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationManifest] = "{}"
+	})
+	h.waitForRegistration("closed", false, "http://closed refused the connection")
 
 	h.app.with(serveText(`{"service":"broken",}`)) // a manifest with a mistake is not replaced
 	route := v1alpha1.Route{Mode: v1alpha1.RouteIsolated}

@@ -31,12 +31,13 @@ var (
 // Fetcher downloads addon manifests. It uses no proxy, follows only same-host redirects and limits the response size.
 type Fetcher struct {
 	client  *http.Client
+	dialer  *proxy.Dialer
 	tracing *telemetry.Tracing
 }
 
 // NewFetcher returns a Fetcher that connects through d.
 func NewFetcher(d *proxy.Dialer, tracing *telemetry.Tracing) *Fetcher {
-	return &Fetcher{tracing: tracing, client: &http.Client{
+	return &Fetcher{dialer: d, tracing: tracing, client: &http.Client{
 		Timeout: manifestTimeout,
 		Transport: &http.Transport{
 			DialContext:            d.Dial,
@@ -51,6 +52,15 @@ func NewFetcher(d *proxy.Dialer, tracing *telemetry.Tracing) *Fetcher {
 			return nil
 		},
 	}}
+}
+
+// connect checks that a Service accepts connections on port 80.
+func (f *Fetcher) connect(ctx context.Context, service string) error {
+	conn, err := f.dialer.Dial(ctx, "tcp", service+":80")
+	if err != nil {
+		return fault.New(fault.Unreachable, "http://%s %s", service, proxy.DescribeError(err)).WithCause(err)
+	}
+	return conn.Close()
 }
 
 // manifest fetches and validates the manifest at address. Errors never quote the addon's response.

@@ -15,6 +15,10 @@ import (
 func (s *Service) manifestOf(ctx context.Context, addon *v1alpha1.ZaentrumAddon, address string) (*appmanifest.Manifest, error) {
 	annotations := addon.Status.Plan.Chart.Annotations
 	if _, declared := annotations[v1alpha1.ChartAnnotationManifest]; declared {
+		// As with a served manifest, being registered must mean that the proxy can reach the addon.
+		if err := s.Fetcher.connect(ctx, annotations[v1alpha1.ChartAnnotationPrimary]); err != nil {
+			return nil, err
+		}
 		return appmanifest.Declared(addon.Name, annotations)
 	}
 	manifest, err := s.Fetcher.manifest(ctx, address)
