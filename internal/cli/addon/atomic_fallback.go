@@ -73,7 +73,7 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		flags: changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
 	}
 	patch := revisionPatch(back.before, *ch.deployed)
-	if route := ch.before.Deployed(); route.Isolated() != now.Doc.Route.Isolated() { // the mode may have caused the failure
+	if route := ch.before.Deployed(); !route.Equal(now.Doc.Route) {
 		patch.Route, patch.ClearRoute = route, route == nil
 	}
 	if err := back.installRevision(ctx, patch, ch.deployed.Chart.Digest, ch.before.Chart.Digest != ""); err != nil {

@@ -208,12 +208,8 @@ func (c *atomicController) rollBack(ctx context.Context, a *v1alpha1.ZaentrumAdd
 		return err
 	}
 	spec, notes := restoredSpec(a, revision)
-	switch {
-	case !next.ChangesRoute:
-	case next.Route.Isolated() != spec.Route.Isolated(): // the mode sets values, so it may have caused the failure
-		spec.Route = next.Route
-	default:
-		notes = append(notes, "keeping the new route")
+	if next.ChangesRoute { // the previous version may not be safe with the new access
+		spec.Route, notes = next.Route, append(notes, "restoring the previous route")
 	}
 	next.State, next.Note = v1alpha1.AtomicRollingBack, strings.Join(notes, "; ")
 	if revision.DigestPinned {
