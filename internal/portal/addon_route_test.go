@@ -51,6 +51,7 @@ func TestRoute_Validation(t *testing.T) {
 		`{"mode":"Isolated","access":"Staff"}`:                   "SignedIn, Roles or Public",
 		`{"mode":"Isolated","roles":["staff"]}`:                  "if and only if",
 		`{"mode":"Isolated","publicPaths":["/api","/a/../b"]}`:   "publicPaths[1]",
+		`{"mode":"Isolated","publicPaths":["/.zae"]}`:            "reserved",
 		`{"mode":"Isolated","peers":[{}]}`:                       "needs a namespace",
 		`{"mode":"Isolated","peers":[{"podLabels":{"a b":""}}]}`: "invalid pod label",
 	} {
@@ -98,14 +99,15 @@ func TestRoute_IsNotPartOfARevision(t *testing.T) {
 	}
 }
 
-func TestAtomic_RestoresOnlyTheMode(t *testing.T) {
+func TestAtomic_RestoresTheRoute(t *testing.T) {
 	t.Parallel()
 	isolated := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
 	staff := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"staff"}}
 	for name, test := range map[string]struct{ from, to, want *v1alpha1.Route }{
 		"to isolated": {nil, isolated, nil},
 		"to shared":   {staff, &v1alpha1.Route{Mode: v1alpha1.RouteShared}, staff},
-		"less access": {isolated, staff, staff},
+		"less access": {isolated, staff, isolated},
+		"more access": {staff, &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessPublic}, staff},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -32,7 +32,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	case err != nil && (suggest || o.createServices || ctx.Err() != nil):
 		return err // the chart may suggest less access than the default
 	case err != nil:
-		return nil // the stored plan reports any problem
+		return nil //nolint:nilerr // the stored plan reports any problem
 	case suggest:
 		if s := v.Doc.Plan.SuggestedRoute; s.Isolated() || (s != nil && !o.route.needIsolation()) {
 			body.Route = s

@@ -50,6 +50,7 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 	}
 	t.Print(a.Out)
 	a.Err.Printf("also pass the removed addon's chart version and plain values, which can determine the names of its PVCs\n")
+	a.Err.Printf("if its access was restricted, pass --role again; the route is not kept\n")
 	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
 }
 

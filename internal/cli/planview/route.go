@@ -42,7 +42,11 @@ func (v *View) printRoute(p *ui.Printer) {
 	t, before := ui.Table{Indent: "  "}, routeTexts(deployed)
 	for i, text := range routeTexts(planned) {
 		if v.Doc.LastAppliedChart != nil && text != before[i] {
-			t.Row(routeLabels[i], ui.Style(ui.Changed, cmp.Or(before[i], "none")+" → "+cmp.Or(text, "none")))
+			absent := "none"
+			if routeLabels[i] == "access" { // in the shared mode
+				absent = "checked only by the addon"
+			}
+			t.Row(routeLabels[i], ui.Style(ui.Changed, cmp.Or(before[i], absent)+" → "+cmp.Or(text, absent)))
 		} else {
 			t.Field(routeLabels[i], text)
 		}

@@ -2,6 +2,7 @@ package addons
 
 import (
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -11,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/sessions"
 )
 
 // publicPath is the CRD's pattern.
@@ -37,9 +39,12 @@ func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, route *v1alpha1.Rout
 			WithHint("set apps.domain in zae's chart, or choose the shared mode")
 	}
 	for i, path := range route.PublicPaths {
-		if !publicPath().MatchString(path) {
-			return httpx.Invalid("route.publicPaths[%d] is not a path prefix such as /api", i).
-				WithHint("use letters, digits and . _ ~ @ + -, without wildcards; to make every path public, set the access to public")
+		switch {
+		case !publicPath().MatchString(path):
+			return httpx.Invalid("route.publicPaths[%d], %q, is not a path prefix such as /api", i, httpx.Sanitize(path)).
+				WithHint("start with /, and use letters, digits and . _ ~ @ + -, without wildcards; to make every path public, set the access to public")
+		case strings.HasPrefix(path+"/", sessions.ReservedPrefix):
+			return httpx.Invalid("route.publicPaths[%d]: the prefix %s is reserved for zae", i, sessions.ReservedPrefix)
 		}
 	}
 	for i, peer := range route.Peers {

@@ -12,9 +12,6 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// reservedPrefix is the only path on an addon's host that is not forwarded.
-const reservedPrefix = "/.zae/"
-
 // HandlesHost reports whether r is addressed to a host under the applications' domain.
 func (p *Proxy) HandlesHost(r *http.Request) bool {
 	_, ok := p.Apps.Subdomain(r.Host)
@@ -45,7 +42,7 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		return httpx.MethodNotAllowed("")
 	case ex.rest == sessions.CallbackPath && r.Method == http.MethodGet:
 		return p.completeSignIn(w, r, addon)
-	case strings.HasPrefix(ex.rest, reservedPrefix):
+	case strings.HasPrefix(ex.rest, sessions.ReservedPrefix):
 		return httpx.ErrUnknownEndpoint
 	}
 	if socket, _ := isWebSocket(r); socket {

@@ -29,8 +29,10 @@ import (
 )
 
 const (
-	// CallbackPath completes a sign-in on an addon's host.
-	CallbackPath = "/.zae/callback"
+	// ReservedPrefix is the only path on an addon's host that is not forwarded. CallbackPath completes a sign-in there.
+	ReservedPrefix = "/.zae/"
+	CallbackPath   = ReservedPrefix + "callback"
+
 	codeLifetime = time.Minute
 	// cacheAge is how long another replica may still accept a session that has ended.
 	cacheAge = time.Second

@@ -29,8 +29,8 @@ export default function KeptPage() {
             <Card
               foot={
                 <p className="small soft">
-                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. To delete an object permanently, run{' '}
-                  <code>kubectl delete</code> in the platform’s namespace.
+                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. Its access rule is not kept. To delete an
+                  object permanently, run <code>kubectl delete</code> in the platform’s namespace.
                 </p>
               }
             >
