@@ -98,6 +98,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
 	planview.AddRouteRows(&t, doc.DeployedRoute)
+	if deployed := doc.Deployed(); deployed.Isolated() && doc.Route.Isolated() && !doc.Route.Equal(deployed) {
+		t.Row("pending access", apitype.DescribeAccess(doc.Route)+"; where it is narrower, the pending route already applies")
+	}
 	if doc.NetworkWarning != "" {
 		t.Row("network", ui.Style(ui.Changed, "warning: "+doc.NetworkWarning))
 	}

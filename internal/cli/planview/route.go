@@ -14,7 +14,7 @@ var routeLabels = [...]string{"mode", "address", "access", "public paths", "peer
 // routeTexts returns a text for each of routeLabels, which is empty if it does not apply. r may be nil.
 func routeTexts(r *v1alpha1.RouteStatus) [len(routeLabels)]string {
 	if r == nil || !r.Isolated() {
-		return [len(routeLabels)]string{"shared"}
+		return [len(routeLabels)]string{"shared", "", "anyone can read its pages, without sign-in"}
 	}
 	return [...]string{"isolated", r.URL, apitype.DescribeAccess(&r.Route), strings.Join(r.PublicPaths, " "), strings.Join(apitype.FormatPeers(r.Peers), " ")}
 }
@@ -42,11 +42,7 @@ func (v *View) printRoute(p *ui.Printer) {
 	t, before := ui.Table{Indent: "  "}, routeTexts(deployed)
 	for i, text := range routeTexts(planned) {
 		if v.Doc.LastAppliedChart != nil && text != before[i] {
-			absent := "none"
-			if routeLabels[i] == "access" { // in the shared mode
-				absent = "checked only by the addon"
-			}
-			t.Row(routeLabels[i], ui.Style(ui.Changed, cmp.Or(before[i], absent)+" → "+cmp.Or(text, absent)))
+			t.Row(routeLabels[i], ui.Style(ui.Changed, cmp.Or(before[i], "none")+" → "+cmp.Or(text, "none")))
 		} else {
 			t.Field(routeLabels[i], text)
 		}

@@ -27,6 +27,7 @@ const (
 	reasonContentChanged = "ContentChanged"
 	reasonDataDeleted    = "DataDeleted"
 	reasonNetworkOpen    = "NetworkPolicyNotEnforced"
+	reasonShared         = "IsolationRemoved"
 	reasonDataKept       = "DataKept"
 )
 

@@ -121,6 +121,9 @@ func (r *reconciler) releaseOrphanedPolicies(ctx context.Context, key types.Name
 	return result, nil
 }
 
+// sharedAccess describes what an addon loses with its isolation.
+const sharedAccess = "the access rule no longer applies: anyone can read the addon's pages without sign-in, and any signed-in user can call its API"
+
 // policyEffects describes how a plan changes the addon's policies.
 func policyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) (effects []string) {
 	if p.Blocked() {
@@ -136,13 +139,13 @@ func policyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) (effects []st
 	}
 	switch desired, deployed := a.Spec.Route, a.DeployedRoute(); {
 	case !desired.Isolated() && deployed.Isolated():
-		effects = append(effects, ingress+" is deleted: every pod can connect to the addon")
+		effects = append(effects, ingress+" is deleted: every pod can connect to the addon", sharedAccess)
 	case !desired.Isolated(), deployed.Isolated() && slices.EqualFunc(desired.Peers, deployed.Peers, samePeer):
 	case len(desired.Peers) == 0:
 		effects = append(effects, ingress+" admits only zae's API server and the addon's own pods")
 	default:
-		effects = append(effects, ingress+" admits only zae's API server, the addon's own pods and the listed peers; "+
-			"a peer matches another addon's pods only if it has the label "+v1alpha1.LabelAddon)
+		effects = append(effects, ingress+" admits only zae's API server, the addon's own pods and the listed peers, which can claim to be any user; "+
+			"to list another addon, select its label "+v1alpha1.LabelAddon)
 	}
 	return effects
 }

@@ -132,8 +132,11 @@ func (r *reconciler) setNetworkCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1a
 	setCondition(s, a, v1alpha1.ConditionNetworkIsolated, condition{result.Status, result.Reason, result.Message}, metav1.NewTime(r.now()))
 }
 
-// recordNotEnforced records an event when NetworkIsolated becomes false.
-func (r *reconciler) recordNotEnforced(a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus) {
+// recordExposure records an event when an addon stops being isolated, or NetworkIsolated becomes false.
+func (r *reconciler) recordExposure(a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus) {
+	if before.Route != nil && before.Route.Isolated() && !a.DeployedRoute().Isolated() {
+		r.recordEvent(a, nil, corev1.EventTypeWarning, reasonShared, "the addon is now shared, so "+sharedAccess)
+	}
 	if now := reportedNetwork(&a.Status); now.Status == metav1.ConditionFalse && reportedNetwork(before).Status != now.Status {
 		r.recordEvent(a, nil, corev1.EventTypeWarning, reasonNetworkOpen, now.Message)
 	}

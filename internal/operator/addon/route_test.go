@@ -119,6 +119,7 @@ func TestRoute_IsolatedLifecycle(t *testing.T) {
 	}
 	h.rollout("web", 1, 1)
 	h.waitFor("the policy to be deleted", func() bool { return !h.hasIngressPolicy() })
+	h.waitFor("a warning", func() bool { return slices.Contains(h.events(), "web: IsolationRemoved (1)") })
 }
 
 func TestRoute_PolicyOutlivesPods(t *testing.T) {

@@ -134,7 +134,7 @@ func (r *reconciler) sendStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	state.recordWrite(patched, r.now())
 	r.telemetry.StatusWritten(ctx)
 	r.recordPhaseChange(ctx, patched, &a.Status)
-	r.recordNotEnforced(patched, &a.Status)
+	r.recordExposure(patched, &a.Status)
 	r.recordRepublished(ctx, patched, &a.Status, o.republished)
 	*a = *patched
 	return 0, nil

@@ -23,7 +23,8 @@ function accessText({ access, roles = [] }: AddonRoute): string {
 /** Describes a route as labeled facts. */
 export function routeFacts(route: AddonRoute | undefined): Record<string, string | undefined> {
   if (!route) return {}
-  if (!isIsolated(route)) return { Mode: 'Shared: it runs on the portal’s origin and can act as its users' }
+  if (!isIsolated(route))
+    return { Mode: 'Shared: it runs on the portal’s origin and can act as its users', Access: 'Anyone can read its pages, without sign-in' }
   const peers = route.peers?.map(({ namespace, podLabels = {} }) =>
     [namespace, ...Object.entries(podLabels).map((label) => label.join('='))].filter(Boolean).join(' '),
   )
