@@ -12,25 +12,26 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/capabilities"
 	"zaentrum.io/zae/internal/operator/service/license"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
 // licenseKey is the key of the token in the license Secret.
 const licenseKey = "license"
 
-const reasonLicenseSkipped = "LicenseSkipped"
-
 // admit checks the license, then records the service and its capability in status.applied. The license is never
 // enforced against what is already recorded there, so it cannot stop a running service.
 func (p *pass) admit(ctx context.Context) error {
-	next := serviceplan.Applied(p.svc)
+	next := serviceplan.Applied(p.Service)
 	id := p.desiredCapability()
 	if slices.Contains(next.Capabilities, id) {
 		id = ""
 	}
 	if p.LicenseKey == nil {
-		meta.RemoveStatusCondition(&p.svc.Status.Conditions, services.ConditionLicensed)
+		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionLicensed)
 	} else {
 		p.admission.Lock() // held until the status is saved, so that the next check counts this service
 		defer p.admission.Unlock()
@@ -41,8 +42,8 @@ func (p *pass) admit(ctx context.Context) error {
 	if id != "" {
 		next.Capabilities = append(next.Capabilities, id)
 	}
-	p.svc.Status.Applied = &next
-	return p.save(ctx)
+	p.Service.Status.Applied = &next
+	return p.Save(ctx)
 }
 
 func (p *pass) checkLicense(ctx context.Context, newCapability string) error {
@@ -51,16 +52,16 @@ func (p *pass) checkLicense(ctx context.Context, newCapability string) error {
 		return err
 	}
 	if newCapability != "" && !grant.Allows(newCapability) {
-		return blocked(reasonLicenseSkipped, "%s is not allowed by %s", newCapability, source)
+		return pending.Blocked(capabilities.ReasonLicenseSkipped, "%s is not allowed by %s", newCapability, source)
 	}
-	limit, limited := grant.Limit(string(p.svc.Kind))
-	if !limited || p.svc.Status.Applied != nil {
+	limit, limited := grant.Limit(string(p.Service.Kind))
+	if !limited || p.Service.Status.Applied != nil {
 		return nil
 	}
-	p.tracker.track(p.key, instancesKey(p.svc.Kind))
-	all, err := listServices(ctx, p.live, p.svc.Kind)
-	if err == nil && instancesAhead(p.svc, all, grant) >= limit {
-		return blocked("InstanceLimitExceeded", "%s resources are limited to %d by %s", p.svc.Kind, limit, source)
+	p.Tracker.Track(p.Key, scope.InstancesKey(p.Service.Kind))
+	all, err := scope.ListServices(ctx, p.Live, p.Service.Kind)
+	if err == nil && instancesAhead(p.Service, all, grant) >= limit {
+		return pending.Blocked("InstanceLimitExceeded", "%s resources are limited to %d by %s", p.Service.Kind, limit, source)
 	}
 	return err
 }
@@ -81,13 +82,13 @@ func instancesAhead(s *services.Service, all []*services.Service, grant license.
 
 // readLicense returns the current grant and a description of its source, and sets the Licensed condition.
 func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string, _ error) {
-	token, err := p.licenseToken(ctx, p.key)
+	token, err := p.licenseToken(ctx, p.Key)
 	if err != nil {
 		return license.Grant{}, "", err
 	}
 	warn := func(reason, message string) {
-		if p.setCondition(services.ConditionLicensed, false, reason, message) {
-			p.event(corev1.EventTypeWarning, reason, "", message)
+		if p.SetCondition(services.ConditionLicensed, false, reason, message) {
+			p.Event(corev1.EventTypeWarning, reason, "", message)
 		}
 	}
 	l, err := license.Parse(token, p.LicenseKey)
@@ -97,8 +98,8 @@ func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string,
 	}
 	expiry := l.Expiry.Time().UTC()
 	if left := expiry.Sub(p.Now()); left > 0 {
-		p.requeueWithin(left)
-		p.setCondition(services.ConditionLicensed, true, "LicenseValid", "expires at "+expiry.Format(time.RFC3339))
+		p.RequeueWithin(left)
+		p.SetCondition(services.ConditionLicensed, true, "LicenseValid", "expires at "+expiry.Format(time.RFC3339))
 		return l.Grant, "the license", nil
 	}
 	warn("LicenseExpiredDowngrade", "the license expired at "+expiry.Format(time.RFC3339)+"; its fallback limits apply to new services")
@@ -108,8 +109,21 @@ func (p *pass) readLicense(ctx context.Context) (_ license.Grant, source string,
 // licenseToken returns the token, or nil if there is none. It also tracks the license Secret, so that dependent is
 // reconciled again when the Secret changes.
 func (r *reconciler) licenseToken(ctx context.Context, dependent key) ([]byte, error) {
-	r.tracker.track(dependent, key{serviceplan.KindSecret, r.LicenseSecret.Namespace, r.LicenseSecret.Name})
+	r.tracker.Track(dependent, key{Kind: serviceplan.KindSecret, Namespace: r.LicenseSecret.Namespace, Name: r.LicenseSecret.Name})
 	var secret corev1.Secret
 	err := r.live.Get(ctx, r.LicenseSecret, &secret)
 	return secret.Data[licenseKey], client.IgnoreNotFound(err)
+}
+
+func (r *reconciler) licenseAllows(ctx context.Context, id string) (bool, error) {
+	if r.LicenseKey == nil {
+		return true, nil
+	}
+	r.tracker.Forget(scope.CapabilityKey(id))
+	token, err := r.licenseToken(ctx, scope.CapabilityKey(id))
+	if err != nil {
+		return false, err
+	}
+	l, err := license.Parse(token, r.LicenseKey)
+	return err == nil && l.At(r.Now()).Allows(id), nil
 }

@@ -9,17 +9,18 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/operator/service/capabilities"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
-const reasonDetectionFailed = "DetectionFailed"
-
 // desiredCapability returns the operator that the spec needs, or "".
 func (p *pass) desiredCapability() string {
-	if len(serviceplan.Desired(p.svc)) == 0 {
+	if len(serviceplan.Desired(p.Service)) == 0 {
 		return ""
 	}
-	return serviceplan.Capability(p.svc.Kind)
+	return serviceplan.Capability(p.Service.Kind)
 }
 
 // ensureCapability installs or adopts the service's operator, and its backup plugin if needed, and waits until they are
@@ -33,11 +34,11 @@ func (p *pass) ensureCapability(ctx context.Context) (err error) {
 	var states []services.CapabilityState
 	defer func() {
 		if len(states) > 0 {
-			p.svc.Status.Capabilities = states
+			p.Service.Status.Capabilities = states
 		}
 	}()
 	operator, err := p.awaitCapability(ctx, id, &states)
-	if err != nil || !serviceplan.WantsBackupPlugin(p.svc) {
+	if err != nil || !serviceplan.WantsBackupPlugin(p.Service) {
 		return err
 	}
 	if err := p.requestBackupPlugin(ctx, operator); err != nil {
@@ -49,33 +50,33 @@ func (p *pass) ensureCapability(ctx context.Context) (err error) {
 
 // awaitCapability returns an error until a capability is ready. It adds the capability and its prerequisites to states.
 func (p *pass) awaitCapability(ctx context.Context, id string, states *[]services.CapabilityState) (capability.Status, error) {
-	p.tracker.track(p.key, capabilityKey(id))
+	p.Tracker.Track(p.Key, scope.CapabilityKey(id))
 	status, err := p.installer.Ensure(ctx, id)
 	if err != nil {
-		return status, failed(reasonDetectionFailed, err)
+		return status, pending.Failed(capabilities.ReasonDetectionFailed, err)
 	}
 	all := slices.Clone(*states)
-	for _, prerequisite := range p.prerequisites(status) {
+	for _, prerequisite := range p.capabilities.Prerequisites(status) {
 		if slices.ContainsFunc(all, func(s services.CapabilityState) bool { return s.Name == prerequisite }) {
 			continue
 		}
-		p.tracker.track(p.key, capabilityKey(prerequisite))
+		p.Tracker.Track(p.Key, scope.CapabilityKey(prerequisite))
 		s, err := p.installer.Status(ctx, prerequisite)
 		if err != nil {
-			return status, failed(reasonDetectionFailed, err)
+			return status, pending.Failed(capabilities.ReasonDetectionFailed, err)
 		}
 		all = append(all, p.observeCapability(s))
 	}
-	status = status.For(p.svc.Namespace)
+	status = status.For(p.Service.Namespace)
 	all = append(all, p.observeCapability(status))
 	*states = all
 	for _, s := range *states {
 		if !status.Ready && needsUser(s.Reason) {
-			return status, blocked(s.Reason, "%s: %s", s.Name, s.Message)
+			return status, pending.Blocked(s.Reason, "%s: %s", s.Name, s.Message)
 		}
 	}
 	if !status.Ready {
-		return status, waiting("WaitingForCapability", "%s: %s", id, status.Message)
+		return status, pending.Waiting("WaitingForCapability", "%s: %s", id, status.Message)
 	}
 	return status, nil
 }
@@ -84,10 +85,10 @@ func (p *pass) awaitCapability(ctx context.Context, id string, states *[]service
 // namespace, and stops reconciling a Cluster whose plugin it cannot find.
 func (p *pass) requestBackupPlugin(ctx context.Context, operator capability.Status) error {
 	const id = serviceplan.BackupPlugin
-	p.tracker.track(p.key, capabilityKey(id))
+	p.Tracker.Track(p.Key, scope.CapabilityKey(id))
 	plugin, err := p.installer.Status(ctx, id)
 	if err != nil {
-		return failed(reasonDetectionFailed, err)
+		return pending.Failed(capabilities.ReasonDetectionFailed, err)
 	}
 	descriptor, _ := p.catalog.Get(id) // Status has found it
 	namespace := descriptor.Release.Namespace
@@ -95,11 +96,11 @@ func (p *pass) requestBackupPlugin(ctx context.Context, operator capability.Stat
 		namespace = plugin.Controller.Namespace
 	}
 	if c := operator.Controller; c != nil && c.Namespace != namespace {
-		return blocked(capability.ReasonAdoptedScopeMismatch,
+		return pending.Blocked(capability.ReasonAdoptedScopeMismatch,
 			"%s must run in namespace %s, like %s; install it there, or set its release.namespace in the capability catalog", id, c.Namespace, operator.Name)
 	}
-	if !serviceplan.HoldsBackupPlugin(p.svc) {
-		p.svc.Status.Applied.Capabilities = append(p.svc.Status.Applied.Capabilities, id)
+	if !serviceplan.HoldsBackupPlugin(p.Service) {
+		p.Service.Status.Applied.Capabilities = append(p.Service.Status.Applied.Capabilities, id)
 	}
 	return nil
 }
@@ -115,15 +116,15 @@ func needsUser(reason string) bool {
 // observeCapability returns the service's copy of a capability's state, and records an event for a new adoption.
 func (p *pass) observeCapability(s capability.Status) services.CapabilityState {
 	var previous services.CapabilityState
-	for _, c := range p.svc.Status.Capabilities {
+	for _, c := range p.Service.Status.Capabilities {
 		if c.Name == s.Name {
 			previous = c
 		}
 	}
-	state := p.capabilityState(s, previous)
-	state.Consumers = cmp.Or(p.counts.settled(s.Name), previous.Consumers, 1)
+	state := p.capabilities.State(s, previous)
+	state.Consumers = cmp.Or(p.capabilities.Consumers(s.Name), previous.Consumers, 1)
 	if s.Provenance == capability.Adopted && previous.Provenance != state.Provenance {
-		p.event(corev1.EventTypeNormal, "CapabilityAdopted", s.Name, "Using the existing installation of "+s.Name)
+		p.Event(corev1.EventTypeNormal, "CapabilityAdopted", s.Name, "Using the existing installation of "+s.Name)
 	}
 	return state
 }
@@ -131,37 +132,37 @@ func (p *pass) observeCapability(s capability.Status) services.CapabilityState {
 // releaseCapabilities releases the operators that the spec no longer needs. If the service is an operator's last
 // consumer, it waits until the operator is uninstalled.
 func (p *pass) releaseCapabilities(ctx context.Context) error {
-	held := serviceplan.Applied(p.svc).Capabilities
+	held := serviceplan.Applied(p.Service).Capabilities
 	if len(held) == 0 || p.desiredCapability() != "" {
 		return nil
 	}
-	if err := p.save(ctx); err != nil { // the installer counts consumers from the stored status
+	if err := p.Save(ctx); err != nil { // the installer counts consumers from the stored status
 		return err
 	}
 	for _, id := range held {
 		if err := p.releaseCapability(ctx, id); err != nil {
 			return err
 		}
-		p.event(corev1.EventTypeNormal, "CapabilityReleased", id, "This service no longer needs "+id)
+		p.Event(corev1.EventTypeNormal, "CapabilityReleased", id, "This service no longer needs "+id)
 	}
-	p.svc.Status.Applied.Capabilities, p.svc.Status.Capabilities = nil, nil
+	p.Service.Status.Applied.Capabilities, p.Service.Status.Capabilities = nil, nil
 	return nil
 }
 
 func (p *pass) releaseCapability(ctx context.Context, id string) error {
-	p.tracker.track(p.key, capabilityKey(id))
-	users, err := p.directConsumers(ctx, id)
-	self := consumerName(p.svc.Kind, p.svc)
+	p.Tracker.Track(p.Key, scope.CapabilityKey(id))
+	users, err := p.capabilities.DirectConsumers(ctx, id)
+	self := capabilities.ConsumerName(p.Service.Kind, p.Service)
 	if err != nil || slices.ContainsFunc(users, func(user string) bool { return user != self }) {
-		return err // if the other consumers are releasing it too, reconcileCapability uninstalls it
+		return err // if the other consumers are releasing it too, the Capability's reconciler uninstalls it
 	}
 	switch result, err := p.installer.Release(ctx, id); {
 	case err != nil:
-		return failed("UninstallFailed", err)
+		return pending.Failed("UninstallFailed", err)
 	case !result.Done:
-		return waiting("ReleasingCapability", "waiting for %s to be uninstalled", id)
+		return pending.Waiting("ReleasingCapability", "waiting for %s to be uninstalled", id)
 	case result.Blocked != "":
-		p.event(corev1.EventTypeWarning, capability.ReasonUninstallBlocked, id, result.Blocked)
+		p.Event(corev1.EventTypeWarning, capability.ReasonUninstallBlocked, id, result.Blocked)
 	}
 	return nil
 }

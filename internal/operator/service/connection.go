@@ -11,34 +11,34 @@ import (
 	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
-
-const reasonInvalidSecret = "InvalidSecret"
 
 // connect publishes the connection Secret and waits for the datastore.
 func (p *pass) connect(ctx context.Context) error {
 	c, d, err := p.observe(ctx)
 	if err != nil {
-		if e := classify(err); d != nil && e.reason == reasonWaitingForSecret { // a pod's problem may be the cause
-			e.subject = d.ObjectReference
+		if e := pending.Classify(err); d != nil && e.Reason == pending.ReasonWaitingForSecret { // a pod's problem may be the cause
+			e.Subject = d.ObjectReference
 		}
 		return p.diagnose(ctx, err)
 	}
 	if err := p.checkPublishable(ctx, c, d); err != nil {
 		return p.diagnose(ctx, err)
 	}
-	name := p.svc.Ref().ConnectionSecretName()
-	p.connection, err = p.writeSecret(ctx, name, func(s *corev1.Secret) error {
+	name := p.Service.Ref().ConnectionSecretName()
+	p.connection, err = p.WriteSecret(ctx, name, func(s *corev1.Secret) error {
 		s.Data = connectionData(c, p.driver.bindingType)
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	status, target := &p.svc.Status, serviceplan.Target(p.svc)
+	status, target := &p.Service.Status, serviceplan.Target(p.Service)
 	if status.Applied.Target != target && target.Mode == services.ModeAdopt {
-		p.event(corev1.EventTypeNormal, "DatastoreAdopted", "", "Using the existing "+target.Ref)
+		p.Event(corev1.EventTypeNormal, "DatastoreAdopted", "", "Using the existing "+target.Ref)
 	}
 	p.published, status.Applied.Target, status.Binding = c, target, &services.LocalReference{Name: name}
 	p.monitorConnection(c, d.notReady == nil)
@@ -51,8 +51,8 @@ func (p *pass) connect(ctx context.Context) error {
 
 // observe reads the datastore that the spec selects, and its connection.
 func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datastore, _ error) {
-	primary := serviceplan.Primary(p.svc)
-	if p.svc.Mode() == services.ModeExternal {
+	primary := serviceplan.Primary(p.Service)
+	if p.Service.Mode() == services.ModeExternal {
 		c, err := p.externalConnection(ctx, primary.Name)
 		return c, &datastore{ObjectReference: primary}, err
 	}
@@ -60,43 +60,43 @@ func (p *pass) observe(ctx context.Context) (c connection.Connection, _ *datasto
 	switch {
 	case err != nil:
 		return c, nil, err
-	case d == nil && p.svc.Mode() == services.ModeAdopt:
-		return c, nil, blocked("AdoptTargetNotFound", "%s not found in namespace %s", primary, p.svc.Namespace)
+	case d == nil && p.Service.Mode() == services.ModeAdopt:
+		return c, nil, pending.Blocked("AdoptTargetNotFound", "%s not found in namespace %s", primary, p.Service.Namespace)
 	case d == nil:
 		return c, nil, notReady(primary, "not found")
 	}
-	d.adopted = p.svc.Mode() == services.ModeAdopt
-	p.svc.Status.Datastore.ObjectUID, p.svc.Status.Datastore.ChartVersion = d.UID, d.chartVersion
+	d.adopted = p.Service.Mode() == services.ModeAdopt
+	p.Service.Status.Datastore.ObjectUID, p.Service.Status.Datastore.ChartVersion = d.UID, d.chartVersion
 	if c, err = p.connectionOf(ctx, d); err != nil {
 		return c, d, err
 	}
-	return c, d, p.checkReadiness(ctx, d, strings.TrimSuffix(c.Host, "."+p.svc.Namespace+".svc"))
+	return c, d, p.checkReadiness(ctx, d, strings.TrimSuffix(c.Host, "."+p.Service.Namespace+".svc"))
 }
 
 // connectionOf returns the connection of a datastore in the service's namespace.
 func (p *pass) connectionOf(ctx context.Context, d *datastore) (connection.Connection, error) {
 	c, err := p.driver.connect(ctx, p, d)
-	return p.driver.protocol.InCluster(c, p.svc.Namespace), err
+	return p.driver.protocol.InCluster(c, p.Service.Namespace), err
 }
 
 // externalConnection reads the user's Secret.
 func (p *pass) externalConnection(ctx context.Context, secret string) (c connection.Connection, _ error) {
 	if p.publishes(secret) {
-		return c, blocked(reasonInvalidSecret, "Secret %s is published by this service; use a Secret of your own", secret)
+		return c, pending.Blocked(pending.ReasonInvalidSecret, "Secret %s is published by this service; use a Secret of your own", secret)
 	}
-	data, err := p.requireSecret(ctx, secret, services.KeyURI)
+	data, err := p.RequireSecret(ctx, secret, services.KeyURI)
 	if err != nil {
 		return c, err
 	}
 	if c, err = p.driver.protocol.FromSecret(data); err != nil {
-		return c, blocked(reasonInvalidSecret, "Secret %s: %v", secret, err)
+		return c, pending.Blocked(pending.ReasonInvalidSecret, "Secret %s: %v", secret, err)
 	}
 	return c, nil
 }
 
 // publishes reports whether a Secret is the service's connection Secret or an addon's copy of it.
 func (p *pass) publishes(secret string) bool {
-	ref := p.svc.Ref()
+	ref := p.Service.Ref()
 	return secret == ref.ConnectionSecretName() ||
 		slices.ContainsFunc(p.consumers.addons, func(a addons.ZaentrumAddon) bool { return secret == ref.BindingSecretName(a.Name) })
 }
@@ -105,7 +105,7 @@ func (p *pass) publishes(secret string) bool {
 func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*datastore, error) {
 	d := &datastore{ObjectReference: o}
 	if o.Kind != serviceplan.KindRelease {
-		live, err := p.getObject(ctx, o)
+		live, err := p.GetObject(ctx, o)
 		if live == nil {
 			return nil, err
 		}
@@ -116,7 +116,7 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 		d.spec, _ = live.Object["spec"].(tree)
 		return d, nil
 	}
-	release, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.track(o.Kind, o.Name))
+	release, err := p.installer.WorkloadStatus(ctx, p.driver.chart, p.Track(o.Kind, o.Name))
 	if err != nil || release.Provenance == capability.Absent {
 		return nil, err
 	}
@@ -128,8 +128,8 @@ func (p *pass) getDatastore(ctx context.Context, o services.ObjectReference) (*d
 	return d, nil
 }
 
-func connectionData(c connection.Connection, bindingType string) secretData {
-	data := secretData{}
+func connectionData(c connection.Connection, bindingType string) scope.SecretData {
+	data := scope.SecretData{}
 	for name, value := range map[string]string{
 		services.KeyType: bindingType, services.KeyURI: c.URI, services.KeyHost: c.Host, services.KeyPort: c.Port,
 		services.KeyUsername: c.Username, services.KeyPassword: c.Password, services.KeyDatabase: c.Database,

@@ -12,6 +12,8 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 )
 
 const (
@@ -136,31 +138,31 @@ func connectedCondition(err error) metav1.Condition {
 
 // monitorConnection checks the published connection for as long as its datastore is ready.
 func (p *pass) monitorConnection(c connection.Connection, ready bool) {
-	conditions := &p.svc.Status.Conditions
+	conditions := &p.Service.Status.Conditions
 	if !ready || p.Dial == nil || p.connection == nil {
-		p.monitor.forget(p.key)
+		p.monitor.forget(p.Key)
 		meta.RemoveStatusCondition(conditions, services.ConditionConnected)
 		return
 	}
-	p.monitor.watch(p.key, p.connection.Annotations[annotationRevision], c, meta.FindStatusCondition(*conditions, services.ConditionConnected))
+	p.monitor.watch(p.Key, p.connection.Annotations[scope.AnnotationRevision], c, meta.FindStatusCondition(*conditions, services.ConditionConnected))
 }
 
 // awaitFirstCheck keeps a service from becoming ready before its connection has been checked. The result does not matter,
 // because consumers may reach a server that the controller cannot.
 func (p *pass) awaitFirstCheck() error {
-	if result, watched := p.monitor.result(p.key); watched && result == nil && !p.wasReady() {
-		return waiting("CheckingConnection", "checking the connection")
+	if result, watched := p.monitor.result(p.Key); watched && result == nil && !p.wasReady() {
+		return pending.Waiting("CheckingConnection", "checking the connection")
 	}
 	return nil
 }
 
 // reportConnection copies the monitor's latest result to the status.
 func (p *pass) reportConnection() {
-	switch c, watched := p.monitor.result(p.key); {
+	switch c, watched := p.monitor.result(p.Key); {
 	case c != nil:
-		c.ObservedGeneration = p.svc.Generation
-		meta.SetStatusCondition(&p.svc.Status.Conditions, *c)
+		c.ObservedGeneration = p.Service.Generation
+		meta.SetStatusCondition(&p.Service.Status.Conditions, *c)
 	case watched:
-		meta.RemoveStatusCondition(&p.svc.Status.Conditions, services.ConditionConnected)
+		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionConnected)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -38,14 +39,14 @@ func uses(o client.Object) (keys []key) {
 	switch o := o.(type) {
 	case *addons.ZaentrumAddon:
 		for _, b := range services.Bindings(o) {
-			keys = append(keys, serviceKey(o.Namespace, b.Service))
+			keys = append(keys, scope.ServiceKey(o.Namespace, b.Service))
 		}
 		if o.Undecodable() {
 			keys = append(keys, undecodableKey(o.Namespace))
 		}
 	case *services.CapabilityRequest:
 		for _, id := range o.Spec.Capabilities {
-			keys = append(keys, capabilityKey(id))
+			keys = append(keys, scope.CapabilityKey(id))
 		}
 	case *unstructured.Unstructured:
 		if s, err := services.FromUnstructured(o); err == nil {
@@ -57,31 +58,31 @@ func uses(o client.Object) (keys []key) {
 
 func serviceUses(s *services.Service) (keys []key) {
 	for _, ref := range s.References() {
-		keys = append(keys, serviceKey(s.Namespace, ref))
+		keys = append(keys, scope.ServiceKey(s.Namespace, ref))
 	}
 	for deployed := range serviceplan.Applied(s).References {
 		if ref, err := services.ParseRef(deployed); err == nil {
-			keys = append(keys, serviceKey(s.Namespace, ref))
+			keys = append(keys, scope.ServiceKey(s.Namespace, ref))
 		}
 	}
 	if s.Mode() == services.ModeAdopt {
 		target := serviceplan.Primary(s)
-		keys = append(keys, key{target.Kind, s.Namespace, target.Name})
+		keys = append(keys, key{Kind: target.Kind, Namespace: s.Namespace, Name: target.Name})
 	}
 	for _, id := range serviceplan.UsedCapabilities(s) {
-		keys = append(keys, capabilityKey(id))
+		keys = append(keys, scope.CapabilityKey(id))
 	}
 	return keys
 }
 
-func using(k key) client.ListOption { return client.MatchingFields{indexUses: k.String()} }
-
 // undecodableKey returns the index key for a namespace's undecodable addons, whose bindings are unknown.
-func undecodableKey(namespace string) key { return key{"Undecodable", namespace, ""} }
+func undecodableKey(namespace string) key {
+	return key{Kind: "Undecodable", Namespace: namespace, Name: ""}
+}
 
 // findAddons finds the bound addons among those that match any filter.
 func (p *pass) findAddons(ctx context.Context, from client.Reader, filters []client.ListOption) error {
-	p.tracker.track(p.key, undecodableKey(p.svc.Namespace).consumers())
+	p.Tracker.Track(p.Key, undecodableKey(p.Service.Namespace).Consumers())
 	p.consumers.addons = nil
 	seen := sets.New[string]()
 	for _, filter := range filters {
@@ -90,7 +91,7 @@ func (p *pass) findAddons(ctx context.Context, from client.Reader, filters []cli
 			return err
 		}
 		for _, a := range list.Items {
-			if serviceplan.IsBound(&a, p.svc) && !seen.Has(a.Name) {
+			if serviceplan.IsBound(&a, p.Service) && !seen.Has(a.Name) {
 				seen.Insert(a.Name)
 				p.consumers.addons = append(p.consumers.addons, a)
 			}
@@ -100,37 +101,37 @@ func (p *pass) findAddons(ctx context.Context, from client.Reader, filters []cli
 }
 
 func (p *pass) findConsumers(ctx context.Context) error {
-	p.tracker.track(p.key, p.key.consumers())
-	from, filter := client.Reader(p.shard.Cache), using(p.key)
-	addonFilters := []client.ListOption{filter, using(undecodableKey(p.svc.Namespace))}
-	if p.svc.DeletionTimestamp != nil || len(serviceplan.Orphans(p.svc)) > 0 { // do not rely on the cache before deleting data
-		from, filter = p.live, client.InNamespace(p.svc.Namespace)
+	p.Tracker.Track(p.Key, p.Key.Consumers())
+	from, filter := client.Reader(p.shard.Cache), scope.Using(p.Key)
+	addonFilters := []client.ListOption{filter, scope.Using(undecodableKey(p.Service.Namespace))}
+	if p.Service.DeletionTimestamp != nil || len(serviceplan.Orphans(p.Service)) > 0 { // do not rely on the cache before deleting data
+		from, filter = p.Live, client.InNamespace(p.Service.Namespace)
 		addonFilters = []client.ListOption{filter}
 	}
 	if err := p.findAddons(ctx, from, addonFilters); err != nil {
 		return err
 	}
 	if kind := p.driver.referencedBy; kind != "" {
-		all, err := listServices(ctx, from, kind, filter)
+		all, err := scope.ListServices(ctx, from, kind, filter)
 		if err != nil {
 			return err
 		}
-		p.consumers.dependents = slices.DeleteFunc(all, func(s *services.Service) bool { return !slices.Contains(serviceUses(s), p.key) })
+		p.consumers.dependents = slices.DeleteFunc(all, func(s *services.Service) bool { return !slices.Contains(serviceUses(s), p.Key) })
 	}
-	for _, o := range slices.Concat(serviceplan.Desired(p.svc), serviceplan.Orphans(p.svc)) {
-		k := p.keyOf(o.Kind, o.Name)
-		p.tracker.track(p.key, k.consumers())
-		all, err := listServices(ctx, p.shard.Cache, p.svc.Kind, using(k))
+	for _, o := range slices.Concat(serviceplan.Desired(p.Service), serviceplan.Orphans(p.Service)) {
+		k := p.KeyOf(o.Kind, o.Name)
+		p.Tracker.Track(p.Key, k.Consumers())
+		all, err := scope.ListServices(ctx, p.shard.Cache, p.Service.Kind, scope.Using(k))
 		if err != nil {
 			return err
 		}
-		others := slices.DeleteFunc(all, func(s *services.Service) bool { return s.Name == p.svc.Name })
+		others := slices.DeleteFunc(all, func(s *services.Service) bool { return s.Name == p.Service.Name })
 		p.consumers.adopters = append(p.consumers.adopters, others...)
 	}
 	names := p.consumers.names()
 	if err := p.pruneBindings(ctx, names); err != nil {
 		return err
 	}
-	p.svc.Status.UsedBy = names
+	p.Service.Status.UsedBy = names
 	return nil
 }

@@ -5,6 +5,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
+
+	"zaentrum.io/zae/internal/operator/service/pending"
 )
 
 // containerEnv resolves the variables that a container takes from its spec, ConfigMaps and Secrets, as the kubelet does.
@@ -45,11 +47,11 @@ func containerEnv(ctx context.Context, r reader, container *corev1.Container) (m
 func envSource(ctx context.Context, r reader, from corev1.EnvFromSource) (map[string]string, error) {
 	if from.ConfigMapRef != nil {
 		var configMap corev1.ConfigMap
-		err := r.get(ctx, from.ConfigMapRef.Name, &configMap)
+		err := r.Get(ctx, from.ConfigMapRef.Name, &configMap)
 		return configMap.Data, err
 	}
-	data, err := r.requireSecret(ctx, from.SecretRef.Name)
-	if err != nil && ptr.Deref(from.SecretRef.Optional, false) && classify(err).reason == reasonSecretNotFound {
+	data, err := r.RequireSecret(ctx, from.SecretRef.Name)
+	if err != nil && ptr.Deref(from.SecretRef.Optional, false) && pending.Classify(err).Reason == pending.ReasonSecretNotFound {
 		err = nil
 	}
 	env := map[string]string{}

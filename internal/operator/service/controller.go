@@ -30,12 +30,14 @@ import (
 	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/helmrelease"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/service/capabilities"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
 // LeaderElectionID is the name of the controller's Lease. It is also its field manager.
-const LeaderElectionID = "zae-services"
+const LeaderElectionID = scope.FieldManager
 
 // Options configures the services controller, which always watches all namespaces.
 type Options struct {
@@ -72,15 +74,15 @@ type reconciler struct {
 	marks   helmrelease.Marks
 	catalog *capability.Catalog
 
-	shard     *operator.Shard
-	live      client.Client
-	dynamic   dynamic.Interface // needs no discovery, so a missing CRD is an ordinary NotFound
-	installer *capability.Manager
-	tracker   *tracker
-	monitor   *monitor
-	counts    consumerCounts
-	metrics   *telemetry.Services
-	admission sync.Mutex // serializes license checks
+	shard        *operator.Shard
+	live         client.Client
+	dynamic      dynamic.Interface // needs no discovery, so a missing CRD is an ordinary NotFound
+	installer    *capability.Manager
+	tracker      *scope.Tracker
+	monitor      *monitor
+	capabilities *capabilities.Reconciler
+	metrics      *telemetry.Services
+	admission    sync.Mutex // serializes license checks
 }
 
 func (*reconciler) Name() string { return LeaderElectionID }
@@ -96,9 +98,9 @@ func (*reconciler) CacheOptions() cache.Options { return cache.Options{DefaultTr
 
 func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(), err error) {
 	mgr := s.Manager
-	r.shard, r.tracker = s, newTracker()
-	r.monitor = newMonitor(ctx, r.Dial, r.tracker.queue.Add)
-	context.AfterFunc(ctx, r.tracker.queue.ShutDown)
+	r.shard, r.tracker = s, scope.NewTracker()
+	r.monitor = newMonitor(ctx, r.Dial, r.tracker.Queue.Add)
+	context.AfterFunc(ctx, r.tracker.Queue.ShutDown)
 	if err := r.setupClients(mgr); err != nil {
 		return nil, err
 	}
@@ -112,14 +114,14 @@ func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(),
 		ReconciliationTimeout:   time.Minute,
 		SkipNameValidation:      &r.SkipNameValidation,
 		NewQueue: func(string, workqueue.TypedRateLimiter[key]) workqueue.TypedRateLimitingInterface[key] {
-			return r.tracker.queue
+			return r.tracker.Queue
 		},
 	})
 	if err != nil {
 		return nil, err
 	}
 	for _, d := range r.catalog.Capabilities {
-		r.tracker.queue.Add(capabilityKey(d.ID))
+		r.tracker.Queue.Add(scope.CapabilityKey(d.ID))
 	}
 	waitForWatches, err := r.watchUpstream(ctx)
 	if err != nil {
@@ -140,16 +142,20 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 	if r.dynamic, err = dynamic.NewForConfig(mgr.GetConfig()); err != nil {
 		return err
 	}
+	r.capabilities = &capabilities.Reconciler{
+		Cache: r.shard.Cache, Live: r.live, Catalog: r.catalog, Tracker: r.tracker, Now: r.Now, Record: r.recordEvent, LicenseAllows: r.licenseAllows,
+	}
 	o := r.Capabilities
-	o.Config, o.InUse, o.OnEvent = mgr.GetConfig(), r.capabilityInUse, r.capabilityEvent
+	o.Config, o.InUse, o.OnEvent = mgr.GetConfig(), r.capabilities.InUse, r.capabilityEvent
 	o.OnChange = func(id string) {
-		r.tracker.queue.AddAfter(capabilityKey(id), batchDelay)
-		r.tracker.notify(capabilityKey(id))
+		r.tracker.Queue.AddAfter(scope.CapabilityKey(id), scope.BatchDelay)
+		r.tracker.Notify(scope.CapabilityKey(id))
 	}
 	o.OnWorkloadChange = func(release types.NamespacedName) {
-		r.tracker.notify(key{serviceplan.KindRelease, release.Namespace, release.Name})
+		r.tracker.Notify(key{Kind: serviceplan.KindRelease, Namespace: release.Namespace, Name: release.Name})
 	}
 	r.installer, err = capability.NewManager(o)
+	r.capabilities.Installer = r.installer
 	return err
 }
 
@@ -160,37 +166,15 @@ func (r *reconciler) snapshot(ctx context.Context) (all []*services.Service, _ [
 		return nil, nil
 	}
 	for _, kind := range services.Kinds() {
-		if list, err := listServices(ctx, r.shard.Cache, kind); err == nil {
+		if list, err := scope.ListServices(ctx, r.shard.Cache, kind); err == nil {
 			all = append(all, list...)
 		}
 	}
 	return all, capabilities.Items
 }
 
-func listServices(ctx context.Context, from client.Reader, kind services.Kind, opts ...client.ListOption) ([]*services.Service, error) {
-	list := newList(kind)
-	if err := from.List(ctx, list, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
-		return nil, err
-	}
-	var out []*services.Service
-	for i := range list.Items {
-		s, err := services.FromUnstructured(&list.Items[i])
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, s)
-	}
-	return out, nil
-}
-
 func newObject(kind services.Kind) *unstructured.Unstructured {
 	u := &unstructured.Unstructured{}
 	u.SetGroupVersionKind(kind.GVK())
 	return u
-}
-
-func newList(kind services.Kind) *unstructured.UnstructuredList {
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(services.GroupVersion.WithKind(string(kind) + "List"))
-	return list
 }

@@ -12,30 +12,21 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
 // reader gives drivers read-only access to the service's namespace.
 type reader interface {
-	getObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error)
-	getStatefulSet(ctx context.Context, name string) (*appsv1.StatefulSet, error)
-	get(ctx context.Context, name string, into client.Object) error
-	listPods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error)
-	requireSecret(ctx context.Context, name string, keys ...string) (secretData, error)
+	GetObject(ctx context.Context, o services.ObjectReference) (*unstructured.Unstructured, error)
+	GetStatefulSet(ctx context.Context, name string) (*appsv1.StatefulSet, error)
+	Get(ctx context.Context, name string, into client.Object) error
+	ListPods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error)
+	RequireSecret(ctx context.Context, name string, keys ...string) (scope.SecretData, error)
 }
 
 // reasonPasswordUnavailable means that zae cannot read the credentials of an adopted datastore.
 const reasonPasswordUnavailable = "PasswordUnavailable"
-
-// get reads an object of a kind that is not watched. It leaves into empty if the object does not exist.
-func (p *pass) get(ctx context.Context, name string, into client.Object) error {
-	return client.IgnoreNotFound(p.live.Get(ctx, client.ObjectKey{Namespace: p.svc.Namespace, Name: name}, into))
-}
-
-// getStatefulSet returns an empty StatefulSet if it does not exist.
-func (p *pass) getStatefulSet(ctx context.Context, name string) (*appsv1.StatefulSet, error) {
-	set := &appsv1.StatefulSet{}
-	return set, client.IgnoreNotFound(p.live.Get(ctx, p.track(kindStatefulSet, name), set))
-}
 
 // datastore is an upstream resource or Helm release as it exists in the cluster.
 type datastore struct {
@@ -55,9 +46,9 @@ type datastore struct {
 func (d *datastore) waitFor(err error) { d.notReady = cmp.Or(d.notReady, err) }
 
 // field returns the value at a dotted path, or nil.
-func (d *datastore) field(path string) any { return valueAt(d.object.Object, path) }
+func (d *datastore) field(path string) any { return upstream.ValueAt(d.object.Object, path) }
 
-func (d *datastore) stringField(path string) string { return stringAt(d.object.Object, path) }
+func (d *datastore) stringField(path string) string { return upstream.StringAt(d.object.Object, path) }
 
 // secretValue follows the Secret key selector at path. It returns "" if there is none.
 func (d *datastore) secretValue(ctx context.Context, r reader, path string) (string, error) {
@@ -68,15 +59,15 @@ func (d *datastore) secretValue(ctx context.Context, r reader, path string) (str
 }
 
 func secretValue(ctx context.Context, r reader, name, key string) (string, error) {
-	data, err := r.requireSecret(ctx, name, key)
+	data, err := r.RequireSecret(ctx, name, key)
 	return string(data[key]), err
 }
 
 // condition returns the status of a condition, or "", and whether it refers to an earlier generation.
 func (d *datastore) condition(name string) (status string, outdated bool) {
-	c := upstreamCondition(d.object, name)
+	c := upstream.Condition(d.object, name)
 	observed, ok := c["observedGeneration"].(int64)
-	return stringAt(c, "status"), ok && observed != d.object.GetGeneration()
+	return upstream.StringAt(c, "status"), ok && observed != d.object.GetGeneration()
 }
 
 // checkReady returns an error unless the Ready condition is true and current. It omits the condition's message, in

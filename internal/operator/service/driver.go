@@ -3,7 +3,6 @@ package service
 import (
 	"cmp"
 	"context"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -12,23 +11,13 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
 
-// tree is a JSON object.
-type tree = map[string]any
-
-// valueAt returns the value at a dotted path, or nil.
-func valueAt(t tree, path string) any {
-	v, _ := values.Get(t, strings.Split(path, "."))
-	return v
-}
-
-func stringAt(t tree, path string) string {
-	s, _ := valueAt(t, path).(string)
-	return s
-}
+type tree = upstream.Tree
 
 // driver holds what differs between the kinds of service. Package serviceplan names their objects.
 type driver struct {
@@ -42,7 +31,7 @@ type driver struct {
 	// passwordKey is the key of the generated Secret that holds the published password, if there is one.
 	passwordKey string
 	// credentials fills in any other data of the generated Secret.
-	credentials func(in input, data secretData)
+	credentials func(in input, data scope.SecretData)
 	// prepare reads what spec needs from the cluster. It is optional.
 	prepare func(p *pass, ctx context.Context, in *input) error
 	// spec returns the spec of an upstream resource, or the values of a release.
@@ -93,7 +82,7 @@ func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (
 	in.references = map[services.Kind]*corev1.Secret{}
 	for _, ref := range s.References() {
 		in.references[ref.Kind] = references[ref]
-		in.revision += references[ref].Annotations[annotationRevision]
+		in.revision += references[ref].Annotations[scope.AnnotationRevision]
 	}
 	if in.Overrides != nil {
 		err = utiljson.Unmarshal(in.Overrides.Raw, &in.overrides)
@@ -125,7 +114,7 @@ func (in input) pvcSpec() tree {
 // pvcRequest returns a driver's storage function for a spec that has a PVC's spec at path.
 func pvcRequest(path string) func(tree) (size, class string) {
 	return func(spec tree) (size, class string) {
-		return stringAt(spec, path+".resources.requests.storage"), stringAt(spec, path+".storageClassName")
+		return upstream.StringAt(spec, path+".resources.requests.storage"), upstream.StringAt(spec, path+".storageClassName")
 	}
 }
 

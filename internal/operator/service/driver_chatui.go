@@ -8,6 +8,8 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
 var chatUIDriver = driver{
@@ -36,7 +38,7 @@ endpoints:
 
 // chatUICredentials fills the Secret that becomes LibreChat's environment. It generates the encryption and JWT keys,
 // because the chart's defaults are publicly known.
-func chatUICredentials(in input, data secretData) {
+func chatUICredentials(in input, data scope.SecretData) {
 	generate(data, "CREDS_KEY", 32)
 	generate(data, "CREDS_IV", 16)
 	generate(data, "JWT_SECRET", 32)
@@ -68,14 +70,14 @@ func mongoName(in input) string { return in.Name + "-mongodb" }
 // mongoHasPassword reports whether zae manages the credentials of the chart's MongoDB. The image creates users only in
 // an empty volume, so a release that was installed without them relies on the NetworkPolicy alone.
 func mongoHasPassword(in input) bool {
-	ownServer := valueAt(in.overrides, "mongodb.enabled") == false || valueAt(in.overrides, "librechat.configEnv.MONGO_URI") != nil
+	ownServer := upstream.ValueAt(in.overrides, "mongodb.enabled") == false || upstream.ValueAt(in.overrides, "librechat.configEnv.MONGO_URI") != nil
 	switch {
-	case ownServer, valueAt(in.overrides, "mongodb.auth") != nil:
+	case ownServer, upstream.ValueAt(in.overrides, "mongodb.auth") != nil:
 		return false
 	case in.deployed == nil:
 		return true
 	}
-	return stringAt(in.deployed, "mongodb.auth.existingSecret") == in.authSecret
+	return upstream.StringAt(in.deployed, "mongodb.auth.existingSecret") == in.authSecret
 }
 
 func chatUIValues(in input, _ string) tree {
@@ -94,7 +96,7 @@ func chatUIValues(in input, _ string) tree {
 	}, tree{
 		"fullnameOverride": in.Name,
 		"global":           tree{"librechat": tree{"existingSecretName": in.authSecret}},
-		"podAnnotations":   tree{annotationRevision: in.revision},
+		"podAnnotations":   tree{scope.AnnotationRevision: in.revision},
 		"service":          tree{"port": int64(3080)},
 	})
 }

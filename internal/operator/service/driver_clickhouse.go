@@ -9,6 +9,8 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -70,10 +72,10 @@ func clickHouseLogLimits(kind string) tree {
 // clickHouseImage returns the part of a spec that selects the version. An existing resource keeps the tag that it has.
 func clickHouseImage(in input) tree {
 	const tagPath = clickHouseImagePath + ".tag"
-	overridden := stringAt(in.overrides, tagPath) != "" || stringAt(in.overrides, clickHouseImagePath+".hash") != ""
-	tag := cmp.Or(stringAt(in.overrides, tagPath), stringAt(in.deployed, tagPath))
+	overridden := upstream.StringAt(in.overrides, tagPath) != "" || upstream.StringAt(in.overrides, clickHouseImagePath+".hash") != ""
+	tag := cmp.Or(upstream.StringAt(in.overrides, tagPath), upstream.StringAt(in.deployed, tagPath))
 	switch {
-	case in.Version != "" && in.Version != tagVersion(tag):
+	case in.Version != "" && in.Version != upstream.TagVersion(tag):
 		tag = in.Version
 	case overridden, in.legacy:
 		return nil
@@ -88,15 +90,15 @@ func clickHouseImage(in input) tree {
 func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
 	const password = "spec.settings.defaultUserPassword"
 	if cmp.Or(d.stringField(password+".passwordType"), "password") != "password" || d.field(password+".configMap") != nil || redefinesDefaultUser(d) {
-		return c, blocked(reasonPasswordUnavailable, "the password of %s is hashed or not in a Secret; set spec.mode to external instead", d)
+		return c, pending.Blocked(reasonPasswordUnavailable, "the password of %s is hashed or not in a Secret; set spec.mode to external instead", d)
 	}
 	c = connection.Connection{
 		Host: d.Name + "-clickhouse-headless", Username: "default", Database: "default",
 		TLS: d.field("spec.settings.tls.enabled") == true && d.field("spec.settings.tls.required") == true,
 	}
-	tag := stringAt(d.spec, clickHouseImagePath+".tag")
-	d.version = tagVersion(tag)
-	if unpinned := tag == "" && stringAt(d.spec, clickHouseImagePath+".hash") == ""; unpinned || tag == serviceplan.VersionLatest {
+	tag := upstream.StringAt(d.spec, clickHouseImagePath+".tag")
+	d.version = upstream.TagVersion(tag)
+	if unpinned := tag == "" && upstream.StringAt(d.spec, clickHouseImagePath+".hash") == ""; unpinned || tag == serviceplan.VersionLatest {
 		d.version = serviceplan.VersionLatest
 	}
 	defer func() { d.waitFor(checkClickHouse(d)) }() // after Keeper, on which it depends
@@ -104,7 +106,7 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 		return c, err
 	}
 	keeper := &datastore{ObjectReference: services.ObjectReference{Kind: serviceplan.KindKeeper, Name: d.Name}}
-	if keeper.object, err = r.getObject(ctx, keeper.ObjectReference); keeper.object == nil {
+	if keeper.object, err = r.GetObject(ctx, keeper.ObjectReference); keeper.object == nil {
 		return c, cmp.Or(err, notReady(keeper.ObjectReference, "not found"))
 	}
 	d.waitFor(checkClickHouse(keeper))

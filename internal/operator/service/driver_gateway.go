@@ -8,6 +8,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
 // envRevision restarts a gateway when the connection of its database changes.
@@ -34,7 +35,7 @@ func gatewaySpec(in input, _ string) tree {
 	}
 	if in.live == nil {
 		defaults["image"] = tree{"tag": liteLLMTag}
-	} else if tag := stringAt(in.deployed, "image.tag"); tag != "" && !in.legacy {
+	} else if tag := upstream.StringAt(in.deployed, "image.tag"); tag != "" && !in.legacy {
 		defaults["image"] = tree{"tag": tag}
 	}
 	return in.merge(defaults, tree{

@@ -12,6 +12,9 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -28,7 +31,7 @@ var meilisearchDriver = driver{
 	pods:         instanceLabel,
 	volumes:      instanceLabel,
 	storage: func(spec tree) (size, class string) {
-		return stringAt(spec, "persistence.size"), strings.TrimPrefix(stringAt(spec, "persistence.storageClass"), "-") // "-" is no class
+		return upstream.StringAt(spec, "persistence.size"), strings.TrimPrefix(upstream.StringAt(spec, "persistence.storageClass"), "-") // "-" is no class
 	},
 }
 
@@ -36,8 +39,8 @@ var meilisearchDriver = driver{
 func meilisearchValues(in input, _ string) tree {
 	defaults := tree{"persistence": in.withStorageClass("storageClass", tree{"size": in.Storage})}
 	fixed := tree{"fullnameOverride": in.Name, "auth": tree{"existingMasterKeySecret": in.authSecret}, "service": tree{"port": int64(7700)}}
-	tag := cmp.Or(stringAt(in.overrides, "image.tag"), stringAt(in.deployed, "image.tag"))
-	if in.Version != "" && in.Version != tagVersion(tag) {
+	tag := cmp.Or(upstream.StringAt(in.overrides, "image.tag"), upstream.StringAt(in.deployed, "image.tag"))
+	if in.Version != "" && in.Version != upstream.TagVersion(tag) {
 		tag = "v" + in.Version
 	}
 	if tag != "" {
@@ -46,10 +49,10 @@ func meilisearchValues(in input, _ string) tree {
 	// Meilisearch refuses to open the database of another version, unless it may upgrade it. The setting stays, because
 	// removing it would restart the server.
 	upgrade := "MEILI_UPGRADE_DB"
-	if serviceplan.Older(tagVersion(tag), "1.51", 2) {
+	if serviceplan.Older(upstream.TagVersion(tag), "1.51", 2) {
 		upgrade = "MEILI_EXPERIMENTAL_DUMPLESS_UPGRADE"
 	}
-	if deployed := valueAt(in.deployed, "environment."+upgrade); deployed != nil {
+	if deployed := upstream.ValueAt(in.deployed, "environment."+upgrade); deployed != nil {
 		defaults["environment"] = tree{upgrade: deployed}
 	}
 	if in.Version != "" && in.running != "" && in.Version != in.running {
@@ -61,16 +64,16 @@ func meilisearchValues(in input, _ string) tree {
 func connectMeilisearch(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
 	name := d.Name
 	if d.adopted {
-		if d.workload == nil || d.workload.Kind != kindStatefulSet {
-			return c, blocked("AdoptTargetNotFound", "%s has no Meilisearch StatefulSet", d)
+		if d.workload == nil || d.workload.Kind != scope.KindStatefulSet {
+			return c, pending.Blocked("AdoptTargetNotFound", "%s has no Meilisearch StatefulSet", d)
 		}
 		name = d.workload.Name // the chart uses one name for the Service and the StatefulSet
 	}
-	set, err := r.getStatefulSet(ctx, name)
+	set, err := r.GetStatefulSet(ctx, name)
 	if err != nil {
 		return c, err
 	}
-	d.version = tagVersion(set.Labels["app.kubernetes.io/version"])
+	d.version = upstream.TagVersion(set.Labels["app.kubernetes.io/version"])
 	if d.adopted {
 		return adoptedMeilisearch(ctx, r, d, name, set.Spec.Template.Spec.Containers)
 	}
@@ -82,11 +85,11 @@ func connectMeilisearch(ctx context.Context, r reader, d *datastore) (c connecti
 // adoptedMeilisearch derives the connection from the release's Service and from the environment of its first container.
 func adoptedMeilisearch(ctx context.Context, r reader, d *datastore, name string, containers []corev1.Container) (c connection.Connection, _ error) {
 	var service corev1.Service
-	if err := r.get(ctx, name, &service); err != nil {
+	if err := r.Get(ctx, name, &service); err != nil {
 		return c, err
 	}
 	if len(service.Spec.Ports) == 0 || len(containers) == 0 {
-		return c, blocked("AdoptTargetNotFound", "%s has no Service and StatefulSet named %s", d, name)
+		return c, pending.Blocked("AdoptTargetNotFound", "%s has no Service and StatefulSet named %s", d, name)
 	}
 	env, err := containerEnv(ctx, r, &containers[0])
 	if err != nil {
@@ -95,7 +98,7 @@ func adoptedMeilisearch(ctx context.Context, r reader, d *datastore, name string
 	command := strings.Join(slices.Concat(containers[0].Command, containers[0].Args), " ")
 	configFile := env["MEILI_CONFIG_FILE_PATH"] != "" || strings.Contains(command, "--config-file-path")
 	if strings.Contains(command, "--master-key") || configFile && env[meilisearchKey] == "" {
-		return c, blocked(reasonPasswordUnavailable, "the master key of %s is not in its environment; set spec.mode to external instead", d)
+		return c, pending.Blocked(reasonPasswordUnavailable, "the master key of %s is not in its environment; set spec.mode to external instead", d)
 	}
 	return connection.Connection{
 		Host: name, Port: strconv.Itoa(int(service.Spec.Ports[0].Port)), Password: env[meilisearchKey],

@@ -11,11 +11,11 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/restore"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/values"
 )
-
-// labelCluster is set on the pods of a CloudNativePG cluster and on the Services of its poolers.
-const labelCluster = "cnpg.io/cluster"
 
 var postgresDriver = driver{
 	bindingType:  "postgresql",
@@ -24,9 +24,11 @@ var postgresDriver = driver{
 	prepare:      (*pass).preparePostgres,
 	spec:         postgresSpec,
 	connect:      connectPostgres,
-	pods:         func(name string) labels.Set { return labels.Set{labelCluster: name} },
-	volumes:      func(name string) labels.Set { return labels.Set{labelCluster: name, "cnpg.io/pvcRole": "PG_DATA"} },
-	storage:      postgresStorage,
+	pods:         func(name string) labels.Set { return labels.Set{upstream.LabelCluster: name} },
+	volumes: func(name string) labels.Set {
+		return labels.Set{upstream.LabelCluster: name, "cnpg.io/pvcRole": "PG_DATA"}
+	},
+	storage: postgresStorage,
 }
 
 // postgresSpec sets no image unless the service has, or had, a version. CloudNativePG writes its default to the Cluster
@@ -40,19 +42,19 @@ func postgresSpec(in input, _ string) tree {
 		spec = values.Overlay(spec, tree{"storage": tree{"size": size, "resizeInUseVolumes": false}})
 	}
 	if in.postgres.archive != "" {
-		addArchive(spec, in.postgres.archive)
+		backup.AddArchive(spec, in.postgres.archive)
 	}
 	if in.postgres.restore != nil {
-		addRestore(spec, in.Name, in.postgres.restore)
+		restore.AddBootstrap(spec, in.Name, in.postgres.restore)
 	}
 	return spec
 }
 
 func postgresStorage(spec tree) (size, class string) {
-	if valueAt(spec, "storage.resizeInUseVolumes") == false {
+	if upstream.ValueAt(spec, "storage.resizeInUseVolumes") == false {
 		return "", ""
 	}
-	return stringAt(spec, "storage.size"), stringAt(spec, "storage.storageClass")
+	return upstream.StringAt(spec, "storage.size"), upstream.StringAt(spec, "storage.storageClass")
 }
 
 // postgresApp returns the Secret with the credentials of a Cluster's application user, and that user's database.
@@ -69,15 +71,15 @@ func postgresApp(d *datastore) (secret, database string) {
 // after the user changes the password key.
 func connectPostgres(ctx context.Context, r reader, d *datastore) (connection.Connection, error) {
 	d.waitFor(d.checkReady())
-	d.version = imageVersion(cmp.Or(d.stringField("status.image"), d.stringField("spec.imageName")))
+	d.version = upstream.ImageVersion(cmp.Or(d.stringField("status.image"), d.stringField("spec.imageName")))
 	var listErr error
 	if d.notReady == nil && !d.adopted && d.field("status.instanceNames") != nil {
 		var pods []corev1.Pod
-		pods, listErr = r.listPods(ctx, labels.Set{labelCluster: d.Name, "cnpg.io/podRole": "instance"})
+		pods, listErr = r.ListPods(ctx, labels.Set{upstream.LabelCluster: d.Name, "cnpg.io/podRole": "instance"})
 		d.waitFor(checkInstances(d, pods))
 	}
 	secret, database := postgresApp(d)
-	data, err := r.requireSecret(ctx, secret, "username", "password")
+	data, err := r.RequireSecret(ctx, secret, "username", "password")
 	return connection.Connection{
 		Host: d.Name + "-rw", Username: string(data["username"]), Password: string(data["password"]), Database: database,
 	}, cmp.Or(err, listErr)
@@ -108,19 +110,19 @@ func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 	})
 	// Only versions are compared, because admission webhooks may rewrite the registry or replace the tag by a digest.
-	version := imageVersion(d.stringField("spec.imageName"))
+	version := upstream.ImageVersion(d.stringField("spec.imageName"))
 	outdated := slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
-		running := imageVersion(c.Image)
+		running := upstream.ImageVersion(c.Image)
 		return c.Name == "postgres" && running != "" && version != "" && running != version
 	})
 	plugins, _ := d.field("spec.plugins").([]any)
-	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == barmanSidecar })
+	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == backup.Sidecar })
 	switch {
-	case d.stringField("spec.bootstrap.recovery.source") == restoreSource:
+	case d.stringField("spec.bootstrap.recovery.source") == restore.Source:
 	case hasSidecar:
-		outdated = outdated || (len(plugins) == 0 && d.field("spec.replica") == nil) || trustsRestoreSource(pod, d.Name)
+		outdated = outdated || (len(plugins) == 0 && d.field("spec.replica") == nil) || restore.TrustsSource(pod, d.Name)
 	default:
-		outdated = outdated || archiveOf(d.object) != ""
+		outdated = outdated || backup.ArchiveOf(d.object) != ""
 	}
 	return ready && !outdated && pod.DeletionTimestamp == nil
 }

@@ -11,6 +11,8 @@ import (
 
 	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -54,27 +56,27 @@ func redisSpec(in input, kind string) tree {
 }
 
 func selectRedisImage(in input) string {
-	image := cmp.Or(stringAt(in.overrides, redisImagePath), stringAt(in.deployed, redisImagePath), redisImage)
-	if in.Version == "" || in.Version == imageVersion(image) {
+	image := cmp.Or(upstream.StringAt(in.overrides, redisImagePath), upstream.StringAt(in.deployed, redisImagePath), redisImage)
+	if in.Version == "" || in.Version == upstream.ImageVersion(image) {
 		return image
 	}
-	if _, tag := splitImage(image); strings.HasPrefix(tag, "v") { // the official images have no such prefix
-		return withTag(image, "v"+in.Version)
+	if _, tag := upstream.SplitImage(image); strings.HasPrefix(tag, "v") { // the official images have no such prefix
+		return upstream.WithTag(image, "v"+in.Version)
 	}
-	return withTag(image, in.Version)
+	return upstream.WithTag(image, in.Version)
 }
 
 // connectRedis takes readiness from the StatefulSet, because the operator does not report it.
 func connectRedis(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {
 	const password = "spec.kubernetesConfig.redisSecret"
 	if d.adopted && d.field("spec.acl") != nil && d.field(password) == nil {
-		return c, blocked(reasonPasswordUnavailable, "the credentials of %s are only in its ACL file; set spec.mode to external instead", d)
+		return c, pending.Blocked(reasonPasswordUnavailable, "the credentials of %s are only in its ACL file; set spec.mode to external instead", d)
 	}
 	c = connection.Connection{Host: d.Name, TLS: d.field("spec.TLS") != nil}
 	if d.Kind == serviceplan.KindRedisReplication {
 		c.Host += "-master"
 	}
-	d.version = imageVersion(stringAt(d.spec, redisImagePath))
+	d.version = upstream.ImageVersion(upstream.StringAt(d.spec, redisImagePath))
 	switch problem, err := redisProblem(ctx, r, d); {
 	case err != nil:
 		return c, err
@@ -89,10 +91,10 @@ func connectRedis(ctx context.Context, r reader, d *datastore) (c connection.Con
 func redisProblem(ctx context.Context, r reader, d *datastore) (string, error) {
 	// The Service comes first, so that the StatefulSet is at least as recent.
 	var service corev1.Service
-	if err := r.get(ctx, d.Name, &service); err != nil {
+	if err := r.Get(ctx, d.Name, &service); err != nil {
 		return "", err
 	}
-	set, err := r.getStatefulSet(ctx, d.Name)
+	set, err := r.GetStatefulSet(ctx, d.Name)
 	if err != nil {
 		return "", err
 	}

@@ -11,14 +11,10 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/telemetry"
 )
-
-// event records an event on the service. Events with different subjects are never merged into a series.
-func (p *pass) event(eventType, reason, subject, message string) {
-	p.recordEvent(string(p.svc.Kind), p.svc, eventType, reason, subject, message)
-}
 
 func (r *reconciler) capabilityEvent(e capability.Event) {
 	c := &services.Capability{ObjectMeta: metav1.ObjectMeta{Name: e.Capability}}
@@ -31,7 +27,7 @@ func (r *reconciler) recordEvent(kind string, o metav1.Object, eventType, reason
 		APIVersion: services.GroupVersion.String(), Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName(),
 		UID: o.GetUID(), ResourceVersion: o.GetResourceVersion(),
 	}
-	r.shard.Events().Eventf(regarding, nil, eventType, reason, strings.TrimSpace("Reconcile "+subject), "%s", display.Truncate(message, maxMessage))
+	r.shard.Events().Eventf(regarding, nil, eventType, reason, strings.TrimSpace("Reconcile "+subject), "%s", display.Truncate(message, scope.MaxMessage))
 	r.metrics.CountEvent(reason)
 	log := r.Log.Info
 	if eventType == corev1.EventTypeWarning {

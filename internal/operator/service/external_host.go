@@ -10,20 +10,22 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
 // checkExternalHosts blocks the deletion of a datastore that any host of the external URI names.
 func (p *pass) checkExternalHosts(ctx context.Context, next connection.Connection, replaced []*datastore) error {
-	if p.svc.Mode() != services.ModeExternal {
+	if p.Service.Mode() != services.ModeExternal {
 		return nil
 	}
 	var list corev1.ServiceList
-	if err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace)); err != nil {
+	if err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace)); err != nil {
 		return err
 	}
 	for _, d := range replaced {
-		if slices.ContainsFunc(next.Hosts(), func(host string) bool { return servesHost(d.Name, p.svc.Namespace, host, list.Items) }) {
-			return blocked(services.ReasonDatastoreInUse, "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", d)
+		if slices.ContainsFunc(next.Hosts(), func(host string) bool { return servesHost(d.Name, p.Service.Namespace, host, list.Items) }) {
+			return pending.Blocked(services.ReasonDatastoreInUse, "the external URI points to %s, which would be deleted; change the URI or set deletionPolicy to Retain", d)
 		}
 	}
 	return nil
@@ -39,7 +41,7 @@ func servesHost(datastore, namespace, host string, all []corev1.Service) bool {
 		names = append(names, datastore+suffix)
 	}
 	for _, s := range all {
-		if slices.Contains(names, s.Name) || s.Labels[labelCluster] == datastore || s.Spec.Selector[labelCluster] == datastore ||
+		if slices.Contains(names, s.Name) || s.Labels[upstream.LabelCluster] == datastore || s.Spec.Selector[upstream.LabelCluster] == datastore ||
 			resolvesTo(s.Spec.ExternalName, namespace, names) {
 			if hasAddress(&s, host) {
 				return true

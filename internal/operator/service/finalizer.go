@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -23,20 +25,20 @@ import (
 const reasonCleaningUp = "CleaningUp"
 
 func (p *pass) addFinalizer(ctx context.Context) error {
-	if slices.Contains(p.svc.Finalizers, services.Finalizer) {
+	if slices.Contains(p.Service.Finalizers, services.Finalizer) {
 		return nil
 	}
-	return p.setFinalizers(ctx, append(p.svc.Finalizers, services.Finalizer))
+	return p.setFinalizers(ctx, append(p.Service.Finalizers, services.Finalizer))
 }
 
 func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
-	patch, err := json.Marshal(tree{"metadata": tree{"resourceVersion": p.svc.ResourceVersion, "finalizers": finalizers}})
+	patch, err := json.Marshal(tree{"metadata": tree{"resourceVersion": p.Service.ResourceVersion, "finalizers": finalizers}})
 	if err != nil {
 		return err
 	}
-	u, err := p.dynamic.Resource(p.svc.Kind.GVR()).Namespace(p.svc.Namespace).Patch(ctx, p.svc.Name, types.MergePatchType, patch, metav1.PatchOptions{})
+	u, err := p.Dynamic.Resource(p.Service.Kind.GVR()).Namespace(p.Service.Namespace).Patch(ctx, p.Service.Name, types.MergePatchType, patch, metav1.PatchOptions{})
 	if err == nil {
-		p.svc.ResourceVersion, p.svc.Finalizers = u.GetResourceVersion(), finalizers
+		p.Service.ResourceVersion, p.Service.Finalizers = u.GetResourceVersion(), finalizers
 	}
 	return err
 }
@@ -44,28 +46,28 @@ func (p *pass) setFinalizers(ctx context.Context, finalizers []string) error {
 // finalize handles a service that is being deleted. It returns nil once the finalizer has been removed. referenced
 // is the result of removeOwnerReferences: the service must outlive any owner reference to it.
 func (p *pass) finalize(ctx context.Context, referenced error) error {
-	i := slices.Index(p.svc.Finalizers, services.Finalizer)
+	i := slices.Index(p.Service.Finalizers, services.Finalizer)
 	if i < 0 {
 		return nil
 	}
 	var err error
-	switch abandoned := p.svc.Annotations[services.AnnotationAbandon] == "true"; {
+	switch abandoned := p.Service.Annotations[services.AnnotationAbandon] == "true"; {
 	case abandoned && referenced == nil:
 		err = p.abandon(ctx)
-	case !abandoned && p.svc.Status.Applied != nil:
+	case !abandoned && p.Service.Status.Applied != nil:
 		err = runSteps(ctx, p.findTakenOver, p.checkDeletable, p.cleanUp)
 	}
 	if err = cmp.Or(err, referenced); err != nil {
 		return err
 	}
-	return client.IgnoreNotFound(p.setFinalizers(ctx, slices.Concat(p.svc.Finalizers[:i], p.svc.Finalizers[i+1:])))
+	return client.IgnoreNotFound(p.setFinalizers(ctx, slices.Concat(p.Service.Finalizers[:i], p.Service.Finalizers[i+1:])))
 }
 
 // checkDeletable holds the deletion while there are consumers or protected data, and keeps the consumers' credentials
 // current meanwhile.
 func (p *pass) checkDeletable(ctx context.Context) error {
-	status := &p.svc.Status
-	if reasonOf(status.Conditions, services.ConditionDeleting) == reasonCleaningUp {
+	status := &p.Service.Status
+	if scope.ReasonOf(status.Conditions, services.ConditionDeleting) == reasonCleaningUp {
 		return nil
 	}
 	if err := p.findConsumers(ctx); err != nil {
@@ -73,18 +75,18 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 	}
 	err := p.checkProtection(ctx)
 	if len(status.UsedBy) > 0 {
-		err = blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion; "+
+		err = pending.Blocked(services.ReasonInUse, "in use by %s; remove or unbind each consumer to finish the deletion; "+
 			"to keep the datastore instead, annotate the service with %s=true and recreate it in mode adopt",
 			strings.Join(status.UsedBy, ", "), services.AnnotationAbandon)
 	}
 	if err == nil {
 		return nil
 	}
-	hold := classify(err)
-	p.setCondition(services.ConditionDeleting, true, hold.reason, hold.message)
-	if status.Datastore != nil && status.Applied.Target == serviceplan.Target(p.svc) {
+	hold := pending.Classify(err)
+	p.SetCondition(services.ConditionDeleting, true, hold.Reason, hold.Message)
+	if status.Datastore != nil && status.Applied.Target == serviceplan.Target(p.Service) {
 		if err := cmp.Or(p.connect(ctx), p.syncBindings(ctx)); err != nil {
-			hold.cause = classify(err).cause
+			hold.Cause = pending.Classify(err).Cause
 		}
 	}
 	return hold
@@ -92,9 +94,9 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 
 // cleanUp deletes the datastore before releasing its operator, which must still run the datastore's finalizers.
 func (p *pass) cleanUp(ctx context.Context) error {
-	p.setCondition(services.ConditionDeleting, true, reasonCleaningUp, "cleaning up; see the Ready condition for progress")
-	p.monitor.forget(p.key)
-	if p.svc.Kind == services.KindGateway {
+	p.SetCondition(services.ConditionDeleting, true, reasonCleaningUp, "cleaning up; see the Ready condition for progress")
+	p.monitor.forget(p.Key)
+	if p.Service.Kind == services.KindGateway {
 		if _, err := p.keepGatewayKey(ctx); err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 			return err
 		}
@@ -102,34 +104,34 @@ func (p *pass) cleanUp(ctx context.Context) error {
 	if err := runSteps(ctx, p.recordObjects, p.removeOrphans, p.removeConnection); err != nil {
 		return err
 	}
-	if p.svc.Status.Binding == nil { // never provisioned: do not wait for an install in progress
+	if p.Service.Status.Binding == nil { // never provisioned: do not wait for an install in progress
 		return nil
 	}
 	return p.releaseCapabilities(ctx)
 }
 
 func (p *pass) removeConnection(ctx context.Context) error {
-	return p.remove(ctx, secretRef(p.svc.Ref().ConnectionSecretName()))
+	return p.remove(ctx, scope.SecretRef(p.Service.Ref().ConnectionSecretName()))
 }
 
 // abandon skips the cleanup and hands the objects over to the user. A failure is only reported, because abandoning is
 // the way to delete a service whose operator is broken. The connection Secret stays while it has consumers.
 func (p *pass) abandon(ctx context.Context) error {
 	message := "Deleted without cleanup"
-	for _, o := range serviceplan.Owned(p.svc) {
-		if err := p.handOver(ctx, o); isStale(err) {
+	for _, o := range serviceplan.Owned(p.Service) {
+		if err := p.handOver(ctx, o); pending.IsStale(err) {
 			return err
 		} else if err != nil {
 			message += fmt.Sprintf("; cannot hand over %s: %v", o, err)
 		}
 	}
 	err := p.findConsumers(ctx)
-	if err == nil && len(p.svc.Status.UsedBy) == 0 {
+	if err == nil && len(p.Service.Status.UsedBy) == 0 {
 		err = p.removeConnection(ctx)
 	}
 	if err != nil {
 		message += fmt.Sprintf("; cannot delete the connection Secret: %v", err)
 	}
-	p.event(corev1.EventTypeWarning, "Abandoned", "", message)
+	p.Event(corev1.EventTypeWarning, "Abandoned", "", message)
 	return nil
 }

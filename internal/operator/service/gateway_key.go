@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -21,20 +22,20 @@ const saltKey = "salt-key"
 // keepGatewayKey stores the key that encrypts a gateway's rows in a Secret that outlives the gateway, and returns a
 // selector for it. A key that is in use is copied, never replaced.
 func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
-	name := serviceplan.GatewayKey(p.svc).Name
+	name := serviceplan.GatewayKey(p.Service).Name
 	inUse, source, err := p.gatewayKeyInUse(ctx)
-	if err != nil || (len(inUse) == 0 && p.svc.DeletionTimestamp != nil) {
+	if err != nil || (len(inUse) == 0 && p.Service.DeletionTimestamp != nil) {
 		return nil, err
 	}
-	live, err := p.getSecret(ctx, name)
+	live, err := p.GetSecret(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	s := cmp.Or(live, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.svc.Namespace, Name: name}}).DeepCopy()
+	s := cmp.Or(live, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}).DeepCopy()
 	if s.Data == nil {
-		s.Data = secretData{}
+		s.Data = scope.SecretData{}
 	}
-	entry, own := saltKey, saltKey+"."+p.svc.Name
+	entry, own := saltKey, saltKey+"."+p.Service.Name
 	switch {
 	case len(inUse) == 0:
 		generate(s.Data, saltKey, 32)
@@ -47,10 +48,10 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 		entry = own
 	}
 	if live == nil {
-		p.marks.Stamp(s)
-		err = p.live.Create(ctx, s)
+		p.Marks.Stamp(s)
+		err = p.Live.Create(ctx, s)
 	} else if !maps.EqualFunc(live.Data, s.Data, bytes.Equal) {
-		err = p.live.Update(ctx, s)
+		err = p.Live.Update(ctx, s)
 	}
 	return tree{"name": name, "key": entry}, err
 }
@@ -58,8 +59,8 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 // gatewayKeyInUse returns the key that the newest instance of the gateway encrypts with, if there is one, and the name
 // of its Secret. Without a salt key, LiteLLM uses the master key, which the operator deletes with the instance.
 func (p *pass) gatewayKeyInUse(ctx context.Context) (value []byte, secret string, _ error) {
-	for _, o := range slices.Backward(serviceplan.Owned(p.svc)) {
-		live, err := p.getObject(ctx, o)
+	for _, o := range slices.Backward(serviceplan.Owned(p.Service)) {
+		live, err := p.GetObject(ctx, o)
 		if err != nil {
 			return nil, "", err
 		}
@@ -72,7 +73,7 @@ func (p *pass) gatewayKeyInUse(ctx context.Context) (value []byte, secret string
 			field, entry = "spec.saltKey", saltKey
 		}
 		secret = cmp.Or(d.stringField(field+".secretRef.name"), o.Name+"-"+entry)
-		s, err := p.getSecret(ctx, secret)
+		s, err := p.GetSecret(ctx, secret)
 		if s == nil {
 			return nil, "", err
 		}

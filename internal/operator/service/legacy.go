@@ -11,6 +11,8 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -18,14 +20,14 @@ import (
 // removeOwnerReferences removes the references that earlier versions of zae set, through which Kubernetes would delete
 // the service's objects without waiting for the finalizer.
 func (p *pass) removeOwnerReferences(ctx context.Context) (failure error) {
-	for _, o := range append(serviceplan.Owned(p.svc), secretRef(p.svc.Ref().ConnectionSecretName())) {
+	for _, o := range append(serviceplan.Owned(p.Service), scope.SecretRef(p.Service.Ref().ConnectionSecretName())) {
 		if !p.mayHaveOwnerReference(ctx, o) {
 			continue
 		}
-		live, err := p.getObject(ctx, o)
+		live, err := p.GetObject(ctx, o)
 		if live != nil && slices.ContainsFunc(live.GetOwnerReferences(), p.isService) {
 			live.SetOwnerReferences(slices.DeleteFunc(live.GetOwnerReferences(), p.isService))
-			err = p.updateObject(ctx, live)
+			err = p.UpdateObject(ctx, live)
 		}
 		if err != nil {
 			failure = fmt.Errorf("protect %s from garbage collection: %w", o, err)
@@ -36,16 +38,16 @@ func (p *pass) removeOwnerReferences(ctx context.Context) (failure error) {
 
 // mayHaveOwnerReference saves the request for a Secret that has no reference in the cache. A deletion cannot rely on that.
 func (p *pass) mayHaveOwnerReference(ctx context.Context, o services.ObjectReference) bool {
-	if o.Kind != serviceplan.KindSecret || p.svc.DeletionTimestamp != nil {
+	if o.Kind != serviceplan.KindSecret || p.Service.DeletionTimestamp != nil {
 		return o.Kind != serviceplan.KindRelease
 	}
 	cached := metadataOnly("v1", o.Kind)
-	err := p.shard.Cache.Get(ctx, p.track(o.Kind, o.Name), cached)
+	err := p.shard.Cache.Get(ctx, p.Track(o.Kind, o.Name), cached)
 	return client.IgnoreNotFound(err) != nil || slices.ContainsFunc(cached.GetOwnerReferences(), p.isService)
 }
 
 func (p *pass) isService(ref metav1.OwnerReference) bool {
-	return ref.APIVersion == p.svc.APIVersion && ref.Kind == string(p.svc.Kind) && ref.Name == p.svc.Name
+	return ref.APIVersion == p.Service.APIVersion && ref.Kind == string(p.Service.Kind) && ref.Name == p.Service.Name
 }
 
 // appliedByEarlierVersion reports whether live is what an earlier version of zae applied for the current spec. Such a
@@ -53,10 +55,10 @@ func (p *pass) isService(ref metav1.OwnerReference) bool {
 func (p *pass) appliedByEarlierVersion(o services.ObjectReference, in input, live *unstructured.Unstructured) bool {
 	in.legacy = true
 	earlier := p.newResource(o, in)
-	if !isSubset(earlier.Object, live.Object) {
+	if !upstream.IsSubset(earlier.Object, live.Object) {
 		return false
 	}
 	unowned := values.Checksum(earlier.Object)
-	earlier.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: p.svc.APIVersion, Kind: string(p.svc.Kind), Name: p.svc.Name, UID: p.svc.UID}})
+	earlier.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: p.Service.APIVersion, Kind: string(p.Service.Kind), Name: p.Service.Name, UID: p.Service.UID}})
 	return slices.Contains([]string{unowned, values.Checksum(earlier.Object)}, live.GetAnnotations()[addons.AnnotationApplied])
 }

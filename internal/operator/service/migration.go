@@ -5,18 +5,17 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/datacopy"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
-
-// rolloutPoll is how often a migration checks the Deployments and pods of its consumers, which are not watched.
-const rolloutPoll = 5 * time.Second
 
 var provenances = map[services.Mode]string{
 	services.ModeManaged:  services.ProvenanceOwned,
@@ -25,20 +24,20 @@ var provenances = map[services.Mode]string{
 }
 
 func (p *pass) migrating() bool {
-	return meta.IsStatusConditionTrue(p.svc.Status.Conditions, services.ConditionMigrating)
+	return meta.IsStatusConditionTrue(p.Service.Status.Conditions, services.ConditionMigrating)
 }
 
 // switching reports whether the connection Secret points to another datastore than the spec selects.
 func (p *pass) switching() bool {
-	from := p.svc.Status.Applied.Target
-	return from.Ref != "" && from != serviceplan.Target(p.svc)
+	from := p.Service.Status.Applied.Target
+	return from.Ref != "" && from != serviceplan.Target(p.Service)
 }
 
 // startMigration records the datastore that the spec selects. It sets the Migrating condition if that datastore or the
 // referenced services differ from those in use.
 func (p *pass) startMigration() {
-	status := &p.svc.Status
-	from, to := status.Applied.Target, serviceplan.Target(p.svc)
+	status := &p.Service.Status
+	from, to := status.Applied.Target, serviceplan.Target(p.Service)
 	if status.Datastore == nil || status.Datastore.Target != to {
 		status.Datastore = &services.Datastore{Target: to, Provenance: provenances[to.Mode]}
 	}
@@ -46,13 +45,13 @@ func (p *pass) startMigration() {
 	switch {
 	case p.switching():
 		message = fmt.Sprintf("Migrating from %s (%s) to %s (%s)", from.Ref, from.Mode, to.Ref, to.Mode)
-	case referencesChanged(p.svc):
-		message = fmt.Sprintf("Switching to the services %v", p.svc.References())
+	case referencesChanged(p.Service):
+		message = fmt.Sprintf("Switching to the services %v", p.Service.References())
 	default:
 		return
 	}
-	if p.setCondition(services.ConditionMigrating, true, "MigrationStarted", message) {
-		p.event(corev1.EventTypeNormal, "MigrationStarted", "", message)
+	if p.SetCondition(services.ConditionMigrating, true, "MigrationStarted", message) {
+		p.Event(corev1.EventTypeNormal, "MigrationStarted", "", message)
 	}
 }
 
@@ -62,22 +61,22 @@ func (p *pass) completeMigration(ctx context.Context) error {
 	if err := runSteps(ctx, p.checkProtection, p.checkOrphansUnused, p.removeOrphans, p.releaseCapabilities); err != nil || !p.migrating() {
 		return err
 	}
-	message := "Migrated to " + p.svc.Status.Applied.Ref
-	p.setCondition(services.ConditionMigrating, false, "MigrationCompleted", message)
-	p.event(corev1.EventTypeNormal, "MigrationCompleted", "", message)
+	message := "Migrated to " + p.Service.Status.Applied.Ref
+	p.SetCondition(services.ConditionMigrating, false, "MigrationCompleted", message)
+	p.Event(corev1.EventTypeNormal, "MigrationCompleted", "", message)
 	return nil
 }
 
 // checkOrphansUnused holds back the deletion of a datastore while anything still connects to it.
 func (p *pass) checkOrphansUnused(ctx context.Context) error {
-	deleting := slices.DeleteFunc(serviceplan.Orphans(p.svc), func(o services.ObjectReference) bool { return serviceplan.HandsOver(p.svc, o) })
+	deleting := slices.DeleteFunc(serviceplan.Orphans(p.Service), func(o services.ObjectReference) bool { return serviceplan.HandsOver(p.Service, o) })
 	if len(deleting) == 0 {
 		return nil
 	}
 	for _, o := range deleting {
 		for _, s := range p.consumers.adopters {
 			if serviceplan.Primary(s).Is(o) {
-				return blocked(services.ReasonDatastoreInUse, "%s adopts %s, which would be deleted; change that service or set deletionPolicy to Retain", s.Ref(), o)
+				return pending.Blocked(services.ReasonDatastoreInUse, "%s adopts %s, which would be deleted; change that service or set deletionPolicy to Retain", s.Ref(), o)
 			}
 		}
 	}
@@ -108,21 +107,21 @@ func (p *pass) checkConsumersSwitched(ctx context.Context) error {
 		}
 	}
 	if names := behind.names(); len(names) > 0 {
-		p.requeueWithin(rolloutPoll)
-		return waiting("WaitingForConsumers", "waiting for %s to become ready with the new connection, and for the old pods to terminate", strings.Join(names, ", "))
+		p.RequeueWithin(scope.RolloutPoll)
+		return pending.Waiting("WaitingForConsumers", "waiting for %s to become ready with the new connection, and for the old pods to terminate", strings.Join(names, ", "))
 	}
 	return nil
 }
 
 // removeOrphans deletes or hands over the orphans one at a time, in reverse order of creation.
 func (p *pass) removeOrphans(ctx context.Context) error {
-	record := p.svc.Status.Applied
+	record := p.Service.Status.Applied
 	for i, o := range slices.Backward(record.Orphans) {
-		if err := runSteps(ctx, p.findTakenOver, p.checkProtection, p.save, p.checkUnchanged); err != nil {
+		if err := runSteps(ctx, p.findTakenOver, p.checkProtection, p.Save, p.checkUnchanged); err != nil {
 			return err
 		}
 		act, reason, message := p.remove, "GarbageCollected", "Deleted "+o.String()
-		if serviceplan.HandsOver(p.svc, o) {
+		if serviceplan.HandsOver(p.Service, o) {
 			act, reason, message = p.handOver, "HandedOver", o.String()+" is no longer managed by zae"
 		}
 		foreign, err := p.isForeign(ctx, o)
@@ -133,7 +132,7 @@ func (p *pass) removeOrphans(ctx context.Context) error {
 			if err := act(ctx, o); err != nil {
 				return err
 			}
-			p.event(corev1.EventTypeNormal, reason, o.String(), message)
+			p.Event(corev1.EventTypeNormal, reason, o.String(), message)
 		}
 		record.Orphans = record.Orphans[:i]
 	}
@@ -152,8 +151,8 @@ func (p *pass) checkPublishable(ctx context.Context, c connection.Connection, d 
 	if d.notReady != nil {
 		return d.notReady
 	}
-	if err := p.checkReplacement(ctx, c); err != nil || !p.copies() {
+	if err := p.checkReplacement(ctx, c); err != nil {
 		return err
 	}
-	return p.requireCopy(ctx, c)
+	return p.copier().Advance(ctx, datacopy.Progress{Target: &c})
 }

@@ -12,6 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -29,23 +31,23 @@ type postgresInput struct {
 
 func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	live := in.live
-	if live != nil && !p.owns(live) {
-		return nameConflict(serviceplan.Primary(p.svc))
+	if live != nil && !p.Owns(live) {
+		return pending.NameConflict(serviceplan.Primary(p.Service))
 	}
 	out := &in.postgres
-	image := stringAt(in.overrides, "imageName")
+	image := upstream.StringAt(in.overrides, "imageName")
 	switch {
 	case in.overrides["imageCatalogRef"] != nil:
 		if in.Version != "" {
-			return blocked("Rejected", "managed.version cannot be combined with imageCatalogRef in managed.overrides")
+			return pending.Blocked("Rejected", "managed.version cannot be combined with imageCatalogRef in managed.overrides")
 		}
 	case image != "":
 	case live != nil:
-		image = stringAt(live.Object, "spec.imageName")
+		image = upstream.StringAt(live.Object, "spec.imageName")
 		if appliedImage(live) { // leaving the field out would reset it to the operator's current default
 			out.image = image
 		}
-	case in.Version != "" || p.svc.Spec.Backup != nil:
+	case in.Version != "" || p.Service.Spec.Backup != nil:
 		if image, err = p.defaultPostgresImage(ctx, in.Name); err != nil {
 			return err
 		}
@@ -59,12 +61,12 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	if out.unreachableSize, err = p.unreachableSize(ctx, *in); err != nil {
 		return err
 	}
-	if p.svc.Spec.Backup != nil {
-		if out.archive, err = p.chooseArchive(ctx, in.Name, live, image); err != nil {
+	if p.Service.Spec.Backup != nil {
+		if out.archive, err = p.backups().ChooseArchive(ctx, in.Name, live, image); err != nil {
 			return err
 		}
 	}
-	out.restore, err = p.chooseRestore(ctx, live)
+	out.restore, err = p.restorer().Choose(ctx, live)
 	return err
 }
 
@@ -77,33 +79,33 @@ func appliedImage(cluster *unstructured.Unstructured) bool {
 
 // defaultPostgresImage asks CloudNativePG for its default image, which an admin may have pointed to a mirror.
 func (p *pass) defaultPostgresImage(ctx context.Context, name string) (string, error) {
-	u := newUpstream(serviceplan.KindCluster, name, tree{"instances": int64(1), "storage": tree{"size": serviceplan.DefaultStorage}})
-	u, err := p.resource(serviceplan.KindCluster).Create(ctx, u, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+	u := upstream.New(serviceplan.KindCluster, name, tree{"instances": int64(1), "storage": tree{"size": serviceplan.DefaultStorage}})
+	u, err := p.Resource(serviceplan.KindCluster).Create(ctx, u, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	if err != nil {
 		return "", fmt.Errorf("dry-run Cluster/%s: %w", name, err)
 	}
-	return stringAt(u.Object, "spec.imageName"), nil
+	return upstream.StringAt(u.Object, "spec.imageName"), nil
 }
 
 // postgresImage returns the image of a version, with the repository and flavor of base. The flavor includes the
 // operating system, whose collations must not change under existing indexes.
 func postgresImage(base, version string) (string, error) {
-	if strings.HasPrefix(imageVersion(base)+".", version+".") {
+	if strings.HasPrefix(upstream.ImageVersion(base)+".", version+".") {
 		return base, nil
 	}
 	if !strings.Contains(version, ".") {
-		return "", blocked("Rejected", "managed.version must include the minor version, such as %s.1, so that the image is pinned", version)
+		return "", pending.Blocked("Rejected", "managed.version must include the minor version, such as %s.1, so that the image is pinned", version)
 	}
-	_, tag := splitImage(base)
+	_, tag := upstream.SplitImage(base)
 	isBuildNumber := func(part string) bool { return strings.Trim(part, "0123456789") == "" }
 	flavor := slices.DeleteFunc(strings.Split(tag, "-")[1:], isBuildNumber)
-	return withTag(base, strings.Join(append([]string{version}, flavor...), "-")), nil
+	return upstream.WithTag(base, strings.Join(append([]string{version}, flavor...), "-")), nil
 }
 
 // unreachableSize detects a Cluster that asks for larger volumes than it has, after the service went back to their size.
 // CloudNativePG rejects the smaller size, and stops reconciling for as long as the resize fails.
 func (p *pass) unreachableSize(ctx context.Context, in input) (string, error) {
-	applied, desired := stringAt(in.deployed, "storage.size"), cmp.Or(stringAt(in.overrides, "storage.size"), in.Storage)
+	applied, desired := upstream.StringAt(in.deployed, "storage.size"), cmp.Or(upstream.StringAt(in.overrides, "storage.size"), in.Storage)
 	if applied == "" || !serviceplan.Smaller(desired, applied) {
 		return "", nil
 	}

@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/backup"
 )
 
 func TestPostgresImage(t *testing.T) {
@@ -35,7 +33,7 @@ func TestCheckInstances(t *testing.T) {
 			Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}},
 		}
 	}
-	plain, withPlugin := pod("mirror/pg:17.5", "bootstrap"), pod("pg:17.5", barmanSidecar)
+	plain, withPlugin := pod("mirror/pg:17.5", "bootstrap"), pod("pg:17.5", backup.Sidecar)
 	for name, tc := range map[string]struct {
 		instances int64
 		archive   bool
@@ -53,40 +51,11 @@ func TestCheckInstances(t *testing.T) {
 	} {
 		spec := tree{"instances": tc.instances, "imageName": "pg:17.5"}
 		if tc.archive {
-			addArchive(spec, "a")
+			backup.AddArchive(spec, "a")
 		}
 		d := &datastore{object: &unstructured.Unstructured{Object: tree{"spec": spec, "status": tree{"readyInstances": int64(len(tc.pods))}}}}
 		if got := fmt.Sprint(checkInstances(d, tc.pods)); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
-	}
-}
-
-func TestNextAttempt(t *testing.T) {
-	start := metav1.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	for phases, want := range map[string]time.Duration{ // newest first; -1 is never
-		"Completed Failed":                          -1,
-		"Running Failed":                            -1,
-		"Failed Running":                            -1,
-		"Failed Completed Failed":                   time.Minute,
-		"Failed Failed":                             4 * time.Minute,
-		"Failed Failed Failed Failed Failed Failed": 256 * time.Minute,
-	} {
-		var runs []services.BackupRun
-		for phase := range strings.FieldsSeq(phases) {
-			runs = append(runs, services.BackupRun{Phase: services.BackupPhase(phase), StartedAt: start})
-		}
-		if at, needed := nextAttempt(runs); needed != (want > 0) || (needed && at.Sub(start.Time) != want) {
-			t.Errorf("%s: got %v, %t; want a delay of %v", phases, at, needed, want)
-		}
-	}
-}
-
-func TestFindBackupCause_UsesTheLatestError(t *testing.T) {
-	const log = `ERROR: Barman cloud WAL archiver exception: An error occurred (403) when calling the HeadBucket operation: Forbidden
-ERROR: Can't connect to cloud provider: Could not connect to the endpoint URL: "https://s3/bucket"
-exit status 2`
-	if got, want := findBackupCause(log), "cannot connect to the endpoint"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -13,12 +13,13 @@ import (
 	discoveryv1 "k8s.io/api/discovery/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -31,9 +32,9 @@ const (
 
 // notReady reports that a datastore cannot accept connections, or that its spec is not in effect yet.
 func notReady(o services.ObjectReference, detail string) error {
-	e := waiting("DatastoreNotReady", "%s is not ready", o)
-	if e.subject = o; detail != "" {
-		e.message += ": " + detail
+	e := pending.Waiting("DatastoreNotReady", "%s is not ready", o)
+	if e.Subject = o; detail != "" {
+		e.Message += ": " + detail
 	}
 	return e
 }
@@ -55,8 +56,8 @@ func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string)
 
 // wasReady reports whether an earlier reconcile found the datastore ready with the current spec.
 func (p *pass) wasReady() bool {
-	c := meta.FindStatusCondition(p.svc.Status.Conditions, services.ConditionDatastoreReady)
-	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == p.svc.Generation
+	c := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionDatastoreReady)
+	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == p.Service.Generation
 }
 
 // awaitEndpoint keeps a datastore from becoming ready before its Service has a ready endpoint. Kubernetes maintains at
@@ -66,7 +67,7 @@ func (p *pass) awaitEndpoint(ctx context.Context, d *datastore, service string) 
 		return nil
 	}
 	var list discoveryv1.EndpointSliceList
-	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), client.MatchingLabels{discoveryv1.LabelServiceName: service})
+	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels{discoveryv1.LabelServiceName: service})
 	ready := slices.ContainsFunc(list.Items, func(slice discoveryv1.EndpointSlice) bool {
 		return slices.ContainsFunc(slice.Endpoints, func(e discoveryv1.Endpoint) bool { return ptr.Deref(e.Conditions.Ready, true) })
 	})
@@ -85,34 +86,28 @@ func (p *pass) podsOf(ctx context.Context, o services.ObjectReference) ([]corev1
 	if selector == nil {
 		return nil, nil
 	}
-	return p.listPods(ctx, selector(o.Name))
-}
-
-func (p *pass) listPods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error) {
-	var list corev1.PodList
-	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), client.MatchingLabels(selector))
-	return list.Items, err
+	return p.ListPods(ctx, selector(o.Name))
 }
 
 // diagnose adds the problem of a datastore's pods to an error from notReady, and schedules the next check.
 func (p *pass) diagnose(ctx context.Context, result error) error {
-	e, ok := errors.AsType[*pendingError](result)
-	if !ok || e.subject.Name == "" {
+	e, ok := errors.AsType[*pending.Error](result)
+	if !ok || e.Subject.Name == "" {
 		return result
 	}
 	delay := minReadinessPoll
-	if c := meta.FindStatusCondition(p.svc.Status.Conditions, services.ConditionDatastoreReady); c != nil && c.Status == metav1.ConditionFalse {
+	if c := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionDatastoreReady); c != nil && c.Status == metav1.ConditionFalse {
 		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/8, delay), maxReadinessPoll)
 	}
-	p.requeueWithin(delay)
-	pods, err := p.podsOf(ctx, e.subject)
-	if err == nil && p.svc.Mode() == services.ModeManaged {
+	p.RequeueWithin(delay)
+	pods, err := p.podsOf(ctx, e.Subject)
+	if err == nil && p.Service.Mode() == services.ModeManaged {
 		err = p.replaceStuckPods(ctx, pods)
 	}
 	if problem := health.PodProblem(pods); problem != "" {
-		e.message += "; " + problem
+		e.Message += "; " + problem
 	}
-	e.cause = err
+	e.Cause = err
 	return e
 }
 
@@ -121,10 +116,10 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 func (p *pass) replaceStuckPods(ctx context.Context, pods []corev1.Pod) error {
 	for _, pod := range pods {
 		owner := metav1.GetControllerOf(&pod)
-		if owner == nil || owner.Kind != kindStatefulSet || pod.Status.Phase != corev1.PodPending || pod.DeletionTimestamp != nil {
+		if owner == nil || owner.Kind != scope.KindStatefulSet || pod.Status.Phase != corev1.PodPending || pod.DeletionTimestamp != nil {
 			continue
 		}
-		set, err := p.getStatefulSet(ctx, owner.Name)
+		set, err := p.GetStatefulSet(ctx, owner.Name)
 		if err != nil {
 			return err
 		}
@@ -132,8 +127,8 @@ func (p *pass) replaceStuckPods(ctx context.Context, pods []corev1.Pod) error {
 		if revision == "" || set.Status.ObservedGeneration != set.Generation || pod.Labels[appsv1.StatefulSetRevisionLabel] == revision {
 			continue
 		}
-		err = p.live.Delete(ctx, &pod, client.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion})
-		if client.IgnoreNotFound(err) != nil && !isStale(err) {
+		err = p.Live.Delete(ctx, &pod, client.Preconditions{UID: &pod.UID, ResourceVersion: &pod.ResourceVersion})
+		if client.IgnoreNotFound(err) != nil && !pending.IsStale(err) {
 			return fmt.Errorf("replace pod %s: %w", pod.Name, err)
 		}
 	}

@@ -16,8 +16,12 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
+
+type key = scope.Key
 
 // Reconcile handles a service or a Capability.
 func (r *reconciler) Reconcile(ctx context.Context, k key) (ctrl.Result, error) {
@@ -26,10 +30,10 @@ func (r *reconciler) Reconcile(ctx context.Context, k key) (ctrl.Result, error) 
 	}
 	reconcile := r.reconcileService
 	if k.Kind == serviceplan.KindCapability {
-		reconcile = r.reconcileCapability
+		reconcile = r.capabilities.Reconcile
 	}
 	switch after, err := reconcile(ctx, k); {
-	case isStale(err) || errors.Is(err, context.Canceled):
+	case pending.IsStale(err) || errors.Is(err, context.Canceled):
 		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
 	case err != nil:
 		return ctrl.Result{}, fmt.Errorf("%s: %w", k, err)
@@ -38,31 +42,21 @@ func (r *reconciler) Reconcile(ctx context.Context, k key) (ctrl.Result, error) 
 	}
 }
 
-// isStale reports whether a write lost a race with another writer.
-func isStale(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
-
 // pass is one reconcile of one service.
 type pass struct {
 	*reconciler
-	key    key
-	driver driver
-	svc    *services.Service
-	saved  services.ServiceStatus // as stored in the API server
-
-	// objects holds the upstream resources that were read or written, with nil for a missing one. It is nil during the
-	// steps that delete data, which must not rely on an earlier read.
-	objects map[key]*unstructured.Unstructured
+	*scope.Scope
+	driver  driver
 	volumes dataVolumes // as checkStorage found them
 
-	consumers    consumers
-	references   map[services.Ref]*corev1.Secret // connection Secrets of the referenced services
-	connection   *corev1.Secret                  // nil until it has been published
-	published    connection.Connection           // what this reconcile wrote to that Secret
-	requeueAfter time.Duration
+	consumers  consumers
+	references map[services.Ref]*corev1.Secret // connection Secrets of the referenced services
+	connection *corev1.Secret                  // nil until it has been published
+	published  connection.Connection           // what this reconcile wrote to that Secret
 }
 
 func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter time.Duration, _ error) {
-	r.tracker.forget(k)
+	r.tracker.Forget(k)
 	u := newObject(services.Kind(k.Kind))
 	if err := r.live.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: k.Name}, u); err != nil {
 		if apierrors.IsNotFound(err) {
@@ -74,14 +68,17 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	if err != nil {
 		return 0, err
 	}
-	p := &pass{reconciler: r, key: k, driver: drivers[s.Kind], svc: s, saved: *s.Status.DeepCopy()}
+	p := &pass{reconciler: r, driver: drivers[s.Kind], Scope: &scope.Scope{
+		Config: r.shard.Manager.GetConfig(), Live: r.live, Dynamic: r.dynamic, Dial: r.Dial, Tracker: r.tracker, Marks: r.marks, Now: r.Now,
+		Record: r.recordEvent, Key: k, Service: s, Saved: *s.Status.DeepCopy(),
+	}}
 	if s.DeletionTimestamp == nil {
-		p.objects = map[key]*unstructured.Unstructured{}
+		p.Objects = map[key]*unstructured.Unstructured{}
 	}
 	// This can fail while an operator's webhook is down, which must not keep the other steps from running.
 	referenced := p.removeOwnerReferences(ctx)
 	if referenced != nil {
-		p.requeueWithin(rolloutPoll)
+		p.RequeueWithin(scope.RolloutPoll)
 	}
 	if s.DeletionTimestamp == nil {
 		err = runSteps(ctx, p.addFinalizer, p.findConsumers, p.admit, p.serve, p.completeMigration)
@@ -92,19 +89,19 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		}
 	}
 	err = p.report(ctx, err)
-	return p.requeueAfter, err
+	return p.RequeueAfter, err
 }
 
 // serve provisions the datastore and copies its connection to the bound addons. They receive the last published
 // connection even while provisioning is waiting or blocked.
 func (p *pass) serve(ctx context.Context) error {
-	defer func() { p.objects = nil }()
-	if err := p.settleCopy(ctx); err != nil {
-		return err
-	}
+	defer func() { p.Objects = nil }()
+	err := p.advanceCopy(ctx) // first, so that no other step's failure can keep the addons stopped
 	p.startMigration()
-	err := runSteps(ctx, p.advanceCopy, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
-		p.applyObjects, p.connect, p.recordReferences)
+	if err == nil {
+		err = runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
+			p.applyObjects, p.connect, p.recordReferences)
+	}
 	err = p.finishCopy(ctx, err)
 	err = p.reconcileBackups(ctx, err)
 	p.setResult(services.ConditionDatastoreReady, err)
@@ -119,14 +116,3 @@ func runSteps(ctx context.Context, steps ...func(context.Context) error) error {
 	}
 	return nil
 }
-
-// keyOf returns the key of an object in the service's namespace.
-func (p *pass) keyOf(kind, name string) key { return key{kind, p.svc.Namespace, name} }
-
-// track reconciles the service again when an object in its namespace changes.
-func (p *pass) track(kind, name string) client.ObjectKey {
-	p.tracker.track(p.key, p.keyOf(kind, name))
-	return client.ObjectKey{Namespace: p.svc.Namespace, Name: name}
-}
-
-func (p *pass) requeueWithin(d time.Duration) { p.requeueAfter = min(cmp.Or(p.requeueAfter, d), d) }

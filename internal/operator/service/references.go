@@ -8,25 +8,27 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
 // resolveReferences reads the connection Secrets of the services that the spec refers to.
 func (p *pass) resolveReferences(ctx context.Context) error {
 	p.references = map[services.Ref]*corev1.Secret{}
-	for _, ref := range p.svc.References() {
-		err := p.live.Get(ctx, p.track(string(ref.Kind), ref.Name), newObject(ref.Kind))
+	for _, ref := range p.Service.References() {
+		err := p.Live.Get(ctx, p.Track(string(ref.Kind), ref.Name), newObject(ref.Kind))
 		if apierrors.IsNotFound(err) {
-			return blocked("ReferenceNotFound", "service %s not found", ref)
+			return pending.Blocked("ReferenceNotFound", "service %s not found", ref)
 		} else if err != nil {
 			return err
 		}
-		secret, err := p.getSecret(ctx, ref.ConnectionSecretName())
+		secret, err := p.GetSecret(ctx, ref.ConnectionSecretName())
 		if err != nil {
 			return err
 		}
-		if secret == nil || !p.marks.Owns(secret) {
-			return waiting("WaitingForReference", "waiting for service %s", ref)
+		if secret == nil || !p.Marks.Owns(secret) {
+			return pending.Waiting("WaitingForReference", "waiting for service %s", ref)
 		}
 		p.references[ref] = secret
 	}
@@ -38,9 +40,9 @@ func (p *pass) resolveReferences(ctx context.Context) error {
 func (p *pass) recordReferences(context.Context) error {
 	revisions := map[string]string{}
 	for ref, secret := range p.references {
-		revisions[ref.String()] = secret.Annotations[annotationRevision]
+		revisions[ref.String()] = secret.Annotations[scope.AnnotationRevision]
 	}
-	p.svc.Status.Applied.References = revisions
+	p.Service.Status.Applied.References = revisions
 	return nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
 func TestMeilisearchValues_KeepOrUpgradeTheEngine(t *testing.T) {
@@ -18,7 +19,7 @@ func TestMeilisearchValues_KeepOrUpgradeTheEngine(t *testing.T) {
 		{"", "1.51.0", "v1.51.0 map[MEILI_UPGRADE_DB:true]"},
 	} {
 		deployed = meilisearchValues(input{Managed: services.Managed{Version: step.version}, running: step.running, deployed: deployed}, "")
-		if got := fmt.Sprintf("%v %v", valueAt(deployed, "image.tag"), deployed["environment"]); got != step.want {
+		if got := fmt.Sprintf("%v %v", upstream.ValueAt(deployed, "image.tag"), deployed["environment"]); got != step.want {
 			t.Errorf("version %q while %q runs: got %s, want %s", step.version, step.running, got, step.want)
 		}
 	}
@@ -38,7 +39,7 @@ func TestChatUIValues_EnableAuthenticationOnlyForANewMongoDB(t *testing.T) {
 		in := fresh
 		in.deployed, in.overrides = test.deployed, test.overrides
 		got := chatUIValues(in, "")
-		if valueAt(got, "mongodb.auth.enabled") != test.want || valueAt(got, "mongodb.networkPolicy.allowExternal") != false {
+		if upstream.ValueAt(got, "mongodb.auth.enabled") != test.want || upstream.ValueAt(got, "mongodb.networkPolicy.allowExternal") != false {
 			t.Errorf("%s: got %v, want auth.enabled %v and no external access", name, got["mongodb"], test.want)
 		}
 	}
@@ -48,7 +49,7 @@ func TestImageVersion(t *testing.T) {
 	for image, want := range map[string]string{
 		"mirror:5000/postgresql:18.7-system-trixie@sha256:0a": "18.7", "redis:v7.0.15": "7.0.15", "mirror:5000/redis": "", "redis@sha256:0a": "", "redis:latest": "",
 	} {
-		if got := imageVersion(image); got != want {
+		if got := upstream.ImageVersion(image); got != want {
 			t.Errorf("%s: got %q, want %q", image, got, want)
 		}
 	}

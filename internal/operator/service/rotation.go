@@ -15,6 +15,9 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -29,13 +32,13 @@ const (
 // rotatePassword carries out spec.passwordRevision. It changes the Secret that the datastore reads, and returns nil once
 // the server accepts c, which by then has the new password. A refusal is a condition, and does not hold the service.
 func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *datastore) error {
-	status := &p.svc.Status
-	started := serviceplan.Rotating(p.svc)
+	status := &p.Service.Status
+	started := serviceplan.Rotating(p.Service)
 	switch {
-	case !started && p.svc.Spec.PasswordRevision <= status.PasswordRevision:
+	case !started && p.Service.Spec.PasswordRevision <= status.PasswordRevision:
 		return nil
 	case status.Binding == nil: // no password has been published yet
-		status.PasswordRevision = p.svc.Spec.PasswordRevision
+		status.PasswordRevision = p.Service.Spec.PasswordRevision
 		return nil
 	case !started && d.notReady != nil:
 		return nil //nolint:nilerr // the rotation starts once the datastore is ready
@@ -50,15 +53,15 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 		}
 	}
 	if refusal != "" {
-		status.PasswordRevision = max(status.PasswordRevision, p.svc.Spec.PasswordRevision)
+		status.PasswordRevision = max(status.PasswordRevision, p.Service.Spec.PasswordRevision)
 		p.setRotated(false, "RotationRefused", refusal)
-		p.event(corev1.EventTypeWarning, "RotationRefused", "", refusal)
+		p.Event(corev1.EventTypeWarning, "RotationRefused", "", refusal)
 		return nil
 	}
 	if !started {
-		status.PasswordRevision = p.svc.Spec.PasswordRevision
+		status.PasswordRevision = p.Service.Spec.PasswordRevision
 		p.setRotated(false, services.ReasonRotating, "waiting for the server to accept the new password")
-		if err := p.save(ctx); err != nil {
+		if err := p.Save(ctx); err != nil {
 			return err
 		}
 	}
@@ -66,16 +69,16 @@ func (p *pass) rotatePassword(ctx context.Context, c connection.Connection, d *d
 		return err
 	}
 	p.setRotated(true, "PasswordRotated", "")
-	p.event(corev1.EventTypeNormal, "PasswordRotated", strconv.FormatInt(status.PasswordRevision, 10), "The server accepts the new password")
-	if p.svc.Spec.PasswordRevision > status.PasswordRevision { // requested again meanwhile
-		p.requeueWithin(time.Second)
+	p.Event(corev1.EventTypeNormal, "PasswordRotated", strconv.FormatInt(status.PasswordRevision, 10), "The server accepts the new password")
+	if p.Service.Spec.PasswordRevision > status.PasswordRevision { // requested again meanwhile
+		p.RequeueWithin(time.Second)
 	}
 	return nil
 }
 
 // checkRotatable returns the reason why a new password would not reach every consumer, or "".
 func (p *pass) checkRotatable(ctx context.Context, c connection.Connection) (refusal string, _ error) {
-	bound, err := p.liveAddons(ctx)
+	bound, err := p.LiveAddons(ctx, p.consumers.addons)
 	if err != nil {
 		return "", err
 	}
@@ -92,22 +95,22 @@ func (p *pass) checkRotatable(ctx context.Context, c connection.Connection) (ref
 
 // setRotated replaces the condition, so that its time is that of this rotation.
 func (p *pass) setRotated(done bool, reason, message string) {
-	meta.RemoveStatusCondition(&p.svc.Status.Conditions, services.ConditionPasswordRotated)
-	p.setCondition(services.ConditionPasswordRotated, done, reason, message)
+	meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionPasswordRotated)
+	p.SetCondition(services.ConditionPasswordRotated, done, reason, message)
 }
 
 // passwordSecret returns the Secret with the datastore's generated password, or the reason not to change it.
 func (p *pass) passwordSecret(ctx context.Context, c connection.Connection, d *datastore) (_ *corev1.Secret, refusal string, _ error) {
-	name, err := serviceplan.PasswordSecret(p.svc)
+	name, err := serviceplan.PasswordSecret(p.Service)
 	if err != nil {
 		return nil, err.Error(), nil //nolint:nilerr // it is the refusal
 	}
-	secret, err := p.getSecret(ctx, name)
+	secret, err := p.GetSecret(ctx, name)
 	if err != nil {
 		return nil, "", err
 	}
 	byOperator := func(owner metav1.OwnerReference) bool { return string(owner.UID) == d.UID }
-	generated := secret != nil && (p.owns(secret) || slices.ContainsFunc(secret.OwnerReferences, byOperator))
+	generated := secret != nil && (p.Owns(secret) || slices.ContainsFunc(secret.OwnerReferences, byOperator))
 	switch {
 	case !generated || string(secret.Data[services.KeyPassword]) != c.Password:
 		return nil, fmt.Sprintf("the password of %s comes from a Secret of your own; change it there", d), nil
@@ -122,40 +125,40 @@ func (p *pass) changePassword(ctx context.Context, c connection.Connection, d *d
 	// CloudNativePG applies a changed Secret by itself. Redis reads it only at startup.
 	pod := &corev1.Pod{}
 	if d.Kind == serviceplan.KindRedis {
-		if err := p.get(ctx, d.Name+"-0", pod); err != nil {
+		if err := p.Get(ctx, d.Name+"-0", pod); err != nil {
 			return err
 		}
 	}
-	pending := waiting("RotatingPassword", "waiting for %s to accept the new password", d)
-	if revision := strconv.FormatInt(p.svc.Status.PasswordRevision, 10); secret.Annotations[annotationPasswordRevision] != revision {
+	unaccepted := pending.Waiting("RotatingPassword", "waiting for %s to accept the new password", d)
+	if revision := strconv.FormatInt(p.Service.Status.PasswordRevision, 10); secret.Annotations[annotationPasswordRevision] != revision {
 		replacePassword(secret.Data)
-		annotate(secret, annotationPasswordRevision, revision)
+		upstream.Annotate(secret, annotationPasswordRevision, revision)
 		if pod.UID != "" {
-			annotate(secret, annotationOutdatedPod, string(pod.UID))
+			upstream.Annotate(secret, annotationOutdatedPod, string(pod.UID))
 		}
-		if err := p.live.Update(ctx, secret); err != nil {
+		if err := p.Live.Update(ctx, secret); err != nil {
 			return err
 		}
-		return pending // the Secret is watched
+		return unaccepted // the Secret is watched
 	}
 	if pod.UID != "" && string(pod.UID) == secret.Annotations[annotationOutdatedPod] && pod.DeletionTimestamp == nil {
-		if err := p.live.Delete(ctx, pod, client.Preconditions{UID: &pod.UID}); client.IgnoreNotFound(err) != nil {
+		if err := p.Live.Delete(ctx, pod, client.Preconditions{UID: &pod.UID}); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
 	if err := p.Dial.Ping(ctx, c); err != nil {
 		// From the moment that the server has the new password, consumers cannot connect until it is published.
-		started := meta.FindStatusCondition(p.svc.Status.Conditions, services.ConditionPasswordRotated).LastTransitionTime
-		p.requeueWithin(min(max(p.Now().Sub(started.Time)/20, 200*time.Millisecond), rolloutPoll))
-		pending.message += ": " + err.Error()
-		return pending
+		started := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionPasswordRotated).LastTransitionTime
+		p.RequeueWithin(min(max(p.Now().Sub(started.Time)/20, 200*time.Millisecond), scope.RolloutPoll))
+		unaccepted.Message += ": " + err.Error()
+		return unaccepted
 	}
 	return nil
 }
 
 // replacePassword generates a password, and also puts it in the URIs and the pgpass file that CloudNativePG derives from
 // the first one and never updates.
-func replacePassword(data secretData) {
+func replacePassword(data scope.SecretData) {
 	old := data[services.KeyPassword]
 	delete(data, services.KeyPassword)
 	generate(data, services.KeyPassword, 32)

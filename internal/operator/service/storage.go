@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -38,7 +39,7 @@ func (p *pass) requestedStorage(spec tree) (request serviceplan.Storage) {
 // checkStorage records the existing volumes in the status, and rejects a spec that they cannot satisfy. Operators accept
 // such a spec, and then either ignore it or stop reconciling the datastore.
 func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired tree) error {
-	request, status := p.requestedStorage(desired), p.svc.Status.Datastore
+	request, status := p.requestedStorage(desired), p.Service.Status.Datastore
 	if request.Size == "" {
 		status.Storage = nil
 		return nil
@@ -48,13 +49,13 @@ func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired 
 		return err
 	}
 	p.volumes, status.Storage = volumes, volumes.summary
-	return rejected(serviceplan.CheckStorage(volumes.summary, p.requestedStorage(deployed).Size, request))
+	return pending.Rejected(serviceplan.CheckStorage(volumes.summary, p.requestedStorage(deployed).Size, request))
 }
 
 // describeVolumes reads the volumes of a managed datastore and their storage class.
 func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string) (v dataVolumes, _ error) {
 	var list corev1.PersistentVolumeClaimList
-	err := p.live.List(ctx, &list, client.InNamespace(p.svc.Namespace), client.MatchingLabels(p.driver.volumes(name)))
+	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels(p.driver.volumes(name)))
 	v.claims = slices.DeleteFunc(list.Items, func(pvc corev1.PersistentVolumeClaim) bool { return pvc.DeletionTimestamp != nil })
 	if len(v.claims) == 0 {
 		return v, err
@@ -73,8 +74,8 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 		return v, nil
 	}
 	var class storagev1.StorageClass
-	p.tracker.track(p.key, key{Kind: kindStorageClass, Name: v.summary.Class})
-	err = p.live.Get(ctx, client.ObjectKey{Name: v.summary.Class}, &class)
+	p.Tracker.Track(p.Key, key{Kind: kindStorageClass, Name: v.summary.Class})
+	err = p.Live.Get(ctx, client.ObjectKey{Name: v.summary.Class}, &class)
 	v.summary.Expandable, v.classMissing = ptr.Deref(class.AllowVolumeExpansion, false), apierrors.IsNotFound(err)
 	return v, client.IgnoreNotFound(err)
 }
@@ -84,7 +85,7 @@ func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string)
 func (v dataVolumes) explainMissingClass() error {
 	for _, pvc := range v.claims {
 		if v.classMissing && pvc.Status.Phase == corev1.ClaimPending {
-			return waiting("DatastoreNotReady", "PersistentVolumeClaim %s is not bound, and its storage class %q does not exist; "+
+			return pending.Waiting("DatastoreNotReady", "PersistentVolumeClaim %s is not bound, and its storage class %q does not exist; "+
 				"create the class, or delete this service and create it with another", pvc.Name, v.summary.Class)
 		}
 	}

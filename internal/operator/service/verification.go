@@ -9,6 +9,8 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -19,13 +21,13 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 	if err != nil || len(replaced) == 0 {
 		return err
 	}
-	if err := p.checkExternalHosts(ctx, next, replaced); err != nil || p.svc.Spec.SkipVerify {
+	if err := p.checkExternalHosts(ctx, next, replaced); err != nil || p.Service.Spec.SkipVerify {
 		return err
 	}
 	if err := p.Dial.Ping(ctx, next); err != nil {
 		return p.unverified(replaced[0], "cannot connect to the new datastore", err)
 	}
-	if p.svc.Mode() == services.ModeManaged { // zae has just created it, so it is another server
+	if p.Service.Mode() == services.ModeManaged { // zae has just created it, so it is another server
 		return nil
 	}
 	for _, d := range replaced {
@@ -35,7 +37,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 		}
 		if errors.Is(err, connection.ErrSameServer) {
 			p.retryVerification()
-			return blocked(services.ReasonDatastoreInUse,
+			return pending.Blocked(services.ReasonDatastoreInUse,
 				"the new connection leads to %s or a replica of it, which would be deleted; change the connection or set deletionPolicy to Retain", d)
 		}
 		if err != nil {
@@ -47,8 +49,8 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 
 // replacedDatastores returns the datastores that a migration has yet to delete.
 func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _ error) {
-	for _, o := range serviceplan.DataToDelete(p.svc) {
-		if !serviceplan.PrimaryOf(p.svc, o).Is(o) {
+	for _, o := range serviceplan.DataToDelete(p.Service) {
+		if !serviceplan.PrimaryOf(p.Service, o).Is(o) {
 			continue
 		}
 		d, err := p.getDatastore(ctx, o)
@@ -56,7 +58,7 @@ func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _
 			return nil, err
 		}
 		// A Cluster that is shut down to archive its last writes was verified before, and can no longer be asked.
-		shutDown := d != nil && d.object != nil && d.object.GetAnnotations()[annotationStoppedAt] != ""
+		shutDown := d != nil && d.object != nil && d.object.GetAnnotations()[backup.AnnotationStoppedAt] != ""
 		if d != nil && !d.deleting && !shutDown {
 			replaced = append(replaced, d)
 		}
@@ -67,18 +69,18 @@ func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _
 func (p *pass) unverified(kept *datastore, what string, cause error) error {
 	p.retryVerification()
 	revert := "revert the spec"
-	if p.svc.Mode() != services.ModeManaged {
-		revert = "go back with zae service update " + p.svc.Ref().String() + " --mode managed"
+	if p.Service.Mode() != services.ModeManaged {
+		revert = "go back with zae service update " + p.Service.Ref().String() + " --mode managed"
 	}
-	return blocked(services.ReasonVerificationFailed,
+	return pending.Blocked(services.ReasonVerificationFailed,
 		"%s is kept: %s: %v; fix the cause, or %s; --skip-verify would permanently delete %[1]s without this check", kept, what, cause, revert)
 }
 
 // retryVerification backs off with the age of the migration, since no watch reports that a server has become reachable.
 func (p *pass) retryVerification() {
 	delay := time.Minute
-	if c := meta.FindStatusCondition(p.svc.Status.Conditions, services.ConditionMigrating); c != nil {
+	if c := meta.FindStatusCondition(p.Service.Status.Conditions, services.ConditionMigrating); c != nil {
 		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/4, time.Second), delay)
 	}
-	p.requeueWithin(delay)
+	p.RequeueWithin(delay)
 }

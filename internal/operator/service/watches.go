@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/metadata"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -16,14 +16,8 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
-)
-
-const (
-	// indexUses indexes addons and services by the keys that they consume.
-	indexUses = "uses"
-	// batchDelay combines a burst of changes into one update of a Capability.
-	batchDelay = 200 * time.Millisecond
 )
 
 // compact drops the fields that are never read from the cache.
@@ -73,7 +67,7 @@ func (r *reconciler) watch(ctx context.Context) error {
 		handlers[newObject(kind)] = r.serviceChanged(kind)
 	}
 	for o := range handlers {
-		err := r.shard.Cache.IndexField(ctx, o, indexUses, func(o client.Object) (out []string) {
+		err := r.shard.Cache.IndexField(ctx, o, scope.IndexUses, func(o client.Object) (out []string) {
 			for _, k := range uses(o) {
 				out = append(out, k.String())
 			}
@@ -84,11 +78,11 @@ func (r *reconciler) watch(ctx context.Context) error {
 		}
 	}
 	handlers[metadataOnly("v1", serviceplan.KindSecret)] = r.dependencyChanged(serviceplan.KindSecret)
-	handlers[metadataOnly("apps/v1", kindStatefulSet)] = r.dependencyChanged(kindStatefulSet)
+	handlers[metadataOnly("apps/v1", scope.KindStatefulSet)] = r.dependencyChanged(scope.KindStatefulSet)
 	handlers[metadataOnly("storage.k8s.io/v1", kindStorageClass)] = r.dependencyChanged(kindStorageClass)
 	handlers[&services.CapabilityRequest{}] = r.requestChanged
 	handlers[&services.Capability{}] = func(before, after client.Object) {
-		r.tracker.queue.AddAfter(capabilityKey(cmp.Or(after, before).GetName()), batchDelay)
+		r.tracker.Queue.AddAfter(scope.CapabilityKey(cmp.Or(after, before).GetName()), scope.BatchDelay)
 	}
 	for o, h := range handlers {
 		if err := r.handle(ctx, o, h); err != nil {
@@ -101,16 +95,16 @@ func (r *reconciler) watch(ctx context.Context) error {
 func (r *reconciler) dependencyChanged(kind string) changeHandler {
 	return func(before, after client.Object) {
 		o := cmp.Or(after, before)
-		r.tracker.notify(key{kind, o.GetNamespace(), o.GetName()})
+		r.tracker.Notify(key{Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName()})
 	}
 }
 
 func (r *reconciler) consumerChanged(before, after client.Object) {
 	for _, k := range slices.Concat(uses(before), uses(after)) {
-		r.tracker.notify(k.consumers())
+		r.tracker.Notify(k.Consumers())
 		if k.Kind == serviceplan.KindCapability {
 			for _, id := range r.catalog.WithPrerequisites(k.Name) {
-				r.tracker.queue.AddAfter(capabilityKey(id), batchDelay)
+				r.tracker.Queue.AddAfter(scope.CapabilityKey(id), scope.BatchDelay)
 			}
 		}
 	}
@@ -120,14 +114,14 @@ func (r *reconciler) serviceChanged(kind services.Kind) changeHandler {
 	return func(before, after client.Object) {
 		r.consumerChanged(before, after)
 		if after == nil {
-			r.tracker.notify(instancesKey(kind))
+			r.tracker.Notify(scope.InstancesKey(kind))
 		} else if before != nil && onlyStatusChanged(before, after) {
 			return
 		}
 		o := cmp.Or(after, before)
-		k := key{string(kind), o.GetNamespace(), o.GetName()}
-		r.tracker.queue.Add(k)
-		r.tracker.notify(k)
+		k := key{Kind: string(kind), Namespace: o.GetNamespace(), Name: o.GetName()}
+		r.tracker.Queue.Add(k)
+		r.tracker.Notify(k)
 	}
 }
 
@@ -155,20 +149,29 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 				stop()
 			}
 			if after == nil {
-				r.tracker.notifyKind(kind)
+				r.tracker.NotifyKind(kind)
 				return
 			}
 			ctx, stop := context.WithCancel(ctx)
 			stops[kind] = stop
-			upstream := informer.New(informer.Select(c.Resource(resource), "", ""), informer.Options[client.Object]{
+			resources := informer.New(informer.Select(c.Resource(resource), "", ""), informer.Options[client.Object]{
 				Name: kind, Transform: compact, OnChange: r.dependencyChanged(kind),
 				OnState: func(_ context.Context, err error) {
 					if err == nil {
-						r.tracker.notifyKind(kind) // covers deletions from before the watch began
+						r.tracker.NotifyKind(kind) // covers deletions from before the watch began
 					}
 				},
 			})
-			running.Go(func() { upstream.Run(ctx) })
+			running.Go(func() { resources.Run(ctx) })
 		}
 	})
+}
+
+func (r *reconciler) requestChanged(before, after client.Object) {
+	r.consumerChanged(before, after)
+	for _, k := range uses(after) {
+		if _, ok := r.catalog.Get(k.Name); !ok && r.shard.IsLeader() {
+			r.recordEvent("CapabilityRequest", after, corev1.EventTypeWarning, "UnknownCapability", k.Name, k.Name+" is not in the catalog")
+		}
+	}
 }

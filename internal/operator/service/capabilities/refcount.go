@@ -1,4 +1,4 @@
-package service
+package capabilities
 
 import (
 	"context"
@@ -11,19 +11,20 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
-// capabilityInUse asks the API server whether a service or request needs a capability directly. It guards every uninstall.
-func (r *reconciler) capabilityInUse(ctx context.Context, id string) (bool, error) {
+// InUse asks the API server whether a service or request needs a capability directly. It guards every uninstall.
+func (r *Reconciler) InUse(ctx context.Context, id string) (bool, error) {
 	for _, kind := range kindsUsing(id) {
-		all, err := listServices(ctx, r.live, kind)
+		all, err := scope.ListServices(ctx, r.Live, kind)
 		needs := func(s *services.Service) bool { return slices.Contains(serviceplan.UsedCapabilities(s), id) }
 		if err != nil || slices.ContainsFunc(all, needs) {
 			return true, err
 		}
 	}
-	requests, err := listRequests(ctx, r.live, id)
+	requests, err := listRequests(ctx, r.Live, id)
 	return len(requests) > 0 || err != nil, err
 }
 
@@ -34,36 +35,37 @@ func kindsUsing(id string) []services.Kind {
 	return slices.DeleteFunc(services.Kinds(), func(kind services.Kind) bool { return serviceplan.Capability(kind) != id })
 }
 
-func consumerName(kind services.Kind, o metav1.Object) string {
+// ConsumerName returns the name under which a service is listed as a consumer.
+func ConsumerName(kind services.Kind, o metav1.Object) string {
 	return o.GetNamespace() + "/" + kind.Alias() + "/" + o.GetName()
 }
 
-// directConsumers lists the cached services and requests that need a capability.
-func (r *reconciler) directConsumers(ctx context.Context, id string) (names []string, _ error) {
+// DirectConsumers lists the cached services and requests that need a capability.
+func (r *Reconciler) DirectConsumers(ctx context.Context, id string) (names []string, _ error) {
 	for _, kind := range kindsUsing(id) {
-		list := newList(kind)
-		if err := r.shard.Cache.List(ctx, list, using(capabilityKey(id)), client.UnsafeDisableDeepCopy); err != nil {
+		list := scope.NewList(kind)
+		if err := r.Cache.List(ctx, list, scope.Using(scope.CapabilityKey(id)), client.UnsafeDisableDeepCopy); err != nil {
 			return nil, err
 		}
 		for i := range list.Items {
-			names = append(names, consumerName(kind, &list.Items[i]))
+			names = append(names, ConsumerName(kind, &list.Items[i]))
 		}
 	}
-	requests, err := listRequests(ctx, r.shard.Cache, id)
+	requests, err := listRequests(ctx, r.Cache, id)
 	return append(names, requests...), err
 }
 
-// allConsumers is like directConsumers, but also includes the services that need a capability as a prerequisite. The
+// allConsumers is like DirectConsumers, but also includes the services that need a capability as a prerequisite. The
 // result is sorted.
-func (r *reconciler) allConsumers(ctx context.Context, id string) (names []string, _ error) {
-	for _, d := range r.catalog.Capabilities {
-		if !slices.Contains(r.catalog.WithPrerequisites(d.ID), id) {
+func (r *Reconciler) allConsumers(ctx context.Context, id string) (names []string, _ error) {
+	for _, d := range r.Catalog.Capabilities {
+		if !slices.Contains(r.Catalog.WithPrerequisites(d.ID), id) {
 			continue
 		}
-		if s, err := r.installer.Status(ctx, d.ID); d.ID != id && err == nil && s.Provenance == capability.Adopted {
+		if s, err := r.Installer.Status(ctx, d.ID); d.ID != id && err == nil && s.Provenance == capability.Adopted {
 			continue
 		}
-		direct, err := r.directConsumers(ctx, d.ID)
+		direct, err := r.DirectConsumers(ctx, d.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -72,6 +74,9 @@ func (r *reconciler) allConsumers(ctx context.Context, id string) (names []strin
 	slices.Sort(names)
 	return slices.Compact(names), nil
 }
+
+// Consumers returns the settled number of consumers of a capability.
+func (r *Reconciler) Consumers(id string) int32 { return r.counts.settled(id) }
 
 // settleTime is how long a count must be stable before it is copied to the services.
 const settleTime = 5 * time.Second

@@ -1,6 +1,6 @@
 # Copies the PostgreSQL database SOURCE into the empty database TARGET in one transaction, so that a failure leaves
 # nothing behind. With the argument "check", it copies only the schema and rolls back. Table data is streamed and needs
-# no disk space. copy_job.go explains the exit codes.
+# no disk space. job.go explains the exit codes.
 set -u
 export LC_ALL=C
 

@@ -1,4 +1,4 @@
-package service
+package capabilities
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package service_test
+package datacopy_test
 
 import (
 	"net/url"
@@ -12,6 +12,8 @@ import (
 	"zaentrum.io/zae/internal/testutil/postgrestest"
 	"zaentrum.io/zae/internal/testutil/tier"
 )
+
+const canary = "c4n4ry"
 
 // sampleData has what a text filter could mistake for a statement, and what only its owner may restore.
 const sampleData = `

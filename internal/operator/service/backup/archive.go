@@ -1,4 +1,4 @@
-package service
+package backup
 
 import (
 	"cmp"
@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -30,13 +31,13 @@ var backupPhases = map[string]services.BackupPhase{
 }
 
 // getArchive returns an archive without a resourceVersion if it does not exist.
-func (p *pass) getArchive(ctx context.Context, name string) (*services.PostgresArchive, error) {
-	archive := &services.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: p.svc.Namespace, Name: name}}
-	return archive, client.IgnoreNotFound(p.live.Get(ctx, client.ObjectKeyFromObject(archive), archive))
+func (p Manager) getArchive(ctx context.Context, name string) (*services.PostgresArchive, error) {
+	archive := &services.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}
+	return archive, client.IgnoreNotFound(p.Live.Get(ctx, client.ObjectKeyFromObject(archive), archive))
 }
 
 // recordArchive updates the PostgresArchive from the Cluster and its Backups.
-func (p *pass) recordArchive(ctx context.Context, cluster *unstructured.Unstructured, name string) (*services.PostgresArchive, error) {
+func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstructured, name string) (*services.PostgresArchive, error) {
 	archive, err := p.getArchive(ctx, name)
 	if err != nil {
 		return nil, err
@@ -44,8 +45,8 @@ func (p *pass) recordArchive(ctx context.Context, cluster *unstructured.Unstruct
 	before := archive.DeepCopy()
 	if p.archiveMatchesSpec(cluster) {
 		archive.Spec = services.ArchiveSpec{
-			ObjectStorage: p.svc.Spec.Backup.ObjectStorage, Service: p.svc.Name, Cluster: cluster.GetName(),
-			Version: imageVersion(stringAt(cluster.Object, "spec.imageName")), Storage: stringAt(cluster.Object, "spec.storage.size"),
+			ObjectStorage: p.Service.Spec.Backup.ObjectStorage, Service: p.Service.Name, Cluster: cluster.GetName(),
+			Version: upstream.ImageVersion(upstream.StringAt(cluster.Object, "spec.imageName")), Storage: upstream.StringAt(cluster.Object, "spec.storage.size"),
 		}
 	}
 	archive.Status.ClosedAt = nil
@@ -53,15 +54,15 @@ func (p *pass) recordArchive(ctx context.Context, cluster *unstructured.Unstruct
 		return nil, err
 	}
 	if archive.ResourceVersion == "" {
-		err = p.live.Create(ctx, archive)
+		err = p.Live.Create(ctx, archive)
 	} else if !equality.Semantic.DeepEqual(before, archive) {
-		err = p.live.Update(ctx, archive)
+		err = p.Live.Update(ctx, archive)
 	}
 	return archive, err
 }
 
 // closeArchive records that nothing writes to an archive any more, if it exists.
-func (p *pass) closeArchive(ctx context.Context, name string) error {
+func (p Manager) closeArchive(ctx context.Context, name string) error {
 	archive, err := p.getArchive(ctx, name)
 	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
 		return err
@@ -72,12 +73,12 @@ func (p *pass) closeArchive(ctx context.Context, name string) error {
 			archive.Status.Backups[i].Phase, archive.Status.Backups[i].Message = services.BackupFailed, "the archive was closed"
 		}
 	}
-	return p.live.Update(ctx, archive)
+	return p.Live.Update(ctx, archive)
 }
 
 // closeReplacedArchive closes a service's previous archive, unless it belongs to another Cluster, which keeps writing to
 // it until its migration has finished.
-func (p *pass) closeReplacedArchive(ctx context.Context, name, cluster string) error {
+func (p Manager) closeReplacedArchive(ctx context.Context, name, cluster string) error {
 	if name == "" {
 		return nil
 	}
@@ -90,8 +91,8 @@ func (p *pass) closeReplacedArchive(ctx context.Context, name, cluster string) e
 
 // observeBackups lists an archive's Backups in its status, and deletes the older failed ones. The plugin deletes a
 // Backup when its files are no longer in the object store.
-func (p *pass) observeBackups(ctx context.Context, archive *services.PostgresArchive) error {
-	list, err := p.resource(serviceplan.KindBackup).List(ctx, metav1.ListOptions{LabelSelector: labelCluster + "=" + archive.Spec.Cluster})
+func (p Manager) observeBackups(ctx context.Context, archive *services.PostgresArchive) error {
+	list, err := p.Resource(serviceplan.KindBackup).List(ctx, metav1.ListOptions{LabelSelector: upstream.LabelCluster + "=" + archive.Spec.Cluster})
 	if err != nil {
 		return err
 	}
@@ -103,17 +104,17 @@ func (p *pass) observeBackups(ctx context.Context, archive *services.PostgresArc
 	failures := 0
 	for _, backup := range backups {
 		// A new Backup needs no tracking, because it changes the Cluster's conditions when it starts.
-		p.track(serviceplan.KindBackup, backup.GetName())
+		p.Track(serviceplan.KindBackup, backup.GetName())
 		run := services.BackupRun{
-			Name: backup.GetName(), Phase: cmp.Or(backupPhases[stringAt(backup.Object, "status.phase")], services.BackupPending),
+			Name: backup.GetName(), Phase: cmp.Or(backupPhases[upstream.StringAt(backup.Object, "status.phase")], services.BackupPending),
 			StartedAt: backup.GetCreationTimestamp(),
 		}
-		if stopped, err := time.Parse(time.RFC3339, stringAt(backup.Object, "status.stoppedAt")); err == nil {
+		if stopped, err := time.Parse(time.RFC3339, upstream.StringAt(backup.Object, "status.stoppedAt")); err == nil {
 			run.CompletedAt = &metav1.Time{Time: stopped}
 		}
 		if run.Phase == services.BackupFailed {
 			if failures++; failures > keptFailures {
-				if err := p.resource(serviceplan.KindBackup).Delete(ctx, run.Name, metav1.DeleteOptions{}); client.IgnoreNotFound(err) != nil {
+				if err := p.Resource(serviceplan.KindBackup).Delete(ctx, run.Name, metav1.DeleteOptions{}); client.IgnoreNotFound(err) != nil {
 					return err
 				}
 				continue
@@ -124,21 +125,21 @@ func (p *pass) observeBackups(ctx context.Context, archive *services.PostgresArc
 	}
 	window := recoveryWindow(runs)
 	if last := window.LastSuccessfulAt; last != nil && archive.Status.LastSuccessfulAt == nil {
-		p.event(corev1.EventTypeNormal, services.ReasonBackupSucceeded, "backup", "Completed the first backup in archive "+archive.Name)
+		p.Event(corev1.EventTypeNormal, services.ReasonBackupSucceeded, "backup", "Completed the first backup in archive "+archive.Name)
 	}
 	archive.Status.RecoveryWindow, archive.Status.Backups = window, runs[:min(len(runs), maxListedBackups)]
 	return nil
 }
 
 // backupFailure returns the cause of a failed backup. It is determined only once, because logs do not last.
-func (p *pass) backupFailure(ctx context.Context, backup *unstructured.Unstructured, known []services.BackupRun) string {
+func (p Manager) backupFailure(ctx context.Context, backup *unstructured.Unstructured, known []services.BackupRun) string {
 	for _, run := range known {
 		if run.Name == backup.GetName() && run.Message != "" {
 			return run.Message
 		}
 	}
-	pod := stringAt(backup.Object, "status.instanceID.podName")
-	return p.diagnoseBackup(ctx, stringAt(backup.Object, "status.error"), pod, backup.GetCreationTimestamp().Time, barmanSidecar)
+	pod := upstream.StringAt(backup.Object, "status.instanceID.podName")
+	return p.Diagnose(ctx, upstream.StringAt(backup.Object, "status.error"), pod, backup.GetCreationTimestamp().Time, Sidecar)
 }
 
 // recoveryWindow summarizes runs, which are newest first.

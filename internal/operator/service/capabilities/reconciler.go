@@ -1,4 +1,6 @@
-package service
+// Package capabilities reconciles the Capability resources: it reports the state of each operator, and uninstalls those
+// that zae owns and no service uses.
+package capabilities
 
 import (
 	"cmp"
@@ -17,22 +19,44 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
+
+// Reasons of a Capability that services report too.
+const (
+	ReasonDetectionFailed = "DetectionFailed"
+	ReasonLicenseSkipped  = "LicenseSkipped"
+)
+
+// Reconciler reconciles Capabilities.
+type Reconciler struct {
+	Cache     client.Reader
+	Live      client.Client
+	Catalog   *capability.Catalog
+	Installer *capability.Manager
+	Tracker   *scope.Tracker
+	Now       func() time.Time
+	Record    scope.Recorder
+	// LicenseAllows reports whether a capability may be installed.
+	LicenseAllows func(ctx context.Context, id string) (bool, error)
+
+	counts consumerCounts
+}
 
 // sweepInterval is the longest time between checks for an unused operator. A check reads only caches.
 const sweepInterval = 10 * time.Minute
 
-// reconcileCapability publishes an operator's state, handles a claim request, and uninstalls the operator if it is
+// Reconcile publishes an operator's state, handles a claim request, and uninstalls the operator if it is
 // owned and unused.
-func (r *reconciler) reconcileCapability(ctx context.Context, k key) (requeueAfter time.Duration, _ error) {
+func (r *Reconciler) Reconcile(ctx context.Context, k scope.Key) (requeueAfter time.Duration, _ error) {
 	c := &services.Capability{ObjectMeta: metav1.ObjectMeta{Name: k.Name}}
-	if _, ok := r.catalog.Get(k.Name); !ok {
-		return 0, client.IgnoreNotFound(r.live.Delete(ctx, c))
+	if _, ok := r.Catalog.Get(k.Name); !ok {
+		return 0, client.IgnoreNotFound(r.Live.Delete(ctx, c))
 	}
-	err := r.shard.Cache.Get(ctx, client.ObjectKeyFromObject(c), c)
+	err := r.Cache.Get(ctx, client.ObjectKeyFromObject(c), c)
 	if apierrors.IsNotFound(err) {
-		err = r.live.Create(ctx, c)
+		err = r.Live.Create(ctx, c)
 	}
 	if err != nil {
 		return 0, err
@@ -43,53 +67,53 @@ func (r *reconciler) reconcileCapability(ctx context.Context, k key) (requeueAft
 	}
 	err = r.refreshCapability(ctx, c)
 	if !equality.Semantic.DeepEqual(before, &c.Status) {
-		err = errors.Join(err, r.live.Status().Update(ctx, c))
+		err = errors.Join(err, r.Live.Status().Update(ctx, c))
 	}
 	wait, changed := r.counts.observe(c.Name, c.Status.Consumers, time.Now())
 	if changed {
-		r.tracker.notify(k)
+		r.Tracker.Notify(k)
 	}
 	return cmp.Or(wait, sweepInterval), err
 }
 
 // claim handles a request to take ownership of an operator's release. It removes the claim annotation first, so that a
 // leftover request cannot take over a release that is installed later.
-func (r *reconciler) claim(ctx context.Context, c *services.Capability) error {
+func (r *Reconciler) claim(ctx context.Context, c *services.Capability) error {
 	request, ok := c.Annotations[services.AnnotationClaim]
 	if !ok {
 		return nil
 	}
 	delete(c.Annotations, services.AnnotationClaim)
-	if err := r.live.Update(ctx, c); err != nil {
+	if err := r.Live.Update(ctx, c); err != nil {
 		return err
 	}
-	c.Status.Claim = &services.ClaimResult{Request: display.Truncate(request, maxMessage)}
-	if err := r.installer.Claim(ctx, c.Name); err != nil {
-		c.Status.Claim.Error = display.Truncate(err.Error(), maxMessage)
+	c.Status.Claim = &services.ClaimResult{Request: display.Truncate(request, scope.MaxMessage)}
+	if err := r.Installer.Claim(ctx, c.Name); err != nil {
+		c.Status.Claim.Error = display.Truncate(err.Error(), scope.MaxMessage)
 	}
 	return nil
 }
 
-func (r *reconciler) refreshCapability(ctx context.Context, c *services.Capability) error {
+func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capability) error {
 	users, err := r.allConsumers(ctx, c.Name)
 	s, detectErr := r.ensureRequested(ctx, c.Name)
 	switch {
 	case detectErr != nil:
-		s = capability.Status{Name: c.Name, Provenance: capability.Indeterminate, Reason: reasonDetectionFailed, Message: detectErr.Error()}
+		s = capability.Status{Name: c.Name, Provenance: capability.Indeterminate, Reason: ReasonDetectionFailed, Message: detectErr.Error()}
 	case err == nil && len(users) == 0 && (s.Provenance == capability.Owned || s.Reason == capability.ReasonInstallFailed):
-		_, err = r.installer.Release(ctx, c.Name)
+		_, err = r.Installer.Release(ctx, c.Name)
 	}
-	if c.Status.Reason != s.Reason && (s.Reason == reasonDetectionFailed || s.Reason == reasonLicenseSkipped) {
-		r.recordEvent(serviceplan.KindCapability, c, corev1.EventTypeWarning, s.Reason, "", s.Message)
+	if c.Status.Reason != s.Reason && (s.Reason == ReasonDetectionFailed || s.Reason == ReasonLicenseSkipped) {
+		r.Record(serviceplan.KindCapability, c, corev1.EventTypeWarning, s.Reason, "", s.Message)
 	}
 	status := &c.Status
-	status.CapabilityState = r.capabilityState(s, status.CapabilityState)
+	status.CapabilityState = r.State(s, status.CapabilityState)
 	status.Consumers, status.UsedBy = int32(len(users)), users[:min(len(users), services.MaxUsedBy)]
-	status.Prerequisites, status.Evidence, status.Claimable = r.prerequisites(s), s.Evidence, s.Claimable
-	setCondition(&status.Conditions, c.Generation, services.ConditionReady, s.Ready, s.Reason, s.Message)
+	status.Prerequisites, status.Evidence, status.Claimable = r.Prerequisites(s), s.Evidence, s.Claimable
+	scope.SetCondition(&status.Conditions, c.Generation, services.ConditionReady, s.Ready, s.Reason, s.Message)
 	for reason, name := range warningConditions {
 		if i := slices.IndexFunc(s.Warnings, func(w capability.Warning) bool { return w.Reason == reason }); i >= 0 {
-			setCondition(&status.Conditions, c.Generation, name, true, reason, s.Warnings[i].Message)
+			scope.SetCondition(&status.Conditions, c.Generation, name, true, reason, s.Warnings[i].Message)
 		} else {
 			meta.RemoveStatusCondition(&status.Conditions, name)
 		}
@@ -106,19 +130,20 @@ var warningConditions = map[string]string{
 	capability.ReasonUpgradeFailed:       capability.ReasonUpgradeFailed,
 }
 
-// prerequisites returns the capabilities that zae installs before s. An adopted capability has none.
-func (r *reconciler) prerequisites(s capability.Status) []string {
+// Prerequisites returns the capabilities that zae installs before s. An adopted capability has none.
+func (r *Reconciler) Prerequisites(s capability.Status) []string {
 	if s.Provenance == capability.Adopted {
 		return nil
 	}
-	return slices.DeleteFunc(r.catalog.WithPrerequisites(s.Name), func(id string) bool { return id == s.Name })
+	return slices.DeleteFunc(r.Catalog.WithPrerequisites(s.Name), func(id string) bool { return id == s.Name })
 }
 
-func (r *reconciler) capabilityState(s capability.Status, previous services.CapabilityState) services.CapabilityState {
+// State converts the status of an operator for a resource that reported previous.
+func (r *Reconciler) State(s capability.Status, previous services.CapabilityState) services.CapabilityState {
 	state := services.CapabilityState{
 		Name: s.Name, Provenance: string(s.Provenance), ReleaseName: s.ReleaseName, ReleaseNamespace: s.ReleaseNamespace,
 		BundledChartVersion: s.BundledChartVersion, InstalledChartVersion: s.InstalledChartVersion,
-		Controller: (*services.Controller)(s.Controller), Ready: s.Ready, Reason: s.Reason, Message: display.Truncate(s.Message, maxMessage),
+		Controller: (*services.Controller)(s.Controller), Ready: s.Ready, Reason: s.Reason, Message: display.Truncate(s.Message, scope.MaxMessage),
 		LastTransitionTime: previous.LastTransitionTime,
 	}
 	if state.Ready != previous.Ready || state.Provenance != previous.Provenance {

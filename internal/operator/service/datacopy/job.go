@@ -1,4 +1,4 @@
-package service
+package datacopy
 
 import (
 	"cmp"
@@ -19,6 +19,8 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -51,29 +53,29 @@ var copyExitCodes = map[int32]string{
 	16: "the old database changed during the copy; stop the clients that are not bound addons",
 }
 
-func (p *pass) copySecretName() string { return p.svc.Name + "-postgres-copy" }
+func (p Copier) copySecretName() string { return p.Service.Name + "-postgres-copy" }
 
-func (p *pass) copyJobKey(job copyJob) client.ObjectKey {
-	return client.ObjectKey{Namespace: p.svc.Namespace, Name: fmt.Sprintf("%s-%s-%s", p.svc.Name, job, p.svc.Status.Copy.ID)}
+func (p Copier) copyJobKey(job copyJob) client.ObjectKey {
+	return client.ObjectKey{Namespace: p.Service.Namespace, Name: fmt.Sprintf("%s-%s-%s", p.Service.Name, job, p.Service.Status.Copy.ID)}
 }
 
 // copyEnvironment returns the variables with which copy.sh connects to one side, SOURCE or TARGET.
-func copyEnvironment(side string, c connection.Connection) (secretData, error) {
+func copyEnvironment(side string, c connection.Connection) (scope.SecretData, error) {
 	conninfo, err := connection.PostgresConninfo(c)
-	return secretData{side: []byte(conninfo), side + "_PASSWORD": []byte(c.Password)}, err
+	return scope.SecretData{side: []byte(conninfo), side + "_PASSWORD": []byte(c.Password)}, err
 }
 
 // ownByService lets Kubernetes delete a copy's object with the service, in case the finalizer is removed by force.
-func (p *pass) ownByService(o metav1.Object) {
+func (p Copier) ownByService(o metav1.Object) {
 	o.SetOwnerReferences([]metav1.OwnerReference{{
-		APIVersion: services.GroupVersion.String(), Kind: string(p.svc.Kind), Name: p.svc.Name, UID: p.svc.UID,
+		APIVersion: services.GroupVersion.String(), Kind: string(p.Service.Kind), Name: p.Service.Name, UID: p.Service.UID,
 	}})
 }
 
 // runCopyJob creates a Job unless it exists. It returns nil once the Job has succeeded, and fails the copy if it cannot.
-func (p *pass) runCopyJob(ctx context.Context, name copyJob, activity string) error {
+func (p Copier) runCopyJob(ctx context.Context, name copyJob, activity string) error {
 	job := &batchv1.Job{}
-	err := p.live.Get(ctx, p.copyJobKey(name), job)
+	err := p.Live.Get(ctx, p.copyJobKey(name), job)
 	if apierrors.IsNotFound(err) {
 		job, err = p.createCopyJob(ctx, name)
 	}
@@ -83,7 +85,7 @@ func (p *pass) runCopyJob(ctx context.Context, name copyJob, activity string) er
 	if job.Status.Succeeded > 0 {
 		return nil
 	}
-	pods, err := p.listPods(ctx, map[string]string{batchv1.JobNameLabel: job.Name})
+	pods, err := p.ListPods(ctx, map[string]string{batchv1.JobNameLabel: job.Name})
 	if err != nil {
 		return err
 	}
@@ -113,7 +115,7 @@ func copyJobFailure(pods []corev1.Pod) string {
 	return "its pod was deleted or evicted"
 }
 
-func (p *pass) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, error) {
+func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, error) {
 	pod, err := p.toolsPod(ctx)
 	if err != nil {
 		return nil, err
@@ -135,14 +137,14 @@ func (p *pass) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, e
 			Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
 		},
 	}
-	key, labels := p.copyJobKey(name), map[string]string{labelCopy: p.svc.Name}
+	id, labels := p.copyJobKey(name), map[string]string{labelCopy: p.Service.Name}
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
+		ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace, Name: id.Name},
 		Spec:       batchv1.JobSpec{BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: *pod}},
 	}
-	p.mark(job)
+	p.Mark(job)
 	p.ownByService(job)
-	err = p.live.Create(ctx, job)
+	err = p.Live.Create(ctx, job)
 	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) { // for example by a quota or an admission policy
 		return nil, p.failCopy(ctx, "cannot create Job %s: %v", job.Name, err)
 	}
@@ -151,9 +153,9 @@ func (p *pass) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, e
 
 // toolsPod returns the settings with which a pod can run the image of the copy's Cluster. The security context comes
 // from its primary, for which CloudNativePG has chosen a user that the platform allows.
-func (p *pass) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
-	ref := services.ObjectReference{Kind: serviceplan.KindCluster, Name: p.svc.Status.Copy.Cluster}
-	cluster, err := p.getDatastore(ctx, ref)
+func (p Copier) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
+	ref := services.ObjectReference{Kind: serviceplan.KindCluster, Name: p.Service.Status.Copy.Cluster}
+	cluster, err := p.GetObject(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -161,18 +163,18 @@ func (p *pass) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 		return nil, p.failCopy(ctx, "%s not found", ref)
 	}
 	pod := &corev1.PodSpec{}
-	err = runtime.DefaultUnstructuredConverter.FromUnstructured(tree{
-		"containers":       []any{tree{"image": cmp.Or(cluster.stringField("status.image"), cluster.stringField("spec.imageName"))}},
-		"imagePullSecrets": cluster.field("spec.imagePullSecrets"),
-		"nodeSelector":     cluster.field("spec.affinity.nodeSelector"),
-		"tolerations":      cluster.field("spec.affinity.tolerations"),
+	err = runtime.DefaultUnstructuredConverter.FromUnstructured(upstream.Tree{
+		"containers":       []any{upstream.Tree{"image": cmp.Or(upstream.StringAt(cluster.Object, "status.image"), upstream.StringAt(cluster.Object, "spec.imageName"))}},
+		"imagePullSecrets": upstream.ValueAt(cluster.Object, "spec.imagePullSecrets"),
+		"nodeSelector":     upstream.ValueAt(cluster.Object, "spec.affinity.nodeSelector"),
+		"tolerations":      upstream.ValueAt(cluster.Object, "spec.affinity.tolerations"),
 	}, pod)
 	if err != nil {
 		return nil, err
 	}
 	primary := &corev1.Pod{}
-	if name := cluster.stringField("status.currentPrimary"); name != "" {
-		if err := p.get(ctx, name, primary); err != nil {
+	if name := upstream.StringAt(cluster.Object, "status.currentPrimary"); name != "" {
+		if err := p.Get(ctx, name, primary); err != nil {
 			return nil, err
 		}
 	}
@@ -183,16 +185,20 @@ func (p *pass) toolsPod(ctx context.Context) (*corev1.PodSpec, error) {
 }
 
 // removeCopyObjects deletes the Secret and the Jobs of a copy. With keepFailed, a failed Job stays for its log.
-func (p *pass) removeCopyObjects(ctx context.Context, keepFailed bool) error {
+func (p Copier) removeCopyObjects(ctx context.Context, keepFailed bool) error {
 	for _, name := range []copyJob{jobCopy, jobCheck} {
 		job := &batchv1.Job{}
-		err := p.live.Get(ctx, p.copyJobKey(name), job)
+		err := p.Live.Get(ctx, p.copyJobKey(name), job)
 		if err == nil && (!keepFailed || job.Status.Failed == 0) {
-			err = p.live.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationBackground))
+			err = p.Live.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationBackground))
 		}
 		if client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
-	return p.remove(ctx, secretRef(p.copySecretName()))
+	secret, err := p.GetObject(ctx, scope.SecretRef(p.copySecretName()))
+	if secret == nil || !p.Owns(secret) {
+		return err
+	}
+	return client.IgnoreNotFound(p.DeleteObject(ctx, secret))
 }

@@ -1,4 +1,4 @@
-package service
+package backup
 
 import (
 	"context"
@@ -7,35 +7,37 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
 const (
 	// hibernation is both the annotation that shuts a Cluster down and the condition that reports it.
 	hibernation = "cnpg.io/hibernation"
-	// annotationStoppedAt records when zae set that annotation.
-	annotationStoppedAt = "zaentrum.io/stopped-at"
+	// AnnotationStoppedAt records when zae set that annotation.
+	AnnotationStoppedAt = "zaentrum.io/stopped-at"
 	// shutdownTimeout exceeds the three minutes for which CloudNativePG waits for clients to disconnect.
 	shutdownTimeout = 5 * time.Minute
 )
 
-// finishBackups returns an error until an object that is about to be deleted has completed its archive, if it has one.
-func (p *pass) finishBackups(ctx context.Context, live *unstructured.Unstructured) error {
-	if live.GetKind() != serviceplan.KindCluster || !serviceplan.HoldsBackupPlugin(p.svc) {
+// Finish returns an error until an object that is about to be deleted has completed its archive, if it has one.
+func (p Manager) Finish(ctx context.Context, live *unstructured.Unstructured) error {
+	if live.GetKind() != serviceplan.KindCluster || !serviceplan.HoldsBackupPlugin(p.Service) {
 		return nil
 	}
-	if name := archiveOf(live); name != "" {
+	if name := ArchiveOf(live); name != "" {
 		if err := p.archiveLastWAL(ctx, live, name); err != nil {
 			return err
 		}
 	}
 	// The garbage collector would do this too, but too late for the plugin to be uninstalled.
-	return p.pruneBackupObjects(ctx, live.GetName())
+	return p.Prune(ctx, live.GetName())
 }
 
 // archiveLastWAL shuts a Cluster down, which makes PostgreSQL archive the WAL file that it is writing. Deleting the
 // Cluster would revoke its access to the credentials first, and lose the last few minutes of writes.
-func (p *pass) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstructured, name string) error {
+func (p Manager) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstructured, name string) error {
 	archive, err := p.getArchive(ctx, name)
 	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
 		return err
@@ -49,38 +51,38 @@ func (p *pass) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstruc
 		return nil
 	}
 	if current.Status.LastSuccessfulAt != nil && !current.Status.LastSuccessfulAt.Equal(archive.Status.LastSuccessfulAt) {
-		if err := p.live.Update(ctx, current); err != nil {
+		if err := p.Live.Update(ctx, current); err != nil {
 			return err
 		}
 	}
-	stoppedAt, notStopped := time.Parse(time.RFC3339, cluster.GetAnnotations()[annotationStoppedAt])
+	stoppedAt, notStopped := time.Parse(time.RFC3339, cluster.GetAnnotations()[AnnotationStoppedAt])
 	switch {
 	case archivingFails(cluster):
-	case upstreamCondition(cluster, hibernation)["status"] == "True":
+	case upstream.Condition(cluster, hibernation)["status"] == "True":
 		return nil
 	case notStopped != nil:
 		stoppedAt = p.Now()
-		annotate(cluster, hibernation, "on")
-		annotate(cluster, annotationStoppedAt, stoppedAt.UTC().Format(time.RFC3339))
-		if err := p.updateObject(ctx, cluster); err != nil {
+		upstream.Annotate(cluster, hibernation, "on")
+		upstream.Annotate(cluster, AnnotationStoppedAt, stoppedAt.UTC().Format(time.RFC3339))
+		if err := p.UpdateObject(ctx, cluster); err != nil {
 			return err
 		}
 		fallthrough
 	case p.Now().Sub(stoppedAt) < shutdownTimeout:
-		p.requeueWithin(shutdownTimeout - p.Now().Sub(stoppedAt))
-		return waiting(reasonWaitingForDeletion, "waiting for Cluster/%s to shut down and archive its last writes", cluster.GetName())
+		p.RequeueWithin(shutdownTimeout - p.Now().Sub(stoppedAt))
+		return pending.Waiting(pending.ReasonWaitingForDeletion, "waiting for Cluster/%s to shut down and archive its last writes", cluster.GetName())
 	}
-	p.event(corev1.EventTypeWarning, "ArchiveIncomplete", "backup", "Archive "+name+" may lack the last writes, because Cluster/"+cluster.GetName()+" could not archive them")
+	p.Event(corev1.EventTypeWarning, "ArchiveIncomplete", "backup", "Archive "+name+" may lack the last writes, because Cluster/"+cluster.GetName()+" could not archive them")
 	return nil
 }
 
-// clearStop removes the annotations of archiveLastWAL from an object, and reports whether it had them.
-func clearStop(u *unstructured.Unstructured) bool {
+// ClearStop removes the annotations of archiveLastWAL from an object, and reports whether it had them.
+func ClearStop(u *unstructured.Unstructured) bool {
 	annotations := u.GetAnnotations()
-	if annotations[annotationStoppedAt] == "" {
+	if annotations[AnnotationStoppedAt] == "" {
 		return false
 	}
-	delete(annotations, annotationStoppedAt)
+	delete(annotations, AnnotationStoppedAt)
 	delete(annotations, hibernation)
 	u.SetAnnotations(annotations)
 	return true

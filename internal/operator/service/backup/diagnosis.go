@@ -1,4 +1,4 @@
-package service
+package backup
 
 import (
 	"cmp"
@@ -13,10 +13,11 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 )
 
+// Causes that callers act on.
 const (
 	causeNoPlugin         = "the pod does not run the backup plugin"
-	causeNoBackup         = "the archive has no backup from before the requested time; check the archive, the destination and the time"
-	causeTargetNotReached = "the archive has no transaction after the requested time; choose an earlier time, or none for the latest state"
+	CauseNoBackup         = "the archive has no backup from before the requested time; check the archive, the destination and the time"
+	CauseTargetNotReached = "the archive has no transaction after the requested time; choose an earlier time, or none for the latest state"
 )
 
 // backupCauses maps what Barman, boto3, PostgreSQL and CloudNativePG report to causes. The first match in a line wins.
@@ -24,8 +25,8 @@ var backupCauses = []struct {
 	cause    string
 	patterns []string
 }{
-	{causeNoBackup, []string{"no target backup found"}},
-	{causeTargetNotReached, []string{"recovery ended before configured recovery target"}},
+	{CauseNoBackup, []string{"no target backup found"}},
+	{CauseTargetNotReached, []string{"recovery ended before configured recovery target"}},
 	{"the archive is from another major version of PostgreSQL; set managed.version", []string{"database files are incompatible with server"}},
 	{"the volume is full", []string{"No space left on device"}},
 	{"the bucket does not exist", []string{"NoSuchBucket"}},
@@ -53,31 +54,31 @@ func findBackupCause(text string) string {
 	return ""
 }
 
-// diagnoseBackup explains a failure from CloudNativePG's message or, because that often has only an exit code, from a
+// Diagnose explains a failure from CloudNativePG's message or, because that often has only an exit code, from a
 // pod's log. It returns fixed texts and never quotes either, since they can contain credentials.
-func (p *pass) diagnoseBackup(ctx context.Context, message, pod string, since time.Time, containers ...string) string {
+func (p Manager) Diagnose(ctx context.Context, message, pod string, since time.Time, containers ...string) string {
 	cause := findBackupCause(message)
 	if pod == "" {
-		return cmp.Or(cause, "see kubectl describe backups.postgresql.cnpg.io -n "+p.svc.Namespace)
+		return cmp.Or(cause, "see kubectl describe backups.postgresql.cnpg.io -n "+p.Service.Namespace)
 	}
 	for _, container := range containers {
 		if cause == "" {
 			cause = findBackupCause(p.readLog(ctx, pod, container, since))
 		}
 	}
-	return cmp.Or(cause, fmt.Sprintf("see kubectl logs -n %s %s --all-containers", p.svc.Namespace, pod))
+	return cmp.Or(cause, fmt.Sprintf("see kubectl logs -n %s %s --all-containers", p.Service.Namespace, pod))
 }
 
 // readLog returns the end of a container's log, or "" if it is unavailable.
-func (p *pass) readLog(ctx context.Context, pod, container string, since time.Time) string {
+func (p Manager) readLog(ctx context.Context, pod, container string, since time.Time) string {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	c, err := corev1client.NewForConfig(p.shard.Manager.GetConfig())
+	c, err := corev1client.NewForConfig(p.Config)
 	if err != nil {
 		return ""
 	}
 	options := &corev1.PodLogOptions{Container: container, SinceTime: &metav1.Time{Time: since}, TailLines: new(int64(200)), LimitBytes: new(int64(1 << 20))}
-	log, err := c.Pods(p.svc.Namespace).GetLogs(pod, options).DoRaw(ctx)
+	log, err := c.Pods(p.Service.Namespace).GetLogs(pod, options).DoRaw(ctx)
 	if err != nil {
 		return ""
 	}

@@ -1,0 +1,41 @@
+package capabilities
+
+import (
+	"context"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/capability"
+)
+
+// listRequests returns the CapabilityRequests that ask for a capability, each as "request/NAME".
+func listRequests(ctx context.Context, from client.Reader, id string) (names []string, _ error) {
+	var list services.CapabilityRequestList
+	err := from.List(ctx, &list)
+	for _, request := range list.Items {
+		if slices.Contains(request.Spec.Capabilities, id) {
+			names = append(names, "request/"+request.Name)
+		}
+	}
+	return names, err
+}
+
+// ensureRequested returns the state of a capability, and installs or repairs it if a CapabilityRequest names it.
+func (r *Reconciler) ensureRequested(ctx context.Context, id string) (capability.Status, error) {
+	s, err := r.Installer.Status(ctx, id)
+	if err != nil {
+		return s, err
+	}
+	if requests, err := listRequests(ctx, r.Cache, id); len(requests) == 0 {
+		return s, err
+	}
+	if s.Provenance == capability.Absent {
+		if allowed, err := r.LicenseAllows(ctx, id); !allowed {
+			s.Reason, s.Message = ReasonLicenseSkipped, id+" is not allowed by the license"
+			return s, err
+		}
+	}
+	return r.Installer.Ensure(ctx, id)
+}

@@ -1,0 +1,46 @@
+package restore
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/upstream"
+)
+
+// Source names the archive in the externalClusters of a Cluster.
+const Source = "zae-restore"
+
+func restoreStoreName(cluster string) string { return cluster + "-restore" }
+
+// AddBootstrap makes a Cluster bootstrap from an archive. It keeps the database, owner and Secret that overrides select.
+func AddBootstrap(spec upstream.Tree, cluster string, restore *services.RestoreStatus) {
+	recovery := upstream.Tree{"source": Source, "database": "app", "owner": "app"}
+	for _, field := range []string{"database", "owner", "secret"} {
+		if v := upstream.ValueAt(spec, "bootstrap.initdb."+field); v != nil {
+			recovery[field] = v
+		}
+	}
+	if restore.Time != "" {
+		recovery["recoveryTarget"] = upstream.Tree{"targetTime": restore.Time}
+	}
+	spec["bootstrap"] = upstream.Tree{"recovery": recovery}
+	sources, _ := spec["externalClusters"].([]any)
+	spec["externalClusters"] = append(sources, upstream.Tree{"name": Source, "plugin": upstream.Tree{
+		"name": backup.Plugin, "parameters": upstream.Tree{"barmanObjectName": restoreStoreName(cluster), "serverName": restore.Archive},
+	}})
+}
+
+// TrustsSource reports whether a pod mounts the CA of the archive that its Cluster was restored from.
+// CloudNativePG replaces such a pod once the Cluster no longer names that archive.
+func TrustsSource(pod *corev1.Pod, cluster string) bool {
+	ofSource := func(item corev1.KeyToPath) bool { return strings.HasPrefix(item.Path, restoreStoreName(cluster)+"/") }
+	return slices.ContainsFunc(pod.Spec.Volumes, func(volume corev1.Volume) bool {
+		return volume.Projected != nil && slices.ContainsFunc(volume.Projected.Sources, func(source corev1.VolumeProjection) bool {
+			return source.Secret != nil && slices.ContainsFunc(source.Secret.Items, ofSource)
+		})
+	})
+}
