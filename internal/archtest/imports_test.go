@@ -24,7 +24,7 @@ var layers = [][]string{
 	{"internal/telemetry"},
 	{"internal/engine", "internal/capability", "internal/template", "internal/connection"},
 	{"internal/worker", "internal/helmrelease", "extensions", "deploy"},
-	{"internal/chart", "internal/render", "internal/apply", "internal/lenient", "internal/informer", "internal/fence", "internal/client", "internal/session", "internal/store", "internal/image"},
+	{"internal/chart", "internal/render", "internal/apply", "internal/lenient", "internal/informer", "internal/fence", "internal/client", "internal/session", "internal/store", "internal/image", "internal/pgarchive"},
 	{"internal/apitype", "internal/trust"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/manifest", "internal/trace", "internal/lazy", "internal/async", "internal/lastwrite", "internal/atomicfile", "api"},

@@ -31,7 +31,7 @@ type ObjectStorage struct {
 	Endpoint string `json:"endpoint,omitempty"`
 
 	// SecretName names a Secret in the same namespace with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and
-	// optionally AWS_REGION and ca.crt. zae never modifies the Secret.
+	// optionally AWS_REGION, AWS_SESSION_TOKEN and ca.crt. zae never modifies the Secret.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	SecretName string `json:"secretName"`
@@ -67,6 +67,12 @@ type Restore struct {
 	// +kubebuilder:validation:Format=date-time
 	// +kubebuilder:validation:MaxLength=40
 	Time string `json:"time,omitempty"`
+	// Database is the database to publish. It is only needed if the archive does not record it, and then defaults to app.
+	// +kubebuilder:validation:MaxLength=63
+	Database string `json:"database,omitempty"`
+	// Owner is the owner of that database. The default is the database's name.
+	// +kubebuilder:validation:MaxLength=63
+	Owner string `json:"owner,omitempty"`
 }
 
 // RecoveryWindow describes the successful backups in an archive. It is empty if there are none.
@@ -93,6 +99,22 @@ type RestoreStatus struct {
 	Archive     string       `json:"archive"`
 	Time        string       `json:"time,omitempty"`
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
+	// Reached is the time of the last restored transaction, or the requested time. It is empty if it is unknown.
+	Reached string `json:"reached,omitempty"`
+	// End is the end of the archive, which a restore of the latest state must reach.
+	End *ArchivePosition `json:"end,omitempty"`
+	// Version, Storage and Database describe the source, as far as the archive records it.
+	Version  string    `json:"version,omitempty"`
+	Storage  string    `json:"storage,omitempty"`
+	Database *Database `json:"database,omitempty"`
+}
+
+// ArchivePosition is a record in the WAL of an archive.
+type ArchivePosition struct {
+	// Backup is the ID of a base backup that precedes the record.
+	Backup   string `json:"backup"`
+	Timeline int64  `json:"timeline"`
+	LSN      string `json:"lsn"`
 }
 
 // PostgresArchive records a directory of backups and WAL files in an object store. The services controller writes it,
@@ -122,7 +144,8 @@ type ArchiveSpec struct {
 	// Version is the PostgreSQL version. A restore needs the same major version.
 	Version string `json:"version,omitempty"`
 	// Storage is the size of the database's volume.
-	Storage string `json:"storage,omitempty"`
+	Storage  string    `json:"storage,omitempty"`
+	Database *Database `json:"database,omitempty"`
 }
 
 // ArchiveStatus describes the content of an archive, as last observed.
@@ -130,6 +153,10 @@ type ArchiveStatus struct {
 	RecoveryWindow `json:",inline"`
 	// ClosedAt is when the database stopped writing to the archive.
 	ClosedAt *metav1.Time `json:"closedAt,omitempty"`
+	// LastWAL is the last WAL file that zae has seen in the archive. A restore fails if the archive ends before it.
+	LastWAL string `json:"lastWAL,omitempty"`
+	// Manifest is a checksum of what was last written to the file zae.json in the archive.
+	Manifest string `json:"manifest,omitempty"`
 	// Backups are the latest 100 backups, newest first.
 	Backups []BackupRun `json:"backups,omitempty"`
 }

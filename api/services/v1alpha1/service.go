@@ -122,6 +122,8 @@ type ServiceSpec struct {
 	CopyAttempt        int64 `json:"copyAttempt,omitempty"`
 	PasswordRevision   int64 `json:"passwordRevision,omitempty"`
 
+	AcceptDataLoss string `json:"acceptDataLoss,omitempty"`
+
 	Backup  *Backup  `json:"backup,omitempty"`
 	Restore *Restore `json:"restore,omitempty"`
 }

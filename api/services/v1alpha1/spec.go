@@ -44,6 +44,10 @@ type CommonSpec struct {
 	// DeletionProtection holds any deletion or migration that would delete data, until it is set to false.
 	DeletionProtection bool `json:"deletionProtection,omitempty"`
 
+	// AcceptDataLoss lets a service continue without the data that its status reports as lost or newer. The status names
+	// the value, which applies only to that loss.
+	// +kubebuilder:validation:MaxLength=253
+	AcceptDataLoss string `json:"acceptDataLoss,omitempty"`
 	// PasswordRevision replaces the generated password each time it is increased.
 	// +kubebuilder:validation:Minimum=0
 	PasswordRevision int64 `json:"passwordRevision,omitempty"`
@@ -144,6 +148,11 @@ type Managed struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	StorageClass string `json:"storageClass,omitempty"`
 
+	// Locale is the locale of a new PostgreSQL database: a language tag for ICU, such as de-DE, or a locale of the image,
+	// such as C or de_DE.UTF-8. The default is C.UTF-8, or that of the database that is copied.
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z][-_.@a-zA-Z0-9]*$`
+	Locale string `json:"locale,omitempty"`
 	// Overrides is merged into the spec of the third-party operator's custom resource, or into the chart's values. It
 	// must not contain credentials.
 	// +kubebuilder:pruning:PreserveUnknownFields

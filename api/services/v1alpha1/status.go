@@ -99,6 +99,11 @@ type Datastore struct {
 	Version string `json:"version,omitempty"`
 	// Storage describes the existing volumes of a managed datastore.
 	Storage *Volumes `json:"storage,omitempty"`
+	// Database describes a managed PostgreSQL database when it was last ready, and DatabaseUID is the UID of its Cluster.
+	Database    *Database `json:"database,omitempty"`
+	DatabaseUID string    `json:"databaseUID,omitempty"`
+	// LostAt is when zae found that the published datastore no longer exists.
+	LostAt *metav1.Time `json:"lostAt,omitempty"`
 }
 
 // Volumes describes the data volumes of a datastore.

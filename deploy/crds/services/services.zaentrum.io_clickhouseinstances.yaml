@@ -55,6 +55,12 @@ spec:
             default: {}
             description: DatastoreSpec is the desired state of a datastore.
             properties:
+              acceptDataLoss:
+                description: |-
+                  AcceptDataLoss lets a service continue without the data that its status reports as lost or newer. The status names
+                  the value, which applies only to that loss.
+                maxLength: 253
+                type: string
               adopt:
                 description: |-
                   Adopt names the existing custom resource of the datastore's operator or, for Meilisearch, the existing Helm
@@ -112,7 +118,7 @@ spec:
                   secretName:
                     description: |-
                       SecretName names a Secret in the same namespace with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and
-                      optionally AWS_REGION and ca.crt. zae never modifies the Secret.
+                      optionally AWS_REGION, AWS_SESSION_TOKEN and ca.crt. zae never modifies the Secret.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
@@ -165,6 +171,13 @@ spec:
                     maximum: 99
                     minimum: 1
                     type: integer
+                  locale:
+                    description: |-
+                      Locale is the locale of a new PostgreSQL database: a language tag for ICU, such as de-DE, or a locale of the image,
+                      such as C or de_DE.UTF-8. The default is C.UTF-8, or that of the database that is copied.
+                    maxLength: 64
+                    pattern: ^[a-zA-Z][-_.@a-zA-Z0-9]*$
+                    type: string
                   name:
                     description: Name replaces the service's name in the names of
                       the objects. Changing it replaces the datastore.
@@ -227,6 +240,11 @@ spec:
                     maxLength: 253
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
+                  database:
+                    description: Database is the database to publish. It is only needed
+                      if the archive does not record it, and then defaults to app.
+                    maxLength: 63
+                    type: string
                   destination:
                     description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each
                       archive is a directory in it, so services can share it.
@@ -244,10 +262,15 @@ spec:
                     - message: must be an http or https URL without credentials or
                         a query
                       rule: self.matches('^https?://[^@?#/ ]+(/[^@?# ]*)?$')
+                  owner:
+                    description: Owner is the owner of that database. The default
+                      is the database's name.
+                    maxLength: 63
+                    type: string
                   secretName:
                     description: |-
                       SecretName names a Secret in the same namespace with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and
-                      optionally AWS_REGION and ca.crt. zae never modifies the Secret.
+                      optionally AWS_REGION, AWS_SESSION_TOKEN and ca.crt. zae never modifies the Secret.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                     type: string
@@ -582,6 +605,54 @@ spec:
                   chartVersion:
                     description: ChartVersion is set if the datastore is a Helm release.
                     type: string
+                  database:
+                    description: Database describes a managed PostgreSQL database
+                      when it was last ready, and DatabaseUID is the UID of its Cluster.
+                    properties:
+                      collate:
+                        type: string
+                      ctype:
+                        type: string
+                      encoding:
+                        type: string
+                      icuRules:
+                        type: string
+                      image:
+                        description: Image is set if managed.overrides selects the
+                          image.
+                        type: string
+                      name:
+                        type: string
+                      owner:
+                        type: string
+                      parameters:
+                        additionalProperties:
+                          type: string
+                        description: Parameters are the overridden settings that recovery
+                          must not lower, such as max_connections.
+                        type: object
+                      provider:
+                        description: Provider is icu or builtin. It is empty for libc.
+                        type: string
+                      providerLocale:
+                        description: ProviderLocale is the locale of that provider,
+                          such as de-DE.
+                        type: string
+                      systemID:
+                        description: SystemID is the server's system identifier, which
+                          a restore preserves.
+                        type: string
+                    required:
+                    - name
+                    - owner
+                    type: object
+                  databaseUID:
+                    type: string
+                  lostAt:
+                    description: LostAt is when zae found that the published datastore
+                      no longer exists.
+                    format: date-time
+                    type: string
                   mode:
                     description: Mode selects who owns a datastore.
                     enum:
@@ -646,7 +717,76 @@ spec:
                   completedAt:
                     format: date-time
                     type: string
+                  database:
+                    description: Database identifies a PostgreSQL database, and holds
+                      what it takes to recover it.
+                    properties:
+                      collate:
+                        type: string
+                      ctype:
+                        type: string
+                      encoding:
+                        type: string
+                      icuRules:
+                        type: string
+                      image:
+                        description: Image is set if managed.overrides selects the
+                          image.
+                        type: string
+                      name:
+                        type: string
+                      owner:
+                        type: string
+                      parameters:
+                        additionalProperties:
+                          type: string
+                        description: Parameters are the overridden settings that recovery
+                          must not lower, such as max_connections.
+                        type: object
+                      provider:
+                        description: Provider is icu or builtin. It is empty for libc.
+                        type: string
+                      providerLocale:
+                        description: ProviderLocale is the locale of that provider,
+                          such as de-DE.
+                        type: string
+                      systemID:
+                        description: SystemID is the server's system identifier, which
+                          a restore preserves.
+                        type: string
+                    required:
+                    - name
+                    - owner
+                    type: object
+                  end:
+                    description: End is the end of the archive, which a restore of
+                      the latest state must reach.
+                    properties:
+                      backup:
+                        description: Backup is the ID of a base backup that precedes
+                          the record.
+                        type: string
+                      lsn:
+                        type: string
+                      timeline:
+                        format: int64
+                        type: integer
+                    required:
+                    - backup
+                    - lsn
+                    - timeline
+                    type: object
+                  reached:
+                    description: Reached is the time of the last restored transaction,
+                      or the requested time. It is empty if it is unknown.
+                    type: string
+                  storage:
+                    type: string
                   time:
+                    type: string
+                  version:
+                    description: Version, Storage and Database describe the source,
+                      as far as the archive records it.
                     type: string
                 required:
                 - archive

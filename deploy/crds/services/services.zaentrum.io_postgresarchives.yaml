@@ -57,6 +57,46 @@ spec:
               cluster:
                 description: Cluster is the name of its CloudNativePG Cluster.
                 type: string
+              database:
+                description: Database identifies a PostgreSQL database, and holds
+                  what it takes to recover it.
+                properties:
+                  collate:
+                    type: string
+                  ctype:
+                    type: string
+                  encoding:
+                    type: string
+                  icuRules:
+                    type: string
+                  image:
+                    description: Image is set if managed.overrides selects the image.
+                    type: string
+                  name:
+                    type: string
+                  owner:
+                    type: string
+                  parameters:
+                    additionalProperties:
+                      type: string
+                    description: Parameters are the overridden settings that recovery
+                      must not lower, such as max_connections.
+                    type: object
+                  provider:
+                    description: Provider is icu or builtin. It is empty for libc.
+                    type: string
+                  providerLocale:
+                    description: ProviderLocale is the locale of that provider, such
+                      as de-DE.
+                    type: string
+                  systemID:
+                    description: SystemID is the server's system identifier, which
+                      a restore preserves.
+                    type: string
+                required:
+                - name
+                - owner
+                type: object
               destination:
                 description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each
                   archive is a directory in it, so services can share it.
@@ -76,7 +116,7 @@ spec:
               secretName:
                 description: |-
                   SecretName names a Secret in the same namespace with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and
-                  optionally AWS_REGION and ca.crt. zae never modifies the Secret.
+                  optionally AWS_REGION, AWS_SESSION_TOKEN and ca.crt. zae never modifies the Secret.
                 maxLength: 253
                 pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                 type: string
@@ -140,6 +180,14 @@ spec:
                 description: LastSuccessfulAt is when the latest successful backup
                   finished.
                 format: date-time
+                type: string
+              lastWAL:
+                description: LastWAL is the last WAL file that zae has seen in the
+                  archive. A restore fails if the archive ends before it.
+                type: string
+              manifest:
+                description: Manifest is a checksum of what was last written to the
+                  file zae.json in the archive.
                 type: string
             type: object
         required:
