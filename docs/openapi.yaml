@@ -2814,12 +2814,29 @@ components:
         type:
           type: string
       type: object
+    ServiceArchivePosition:
+      description: ArchivePosition is a record in the WAL of an archive.
+      properties:
+        backup:
+          description: Backup is the ID of a base backup that precedes the record.
+          type: string
+        lsn:
+          type: string
+        timeline:
+          type: integer
+      required:
+      - backup
+      - timeline
+      - lsn
+      type: object
     ServiceArchiveSpec:
       description: ArchiveSpec holds what is needed to restore from an archive.
       properties:
         cluster:
           description: Cluster is the name of its CloudNativePG Cluster.
           type: string
+        database:
+          $ref: '#/components/schemas/ServiceDatabase'
         destination:
           description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each archive
             is a directory in it, so services can share it.
@@ -2830,8 +2847,8 @@ components:
           type: string
         secretName:
           description: SecretName names a Secret in the same namespace with the keys
-            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION
-            and ca.crt. zae never modifies the Secret.
+            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION,
+            AWS_SESSION_TOKEN and ca.crt. zae never modifies the Secret.
           type: string
         service:
           description: Service is the name of the PostgresCluster that was backed
@@ -2871,6 +2888,14 @@ components:
           description: LastSuccessfulAt is when the latest successful backup finished.
           format: date-time
           type: string
+        lastWAL:
+          description: LastWAL is the last WAL file that zae has seen in the archive.
+            A restore fails if the archive ends before it.
+          type: string
+        manifest:
+          description: Manifest is a checksum of what was last written to the file
+            zae.json in the archive.
+          type: string
       type: object
     ServiceBackup:
       description: Backup configures the backups of a managed PostgreSQL database.
@@ -2892,8 +2917,8 @@ components:
           type: string
         secretName:
           description: SecretName names a Secret in the same namespace with the keys
-            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION
-            and ca.crt. zae never modifies the Secret.
+            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION,
+            AWS_SESSION_TOKEN and ca.crt. zae never modifies the Secret.
           type: string
       required:
       - destination
@@ -3038,11 +3063,61 @@ components:
       - sourceRevision
       - cluster
       type: object
+    ServiceDatabase:
+      description: Database identifies a PostgreSQL database, and holds what it takes
+        to recover it.
+      properties:
+        collate:
+          type: string
+        ctype:
+          type: string
+        encoding:
+          type: string
+        icuRules:
+          type: string
+        image:
+          description: Image is set if managed.overrides selects the image.
+          type: string
+        name:
+          type: string
+        owner:
+          type: string
+        parameters:
+          additionalProperties:
+            type: string
+          description: Parameters are the overridden settings that recovery must not
+            lower, such as max_connections.
+          type: object
+        provider:
+          description: Provider is icu or builtin. It is empty for libc.
+          type: string
+        providerLocale:
+          description: ProviderLocale is the locale of that provider, such as de-DE.
+          type: string
+        systemID:
+          description: SystemID is the server's system identifier, which a restore
+            preserves.
+          type: string
+      required:
+      - name
+      - owner
+      type: object
     ServiceDatastore:
       description: Datastore describes a datastore and who owns it.
       properties:
         chartVersion:
           description: ChartVersion is set if the datastore is a Helm release.
+          type: string
+        database:
+          $ref: '#/components/schemas/ServiceDatabase'
+          description: Database describes a managed PostgreSQL database when it was
+            last ready, and DatabaseUID is the UID of its Cluster.
+        databaseUID:
+          type: string
+        lostAt:
+          description: LostAt is when zae found that the published datastore no longer
+            exists.
+          format: date-time
           type: string
         mode:
           type: string
@@ -3101,6 +3176,11 @@ components:
           description: Instances is the number of replicas. The default is 1, or 2
             for Redis replication.
           type: integer
+        locale:
+          description: 'Locale is the locale of a new PostgreSQL database: a language
+            tag for ICU, such as de-DE, or a locale of the image, such as C or de_DE.UTF-8.
+            The default is C.UTF-8, or that of the database that is copied.'
+          type: string
         name:
           description: Name replaces the service's name in the names of the objects.
             Changing it replaces the datastore.
@@ -3174,6 +3254,10 @@ components:
         archive:
           description: Archive is the name of the archive's directory in the destination.
           type: string
+        database:
+          description: Database is the database to publish. It is only needed if the
+            archive does not record it, and then defaults to app.
+          type: string
         destination:
           description: Destination is s3://BUCKET or s3://BUCKET/PATH. Each archive
             is a directory in it, so services can share it.
@@ -3182,10 +3266,14 @@ components:
           description: Endpoint is the URL of the S3 server. The default is Amazon
             S3.
           type: string
+        owner:
+          description: Owner is the owner of that database. The default is the database's
+            name.
+          type: string
         secretName:
           description: SecretName names a Secret in the same namespace with the keys
-            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION
-            and ca.crt. zae never modifies the Secret.
+            AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_REGION,
+            AWS_SESSION_TOKEN and ca.crt. zae never modifies the Secret.
           type: string
         time:
           description: Time is the point in time to restore, in RFC 3339 format. The
@@ -3204,7 +3292,23 @@ components:
         completedAt:
           format: date-time
           type: string
+        database:
+          $ref: '#/components/schemas/ServiceDatabase'
+        end:
+          $ref: '#/components/schemas/ServiceArchivePosition'
+          description: End is the end of the archive, which a restore of the latest
+            state must reach.
+        reached:
+          description: Reached is the time of the last restored transaction, or the
+            requested time. It is empty if it is unknown.
+          type: string
+        storage:
+          type: string
         time:
+          type: string
+        version:
+          description: Version, Storage and Database describe the source, as far as
+            the archive records it.
           type: string
       required:
       - archive
@@ -3212,6 +3316,8 @@ components:
     ServiceSpec:
       description: ServiceSpec is the union of the specs of all kinds.
       properties:
+        acceptDataLoss:
+          type: string
         adopt:
           $ref: '#/components/schemas/ServiceLocalReference'
         backup:

@@ -16,6 +16,9 @@ metadata:
   name: {{ $name }}
 spec:
   replicas: {{ .Values.replicaCount | default 1 }}
+  {{- with .Values.updateStrategy }}
+  strategy: {{ toJson . }}
+  {{- end }}
   selector:
     matchLabels: {app.kubernetes.io/instance: {{ .Release.Name }}}
   template:

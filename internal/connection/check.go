@@ -22,6 +22,8 @@ const (
 	ReasonUnreachable          = "Unreachable"
 	ReasonAuthenticationFailed = "AuthenticationFailed"
 	ReasonConnectionFailed     = "ConnectionFailed"
+	// ReasonNoModels means that a gateway accepts the connection, but has nothing to serve.
+	ReasonNoModels = "NoModels"
 	// ReasonNotChecked means that no connection was attempted.
 	ReasonNotChecked = "NotChecked"
 )

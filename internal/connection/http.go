@@ -2,6 +2,8 @@ package connection
 
 import (
 	"context"
+	"encoding/json"
+	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -9,10 +11,12 @@ import (
 
 var httpSchemes = []scheme{{"http", "80"}, {"https", "443"}}
 
+const modelsPath = "v1/models"
+
 // The HTTP protocols. The password of their connections is a bearer token.
 var (
 	Meilisearch = &Protocol{schemes: httpSchemes, bearer: true, parse: parseURL, ping: get("version", "application/json"), distinct: distinctByCredentials}
-	LiteLLM     = &Protocol{schemes: httpSchemes, bearer: true, parse: parseURL, ping: get("v1/models", "application/json")}
+	LiteLLM     = &Protocol{schemes: httpSchemes, bearer: true, parse: parseURL, ping: get(modelsPath, "application/json")}
 	LibreChat   = &Protocol{schemes: httpSchemes, bearer: true, parse: parseURL, ping: get("health", "text/")}
 )
 
@@ -43,6 +47,11 @@ func get(path, contentType string) func(context.Context, Dialer, Connection) err
 			return failure("the server returned HTTP status %d", code)
 		case !strings.HasPrefix(response.Header.Get("Content-Type"), contentType):
 			return failure("the server's response is not from the expected API")
+		case path == modelsPath:
+			var list struct{ Data []json.RawMessage }
+			if json.NewDecoder(io.LimitReader(response.Body, 1<<20)).Decode(&list) == nil && list.Data != nil && len(list.Data) == 0 {
+				return &Error{ReasonNoModels, "the gateway has no models, so it cannot answer; create a LiteLLMModel for it"}
+			}
 		}
 		return nil
 	}

@@ -38,6 +38,7 @@ var dataKinds = map[schema.GroupKind]bool{
 // keySuffixes end the names of the Secrets in which zae keeps a datastore's password or encryption keys.
 var keySuffixes = []string{
 	"-clickhouse-auth", "-redis-auth", "-redis-repl-auth", "-meilisearch-auth", "-librechat-auth", "-postgres-gateway-key",
+	"-clickhouse-keeper-identity",
 }
 
 // IsData reports whether deleting the object destroys stored data, or a key that is needed to read it. Every plan, prompt

@@ -57,6 +57,10 @@ func TestBackups_RequestAndDeletionPlan(t *testing.T) {
 	p := b.postgres()
 	p.Status = servicesv1.ServiceStatus{ObservedGeneration: p.Generation, Backup: &servicesv1.BackupStatus{Archive: "main-1"}}
 	b.must(b.cluster.Status().Update(t.Context(), p))
+	migration := `{"spec":{"mode":"external","external":{"secretName":"target"}}}`
+	if got := fmt.Sprint(b.changeService("PATCH", mainPath+"?dryRun=true", migration, 200).Plan.Warnings); !strings.Contains(got, "backups end") {
+		t.Errorf("warnings of a migration: %s", got)
+	}
 	var first, second apitype.BackupRequest
 	b.expect("POST", mainPath+"/backups", nil, 202, &first)
 	b.expect("POST", mainPath+"/backups", nil, 202, &second)
@@ -96,6 +100,7 @@ func TestBackups_Restore(t *testing.T) {
 		{`"restore":{"archive":"main-1"},"managed":{"version":"18.1"}`, 400, "needs PostgreSQL 17"},
 		{`"restore":{"archive":"main-1"},"mode":"external","external":{"secretName":"a"}`, 400, "needs mode managed"},
 		{`"restore":{"archive":"postgres/other"}`, 404, "no completed backup"},
+		{`"restore":{"archive":"main-1"},` + backupSettings, 200, "s3://bucket at Amazon S3"},
 		{`"restore":{"archive":"elsewhere"}`, 404, "unknown"},
 		{`"restore":{"archive":"elsewhere","destination":"s3://other","secretName":"s3"}`, 200, "not checked in advance"},
 	} {

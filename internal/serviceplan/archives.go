@@ -141,7 +141,7 @@ func (p *Plan) addRestore(s *services.Service, archives []services.PostgresArchi
 		return a.Name == restore.Archive && a.Spec.Destination == restore.Destination
 	})
 	if i < 0 {
-		p.warn("the archive is not checked in advance; managed.version must have its major version, and its data must fit in managed.storage")
+		p.warn("the archive is not checked in advance; the controller reads its version, size and database from %s at %s", restore.Destination, cmp.Or(restore.Endpoint, "Amazon S3"))
 		return nil
 	}
 	return p.checkArchive(s, archives[i], at, archives)
@@ -175,6 +175,12 @@ func (p *Plan) checkArchive(s *services.Service, archive services.PostgresArchiv
 
 func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.Time) error {
 	from, to := cmp.Or(current, &services.Service{}).Spec.Backup, desired.Spec.Backup
+	if current != nil && BacksUp(current) && desired.Mode() != services.ModeManaged {
+		p.warn("backups end when the consumers switch, because zae backs up only managed databases; existing backups are kept, and no longer expire")
+	}
+	if to != nil && desired.Mode() == services.ModeManaged && (from == nil || from.ObjectStorage != to.ObjectStorage) {
+		p.Steps = append(p.Steps, Step{Action: Use, Kind: KindSecret, Name: to.SecretName, Detail: "backs up to " + to.Destination + " at " + cmp.Or(to.Endpoint, "Amazon S3")})
+	}
 	if equality.Semantic.DeepEqual(from, to) {
 		return nil
 	}

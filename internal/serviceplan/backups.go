@@ -1,10 +1,12 @@
 package serviceplan
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/robfig/cron"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,6 +27,33 @@ const BackupPlugin = "plugin-barman-cloud"
 
 // BacksUp reports whether the spec selects a datastore with backups.
 func BacksUp(s *services.Service) bool { return s.Spec.Backup != nil && len(Desired(s)) > 0 }
+
+// BackedUpCluster returns the name of the Cluster whose backups the service reports, or "". During a migration, that is
+// the one that the consumers use.
+func BackedUpCluster(s *services.Service) string {
+	used := Applied(s).Target
+	name, isCluster := strings.CutPrefix(used.Ref, KindCluster+"/")
+	switch {
+	case s.Spec.Backup == nil || s.DeletionTimestamp != nil:
+		return ""
+	case isCluster && used.Mode == services.ModeManaged:
+		return name
+	case BacksUp(s):
+		return Primary(s).Name
+	}
+	return ""
+}
+
+// DescribeRestore returns the archive of a completed restore, and the time that it reached.
+func DescribeRestore(r *services.RestoreStatus) string {
+	switch {
+	case r.Reached != "" || r.Time != "":
+		return r.Archive + ", up to " + cmp.Or(r.Reached, r.Time)
+	case r.End != nil:
+		return r.Archive + ", up to its end at WAL position " + r.End.LSN
+	}
+	return r.Archive + "; whether it reached the end of the archive was not checked"
+}
 
 // Restoring reports whether the service's datastore has yet to be restored from an archive.
 func Restoring(s *services.Service) bool {

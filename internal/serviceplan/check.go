@@ -2,6 +2,7 @@ package serviceplan
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -21,7 +22,13 @@ func Check(current, desired *services.Service) error {
 	}
 	from, to := managed(current), managed(desired)
 	if !keepsDatastore(current, desired) {
-		return cmp.Or(CheckName(desired), CheckVersion(desired.Kind, "", to.Version))
+		return cmp.Or(CheckName(desired), CheckInstances(desired), CheckLocale(desired), CheckVersion(desired.Kind, "", to.Version))
+	}
+	if from.Locale != to.Locale && to.Locale != "" && Applied(current).Target == Target(current) {
+		return cmp.Or(CheckLocale(desired), ErrLocaleChange)
+	}
+	if err := CheckInstances(desired); err != nil && from.Instances != to.Instances {
+		return err
 	}
 	observed := observedDatastore(current)
 	if from.Version != to.Version {
@@ -57,6 +64,29 @@ func observedDatastore(s *services.Service) services.Datastore {
 		return *d
 	}
 	return services.Datastore{}
+}
+
+// ErrLocaleChange refuses another locale for an existing database.
+var ErrLocaleChange = errors.New("an existing database cannot change its locale; migrate with --datastore-name, --copy-data and --locale")
+
+// CheckLocale returns an error if managed.locale cannot apply to a service.
+func CheckLocale(s *services.Service) error {
+	switch {
+	case managed(s).Locale == "":
+	case s.Kind != services.KindPostgres:
+		return errors.New("managed.locale is only supported for postgres")
+	case Restoring(s):
+		return errors.New("a restored database keeps its locale; omit managed.locale")
+	}
+	return nil
+}
+
+// CheckInstances returns an error if a service cannot run as many instances as its spec has.
+func CheckInstances(s *services.Service) error {
+	if s.Kind == services.KindChatUI && managed(s).Instances > 1 {
+		return errors.New("a chatui supports only one instance, because it keeps images on one volume and responses in memory")
+	}
+	return nil
 }
 
 // maxStatefulSetName leaves room for the hash that Kubernetes appends in the label controller-revision-hash.

@@ -69,7 +69,7 @@ func (p *planner) warnAboutVersion(current *services.Service, to string) {
 func (p *planner) warnAboutKeptVolumes() {
 	for _, step := range p.Steps {
 		if step.Action == Delete && step.Kind == KindClickHouse {
-			p.warn("the ClickHouse operator does not delete volumes, and a new datastore named %s would reuse them; "+
+			p.warn("the ClickHouse operator does not delete volumes, and a new datastore named %s would reuse them and their data; "+
 				"to delete them, run kubectl delete pvc -l 'app in (%[1]s-clickhouse,%[1]s-keeper)'", step.Name)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 var (
@@ -67,7 +68,7 @@ func (c serviceCollector) Collect(ch chan<- prometheus.Metric) {
 }
 
 func collectBackups(ch chan<- prometheus.Metric, s *services.Service) {
-	if s.Spec.Backup == nil || s.Mode() != services.ModeManaged || s.DeletionTimestamp != nil {
+	if serviceplan.BackedUpCluster(s) == "" {
 		return
 	}
 	status := cmp.Or(s.Status.Backup, &services.BackupStatus{})

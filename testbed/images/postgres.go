@@ -33,7 +33,7 @@ func Postgres(ctx context.Context, progress io.Writer) (image Image, version str
 		return image, "", err
 	}
 	version = string(postgresVersion.Find(output))
-	dir, err := testbed.Cached(ctx, "postgresql-"+version, progress, func(dir string) error {
+	dir, err := testbed.Cached(ctx, "postgresql-"+version+"-locale", progress, func(dir string) error {
 		archive, err := postgresLayer(ctx, filepath.Dir(filepath.Dir(server)))
 		if err != nil {
 			return err
@@ -65,7 +65,7 @@ func postgresLayer(ctx context.Context, prefix string) ([]byte, error) {
 		},
 	}
 	programs := []string{"/usr/bin/locale"}
-	for _, root := range []string{prefix, "/usr/share/postgresql/" + filepath.Base(prefix), "/usr/share/zoneinfo"} {
+	for _, root := range []string{prefix, "/usr/share/postgresql/" + filepath.Base(prefix), "/usr/share/zoneinfo", "/usr/lib/locale/C.utf8"} {
 		if err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 			info, unreadable := os.Stat(path)
 			jit := strings.Contains(path, "/bitcode/") || strings.Contains(path, "llvmjit") // it would add all of LLVM

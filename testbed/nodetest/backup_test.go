@@ -77,7 +77,7 @@ func TestBackup(t *testing.T) {
 	// One restore reuses the name and the destination.
 	run(0, "service create postgres/books --restore postgres/books --yes"+backupFlags+"s3", "to its latest state")
 	run(0, "service create postgres/earlier --restore "+oldArchive+" --restore-time "+point+" --yes")
-	run(0, "service status postgres/books --wait --timeout 5m", "restored from "+oldArchive)
+	run(0, "service status postgres/books --wait --timeout 5m", "restored from "+oldArchive+", up to 20")
 	run(0, "service status postgres/earlier --wait --timeout 3m")
 	for service, want := range map[string]string{"books": atEnd, "earlier": atPoint} {
 		h.eventually(service+" no longer depends on the archive", func() bool {

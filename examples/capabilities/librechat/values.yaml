@@ -1,3 +1,5 @@
 standIn:
   kind: Deployment
   port: 3080
+mongodb:
+  enabled: true

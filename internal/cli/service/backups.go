@@ -3,7 +3,6 @@ package service
 import (
 	"cmp"
 	"context"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,27 +14,34 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 func newBackups(a *cmdutil.App) *cobra.Command {
 	var output cmdutil.Format
+	var bucket servicesv1.ObjectStorage
 	cmd := &cobra.Command{
 		Use:   "backups [KIND/NAME]",
 		Short: "list backups",
 		Long: `List the archives of all postgres services, including deleted ones. An archive holds the backups and
 the WAL of one database. With a service's name, also list the backups in its archives.
 
+With --destination, list the archives in a bucket instead, for example after the loss of the cluster.
+This needs no server, and takes the credentials from the AWS CLI's environment variables.
+
 To restore, pass a service or an archive to zae service create --restore.`,
 		Example: `  zae service backups
   zae service backups postgres/main -o json`,
 		Args: cmdutil.OptionalArg("KIND/NAME"),
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runBackups(ctx, a, args, output) }),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runBackups(ctx, a, args, bucket, output) }),
 	}
 	output.Register(cmd.Flags())
+	cmd.Flags().StringVar(&bucket.Destination, "destination", "", "list the archives at this `URL`, such as s3://bucket/path")
+	cmd.Flags().StringVar(&bucket.Endpoint, "endpoint", "", "`URL` of the S3 server for --destination (default Amazon S3)")
 	return cmd
 }
 
-func runBackups(ctx context.Context, a *cmdutil.App, args []string, output cmdutil.Format) (err error) {
+func runBackups(ctx context.Context, a *cmdutil.App, args []string, bucket servicesv1.ObjectStorage, output cmdutil.Format) (err error) {
 	var ref servicesv1.Ref
 	if len(args) > 0 {
 		if ref, err = servicesv1.ParseRef(args[0]); err != nil {
@@ -45,6 +51,9 @@ func runBackups(ctx context.Context, a *cmdutil.App, args []string, output cmdut
 			return fault.New(fault.Usage, "zae only backs up postgres services")
 		}
 	}
+	if bucket != (servicesv1.ObjectStorage{}) {
+		return listBucket(ctx, a, bucket, ref.Name, output)
+	}
 	got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).Backups, ref.Name))
 	if err != nil {
 		return err
@@ -53,6 +62,7 @@ func runBackups(ctx context.Context, a *cmdutil.App, args []string, output cmdut
 	return a.Print(output, got.Raw, cmdutil.Names(archives, func(a apitype.BackupArchive) string { return a.Name }), func() {
 		if len(archives) == 0 {
 			a.Err.Printf("no backups found; to enable them: zae service update postgres/%s --backup-destination s3://BUCKET --backup-secret SECRET\n", cmp.Or(ref.Name, "NAME"))
+			a.Err.Printf("to list those of another cluster: zae service backups --destination s3://BUCKET\n")
 			return
 		}
 		printArchives(a, archives)
@@ -97,13 +107,19 @@ func timeText(t *metav1.Time) string {
 	return t.UTC().Format(time.RFC3339)
 }
 
+// restoreText returns the archive that a service was restored from and the time that it reached, or "".
+func restoreText(s apitype.Service) string {
+	if r := s.Status.Restore; r != nil && r.CompletedAt != nil && r.Archive != "" {
+		return serviceplan.DescribeRestore(r)
+	}
+	return ""
+}
+
 // addBackupRows adds the state of a service's backups and restore to its status.
 func addBackupRows(a *cmdutil.App, t *ui.Table, s apitype.Service) {
-	if r := s.Status.Restore; r != nil && r.CompletedAt != nil {
-		t.Row("restored from", strings.Join(ui.NonEmpty(r.Archive, r.Time), " at "))
-	}
+	t.Field("restored from", restoreText(s))
 	b := s.Spec.Backup
-	if b == nil || modeText(s) != string(servicesv1.ModeManaged) {
+	if b == nil || (modeText(s) != string(servicesv1.ModeManaged) && s.Status.Backup == nil) {
 		return
 	}
 	t.Row("backups", b.Destination+", schedule "+b.Schedule+", retention "+b.Retention)

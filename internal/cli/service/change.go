@@ -87,6 +87,9 @@ func (ch *change) finish(ctx context.Context, c *client.Client, ref servicesv1.R
 		if result = "is Ready"; end != ui.EndUnchanged {
 			end = ui.EndReady
 		}
+		if restored := restoreText(doc.Service); restored != "" && ch.outcome == "created" {
+			result += "; restored from " + restored
+		}
 		if problem := connectionProblem(doc.Service); problem != "" {
 			defer ch.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
 		}

@@ -67,8 +67,12 @@ func listTable(list apitype.ServiceList) (t ui.Table) {
 
 // connectionProblem returns why the controller cannot connect to a service, or "".
 func connectionProblem(s apitype.Service) string {
-	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); c != nil && c.Status == metav1.ConditionFalse {
+	switch c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionConnected); {
+	case c == nil:
+	case c.Status == metav1.ConditionFalse:
 		return "the controller cannot connect to " + s.ID() + ": " + c.Message
+	case c.Status == metav1.ConditionTrue: // a gateway without models has a message
+		return c.Message
 	}
 	return ""
 }

@@ -3,7 +3,6 @@ package service
 import (
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -27,6 +26,8 @@ var specFlags = []struct {
 	{name: "instances", path: "managed.instances", usage: "`NUMBER` of replicas"},
 	{name: "storage", path: "managed.storage", usage: "volume `SIZE` per replica, such as 10Gi"},
 	{name: "storage-class", path: "managed.storageClass", usage: "storage `CLASS` of the volumes"},
+	{name: "locale", path: "managed.locale", usage: "`LOCALE` of a new postgres database, such as de-DE or C (default C.UTF-8)"},
+	{name: "accept-data-loss", path: "acceptDataLoss", usage: "continue without the data that the status reports, by the `ID` that it names"},
 	{name: "deletion-policy", path: "deletionPolicy", usage: "`POLICY` for managed data that is no longer needed: Delete or Retain"},
 	{name: "type", path: "type", usage: "`TYPE` of a redis service: standalone or replication"},
 	{name: "postgres", path: "postgresRef.name", usage: "`NAME` of the postgres service that a gateway uses"},
@@ -38,7 +39,9 @@ var specFlags = []struct {
 	{name: "backup-schedule", path: "backup.schedule", usage: "`CRON` schedule for backups, in UTC (initially \"0 3 * * *\")"},
 	{name: "backup-retention", path: "backup.retention", usage: "`PERIOD` that stays restorable, such as 7d, 4w or 6m (initially 30d)"},
 	{name: "restore", path: "restore.archive", createOnly: true, usage: "restore the backups of `SOURCE`: postgres/NAME, or an archive"},
-	{name: "restore-time", path: "restore.time", createOnly: true, usage: "point in `TIME` to restore, in RFC 3339 format (default the latest)"},
+	{name: "restore-time", path: "restore.time", createOnly: true, usage: "point in `TIME` to restore, with its time zone (default the latest)"},
+	{name: "restore-database", path: "restore.database", createOnly: true, usage: "`NAME` of the database to publish, if the archive does not record it"},
+	{name: "restore-owner", path: "restore.owner", createOnly: true, usage: "`ROLE` that owns that database (default its name)"},
 	{name: "restore-destination", path: "restore.destination", createOnly: true, usage: "`URL` that holds the archive, if it is from another cluster"},
 	{name: "restore-endpoint", path: "restore.endpoint", createOnly: true, usage: "`URL` of the S3 server that holds the archive"},
 	{name: "restore-secret", path: "restore.secretName", createOnly: true, usage: "existing `SECRET` with the credentials for the archive"},
@@ -92,9 +95,13 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 		case isURLFlag(f.name) && strings.ContainsAny(text, "@?"):
 			return nil, fault.New(fault.Usage, "--%s must not contain credentials or a query; nothing was sent", f.name)
 		case f.name == "restore-time":
-			if _, err := time.Parse(time.RFC3339, text); err != nil {
-				return nil, fault.New(fault.Usage, "--restore-time must be in RFC 3339 format, such as 2026-01-31T14:05:00Z")
+			if value = canonicalTime(text); value == "" {
+				return nil, fault.New(fault.Usage, "--restore-time must be a time with its zone, such as 2026-01-31T14:05:00Z")
 			}
+		case f.name == "backup-schedule":
+			value = canonicalSchedule(text)
+		case f.name == "backup-retention":
+			value = retentionUnit().ReplaceAllString(strings.TrimSpace(text), "$1$2$3$4")
 		case strings.HasSuffix(f.path, "Ref.name"): // also accept KIND/NAME, as zae service list prints it
 			value = strings.TrimPrefix(text, f.name+"/")
 		case f.mode != "":

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -71,6 +72,9 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	if d := s.Status.Datastore; d != nil {
 		t.Field("datastore", strings.Join(ui.NonEmpty(d.Ref, d.Provenance, d.ChartVersion), ", "))
 		t.Field("version", d.Version)
+		if db := d.Database; db != nil {
+			t.Row("database", strings.Join(ui.NonEmpty(db.Name, db.Encoding, cmp.Or(db.ProviderLocale, db.Collate)), ", "))
+		}
 		if v := d.Storage; v != nil {
 			t.Row("storage", strings.Join(ui.NonEmpty(v.Size, v.Class), ", class "))
 		}

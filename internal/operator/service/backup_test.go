@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	backupSettings = "backup: {destination: 's3://bucket/path', secretName: their-s3}"
+	backupSettings = "backup: {destination: 's3://bucket/path', endpoint: 'http://s3.test', secretName: their-s3}"
 	allInstalled   = "[cert-manager:deployed cnpg:deployed plugin-barman-cloud:deployed]"
 )
 
@@ -169,6 +169,18 @@ func TestBackup_Changes(t *testing.T) {
 			f.equal("message", "the backup that was due at 2020-01-01T03:00:00Z has not finished", f.waitBackedUp(services.ReasonBackupOverdue))
 			f.deleteBackedUp()
 		},
+		"backups follow the old database until the switch": func(f *fixture, archive string) {
+			f.createExternalSecret()
+			f.update(db, verified, "VerificationFailed")
+			f.patch(db, "metadata: {annotations: {"+services.AnnotationBackupRequest+": now}}")
+			f.equal("archive", archive, f.fakeBackup("failed", time.Now()))
+			f.waitBackedUp(services.ReasonBackupFailed)
+			f.update(db, managed+", managed: {name: slow}, deletionPolicy: Retain", "DatastoreNotReady")
+			f.eventually("ObjectStores", 2, func() any { return len(f.list("ObjectStore", client.InNamespace(f.namespace))) })
+			f.equal("archive while the new Cluster starts", archive, f.service(db).Status.Backup.Archive)
+			f.update(db, "managed: null, deletionPolicy: Delete"+skipVerify, "Ready")
+			f.deleteBackedUp()
+		},
 		"a reverted migration restarts the database": func(f *fixture, archive string) {
 			f.createExternalSecret()
 			f.patch(db, "spec: {"+external+"}")
@@ -188,18 +200,20 @@ func TestBackup_Changes(t *testing.T) {
 			f.delete("ObjectStore/" + archive) // there is no garbage collector
 			f.delete("ScheduledBackup/" + archive)
 		},
-		"a restore applies once": func(f *fixture, archive string) {
+		"a restore applies once": func(f *fixture, _ string) {
 			const restored = "postgres/slow"
-			f.create(restored, "spec: {restore: {archive: "+archive+", destination: 's3://bucket/path', secretName: their-s3, time: '2026-01-01T00:00:00Z'}}")
+			f.putArchive("source", "")
+			f.create(restored, "spec: {restore: {archive: source, destination: 's3://bucket/path', endpoint: 'http://s3.test', secretName: their-s3, time: '2026-01-01T00:00:00Z'}}")
 			f.waitField("ObjectStore/slow-restore", "spec.configuration.destinationPath", "s3://bucket/path")
 			f.equal("retention of the source", nil, f.field("ObjectStore/slow-restore", "spec.retentionPolicy"))
 			f.equal("target", "2026-01-01T00:00:00Z", f.field("Cluster/slow", "spec.bootstrap.recovery.recoveryTarget.targetTime"))
+			f.patch(restored, "spec: {acceptDataLoss: unverified}") // no server runs
 			f.must(f.fakeReady("Cluster/slow"))
-			f.waitField("Cluster/slow", "spec.bootstrap", nil)
+			f.waitField("Cluster/slow", "spec.bootstrap.recovery", nil)
 			f.waitField(restored, "status.applied.capabilities", "[cloudnative-pg]")
 			f.checkExists(false, "ObjectStore/slow-restore")
 			f.update(restored, "managed: {name: second}, deletionPolicy: Retain", "Ready")
-			f.equal("bootstrap of a later Cluster", nil, f.field("Cluster/second", "spec.bootstrap"))
+			f.equal("bootstrap of a later Cluster", nil, f.field("Cluster/second", "spec.bootstrap.recovery"))
 			f.deleteBackedUp()
 		},
 	} {

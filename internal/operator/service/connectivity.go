@@ -101,7 +101,7 @@ func (m *monitor) run(ctx context.Context, k key, state *check, c connection.Con
 		}
 		m.mu.Unlock()
 		delay := checkInterval
-		if result.Status == metav1.ConditionFalse {
+		if result.Status == metav1.ConditionFalse || result.Reason == connection.ReasonNoModels {
 			delay, retry = retry, min(2*retry, checkInterval)
 		} else {
 			retry = firstCheckRetry
@@ -129,8 +129,11 @@ func connectedCondition(err error) metav1.Condition {
 	c := metav1.Condition{Type: services.ConditionConnected, Status: metav1.ConditionTrue, Reason: "Connected"}
 	if e, ok := errors.AsType[*connection.Error](err); ok {
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, e.Reason, e.Message
-		if e.Reason == connection.ReasonNotChecked {
+		switch e.Reason {
+		case connection.ReasonNotChecked:
 			c.Status = metav1.ConditionUnknown
+		case connection.ReasonNoModels:
+			c.Status = metav1.ConditionTrue
 		}
 	}
 	return c

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -19,11 +21,28 @@ func (p *pass) dependentSwitched(ctx context.Context, s *services.Service) (bool
 	if revision, ok := serviceplan.Applied(s).References[p.Service.Ref().String()]; ok && revision != current {
 		return false, nil
 	}
-	pods, err := p.ActivePods(ctx, instanceLabel(serviceplan.Primary(s).Name))
-	return !slices.ContainsFunc(pods, func(pod corev1.Pod) bool {
+	// The Deployment knows the labels of its pods. Finding no pod by any other selector would prove nothing.
+	var deployment appsv1.Deployment
+	if err := p.Get(ctx, serviceplan.Primary(s).Name, &deployment); err != nil {
+		return false, err
+	}
+	if deployment.UID == "" {
+		return serviceplan.Applied(s).Ref == "", nil // it has never started
+	}
+	outdated := func(pod corev1.Pod) bool {
 		revisions := podRevisions(&pod)
 		return revisions != "" && !strings.Contains(revisions, current)
-	}), err
+	}
+	template := deployment.Spec.Template
+	pods, err := p.ActivePods(ctx, deployment.Spec.Selector.MatchLabels)
+	pods = append(pods, corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec})
+	return rolledOut(&deployment) && !slices.ContainsFunc(pods, outdated), err
+}
+
+// rolledOut reports whether a Deployment exists, and all of its pods are available and current.
+func rolledOut(d *appsv1.Deployment) bool {
+	s, desired := d.Status, ptr.Deref(d.Spec.Replicas, 1)
+	return d.UID != "" && s.ObservedGeneration == d.Generation && s.UpdatedReplicas == s.Replicas && min(s.AvailableReplicas, s.UpdatedReplicas) >= desired
 }
 
 // podRevisions returns the revisions of the connections that a pod of a gateway or chat UI started with.

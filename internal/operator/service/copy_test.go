@@ -3,6 +3,7 @@ package service_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -66,7 +67,7 @@ func (f *fixture) fakeJobExit(job *batchv1.Job, code int32) {
 		pod := &corev1.Pod{Spec: job.Spec.Template.Spec}
 		pod.Namespace, pod.Name, pod.Labels = job.Namespace, job.Name, job.Spec.Template.Labels
 		f.must(server.admin.Create(ctx, pod))
-		f.must(f.fakeStatus("Pod/"+pod.Name, fmt.Sprintf("phase: Failed, containerStatuses: [{name: copy, state: {terminated: {exitCode: %d}}}]", code)))
+		f.must(f.fakeStatus("Pod/"+pod.Name, fmt.Sprintf("phase: Failed, containerStatuses: [{name: copy, state: {terminated: {exitCode: %d, message: wiki}}}]", code)))
 	}
 	f.must(server.admin.Status().Patch(ctx, job, f.mergePatch(status)))
 }
@@ -98,6 +99,7 @@ var copyTests = map[string]func(*fixture){
 		if strings.Contains(fmt.Sprint(job.Spec), canary) {
 			f.Error("the Job's spec contains a password")
 		}
+		f.equal("DELETES_SOURCE", true, slices.Contains(job.Spec.Template.Spec.Containers[0].Env, corev1.EnvVar{Name: "DELETES_SOURCE", Value: "true"}))
 		f.fakeJobExit(job, 16)
 		f.waitMessage(db, "CopyFailed", "changed during the copy")
 		f.waitResumed(managedURI)
@@ -189,6 +191,9 @@ var copyTests = map[string]func(*fixture){
 		f.patch(db, "spec: {"+copyOut+"}")
 		f.fakeJobExit(f.waitJob("check"), 12)
 		f.waitMessage(db, "CopyFailed", "is not empty")
+		f.patch(db, "spec: {copyAttempt: 2}")
+		f.fakeJobExit(f.waitJob("check"), 17)
+		f.waitMessage(db, "CopyFailed", "other databases that are not copied (wiki)")
 		f.patch(notes, "spec: {suspend: true}")
 		f.patch(db, "spec: {copyAttempt: 1}")
 		f.fakeJobExit(f.waitJob("check"), 0)

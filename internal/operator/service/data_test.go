@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -40,7 +41,65 @@ func (f *fixture) redisPodMetadata(ref string) string {
 	return fmt.Sprint(u.GetLabels(), annotations)
 }
 
+// acceptLoss waits for a reason, and sets the value that its message names.
+func (f *fixture) acceptLoss(ref, reason string) {
+	f.Helper()
+	f.wait(ref, reason)
+	_, message := f.state(ref)
+	_, id, _ := strings.Cut(message, "--accept-data-loss ")
+	f.update(ref, "acceptDataLoss: '"+id+"'", "Ready")
+}
+
 var dataTests = map[string]func(*fixture){
+	"data/a deleted datastore is not replaced unasked": func(f *fixture) {
+		for ref, object := range map[string]string{db: "Cluster/main", cache: "Redis/cache-redis", "meilisearch/find": "Secret/sh.helm.release.v1.find-meilisearch.v1"} {
+			f.provision(ref, "")
+			f.delete(object)
+			f.wait(ref, "DatastoreLost")
+			f.update(ref, "acceptDataLoss: another", "DatastoreLost")
+			f.checkExists(false, object)
+			f.acceptLoss(ref, "DatastoreLost")
+			f.checkExists(true, object)
+		}
+		f.waitEvents("DatastoreLost")
+		f.delete("Cluster/main")
+		f.wait(db, "DatastoreLost")
+	},
+	"data/a recreated Cluster must have the same database": func(f *fixture) {
+		f.provision(db, "")
+		f.must(f.fakeStatus("Cluster/main", "systemID: '1'"))
+		f.waitField(db, "status.datastore.database.systemID", 1)
+		saved := f.get("Cluster/main")
+		f.delete("Cluster/main")
+		f.wait(db, "DatastoreLost")
+		saved.SetResourceVersion("")
+		f.must(server.admin.Create(f.Context(), saved))
+		f.must(f.fakeStatus("Cluster/main", "systemID: '2'"))
+		f.waitMessage(db, "DatastoreLost", "replaced by another database")
+		f.must(f.fakeStatus("Cluster/main", "systemID: '1'"))
+		f.wait(db, "Ready")
+	},
+	"data/no upgrade of a release deletes a volume": func(f *fixture) {
+		const ref, chats = "chatui/team", "PersistentVolumeClaim/team-librechat-mongodb"
+		deleted := func() any { return !f.exists(chats) || f.get(chats).GetDeletionTimestamp() != nil }
+		f.create(db, "")
+		f.create("gateway/llm", "spec: {postgresRef: {name: main}}")
+		f.provision(ref, "gatewayRef: {name: llm}")
+		f.update(ref, "managed: {overrides: {mongodb: {enabled: false}, librechat: {configEnv: {MONGO_URI: 'mongodb://own-mongo/LibreChat'}}}}", "Ready")
+		f.checkExists(true, "Secret/sh.helm.release.v1.team-librechat.v2")
+		f.equal("deleted by the upgrade", false, deleted())
+		f.remove(ref)
+		f.equal("deleted with the service", true, deleted())
+	},
+	"data/a recreated ClickHouse keeps its Keeper identity": func(f *fixture) {
+		const ref = "clickhouse/events"
+		f.provision(ref, "")
+		identity := f.secret("events-clickhouse", "keeper-identity")
+		f.remove(ref)
+		f.delete("Secret/events-clickhouse") // as the garbage collector would
+		f.provision(ref, "")
+		f.equal("identity", identity, f.secret("events-clickhouse", "keeper-identity"))
+	},
 	"data/an owner reference is removed in any phase": func(f *fixture) {
 		f.provision(db, "")
 		f.update(db, external+", deletionPolicy: Retain", "SecretNotFound")
@@ -195,6 +254,9 @@ func TestUpgrade_MigratesResourcesWithoutRestartingThem(t *testing.T) {
 		f.waitUnreferenced(resource)
 		f.equal(resource, before[resource], state(resource))
 	}
+
+	f.update("redis/cache", "managed: {version: 7.2.11}", "Ready")
+	f.equal("security context of an earlier Redis", nil, f.field("Redis/cache-redis", "spec.securityContext"))
 
 	// Each gateway encrypted with its own master key, which its next instance must have as the salt key.
 	f.wait("gateway/deleted", gone)

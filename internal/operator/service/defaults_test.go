@@ -1,8 +1,57 @@
 package service_test
 
-import "strings"
+import (
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// checkRestricted asks Pod Security admission about a pod with the security contexts at two paths of a resource.
+func (f *fixture) checkRestricted(ref, podPath, containerPath string) {
+	f.Helper()
+	f.patch("Namespace/"+f.namespace, "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}")
+	pod := f.object("Pod/probe", "")
+	pod.Object["spec"] = map[string]any{
+		"securityContext": f.field(ref, podPath),
+		"containers":      []any{map[string]any{"name": "a", "image": "a", "securityContext": f.field(ref, containerPath)}},
+	}
+	f.eventually("a plain pod is refused", true, func() any {
+		return apierrors.IsForbidden(server.admin.Create(f.Context(), f.object("Pod/plain", "spec: {containers: [{name: a, image: a}]}"), client.DryRunAll))
+	})
+	f.must(server.admin.Create(f.Context(), pod, client.DryRunAll))
+}
 
 var defaultsTests = map[string]func(*fixture){
+	"defaults/new datastores pass restricted Pod Security": func(f *fixture) {
+		f.provision("clickhouse/olap", "")
+		f.provision(cache, "")
+		f.checkRestricted("Redis/cache-redis", "spec.podSecurityContext", "spec.securityContext")
+		for _, o := range []string{"ClickHouseCluster/olap", "KeeperCluster/olap"} {
+			f.checkRestricted(o, "spec.podTemplate.securityContext", "spec.containerTemplate.securityContext")
+		}
+		f.equal("Redis's group", 1000, f.field("Redis/cache-redis", "spec.podSecurityContext.fsGroup"))
+		f.patch("Namespace/"+f.namespace, "metadata: {annotations: {openshift.io/sa.scc.uid-range: 1000620000/10000}}")
+		f.provision("redis/second", "")
+		f.equal("on OpenShift", "map[runAsNonRoot:true seccompProfile:map[type:RuntimeDefault]]", f.field("Redis/second-redis", "spec.podSecurityContext"))
+	},
+	"defaults/a new database has a Unicode locale, and keeps it": func(f *fixture) {
+		f.provision(db, "")
+		f.equal("initdb", "map[encoding:UTF8 localeCType:C.UTF-8 localeCollate:C.UTF-8]", f.field("Cluster/main", "spec.bootstrap.initdb"))
+		f.update(db, "managed: {locale: de-DE}", "Rejected")
+		f.update(db, "managed: {name: german}"+skipVerify, "Ready")
+		f.update(db, "managed: {locale: null}", "Ready")
+		f.equal("locale", "de-DE", f.field("Cluster/german", "spec.bootstrap.initdb.icuLocale"))
+	},
+	"defaults/the target of a copy has the locale of its source": func(f *fixture) {
+		f.createExternalSecret()
+		f.setURI("postgres://app:" + canary + "@legacy.NS.svc/shop")
+		f.provision(db, verified)
+		f.patch(db, "spec: {"+managed+", copyData: true}")
+		f.waitMessage(db, "VerificationFailed", "cannot read the locale")
+		f.startPostgres("legacy").Do(f, "CREATE DATABASE shop TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de-DE'")
+		f.waitField("Cluster/main", "spec.bootstrap.initdb", "map[encoding:UTF8 icuLocale:de-DE localeCType:C.UTF-8 localeCollate:C.UTF-8 localeProvider:icu]")
+	},
 	"defaults/clickhouse limits its logs and pins both images": func(f *fixture) {
 		const ref = "clickhouse/olap"
 		f.provision(ref, "")
@@ -33,7 +82,10 @@ var defaultsTests = map[string]func(*fixture){
 		password := f.secret("chat-librechat-auth", "mongodb-passwords")
 		f.secrets.Store(password, true)
 		f.equal("password length", 64, len(password))
-		f.update("chatui/chat", "managed: {instances: 2}", "Ready")
+		f.equal("strategy", "Recreate", f.field("Deployment/chat-librechat", "spec.strategy.type"))
+		f.update("chatui/chat", "managed: {instances: 2}", "Rejected")
+		f.update("chatui/chat", "managed: {instances: null, overrides: {changed: true}}", "Ready")
+		f.equal("strategy after an upgrade", "Recreate", f.field("Deployment/chat-librechat", "spec.strategy.type"))
 		uri := f.secret("chat-librechat-auth", "MONGO_URI")
 		f.equal("MONGO_URI", "mongodb://librechat:PASSWORD@chat-librechat-mongodb.NS.svc:27017/LibreChat", strings.ReplaceAll(uri, password, "PASSWORD"))
 	},

@@ -28,6 +28,10 @@ type driver struct {
 	// labelsRestartPods is true if the operator copies the labels of its resource to the pod template.
 	labelsRestartPods bool
 
+	// restrictsPods is true if spec uses input.restricted.
+	restrictsPods bool
+	// publishWhenReady is true if what consumers write before the datastore is first ready can be lost.
+	publishWhenReady bool
 	// passwordKey is the key of the generated Secret that holds the published password, if there is one.
 	passwordKey string
 	// credentials fills in any other data of the generated Secret.
@@ -70,6 +74,7 @@ type input struct {
 	running     string                     // the version that the datastore ran when it was last ready
 	namespace   string
 	postgres    postgresInput
+	assignsIDs  bool // the platform chooses the user and group of each pod
 	// legacy omits the fields that earlier versions of zae did not set.
 	legacy bool
 }
@@ -121,6 +126,27 @@ func pvcRequest(path string) func(tree) (size, class string) {
 const passwordKey = services.KeyPassword
 
 func (in input) passwordRef() tree { return tree{"name": in.authSecret, "key": passwordKey} }
+
+// restricted returns the security contexts that pass the restricted Pod Security level, for an image whose user is id.
+func (in input) restricted(id int64) (pod, container tree) {
+	pod = tree{"runAsNonRoot": true, "seccompProfile": tree{"type": "RuntimeDefault"}}
+	if !in.assignsIDs {
+		pod["runAsUser"], pod["fsGroup"] = id, id // makes the volume writable
+	}
+	return pod, tree{"allowPrivilegeEscalation": false, "capabilities": tree{"drop": []any{"ALL"}}}
+}
+
+// annotationDefaults marks a resource, or the pods of a release, that was created with the second set of defaults.
+const annotationDefaults = "zaentrum.io/defaults"
+
+// hasNewDefaults reports whether defaults apply that would restart the pods of a datastore that was created without them.
+func (in input) hasNewDefaults() bool {
+	if in.live != nil {
+		return in.live.GetAnnotations()[annotationDefaults] != ""
+	}
+	annotations, _ := in.deployed["podAnnotations"].(tree)
+	return in.deployed == nil || annotations[annotationDefaults] != nil
+}
 
 func appLabel(name string) labels.Set { return labels.Set{"app": name} }
 

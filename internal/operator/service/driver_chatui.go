@@ -89,14 +89,22 @@ func chatUIValues(in input, _ string) tree {
 		mongo["fullnameOverride"] = mongoName(in)
 		mongo["auth"] = tree{"enabled": true, "existingSecret": in.authSecret, "usernames": []any{mongoUser}, "databases": []any{mongoDatabase}}
 	}
-	return in.merge(tree{
+	defaults := tree{
 		"mongodb":      mongo,
 		"replicaCount": in.replicas(1),
 		"librechat":    tree{"configYamlContent": libreChatConfig, "configEnv": tree{"SEARCH": search}},
-	}, tree{
+	}
+	annotations := tree{scope.AnnotationRevision: in.revision}
+	if in.hasNewDefaults() {
+		annotations[annotationDefaults] = "2"
+		// A second pod could not use the ReadWriteOnce volume.
+		defaults["updateStrategy"], mongo["updateStrategy"] = tree{"type": "Recreate"}, tree{"type": "Recreate"}
+		defaults["livenessProbe"] = tree{"initialDelaySeconds": int64(120)} // the chart has no startup probe
+	}
+	return in.merge(defaults, tree{
 		"fullnameOverride": in.Name,
 		"global":           tree{"librechat": tree{"existingSecretName": in.authSecret}},
-		"podAnnotations":   tree{scope.AnnotationRevision: in.revision},
+		"podAnnotations":   annotations,
 		"service":          tree{"port": int64(3080)},
 	})
 }

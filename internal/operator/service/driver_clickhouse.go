@@ -19,6 +19,9 @@ import (
 // restart, such as one caused by an operator upgrade, could change the engine.
 const clickHouseVersion = "25.8"
 
+// clickHouseUser is the user of the official images.
+const clickHouseUser = 101
+
 const clickHouseImagePath = "containerTemplate.image"
 
 var clickHouseDriver = driver{
@@ -30,6 +33,10 @@ var clickHouseDriver = driver{
 	pods:        clickHouseLabels,
 	volumes:     clickHouseLabels,
 	storage:     pvcRequest("dataVolumeClaimSpec"),
+	prepare:     (*pass).keepKeeperIdentity,
+
+	restrictsPods:    true,
+	publishWhenReady: true, // until then, the operator may drop the database default to replace it
 }
 
 func clickHouseLabels(name string) labels.Set { return appLabel(name + "-clickhouse") }
@@ -40,6 +47,12 @@ func clickHouseSpec(in input, kind string) tree {
 	spec := tree{"replicas": in.replicas(1), "dataVolumeClaimSpec": in.pvcSpec()}
 	if !in.legacy {
 		spec["settings"] = clickHouseLogLimits(kind)
+	}
+	if in.hasNewDefaults() {
+		pod, container := in.restricted(clickHouseUser)
+		// The operator replaces an empty list by capabilities that even the baseline level forbids.
+		values.Set(container, []string{"capabilities", "add"}, []any{"NET_BIND_SERVICE"})
+		spec["podTemplate"], spec["containerTemplate"] = tree{"securityContext": pod}, tree{"securityContext": container}
 	}
 	if kind == serviceplan.KindKeeper {
 		if in.Instances > 1 {
@@ -133,6 +146,9 @@ func checkClickHouse(d *datastore) error {
 		if status, outdated := d.condition(name); outdated || status != "" && status != "True" {
 			return notReady(d.ObjectReference, "waiting for its condition "+name)
 		}
+	}
+	if status, outdated := d.condition("SchemaInSync"); d.Kind == serviceplan.KindClickHouse && (outdated || status != "True") {
+		return notReady(d.ObjectReference, "waiting for its condition SchemaInSync")
 	}
 	return nil
 }

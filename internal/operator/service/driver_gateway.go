@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"strconv"
 
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -23,7 +26,7 @@ var gatewayDriver = driver{
 	referencedBy: services.KindChatUI,
 	spec:         gatewaySpec,
 	connect:      connectGateway,
-	pods:         instanceLabel,
+	pods:         func(name string) labels.Set { return labels.Set{"litellm.palena.ai/instance": name} },
 }
 
 func gatewaySpec(in input, _ string) tree {
@@ -55,6 +58,14 @@ func connectGateway(ctx context.Context, r reader, d *datastore) (c connection.C
 	autoscaled := d.field("spec.autoscaling.enabled") == true
 	if ready, reported := d.field("status.readyReplicas").(int64); reported && ready < desired && !autoscaled {
 		d.waitFor(notReady(d.ObjectReference, fmt.Sprintf("%d of %d instances ready", ready, desired)))
+	}
+	// The operator's status counts the pods of earlier revisions too.
+	var deployment appsv1.Deployment
+	if err := r.Get(ctx, d.Name, &deployment); err != nil {
+		return c, err
+	}
+	if !rolledOut(&deployment) {
+		d.waitFor(notReady(d.ObjectReference, "waiting for the rollout of Deployment "+d.Name))
 	}
 	if c.Password, err = d.secretValue(ctx, r, "spec.masterKey.secretRef"); err == nil && c.Password == "" {
 		c.Password, err = secretValue(ctx, r, d.Name+"-master-key", "master-key")

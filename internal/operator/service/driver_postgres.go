@@ -34,7 +34,8 @@ var postgresDriver = driver{
 // postgresSpec sets no image unless the service has, or had, a version. CloudNativePG writes its default to the Cluster
 // on creation, so a new operator version does not change it.
 func postgresSpec(in input, _ string) tree {
-	spec := in.merge(tree{"instances": in.replicas(1), "storage": in.withStorageClass("storageClass", tree{"size": in.Storage})}, nil)
+	defaults := tree{"instances": in.replicas(1), "storage": in.withStorageClass("storageClass", tree{"size": in.Storage})}
+	spec := in.merge(values.Overlay(defaults, values.CloneTree(in.postgres.defaults)), nil)
 	if in.postgres.image != "" {
 		spec["imageName"] = in.postgres.image
 	}

@@ -33,12 +33,16 @@ var redisDriver = driver{
 	storage:     pvcRequest("storage.volumeClaimTemplate.spec"),
 
 	labelsRestartPods: true,
+	restrictsPods:     true,
 }
 
 func redisSpec(in input, kind string) tree {
 	spec := tree{
 		"podSecurityContext": tree{"runAsUser": int64(1000), "fsGroup": int64(1000)}, // makes the volume writable
 		"storage":            tree{"volumeClaimTemplate": tree{"spec": in.pvcSpec()}},
+	}
+	if in.hasNewDefaults() {
+		spec["podSecurityContext"], spec["securityContext"] = in.restricted(1000)
 	}
 	if kind == serviceplan.KindRedisReplication {
 		spec["clusterSize"] = in.replicas(2)

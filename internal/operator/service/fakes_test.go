@@ -2,9 +2,13 @@ package service_test
 
 import (
 	"context"
+	"crypto/rand"
+	"encoding/json"
+	"fmt"
 	"net/http"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/dynamic/dynamicinformer"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -22,16 +26,42 @@ func (f *fixture) fakeOperators() {
 	for kind := range strings.FieldsSeq(upstreamKinds) {
 		mapping, err := server.admin.RESTMapper().RESTMapping(f.object(kind, "").GroupVersionKind().GroupKind())
 		f.must(err)
-		_, err = factory.ForResource(mapping.Resource).Informer().AddEventHandler(toolscache.ResourceEventHandlerFuncs{AddFunc: func(item any) {
-			o := item.(client.Object)
-			if err := (&fixture{f.TB, f.cluster, o.GetNamespace()}).fakeReconcile(kind, o.GetName()); client.IgnoreNotFound(err) != nil {
+		handle := func(item any, added bool) {
+			o := item.(*unstructured.Unstructured)
+			f := &fixture{f.TB, f.cluster, o.GetNamespace()}
+			var err error
+			if kind == "LiteLLMInstance" {
+				err = f.fakeGatewayDeployment(o)
+			}
+			if added && err == nil {
+				err = f.fakeReconcile(kind, o.GetName())
+			}
+			if client.IgnoreNotFound(err) != nil {
 				f.Errorf("fake operator: %v", err)
 			}
-		}})
+		}
+		_, err = factory.ForResource(mapping.Resource).Informer().AddEventHandler(toolscache.ResourceEventHandlerFuncs{
+			AddFunc: func(item any) { handle(item, true) }, UpdateFunc: func(_, item any) { handle(item, false) },
+		})
 		f.must(err)
 	}
 	factory.Start(f.Context().Done())
 	f.Cleanup(factory.Shutdown)
+}
+
+// gatewayLabels are the only labels that litellm-operator sets on a Deployment and its pods.
+func gatewayLabels(name string) string {
+	return "{app.kubernetes.io/name: litellm, app.kubernetes.io/managed-by: litellm-operator, litellm.palena.ai/instance: " + name + "}"
+}
+
+func (f *fixture) fakeGatewayDeployment(instance *unstructured.Unstructured) error {
+	env, err := json.Marshal(instance.Object["spec"].(map[string]any)["extraEnvVars"])
+	if err != nil {
+		return err
+	}
+	u := f.object("Deployment/"+instance.GetName(), fmt.Sprintf(`metadata: {labels: %s}, spec: {selector: {matchLabels: %[1]s},
+		template: {metadata: {labels: %[1]s}, spec: {containers: [{name: litellm, image: a, env: %s}]}}}`, gatewayLabels(instance.GetName()), env))
+	return server.admin.Apply(context.Background(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("fake"))
 }
 
 func (f *fixture) fakeReconcile(kind, name string) (err error) {
@@ -45,6 +75,8 @@ func (f *fixture) fakeReconcile(kind, name string) (err error) {
 		err = create("StatefulSet/"+name, strings.Replace(workloadSpec, "{", "{replicas: 2, ", 1))
 	case "Cluster":
 		err = create("Secret/"+name+"-app", "stringData: {username: app, password: "+canary+"}")
+	case "ClickHouseCluster":
+		err = create("Secret/"+name+"-clickhouse", "stringData: {keeper-identity: "+canary+rand.Text()+"}")
 	case "LiteLLMInstance":
 		err = create("Secret/"+name+"-master-key", "stringData: {master-key: sk-"+canary+"}")
 	}
@@ -61,7 +93,14 @@ func (f *fixture) fakeReady(ref string) error {
 	if name, ok := strings.CutPrefix(ref, "RedisReplication/"); ok {
 		return f.fakeStatus(ref, "masterNode: "+name+"-0")
 	}
-	return f.fakeStatus(ref, `conditions: [{type: Ready, status: "True", reason: Fake, message: "", lastTransitionTime: "2026-01-01T00:00:00Z"}]`)
+	if strings.HasPrefix(ref, "ClickHouseCluster/") {
+		return f.fakeStatus(ref, "conditions: ["+condition("Ready", "True")+", "+condition("SchemaInSync", "True")+"]")
+	}
+	return f.fakeStatus(ref, "conditions: ["+condition("Ready", "True")+"]")
+}
+
+func condition(name, status string) string {
+	return fmt.Sprintf(`{type: %s, status: %q, reason: Fake, message: "", lastTransitionTime: "2026-01-01T00:00:00Z"}`, name, status)
 }
 
 func (f *fixture) fakeStatus(ref, fields string) error {

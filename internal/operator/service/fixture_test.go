@@ -25,6 +25,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/testutil/s3test"
 	"zaentrum.io/zae/internal/testutil/upstreamtest"
 )
 
@@ -34,9 +35,10 @@ type cluster struct {
 	catalogFile, registry string
 	metrics               *prometheus.Registry
 	stop                  func()
-	secrets               sync.Map // passwords that must not appear in any output
-	hosts                 sync.Map // the loopback address of each host name that resolves
-	denied                sync.Map // "METHOD PATH" of requests that receive a fake 403
+	s3                    *s3test.Server // at http://s3.test
+	secrets               sync.Map       // passwords that must not appear in any output
+	hosts                 sync.Map       // the loopback address of each host name that resolves
+	denied                sync.Map       // "METHOD PATH" of requests that receive a fake 403
 }
 
 // fixture is one namespace. Its methods refer to objects as KIND/NAME.
@@ -63,6 +65,8 @@ func newCluster(tb testing.TB) *fixture {
 	}
 	upstreamtest.FakeRollouts(tb, clustertest.Config(tb))
 	f.fakeOperators()
+	f.s3 = s3test.Start(tb, tb.TempDir())
+	f.hosts.Store("s3.test", f.s3.Listener.Addr().String())
 	f.secrets.Store(canary, true)
 	audit := f.audit()
 	tb.Cleanup(func() {

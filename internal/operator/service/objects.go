@@ -5,9 +5,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
@@ -62,6 +65,13 @@ func (p *pass) applyObjects(ctx context.Context) error {
 	if in, err = p.withDeployed(ctx, serviceplan.Primary(p.Service), in); err != nil {
 		return err
 	}
+	if p.driver.restrictsPods {
+		var namespace corev1.Namespace
+		if err := p.Live.Get(ctx, client.ObjectKey{Name: p.Service.Namespace}, &namespace); err != nil {
+			return err
+		}
+		in.assignsIDs = namespace.Annotations["openshift.io/sa.scc.uid-range"] != ""
+	}
 	if p.driver.prepare != nil {
 		if err := p.driver.prepare(p, ctx, &in); err != nil {
 			return err
@@ -105,6 +115,12 @@ func (p *pass) checkChange(ctx context.Context, in input) error {
 			return pending.Rejected(err)
 		}
 	}
+	if err := serviceplan.CheckInstances(p.Service); err != nil && fmt.Sprint(in.deployed["replicaCount"]) != strconv.Itoa(int(in.Instances)) {
+		return pending.Rejected(err)
+	}
+	if err := serviceplan.CheckLocale(p.Service); err != nil {
+		return pending.Rejected(err)
+	}
 	if err := serviceplan.CheckVersion(p.Service.Kind, in.running, in.Version); err != nil {
 		return pending.Rejected(err)
 	}
@@ -116,6 +132,9 @@ func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, cha
 	// Charts pass values to tpl, which would run the user's template in this process without resource limits.
 	if strings.Contains(fmt.Sprint(chartValues), "{{") {
 		return pending.Blocked("Rejected", `managed.overrides must not contain templates ("{{")`)
+	}
+	if err := p.keepReleaseVolumes(ctx, o); err != nil {
+		return err
 	}
 	status, err := p.installer.EnsureWorkload(ctx, capability.Workload{Chart: p.driver.chart, Release: p.Track(o.Kind, o.Name), Values: chartValues})
 	switch {
@@ -135,6 +154,9 @@ func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, cha
 func (p *pass) newResource(o services.ObjectReference, in input) *unstructured.Unstructured {
 	u := upstream.New(o.Kind, o.Name, p.driver.spec(in, o.Kind))
 	p.Mark(u)
+	if p.driver.restrictsPods && in.hasNewDefaults() {
+		upstream.Annotate(u, annotationDefaults, "2")
+	}
 	return u
 }
 

@@ -67,6 +67,9 @@ func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 // remove deletes an object if the service owns it. It returns a pendingError until the object is gone.
 func (p *pass) remove(ctx context.Context, o services.ObjectReference) error {
 	if o.Kind == serviceplan.KindRelease {
+		if err := p.removeReleaseVolumes(ctx, o); err != nil {
+			return err
+		}
 		if done, err := p.installer.RemoveWorkload(ctx, p.Track(o.Kind, o.Name)); done || err != nil {
 			return err
 		}

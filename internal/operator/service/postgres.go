@@ -6,12 +6,15 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/backup"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/restore"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -52,18 +55,58 @@ func (p *pass) cancelCopy(ctx context.Context) error {
 	return nil
 }
 
+// checkRestored holds the connection of a database until its restore is verified.
+func (p *pass) checkRestored(ctx context.Context, c connection.Connection, d *datastore) error {
+	if !serviceplan.Restoring(p.Service) {
+		return nil
+	}
+	if d.notReady != nil {
+		return d.notReady
+	}
+	if err := p.restorer().Advance(ctx, d.object, &c); err != nil {
+		return err
+	}
+	// The next pass removes the archive from the Cluster's spec, which can restart PostgreSQL.
+	p.RequeueWithin(scope.BatchDelay)
+	d.waitFor(pending.Waiting("Restoring", "restored from archive %s; detaching the database from it", p.Service.Status.Restore.Archive))
+	return nil
+}
+
+// ownedCluster returns nil unless a Cluster exists, belongs to the service and is not being deleted.
+func (p *pass) ownedCluster(ctx context.Context, name string) (*unstructured.Unstructured, error) {
+	cluster, err := p.GetObject(ctx, services.ObjectReference{Kind: serviceplan.KindCluster, Name: name})
+	if cluster == nil || !p.Owns(cluster) || cluster.GetDeletionTimestamp() != nil {
+		return nil, err
+	}
+	return cluster, nil
+}
+
 // reconcileBackups runs after the Cluster has been applied and checked, with the result of those steps, and returns the
 // new result. A problem with backups only sets the BackedUp condition, unless it keeps the database from starting.
 func (p *pass) reconcileBackups(ctx context.Context, result error) error {
-	if !serviceplan.BacksUp(p.Service) {
+	backedUp, primary := serviceplan.BackedUpCluster(p.Service), serviceplan.Primary(p.Service)
+	if backedUp == "" {
 		p.Service.Status.Backup = nil
 		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionBackedUp)
 	}
-	if !serviceplan.HoldsBackupPlugin(p.Service) || len(serviceplan.Desired(p.Service)) == 0 || pending.IsStale(result) {
+	if !serviceplan.HoldsBackupPlugin(p.Service) || pending.IsStale(result) {
 		return result
 	}
-	cluster, err := p.GetObject(ctx, serviceplan.Primary(p.Service))
-	if cluster == nil || !p.Owns(cluster) || cluster.GetDeletionTimestamp() != nil {
+	outgoing := backedUp != "" && !primary.Is(services.ObjectReference{Kind: serviceplan.KindCluster, Name: backedUp})
+	if outgoing {
+		cluster, err := p.ownedCluster(ctx, backedUp)
+		if archive := backup.ArchiveOf(cluster); archive != "" {
+			err = p.backups().Reconcile(ctx, cluster, archive, false)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if len(serviceplan.Desired(p.Service)) == 0 {
+		return result
+	}
+	cluster, err := p.ownedCluster(ctx, primary.Name)
+	if cluster == nil {
 		return cmp.Or(result, err)
 	}
 	if backup.ClearStop(cluster) { // its deletion was called off
@@ -71,21 +114,23 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 		return cmp.Or[error](err, result, pending.Waiting("DatastoreNotReady", "restarting Cluster/%s", cluster.GetName()))
 	}
 	archive := backup.ArchiveOf(cluster)
-	if serviceplan.BacksUp(p.Service) && archive != "" {
-		if err := p.backups().Reconcile(ctx, cluster, archive, result == nil && !serviceplan.Restoring(p.Service)); err != nil {
-			return err
-		}
+	switch {
+	case backedUp == "" || archive == "":
+	case outgoing:
+		err = p.backups().PrepareIncoming(ctx, cluster)
+	default:
+		err = p.backups().Reconcile(ctx, cluster, archive, result == nil)
 	}
-	if serviceplan.Restoring(p.Service) {
-		return p.restorer().Follow(ctx, cluster, result)
+	if err == nil && serviceplan.Restoring(p.Service) {
+		err = p.restorer().Advance(ctx, cluster, nil)
 	}
-	if result != nil {
-		return result
+	if err = cmp.Or(err, result); err != nil {
+		return err
 	}
 	if err := p.backups().Prune(ctx, cluster.GetName(), archive); err != nil {
 		return err
 	}
-	if record := p.Service.Status.Applied; !serviceplan.BacksUp(p.Service) && len(record.Orphans) == 0 {
+	if record := p.Service.Status.Applied; backedUp == "" && len(record.Orphans) == 0 {
 		record.Capabilities = slices.DeleteFunc(record.Capabilities, func(id string) bool { return id == serviceplan.BackupPlugin })
 	}
 	return nil

@@ -27,6 +27,7 @@ type postgresInput struct {
 	unreachableSize string
 	archive         string
 	restore         *services.RestoreStatus
+	defaults        tree // describe the database, and yield to overrides
 }
 
 func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
@@ -35,7 +36,13 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 		return pending.NameConflict(serviceplan.Primary(p.Service))
 	}
 	out := &in.postgres
+	if err := p.prepareContent(ctx, in); err != nil {
+		return err
+	}
 	image := upstream.StringAt(in.overrides, "imageName")
+	if out.restore != nil && out.restore.Database != nil && image == "" && in.overrides["imageCatalogRef"] == nil {
+		image, out.image = out.restore.Database.Image, out.restore.Database.Image
+	}
 	switch {
 	case in.overrides["imageCatalogRef"] != nil:
 		if in.Version != "" {
@@ -44,7 +51,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	case image != "":
 	case live != nil:
 		image = upstream.StringAt(live.Object, "spec.imageName")
-		if appliedImage(live) { // leaving the field out would reset it to the operator's current default
+		if applied(live, "imageName") { // leaving the field out would reset it to the operator's current default
 			out.image = image
 		}
 	case in.Version != "" || p.Service.Spec.Backup != nil:
@@ -58,6 +65,9 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 		}
 		out.image = image
 	}
+	if r := p.Service.Status.Restore; r != nil && r.Storage != "" && cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Storage == "" {
+		in.Storage = r.Storage
+	}
 	if out.unreachableSize, err = p.unreachableSize(ctx, *in); err != nil {
 		return err
 	}
@@ -66,14 +76,16 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 			return err
 		}
 	}
-	out.restore, err = p.restorer().Choose(ctx, live)
-	return err
+	if live == nil && out.archive != "" && p.Service.Status.Applied.Ref == "" {
+		return p.backups().CheckNoNewerArchive(ctx, in.Name)
+	}
+	return nil
 }
 
-// appliedImage reports whether zae has set the Cluster's image.
-func appliedImage(cluster *unstructured.Unstructured) bool {
+// applied reports whether zae has set a field of the Cluster.
+func applied(cluster *unstructured.Unstructured, field string) bool {
 	return slices.ContainsFunc(cluster.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool {
-		return f.Manager == LeaderElectionID && f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.GetRawBytes(), []byte(`"f:imageName"`))
+		return f.Manager == LeaderElectionID && f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.GetRawBytes(), []byte(`"f:`+field+`"`))
 	})
 }
 

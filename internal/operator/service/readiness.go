@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -104,11 +105,34 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	if err == nil && p.Service.Mode() == services.ModeManaged {
 		err = p.replaceStuckPods(ctx, pods)
 	}
-	if problem := health.PodProblem(pods); problem != "" {
+	problem := health.PodProblem(pods)
+	if err == nil && problem == "" {
+		problem, err = p.creationProblem(ctx, e.Subject.Name, pods)
+	}
+	if problem != "" {
 		e.Message += "; " + problem
 	}
 	e.Cause = err
 	return e
+}
+
+// creationProblem returns the latest reason why a workload of a datastore could not create a pod, or "". Only an event
+// reports that, for example if Pod Security admission refuses the pod.
+func (p *pass) creationProblem(ctx context.Context, name string, pods []corev1.Pod) (problem string, _ error) {
+	var list corev1.EventList
+	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingFields{"reason": "FailedCreate"})
+	latest := p.Service.CreationTimestamp.Add(-time.Second)
+	for _, pod := range pods {
+		if pod.CreationTimestamp.After(latest) {
+			latest = pod.CreationTimestamp.Time
+		}
+	}
+	for _, e := range list.Items {
+		if o := e.InvolvedObject; strings.HasPrefix(o.Name+"-", name+"-") && e.LastTimestamp.After(latest) {
+			latest, problem = e.LastTimestamp.Time, o.Kind+"/"+o.Name+": "+e.Message
+		}
+	}
+	return problem, err
 }
 
 // replaceStuckPods deletes the pods that never started and belong to an earlier revision of a StatefulSet. Kubernetes

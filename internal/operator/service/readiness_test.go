@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -35,6 +35,33 @@ const imageNotFound = `containerStatuses: [{name: a, image: "redis:9.9.9", image
 	state: {waiting: {reason: ErrImagePull, message: not found}}}]`
 
 var readinessTests = map[string]func(*fixture){
+	"readiness/clickhouse is published once its schema is in sync": func(f *fixture) {
+		const ref = "clickhouse/slow"
+		f.create(ref, "")
+		f.waitMessage(ref, "DatastoreNotReady", "KeeperCluster/slow")
+		f.must(f.fakeReady("KeeperCluster/slow"))
+		f.must(f.fakeStatus("ClickHouseCluster/slow", "conditions: ["+condition("Ready", "True")+", "+condition("SchemaInSync", "False")+"]"))
+		f.waitMessage(ref, "DatastoreNotReady", "SchemaInSync")
+		f.checkExists(false, "Secret/slow-clickhouse-connection")
+		f.must(f.fakeReady("ClickHouseCluster/slow"))
+		f.wait(ref, "Ready")
+	},
+	"readiness/names a refused pod": func(f *fixture) {
+		f.create("clickhouse/slow", "")
+		f.create("Event/refusal", fmt.Sprintf(`reason: FailedCreate, message: violates PodSecurity, lastTimestamp: %q,
+			involvedObject: {kind: StatefulSet, name: slow-keeper-0, namespace: %s}`, time.Now().UTC().Format(time.RFC3339), f.namespace))
+		f.waitMessage("clickhouse/slow", "DatastoreNotReady", "StatefulSet/slow-keeper-0: violates PodSecurity")
+	},
+	"readiness/a gateway waits for its new pod": func(f *fixture) {
+		const ref = "gateway/g"
+		f.create(db, "")
+		f.provision(ref, "postgresRef: {name: main}")
+		f.create("Pod/next", "metadata: {labels: "+gatewayLabels("g-gateway")+"}, spec: {containers: [{name: a, image: a}]}")
+		f.must(f.fakeStatus("Pod/next", imageNotFound))
+		f.must(f.fakeStatus("Deployment/g-gateway", "replicas: 2"))
+		f.patch(ref, "spec: {managed: {overrides: {image: {tag: typo}}}}")
+		f.waitMessage(ref, "DatastoreNotReady", "Pod/next: ImagePullBackOff")
+	},
 	"readiness/rejects storage changes until they can take effect": func(f *fixture) {
 		const requested = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
 		f.createVolume("data", "cache-redis")
@@ -145,10 +172,7 @@ var readinessTests = map[string]func(*fixture){
 	"readiness/clickhouse waits until every replica has the spec": func(f *fixture) {
 		const ref = "clickhouse/olap"
 		f.provision(ref, "")
-		condition := `{type: TYPE, status: "STATUS", reason: Fake, message: "", lastTransitionTime: "2026-01-01T00:00:00Z"}`
-		f.must(f.fakeStatus("ClickHouseCluster/olap", fmt.Sprintf("conditions: [%s, %s]",
-			strings.NewReplacer("TYPE", "Ready", "STATUS", "True").Replace(condition),
-			strings.NewReplacer("TYPE", "ConfigurationInSync", "STATUS", "False").Replace(condition))))
+		f.must(f.fakeStatus("ClickHouseCluster/olap", "conditions: ["+condition("Ready", "True")+", "+condition("ConfigurationInSync", "False")+"]"))
 		f.waitMessage(ref, "DatastoreNotReady", "ConfigurationInSync")
 	},
 }

@@ -100,7 +100,7 @@ func (p *pass) serve(ctx context.Context) error {
 	p.startMigration()
 	if err == nil {
 		err = runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
-			p.applyObjects, p.connect, p.recordReferences)
+			p.checkNotLost, p.applyObjects, p.connect, p.recordReferences)
 	}
 	err = p.finishCopy(ctx, err)
 	err = p.reconcileBackups(ctx, err)

@@ -155,11 +155,12 @@ var verificationTests = map[string]func(*fixture){
 		f.provision("gateway/llm", "postgresRef: {name: main}")
 		const path = "status.applied.references.postgres/main"
 		before := f.field("gateway/llm", path)
-		f.create("Pod/old", fmt.Sprintf(`metadata: {labels: {app.kubernetes.io/instance: llm-gateway}},
-			spec: {containers: [{name: a, image: a, env: [{name: ZAE_CONNECTION_REVISION, value: %q}]}]}`, before))
+		f.create("Pod/old", fmt.Sprintf(`metadata: {labels: %s},
+			spec: {containers: [{name: a, image: a, env: [{name: ZAE_CONNECTION_REVISION, value: %q}]}]}`, gatewayLabels("llm-gateway"), before))
 		f.update(db, external, "WaitingForConsumers")
 		f.eventually("the gateway switched", true, func() any { return f.field("gateway/llm", path) != before })
 		f.update(db, "managed: {instances: 2}", "WaitingForConsumers")
+		f.checkExists(true, "Cluster/main")
 		f.delete("Pod/old")
 		f.wait(db, "Ready")
 	},

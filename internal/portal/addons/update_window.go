@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	_ "time/tzdata" // zae's image has no zone files
 
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -19,7 +18,7 @@ type window struct {
 // parseWindow parses "[DAYS] HH:MM-HH:MM [ZONE]". An empty text is a window that is always open.
 func parseWindow(text string) (window, error) {
 	w := window{days: [7]bool{true, true, true, true, true, true, true}, zone: time.UTC}
-	fields := strings.Fields(text)
+	fields := strings.Fields(strings.NewReplacer(" - ", "-", " utc", " UTC").Replace(strings.Join(strings.Fields(text), " ")))
 	if len(fields) == 0 {
 		return w, nil
 	}
@@ -39,7 +38,7 @@ func parseWindow(text string) (window, error) {
 		return invalid("the times must have the form HH:MM-HH:MM")
 	}
 	if at > 0 {
-		if w.days, ok = parseDays(strings.Join(fields[:at], "")); !ok {
+		if w.days, ok = parseDays(strings.NewReplacer(" , ", ",", ", ", ",", " ,", ",", " ", ",").Replace(strings.Join(fields[:at], " "))); !ok {
 			return invalid("the days must be names such as Sat,Sun or Mon-Fri")
 		}
 	}

@@ -15,6 +15,7 @@ func TestWindow_Contains(t *testing.T) {
 	}{ // 2031-05-03 is a Saturday
 		{"", "2031-05-03 12:00", true},
 		{"02:00-05:00", "2031-05-03 02:00", true},
+		{"Sat Sun 02:00 - 05:00 utc", "2031-05-04 03:00", true},
 		{"2:00-5:00", "2031-05-03 05:00", false},
 		{"Sat,Sun 02:00-05:00", "2031-05-04 03:00", true},
 		{"sat, Sunday 02:00-05:00", "2031-05-05 03:00", false},
@@ -32,7 +33,7 @@ func TestWindow_Contains(t *testing.T) {
 			t.Errorf("%q at %s: want %t, error %v", tc.window, tc.utc, tc.want, err)
 		}
 	}
-	for _, text := range []string{"Sat", "02:00", "02:00-25:00", "Sa 02:00-05:00", "Sat Sun 02:00-05:00", "02:00-05:00 Mars/Olympus", "02:00-05:00 Local", "02:00-03:00 UTC 04:00-05:00"} {
+	for _, text := range []string{"Sat", "02:00", "02:00-25:00", "Sa 02:00-05:00", "Sat,,Sun 02:00-05:00", "02:00-05:00 Mars/Olympus", "02:00-05:00 Local", "02:00-03:00 UTC 04:00-05:00"} {
 		if _, err := parseWindow(text); fault.CodeOf(err) != fault.Invalid {
 			t.Errorf("%q: got %v, want an invalid window", text, err)
 		}

@@ -65,7 +65,7 @@ func (h *Handlers) requestBackup(ctx context.Context, ref servicesv1.Ref) (out a
 		return out, err
 	case s.DeletionTimestamp != nil:
 		return out, fault.New(fault.Deleting, "service %s is being deleted", ref)
-	case s.Kind != servicesv1.KindPostgres || s.Mode() != servicesv1.ModeManaged:
+	case s.Kind != servicesv1.KindPostgres || (s.Mode() != servicesv1.ModeManaged && serviceplan.BackedUpCluster(s) == ""):
 		return out, fault.New(fault.Invalid, "zae only backs up managed postgres services").WithHint("use the datastore's own backup tools")
 	case s.Spec.Backup == nil:
 		return out, fault.New(fault.Invalid, "service %s has no backup destination", ref).

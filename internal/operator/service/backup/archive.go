@@ -30,15 +30,15 @@ var backupPhases = map[string]services.BackupPhase{
 	"failed":    services.BackupFailed, "walArchivingFailing": services.BackupFailed, "invalid backup definition": services.BackupFailed,
 }
 
-// getArchive returns an archive without a resourceVersion if it does not exist.
-func (p Manager) getArchive(ctx context.Context, name string) (*services.PostgresArchive, error) {
+// GetArchive returns an archive without a resourceVersion if it does not exist.
+func (p Manager) GetArchive(ctx context.Context, name string) (*services.PostgresArchive, error) {
 	archive := &services.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}
 	return archive, client.IgnoreNotFound(p.Live.Get(ctx, client.ObjectKeyFromObject(archive), archive))
 }
 
 // recordArchive updates the PostgresArchive from the Cluster and its Backups.
 func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstructured, name string) (*services.PostgresArchive, error) {
-	archive, err := p.getArchive(ctx, name)
+	archive, err := p.GetArchive(ctx, name)
 	if err != nil {
 		return nil, err
 	}
@@ -47,12 +47,20 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 		archive.Spec = services.ArchiveSpec{
 			ObjectStorage: p.Service.Spec.Backup.ObjectStorage, Service: p.Service.Name, Cluster: cluster.GetName(),
 			Version: upstream.ImageVersion(upstream.StringAt(cluster.Object, "spec.imageName")), Storage: upstream.StringAt(cluster.Object, "spec.storage.size"),
+			Database: new(upstream.DatabaseOf(cluster)),
+		}
+		if upstream.OverridesImage(p.Service) {
+			archive.Spec.Database.Image = upstream.StringAt(cluster.Object, "spec.imageName")
+		}
+		if before.Spec.Database != nil { // CloudNativePG does not report it while the database is down
+			archive.Spec.Database.SystemID = cmp.Or(archive.Spec.Database.SystemID, before.Spec.Database.SystemID)
 		}
 	}
 	archive.Status.ClosedAt = nil
 	if err := p.observeBackups(ctx, archive); err != nil {
 		return nil, err
 	}
+	p.writeManifest(ctx, archive)
 	if archive.ResourceVersion == "" {
 		err = p.Live.Create(ctx, archive)
 	} else if !equality.Semantic.DeepEqual(before, archive) {
@@ -63,11 +71,12 @@ func (p Manager) recordArchive(ctx context.Context, cluster *unstructured.Unstru
 
 // closeArchive records that nothing writes to an archive any more, if it exists.
 func (p Manager) closeArchive(ctx context.Context, name string) error {
-	archive, err := p.getArchive(ctx, name)
+	archive, err := p.GetArchive(ctx, name)
 	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
 		return err
 	}
 	archive.Status.ClosedAt = &metav1.Time{Time: p.Now()}
+	p.writeManifest(ctx, archive)
 	for i, run := range archive.Status.Backups {
 		if !finished(run) {
 			archive.Status.Backups[i].Phase, archive.Status.Backups[i].Message = services.BackupFailed, "the archive was closed"
@@ -82,7 +91,7 @@ func (p Manager) closeReplacedArchive(ctx context.Context, name, cluster string)
 	if name == "" {
 		return nil
 	}
-	archive, err := p.getArchive(ctx, name)
+	archive, err := p.GetArchive(ctx, name)
 	if err != nil || archive.Spec.Cluster != cluster {
 		return err
 	}

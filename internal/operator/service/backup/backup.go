@@ -120,3 +120,9 @@ func (p Manager) reportBackups(problem error) {
 		p.Event(corev1.EventTypeWarning, e.Reason, "backup", e.Message)
 	}
 }
+
+// PrepareIncoming lets the Cluster that a migration creates start. Its backups begin when the consumers switch to it.
+func (p Manager) PrepareIncoming(ctx context.Context, cluster *unstructured.Unstructured) error {
+	_, err := p.applyBackupObjects(ctx, cluster, ArchiveOf(cluster), false)
+	return err
+}

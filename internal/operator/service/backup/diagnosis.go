@@ -11,13 +11,15 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+
+	"zaentrum.io/zae/internal/pgarchive"
 )
 
 // Causes that callers act on.
 const (
 	causeNoPlugin         = "the pod does not run the backup plugin"
 	CauseNoBackup         = "the archive has no backup from before the requested time; check the archive, the destination and the time"
-	CauseTargetNotReached = "the archive has no transaction after the requested time; choose an earlier time, or none for the latest state"
+	CauseTargetNotReached = "the archive has no transaction after the requested time, or a WAL file before it is unreadable; choose an earlier time, or none for the latest state"
 )
 
 // backupCauses maps what Barman, boto3, PostgreSQL and CloudNativePG report to causes. The first match in a line wins.
@@ -30,10 +32,10 @@ var backupCauses = []struct {
 	{"the archive is from another major version of PostgreSQL; set managed.version", []string{"database files are incompatible with server"}},
 	{"the volume is full", []string{"No space left on device"}},
 	{"the bucket does not exist", []string{"NoSuchBucket"}},
-	{"the bucket is in another region; set " + keyRegion + " in the Secret", []string{"AuthorizationHeaderMalformed", "PermanentRedirect", "IllegalLocationConstraint"}},
+	{"the bucket is in another region; set " + pgarchive.KeyRegion + " in the Secret", []string{"AuthorizationHeaderMalformed", "PermanentRedirect", "IllegalLocationConstraint"}},
 	{"the object store is full", []string{"QuotaExceeded", "StorageFull", "InsufficientStorage"}},
 	{"the object store rejected the credentials, or they lack a permission for the bucket", []string{"(403)", "(401)", "AccessDenied", "InvalidAccessKeyId", "SignatureDoesNotMatch"}},
-	{"the endpoint's certificate is not trusted; add " + keyCA + " to the Secret", []string{"CERTIFICATE_VERIFY_FAILED"}},
+	{"the endpoint's certificate is not trusted; add " + pgarchive.KeyCA + " to the Secret", []string{"CERTIFICATE_VERIFY_FAILED"}},
 	{"the TLS handshake with the endpoint failed", []string{"SSL validation failed"}},
 	{"cannot connect to the endpoint", []string{"Could not connect to the endpoint URL", "timeout on endpoint URL", "Connection was closed before"}},
 	{"the object store reported an internal error", []string{"(500)", "(503)", "InternalError", "ServiceUnavailable", "SlowDown"}},

@@ -3,8 +3,10 @@ package backup
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -13,6 +15,7 @@ import (
 	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/pgarchive"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -21,13 +24,8 @@ import (
 // The Cluster owns them, so they follow it whether it is deleted or handed over.
 const labelBackupOf = "zaentrum.io/backup-of"
 
-// The keys of the Secret for an object store.
-const (
-	keyAccessKeyID     = "AWS_ACCESS_KEY_ID"
-	keySecretAccessKey = "AWS_SECRET_ACCESS_KEY"
-	keyRegion          = "AWS_REGION"
-	keyCA              = "ca.crt"
-)
+// endpointKeys are where the AWS CLI finds an endpoint. The plugin takes it only from the spec.
+var endpointKeys = []string{"AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3"}
 
 // ObjectStoreSpec checks the credentials' Secret and returns the spec of an ObjectStore that refers to it.
 func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectStorage) (upstream.Tree, error) {
@@ -36,26 +34,18 @@ func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectSto
 		return nil, err
 	}
 	if secret == nil {
-		return nil, pending.Blocked("SecretNotFound", "Secret %s not found; create it with the keys %s and %s", storage.SecretName, keyAccessKeyID, keySecretAccessKey)
+		return nil, pending.Blocked("SecretNotFound", "Secret %s not found; create it with the keys %s and %s", storage.SecretName, pgarchive.KeyAccessKeyID, pgarchive.KeySecretAccessKey)
 	}
-	credentials := upstream.Tree{}
-	for _, k := range []struct{ key, field string }{{keyAccessKeyID, "accessKeyId"}, {keySecretAccessKey, "secretAccessKey"}, {keyRegion, "region"}} {
-		switch value := secret.Data[k.key]; {
-		case len(value) == 0 && k.key == keyRegion:
-		case len(value) == 0:
-			return nil, pending.Blocked(pending.ReasonInvalidSecret, "Secret %s has no key %s", secret.Name, k.key)
-		case bytes.ContainsAny(value, "\r\n\ufeff"): // the plugin would use it as it is
-			return nil, pending.Blocked(pending.ReasonInvalidSecret, "key %s of Secret %s contains a line break or byte order mark; remove it", k.key, secret.Name)
-		default:
-			credentials[k.field] = upstream.Tree{"name": secret.Name, "key": k.key}
-		}
+	credentials, err := credentialRefs(secret, storage)
+	if err != nil {
+		return nil, pending.Blocked(pending.ReasonInvalidSecret, "%v", err)
 	}
 	configuration := upstream.Tree{
 		"destinationPath": storage.Destination, "s3Credentials": credentials,
 		"wal": upstream.Tree{"compression": "gzip"}, "data": upstream.Tree{"compression": "gzip", "immediateCheckpoint": true},
 	}
-	if len(secret.Data[keyCA]) > 0 {
-		configuration["endpointCA"] = upstream.Tree{"name": secret.Name, "key": keyCA}
+	if len(secret.Data[pgarchive.KeyCA]) > 0 {
+		configuration["endpointCA"] = upstream.Tree{"name": secret.Name, "key": pgarchive.KeyCA}
 	}
 	spec := upstream.Tree{"configuration": configuration}
 	if storage.Endpoint != "" {
@@ -67,6 +57,36 @@ func (p Manager) ObjectStoreSpec(ctx context.Context, storage services.ObjectSto
 		}}
 	}
 	return spec, nil
+}
+
+func credentialRefs(secret *corev1.Secret, storage services.ObjectStorage) (upstream.Tree, error) {
+	for _, key := range endpointKeys {
+		if len(secret.Data[key]) > 0 && storage.Endpoint == "" {
+			return nil, fmt.Errorf("key %s of Secret %s is not used; set the service's endpoint with --backup-endpoint or --restore-endpoint", key, secret.Name)
+		}
+	}
+	refs := upstream.Tree{}
+	for _, k := range []struct {
+		key, field string
+		required   bool
+	}{
+		{pgarchive.KeyAccessKeyID, "accessKeyId", true}, {pgarchive.KeySecretAccessKey, "secretAccessKey", true}, {pgarchive.KeySessionToken, "sessionToken", false},
+		{pgarchive.KeyDefaultRegion, "region", false}, {pgarchive.KeyRegion, "region", false},
+	} {
+		// The plugin would use each value as it is.
+		switch value := secret.Data[k.key]; {
+		case len(value) == 0 && k.required:
+			return nil, fmt.Errorf("the Secret %s has no key %s", secret.Name, k.key)
+		case len(value) == 0:
+		case bytes.ContainsAny(value, "\r\n\ufeff"):
+			return nil, fmt.Errorf("key %s of Secret %s contains a line break or byte order mark; remove it", k.key, secret.Name)
+		case len(bytes.Trim(value, " \t")) != len(value), bytes.ContainsAny(value[:1], `"'`) && value[0] == value[len(value)-1]:
+			return nil, fmt.Errorf("key %s of Secret %s has quotes or spaces around its value; remove them", k.key, secret.Name)
+		default:
+			refs[k.field] = upstream.Tree{"name": secret.Name, "key": k.key}
+		}
+	}
+	return refs, nil
 }
 
 // backupSpec returns the fields that a Backup and a ScheduledBackup share. Only a backup of the primary waits until its

@@ -38,7 +38,7 @@ func (p Manager) Finish(ctx context.Context, live *unstructured.Unstructured) er
 // archiveLastWAL shuts a Cluster down, which makes PostgreSQL archive the WAL file that it is writing. Deleting the
 // Cluster would revoke its access to the credentials first, and lose the last few minutes of writes.
 func (p Manager) archiveLastWAL(ctx context.Context, cluster *unstructured.Unstructured, name string) error {
-	archive, err := p.getArchive(ctx, name)
+	archive, err := p.GetArchive(ctx, name)
 	if err != nil || archive.ResourceVersion == "" || archive.Status.ClosedAt != nil {
 		return err
 	}

@@ -30,6 +30,57 @@ found=$(on_target $PSQL --command "(SELECT c.oid::regclass::text $relations LIMI
 [ -z "$found" ] || { printf 'The new database already contains:\n%s\n' "$found" >&2; exit 12; }
 [ $((version / 10000)) -le "$(pg_dump --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')" ] || exit 13
 
+# refuse exits if there are findings, and reports them in the pod's status. They are names, never data.
+refuse() { [ -z "$2" ] || { printf '%s\n' "$2" | tee "$REPORT" >&2; exit "$1"; }; }
+
+if [ "$DELETES_SOURCE" = true ]; then
+	found=$(on_source $PSQL --command "SELECT string_agg(datname, ', ') FROM pg_database
+		WHERE datname NOT IN (current_database(), 'postgres', 'template0', 'template1')") || exit 10
+	refuse 17 "$found"
+	found=$(on_source $PSQL --file - <<EOF
+SELECT current_database() <> 'postgres' AS other \gset
+\if :other
+\connect postgres
+SELECT 'postgres' $relations LIMIT 1;
+\endif
+EOF
+	) || exit 10
+	refuse 17 "$found"
+fi
+
+locale="SELECT concat_ws(' ', 'encoding', pg_encoding_to_char(encoding), CASE coalesce(j->>'datlocprovider', 'c')
+	WHEN 'c' THEN 'collation ' || datcollate WHEN 'i' THEN 'ICU' ELSE 'builtin' END,
+	j->>'daticulocale', j->>'datlocale', j->>'daticurules', 'ctype', datctype)
+	FROM pg_database d, to_jsonb(d) j WHERE datname = current_database()"
+normalize() { printf '%s' "$1" | sed 's/POSIX/C/g' | tr -d '_-' | tr A-Z a-z; }
+old=$(on_source $PSQL --command "$locale") || exit 10
+new=$(on_target $PSQL --command "$locale") || exit 11
+[ "$LOCALE_CHOSEN" = true ] || [ "$(normalize "$old")" = "$(normalize "$new")" ] || refuse 18 "the old one has $old, the new one $new"
+
+# The settings that apply to the user's sessions, each from its most specific level. The new user owns everything, and
+# so needs no other role.
+on_source $PSQL >settings --command "SELECT coalesce(json_agg(s), '[]') FROM (
+	SELECT DISTINCT ON (1) split_part(entry, '=', 1) AS name, substr(entry, strpos(entry, '=') + 1) AS value, setrole <> 0 AS personal
+	FROM pg_db_role_setting, unnest(setconfig) entry
+	WHERE setrole IN (0, (SELECT oid FROM pg_roles WHERE rolname = session_user))
+	AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
+	ORDER BY 1, setrole DESC, setdatabase DESC) s WHERE name <> 'role'" || exit 10
+load='\set settings `cat settings`'
+settings="FROM json_to_recordset(:'settings') s(name text, value text, personal bool) LEFT JOIN pg_settings p USING (name)"
+settable="(p.context = 'user' OR current_setting('is_superuser')::bool) IS TRUE"
+found=$(printf '%s\n' "$load" "SELECT string_agg(name, ', ') $settings WHERE NOT $settable AND current_setting(name, true) IS DISTINCT FROM value;" |
+	on_target $PSQL --file -) || exit 11
+refuse 19 "$found"
+# FROM CURRENT keeps the quoting of lists such as search_path.
+cat >settings.sql <<EOF || exit 1
+$load
+RESET ALL;
+SELECT format('SELECT pg_catalog.set_config(%L, %L, false)', name, value),
+	format('ALTER %s DATABASE %I SET %I FROM CURRENT',
+		CASE WHEN personal OR NOT pg_has_role(datdba, 'USAGE') THEN 'ROLE SESSION_USER IN' END, datname, name), 'RESET ALL'
+	$settings, pg_database WHERE datname = current_database() AND $settable \gexec
+EOF
+
 # Any insert, update or delete changes a table's row count or the sum of its transaction IDs.
 cat >fingerprint.sql <<EOF || exit 1
 SET statement_timeout = 0;
@@ -63,7 +114,7 @@ statements() {
 	echo 'BEGIN;'
 	schema pre-data || return
 	if [ "$1" = check ]; then
-		schema post-data && printf '%s\n' 'ROLLBACK;' '\echo done'
+		schema post-data && printf '%s\n' '\i settings.sql' 'ROLLBACK;' '\echo done'
 		return
 	fi
 	# pg_dump wraps large objects in a transaction, which would commit this one.
@@ -73,7 +124,7 @@ statements() {
 	cat <<'EOF'
 SET client_min_messages = error;
 ANALYZE;
-RESET ALL;
+\i settings.sql
 \if `PGPASSWORD=$SOURCE_PASSWORD $PSQL --no-password --dbname "$SOURCE" --file fingerprint.sql </dev/null | cmp -s - fingerprint && echo true || echo false`
 COMMIT;
 \echo done

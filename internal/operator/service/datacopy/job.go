@@ -5,6 +5,8 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -19,6 +21,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
@@ -42,6 +45,9 @@ const (
 	jobStartTimeout = 5 * time.Minute
 )
 
+// firstReportingCode is the first exit code with which copy.sh names its findings in the termination message.
+const firstReportingCode = 17
+
 // copyExitCodes explains the exit codes of copy.sh. Its output is never read, since a server's errors can quote data.
 var copyExitCodes = map[int32]string{
 	10: "cannot connect to the old database",
@@ -51,6 +57,9 @@ var copyExitCodes = map[int32]string{
 	14: "cannot dump the old database",
 	15: "the new database rejected the dump, for example because it lacks an extension or disk space",
 	16: "the old database changed during the copy; stop the clients that are not bound addons",
+	17: "the old server would be deleted, and has other databases that are not copied; set the deletion policy to Retain, or move and drop them",
+	18: "the new database would compare text differently; create it with the old locale, or for a managed one accept another with --locale",
+	19: "only a superuser can copy some settings; apply them to the new database with ALTER DATABASE, or reset them in the old one",
 }
 
 func (p Copier) copySecretName() string { return p.Service.Name + "-postgres-copy" }
@@ -108,6 +117,9 @@ func copyJobFailure(pods []corev1.Pod) string {
 	for _, pod := range pods {
 		for _, container := range pod.Status.ContainerStatuses {
 			if exit := container.State.Terminated; exit != nil && exit.ExitCode != 0 {
+				if names := strings.TrimSpace(exit.Message); names != "" && exit.ExitCode >= firstReportingCode && copyExitCodes[exit.ExitCode] != "" {
+					return strings.Replace(copyExitCodes[exit.ExitCode], ";", " ("+display.Truncate(names, 400)+");", 1)
+				}
 				return cmp.Or(copyExitCodes[exit.ExitCode], fmt.Sprintf("its pod exited with code %d (%s)", exit.ExitCode, cmp.Or(pod.Status.Reason, exit.Reason)))
 			}
 		}
@@ -120,14 +132,21 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	if err != nil {
 		return nil, err
 	}
+	deletesSource := slices.ContainsFunc(serviceplan.DataToDelete(p.Service), func(o services.ObjectReference) bool { return o.String() == p.Service.Status.Applied.Ref })
+	localeChosen := p.Service.Mode() == services.ModeManaged && cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Locale != ""
 	const workDir = "/tmp"
 	pod.RestartPolicy, pod.AutomountServiceAccountToken, pod.EnableServiceLinks = corev1.RestartPolicyNever, new(false), new(false)
 	pod.TerminationGracePeriodSeconds = new(int64(1)) // the shell ignores SIGTERM, and a killed copy is rolled back
 	pod.Volumes = []corev1.Volume{{Name: "work", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
 	pod.Containers[0] = corev1.Container{
 		Name: "copy", Image: pod.Containers[0].Image, WorkingDir: workDir,
-		Command:      []string{"sh", "-c", strings.ReplaceAll(copyScript, "$", "$$"), "copy", string(name)}, // the kubelet expands $
-		EnvFrom:      []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}},
+		Command: []string{"sh", "-c", strings.ReplaceAll(copyScript, "$", "$$"), "copy", string(name)}, // the kubelet expands $
+		EnvFrom: []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}},
+		Env: []corev1.EnvVar{
+			{Name: "REPORT", Value: corev1.TerminationMessagePathDefault},
+			{Name: "DELETES_SOURCE", Value: strconv.FormatBool(deletesSource)},
+			{Name: "LOCALE_CHOSEN", Value: strconv.FormatBool(localeChosen)},
+		},
 		VolumeMounts: []corev1.VolumeMount{{Name: "work", MountPath: workDir}},
 		Resources: corev1.ResourceRequirements{Requests: corev1.ResourceList{
 			corev1.ResourceCPU: resource.MustParse("50m"), corev1.ResourceMemory: resource.MustParse("128Mi"),

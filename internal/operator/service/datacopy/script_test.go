@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,7 +44,8 @@ type scriptFixture struct {
 	*testing.T
 	server *postgrestest.Server
 	bin    string
-	path   string // directories that come first in PATH
+	path   string   // directories that come first in PATH
+	env    []string // added to the environment
 }
 
 func (f *scriptFixture) uri(name string, superuser bool) string {
@@ -71,7 +73,8 @@ func (f *scriptFixture) query(database, statements string) string {
 	return strings.TrimSpace(string(output))
 }
 
-func (f *scriptFixture) run(job, source, target string, wantExit int) {
+// run returns what the script reports in the pod's status.
+func (f *scriptFixture) run(job, source, target string, wantExit int) string {
 	f.Helper()
 	script, err := filepath.Abs("copy.sh")
 	if err != nil {
@@ -79,6 +82,8 @@ func (f *scriptFixture) run(job, source, target string, wantExit int) {
 	}
 	cmd := exec.Command("sh", script, job)
 	cmd.Dir, cmd.Env = f.TempDir(), []string{"PATH=" + f.path + f.bin + ":" + os.Getenv("PATH")}
+	report := filepath.Join(cmd.Dir, "report")
+	cmd.Env = slices.Concat(cmd.Env, []string{"REPORT=" + report, "DELETES_SOURCE=false", "LOCALE_CHOSEN=false"}, f.env)
 	for side, name := range map[string]string{"SOURCE": source, "TARGET": target} {
 		c, err := connection.Postgres.Parse(f.uri(name, false))
 		if err != nil {
@@ -94,6 +99,8 @@ func (f *scriptFixture) run(job, source, target string, wantExit int) {
 	if got := cmd.ProcessState.ExitCode(); got != wantExit || strings.Contains(string(output), canary) {
 		f.Fatalf("%s from %s to %s: exit code %d, want %d and no password:\n%s", job, source, target, got, wantExit, output)
 	}
+	reported, _ := os.ReadFile(report) // most exits report nothing
+	return strings.TrimSpace(string(reported))
 }
 
 // afterData runs a shell command each time pg_dump has written the table data. Its exit code replaces pg_dump's.
@@ -145,4 +152,58 @@ func TestCopyScript(t *testing.T) {
 		t.Errorf("the copied table belongs to %q", got)
 	}
 	f.run("copy", source, target, 12)
+}
+
+func TestCopyScript_RefusesToLeaveOtherDatabases(t *testing.T) {
+	f := &scriptFixture{T: t, server: postgrestest.Start(t), env: []string{"DELETES_SOURCE=true"}}
+	f.bin = filepath.Dir(f.server.Program("psql"))
+	f.create("shop")
+	f.server.Do(t, "CREATE DATABASE wiki OWNER shop")
+	if got := f.run("check", "shop", "shop", 17); got != "wiki" {
+		t.Errorf("reported %q, want wiki", got)
+	}
+	f.server.Do(t, "DROP DATABASE wiki")
+	f.run("check", "shop", "shop", 0)
+	f.server.Do(t, "CREATE TABLE pages ()")
+	if got := f.run("copy", "shop", "shop", 17); got != "postgres" {
+		t.Errorf("reported %q, want postgres", got)
+	}
+}
+
+func TestCopyScript_KeepsLocaleAndSettings(t *testing.T) {
+	tier.Slow(t)
+	f := &scriptFixture{T: t, server: postgrestest.Start(t)}
+	f.bin = filepath.Dir(f.server.Program("psql"))
+	recreate := func(name, locale string) {
+		f.server.Do(t, "DROP DATABASE "+name)
+		f.server.Do(t, "CREATE DATABASE "+name+" OWNER "+name+" TEMPLATE template0 "+locale)
+	}
+	const german = "LOCALE_PROVIDER icu ICU_LOCALE 'de-DE'"
+	f.create("legacy")
+	f.create("app")
+	recreate("legacy", german)
+	f.query("legacy", `SET ROLE legacy; CREATE SCHEMA "Sales, 1"; CREATE TABLE "Sales, 1".people (name text);
+		INSERT INTO "Sales, 1".people VALUES ('Zoe'), ('Ärger'), ('adam'), ('Émile');
+		ALTER DATABASE legacy SET search_path = "Sales, 1", public; ALTER DATABASE legacy SET timezone = 'Asia/Tokyo';
+		ALTER ROLE legacy SET timezone = 'Europe/Berlin'; RESET ROLE; ALTER DATABASE legacy SET app.tenant = 'a=b'`)
+
+	recreate("app", "LOCALE_PROVIDER libc LOCALE 'C'")
+	if got := f.run("check", "legacy", "app", 18); !strings.Contains(got, "ICU de-DE") || !strings.Contains(got, "collation C") {
+		t.Errorf("reported %q, want both locales", got)
+	}
+	f.env = []string{"LOCALE_CHOSEN=true"}
+	f.run("check", "legacy", "app", 19)
+	f.env = nil
+	recreate("app", german)
+	if got := f.run("check", "legacy", "app", 19); got != "app.tenant" {
+		t.Errorf("reported %q, want app.tenant", got)
+	}
+	f.server.Do(t, "ALTER DATABASE app SET app.tenant = 'a=b'")
+	f.run("check", "legacy", "app", 0)
+	f.run("copy", "legacy", "app", 0)
+	const answers = `SELECT string_agg(name, ',' ORDER BY name), count(*) FILTER (WHERE name ILIKE 'ärger'), current_setting('timezone') FROM people`
+	uri, _, _ := strings.Cut(f.uri("app", false), "?")
+	if got, err := exec.Command(f.bin+"/psql", "-XAtqd", uri, "-c", answers).CombinedOutput(); string(got) != "adam,Ärger,Émile,Zoe|1|Europe/Berlin\n" {
+		t.Errorf("the copy answers %q, %v", got, err)
+	}
 }

@@ -1,7 +1,9 @@
 package restore
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,21 +18,25 @@ const Source = "zae-restore"
 
 func restoreStoreName(cluster string) string { return cluster + "-restore" }
 
-// AddBootstrap makes a Cluster bootstrap from an archive. It keeps the database, owner and Secret that overrides select.
-func AddBootstrap(spec upstream.Tree, cluster string, restore *services.RestoreStatus) {
-	recovery := upstream.Tree{"source": Source, "database": "app", "owner": "app"}
-	for _, field := range []string{"database", "owner", "secret"} {
+// AddBootstrap makes a Cluster bootstrap from an archive. It keeps the database, owner and Secret of bootstrap.initdb.
+func AddBootstrap(spec upstream.Tree, cluster string, status *services.RestoreStatus) {
+	recovery := upstream.Tree{"source": Source, "database": cmp.Or(upstream.StringAt(spec, "bootstrap.initdb.database"), defaultDatabase)}
+	recovery["owner"] = recovery["database"]
+	for _, field := range []string{"owner", "secret"} {
 		if v := upstream.ValueAt(spec, "bootstrap.initdb."+field); v != nil {
 			recovery[field] = v
 		}
 	}
-	if restore.Time != "" {
-		recovery["recoveryTarget"] = upstream.Tree{"targetTime": restore.Time}
+	// PostgreSQL fails if it does not reach a target. Without one, it takes any WAL file that it cannot fetch for the end.
+	if status.Time != "" {
+		recovery["recoveryTarget"] = upstream.Tree{"targetTime": status.Time}
+	} else if end := status.End; end != nil {
+		recovery["recoveryTarget"] = upstream.Tree{"backupID": end.Backup, "targetTLI": strconv.FormatInt(end.Timeline, 10), "targetLSN": end.LSN}
 	}
 	spec["bootstrap"] = upstream.Tree{"recovery": recovery}
 	sources, _ := spec["externalClusters"].([]any)
 	spec["externalClusters"] = append(sources, upstream.Tree{"name": Source, "plugin": upstream.Tree{
-		"name": backup.Plugin, "parameters": upstream.Tree{"barmanObjectName": restoreStoreName(cluster), "serverName": restore.Archive},
+		"name": backup.Plugin, "parameters": upstream.Tree{"barmanObjectName": restoreStoreName(cluster), "serverName": status.Archive},
 	}})
 }
 

@@ -1,9 +1,13 @@
-// Package restore fills a new PostgreSQL database from an archive.
+// Package restore fills a new PostgreSQL database from an archive. A service is restored only once: a later Cluster must
+// not silently start from outdated data.
 package restore
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -12,56 +16,92 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/backup"
 	"zaentrum.io/zae/internal/operator/service/pending"
-	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
+)
+
+const (
+	// recoveryJob is the role of CloudNativePG's restore Job, and the name of its container.
+	recoveryJob     = "full-recovery"
+	defaultDatabase = "app"
+	poll            = 15 * time.Second
 )
 
 // Restorer runs the restore of one service.
 type Restorer struct{ backup.Manager }
 
-// recoveryJob is the role of CloudNativePG's restore Job, and the name of its container.
-const recoveryJob = "full-recovery"
-
-// Choose returns the restore that a Cluster bootstraps with, or nil. A service is restored only once: a later
-// Cluster must not silently start from outdated data.
-func (p Restorer) Choose(ctx context.Context, live *unstructured.Unstructured) (*services.RestoreStatus, error) {
-	if !serviceplan.Restoring(p.Service) {
-		return nil, nil
-	}
-	spec, status := p.Service.Spec.Restore, &p.Service.Status
-	if status.Restore == nil {
-		status.Restore = &services.RestoreStatus{Archive: spec.Archive, Time: spec.Time}
-	}
-	switch {
-	case live != nil && upstream.StringAt(live.Object, "spec.bootstrap.recovery.source") == Source:
-		return status.Restore, nil
-	case live != nil: // the service was recreated without its status, after the restore
-		status.Restore.CompletedAt = new(live.GetCreationTimestamp())
-		return nil, nil
-	case spec == nil: // removed before it began
-		status.Restore = nil
-		return nil, nil
-	}
-	_, err := p.ObjectStoreSpec(ctx, spec.ObjectStorage)
-	return status.Restore, err
+type state struct {
+	requested  bool // the spec still has the restore
+	inspected  bool // the status has what was read from the archive
+	exists     bool // the Cluster
+	recovering bool // it bootstraps from the archive
+	ready      bool
 }
 
-// Follow gives the Cluster access to the archive, and replaces result with the state of the restore.
-func (p Restorer) Follow(ctx context.Context, cluster *unstructured.Unstructured, result error) error {
+type action int
+
+const (
+	actionForget action = iota
+	actionInspect
+	actionFollow
+	actionVerify
+	actionAssumeDone
+)
+
+// next is the transition function of a restore that has not completed.
+func next(s state) action {
+	switch {
+	case !s.exists && !s.requested:
+		return actionForget
+	case !s.exists:
+		return actionInspect
+	case !s.recovering: // the service was recreated without its status, after the restore
+		return actionAssumeDone
+	case !s.inspected:
+		return actionInspect
+	case s.ready:
+		return actionVerify
+	}
+	return actionFollow
+}
+
+// Advance takes the next step of a restore. cluster is nil until it exists, and ready is its connection once it is ready.
+// The connection must not be published while serviceplan.Restoring is true.
+func (p Restorer) Advance(ctx context.Context, cluster *unstructured.Unstructured, ready *connection.Connection) error {
+	spec, status := p.Service.Spec.Restore, &p.Service.Status
+	switch next(state{
+		requested: spec != nil, inspected: status.Restore != nil, exists: cluster != nil, ready: ready != nil,
+		recovering: cluster != nil && upstream.StringAt(cluster.Object, "spec.bootstrap.recovery.source") == Source,
+	}) {
+	case actionForget:
+		status.Restore = nil
+	case actionInspect:
+		return p.inspect(ctx)
+	case actionFollow:
+		return p.follow(ctx, cluster)
+	case actionVerify:
+		return p.verify(ctx, cluster, *ready)
+	case actionAssumeDone:
+		if status.Restore == nil {
+			status.Restore = &services.RestoreStatus{Archive: spec.Archive, Time: spec.Time}
+		}
+		status.Restore.CompletedAt = new(cluster.GetCreationTimestamp())
+	}
+	return nil
+}
+
+func failure(archive, format string, args ...any) error {
+	return pending.Blocked("RestoreFailed", "cannot restore from archive %s: %s", archive, fmt.Sprintf(format, args...))
+}
+
+const startOver = "to start over, delete this service and create it again"
+
+// follow gives the Cluster access to the archive, and returns the failure of its recovery Job, if any.
+func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured) error {
 	status := p.Service.Status.Restore
-	if status == nil {
-		return result
-	}
-	if result == nil {
-		status.CompletedAt = &metav1.Time{Time: p.Now()}
-		p.Event(corev1.EventTypeNormal, "Restored", "", "Restored from archive "+status.Archive)
-		p.RequeueWithin(scope.BatchDelay)
-		// The next pass removes the archive from the Cluster's spec, which can restart PostgreSQL.
-		return pending.Waiting("Restoring", "restored from archive %s; detaching the database from it", status.Archive)
-	}
 	if spec := p.Service.Spec.Restore; spec != nil {
 		store, err := p.ObjectStoreSpec(ctx, spec.ObjectStorage) // without a retention policy, so it deletes nothing
 		if err != nil {
@@ -77,13 +117,45 @@ func (p Restorer) Follow(ctx context.Context, cluster *unstructured.Unstructured
 	}
 	slices.SortFunc(pods, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
 	last := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return pod.Status.Phase == corev1.PodFailed })
-	if last < 0 || pods[0].Status.Phase == corev1.PodSucceeded {
-		return result
+	if last < 0 || pods[0].Status.Phase == corev1.PodSucceeded || upstream.Condition(cluster, "Ready")["status"] == "True" {
+		return nil
 	}
-	p.RequeueWithin(15 * time.Second)
+	p.RequeueWithin(poll)
 	cause := p.Diagnose(ctx, "", pods[last].Name, pods[last].CreationTimestamp.Time, recoveryJob, backup.Sidecar)
+	if cause == backup.CauseTargetNotReached && status.End != nil {
+		cause = "recovery stopped before the end of the archive, because a WAL file is missing or cannot be read"
+	}
 	if last > 0 && cause != backup.CauseNoBackup && cause != backup.CauseTargetNotReached {
 		return pending.Waiting("Restoring", "retrying the restore from archive %s after a failure: %s", status.Archive, cause)
 	}
-	return pending.Blocked("RestoreFailed", "cannot restore from archive %s: %s; to start over, delete this service and create it again", status.Archive, cause)
+	return failure(status.Archive, "%s; %s", cause, startOver)
+}
+
+// verify compares the restored database with the archive's record, and completes the restore.
+func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured, c connection.Connection) error {
+	status, restored := p.Service.Status.Restore, upstream.DatabaseOf(cluster)
+	source := cmp.Or(status.Database, &services.Database{})
+	if source.SystemID != "" && restored.SystemID != "" && source.SystemID != restored.SystemID {
+		return failure(status.Archive, "the server has the system identifier %s instead of %s; %s", restored.SystemID, source.SystemID, startOver)
+	}
+	restored.Locale, restored.Image = source.Locale, source.Image
+	// CloudNativePG creates the database if the archive does not have it. Only one that zae recorded is known to be there.
+	recorded := source.Name == restored.Name && source.Encoding != ""
+	if !recorded && p.Dial != nil {
+		described, err := p.Dial.DescribePostgres(ctx, c)
+		switch {
+		case err != nil:
+			if err := p.Unreadable("check the restored database", err); err != nil {
+				return err
+			}
+		case described.Empty && len(described.Others) > 0 && p.Service.Spec.AcceptDataLoss != services.AcceptUnverified:
+			return failure(status.Archive, "its database %s is absent or empty, and it has %s; delete this service, and create it again with --restore-database and --restore-owner",
+				restored.Name, strings.Join(described.Others, ", "))
+		default:
+			restored.Locale = described.Locale
+		}
+	}
+	status.Database, status.CompletedAt = &restored, &metav1.Time{Time: p.Now()}
+	p.Event(corev1.EventTypeNormal, "Restored", "", "Restored from archive "+serviceplan.DescribeRestore(status))
+	return nil
 }

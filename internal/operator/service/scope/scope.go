@@ -113,3 +113,8 @@ func ReasonOf(conditions []metav1.Condition, name string) string {
 	}
 	return ""
 }
+
+// AcceptCommand returns the command that sets spec.acceptDataLoss.
+func (p *Scope) AcceptCommand(value string) string {
+	return "zae service update " + p.Service.Ref().String() + " --accept-data-loss " + value
+}

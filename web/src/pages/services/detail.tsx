@@ -75,7 +75,7 @@ function Details({ service }: { service: Service }) {
       : {}),
     'Deletion protection': spec.deletionProtection ? 'On' : undefined,
     Backups: isAdmin && hasBackupsOff(service) ? 'Off' : undefined,
-    'Restored from': status.restore && [status.restore.archive, status.restore.time].filter(Boolean).join(' at '),
+    'Restored from': status.restore?.archive ? [status.restore.archive, status.restore.reached ?? status.restore.time].filter(Boolean).join(' at ') : undefined,
     'Data copy': status.copy && sanitize([status.copy.phase, status.copy.message].filter(Boolean).join(': ')),
     'Connection Secret': status.binding?.name,
     Connected: connected && [connectedText[connected.status], sanitize(connected.message)].filter(Boolean).join(': '),

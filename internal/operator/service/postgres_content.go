@@ -1,0 +1,117 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/restore"
+	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/values"
+)
+
+// defaultLocale folds the case of all of Unicode. It sorts by code point, so no upgrade of the image changes its order.
+const defaultLocale = "C.UTF-8"
+
+// prepareContent decides what a Cluster starts with: an archive, or an empty database with a locale. An existing Cluster
+// keeps describing the database that it has, because its connection is derived from that.
+func (p *pass) prepareContent(ctx context.Context, in *input) error {
+	status, out := &p.Service.Status, &in.postgres
+	recovering := upstream.StringAt(in.deployed, "bootstrap.recovery.source") == restore.Source
+	if serviceplan.Restoring(p.Service) && (!recovering || status.Restore == nil) {
+		if err := p.restorer().Advance(ctx, in.live, nil); err != nil {
+			return err
+		}
+	}
+	var database services.Database
+	var err error
+	switch restoring := serviceplan.Restoring(p.Service); {
+	case restoring || (recovering && status.Restore != nil):
+		database = *cmp.Or(status.Restore.Database, &database)
+		if !restoring {
+			break
+		}
+		if out.restore = status.Restore; in.overrides["imageCatalogRef"] == nil && in.overrides["imageName"] == nil {
+			in.Version = cmp.Or(in.Version, status.Restore.Version)
+		}
+	case in.live != nil:
+		database, err = p.existingDatabase(*in)
+	case choosesLocale(in.overrides):
+	case in.Locale == "" && serviceplan.Copies(p.Service, status.Applied.Target):
+		database.Locale, err = p.sourceLocale(ctx)
+	default:
+		database.Locale = parseLocale(cmp.Or(in.Locale, defaultLocale))
+	}
+	out.defaults = tree{}
+	otherBootstrap := upstream.ValueAt(in.overrides, "bootstrap.recovery") != nil || upstream.ValueAt(in.overrides, "bootstrap.pg_basebackup") != nil
+	if initdb := upstream.InitDB(database); len(initdb) > 0 && !otherBootstrap {
+		out.defaults["bootstrap"] = tree{"initdb": initdb}
+	}
+	for name, value := range upstream.RecoveryParameters(database.Parameters) {
+		values.Set(out.defaults, []string{"postgresql", "parameters", name}, value)
+	}
+	return err
+}
+
+// existingDatabase returns those parts of a Cluster's database that zae has to keep applying.
+func (p *pass) existingDatabase(in input) (kept services.Database, _ error) {
+	current := upstream.DatabaseOf(in.live)
+	if in.Locale != "" && !choosesLocale(in.overrides) && parseLocale(in.Locale) != current.Locale {
+		return kept, pending.Rejected(serviceplan.ErrLocaleChange)
+	}
+	if applied(in.live, "encoding") {
+		kept.Locale = current.Locale
+	}
+	if applied(in.live, "database") {
+		kept.Name, kept.Owner = current.Name, current.Owner
+	}
+	if r := p.Service.Status.Restore; r != nil && r.Database != nil && r.Database.SystemID == cmp.Or(current.SystemID, r.Database.SystemID) {
+		kept.Parameters = r.Database.Parameters
+	}
+	return kept, nil
+}
+
+// choosesLocale reports whether overrides set any part of the encoding or locale, with which a default could conflict.
+func choosesLocale(overrides tree) bool {
+	initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(tree)
+	return slices.ContainsFunc(slices.Collect(maps.Keys(initdb)), func(name string) bool {
+		return name == "encoding" || name == "options" || strings.Contains(strings.ToLower(name), "locale")
+	})
+}
+
+// parseLocale interprets managed.locale.
+func parseLocale(name string) services.Locale {
+	if name == "C" || name == "POSIX" || strings.ContainsAny(name, "_.") {
+		return services.Locale{Encoding: "UTF8", Collate: name, CType: name}
+	}
+	return services.Locale{Encoding: "UTF8", Collate: defaultLocale, CType: defaultLocale, Provider: "icu", ProviderLocale: name}
+}
+
+// sourceLocale asks the database that is about to be copied. If the controller may not connect, the copy's own check
+// reports a difference.
+func (p *pass) sourceLocale(ctx context.Context) (locale services.Locale, _ error) {
+	published, err := p.RequireSecret(ctx, p.Service.Ref().ConnectionSecretName(), services.KeyURI)
+	if err != nil {
+		return locale, err
+	}
+	source, err := connection.Postgres.FromSecret(published)
+	if err != nil {
+		return locale, err
+	}
+	described, err := p.Dial.DescribePostgres(ctx, source)
+	if e, ok := errors.AsType[*connection.Error](err); ok && e.Reason == connection.ReasonNotChecked {
+		return parseLocale(defaultLocale), nil
+	}
+	if err != nil {
+		p.retryVerification()
+		return locale, pending.Blocked(services.ReasonVerificationFailed, "cannot read the locale of the database to copy: %v; fix the cause, or choose one with --locale", err)
+	}
+	return described.Locale, nil
+}

@@ -1,0 +1,121 @@
+package service_test
+
+import (
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/internal/testutil/s3test"
+)
+
+var lastCommit = time.Date(2026, 1, 31, 14, 5, 0, 123456000, time.UTC)
+
+// putArchive writes what Barman would have written for a backup, and a manifest unless it is empty.
+func (f *fixture) putArchive(name, manifest string) {
+	dir := "bucket/path/" + name
+	f.must(f.s3.Put(dir+"/base/20260131T030000/backup.info", []byte("status=DONE\nsystemid=77\nversion=150018\n")))
+	f.must(f.s3.Put(dir+"/wals/0000000200000000/000000020000000000000003", s3test.WALSegment(lastCommit)))
+	if manifest != "" {
+		f.must(f.s3.Put(dir+"/zae.json", []byte(manifest)))
+	}
+}
+
+func restoreFrom(archive string) string {
+	return "restore: {archive: " + archive + ", destination: 's3://bucket/path', endpoint: 'http://s3.test', secretName: their-s3}"
+}
+
+func TestRestore(t *testing.T) {
+	f := startCluster(t)
+	f.createS3Secret()
+	f.s3.Down.Store(true)
+	f.create("postgres/outage", "spec: {"+backupSettings+"}")
+	f.waitMessage("postgres/outage", "ArchiveUnreadable", "status 503")
+	f.checkExists(false, "Cluster/outage")
+	f.acceptLoss("postgres/outage", "ArchiveUnreadable")
+	f.s3.Down.Store(false)
+	for name, test := range restoreTests {
+		f.parallel(map[string]func(*fixture){name: func(f *fixture) {
+			f.createS3Secret()
+			test(f)
+		}})
+	}
+}
+
+var restoreTests = map[string]func(*fixture){
+	"needs only the bucket, and must reach the end of the archive": func(f *fixture) {
+		const shop, ref, cluster = "postgres/shop", "postgres/slow", "Cluster/slow"
+		f.provision(shop, backupSettings+`, managed: {storage: 5Gi, overrides: {postgresql: {parameters: {max_connections: "300", work_mem: 1GB}},
+			bootstrap: {initdb: {database: shop, owner: clerk, localeProvider: icu, icuLocale: de-DE, encoding: UTF8}}}}`)
+		f.must(f.fakeStatus("Cluster/shop", "systemID: '77'"))
+		archive := f.service(shop).Status.Backup.Archive
+		f.putArchive(archive, "")
+		f.fakeBackup("completed", time.Now())
+		f.waitField("PostgresArchive/"+archive, "status.lastWAL", "000000020000000000000003")
+		f.delete("Cluster/shop")
+		f.waitMessage(shop, "DatastoreLost", "--restore "+archive)
+		f.remove(shop)
+		for _, kind := range []string{"ObjectStore", "ScheduledBackup"} {
+			f.delete(kind + "/" + archive) // there is no garbage collector
+		}
+
+		f = f.in(f.TB) // it has no PostgresArchive
+		f.createS3Secret()
+		f.create(ref, "spec: {"+restoreFrom(archive)+"}")
+		f.waitField(cluster, "spec.bootstrap.recovery",
+			"map[database:shop owner:clerk recoveryTarget:map[backupID:20260131T030000 targetLSN:0/3000028 targetTLI:2] source:zae-restore]")
+		f.must(f.fakeStatus(cluster, "systemID: '78'"))
+		f.must(f.fakeReady(cluster))
+		f.waitMessage(ref, "RestoreFailed", "system identifier 78")
+		f.checkExists(false, "Secret/slow-postgres-connection")
+		f.must(f.fakeStatus(cluster, "systemID: '77'"))
+		f.wait(ref, "Ready")
+		f.update(ref, "restore: null", "Ready")
+		f.equal("reached", "2026-01-31T14:05:00.123456Z", f.service(ref).Status.Restore.Reached)
+		f.equal("database", "shop", f.connection(ref, "database"))
+		f.equal("bootstrap", "map[initdb:map[database:shop encoding:UTF8 icuLocale:de-DE localeProvider:icu owner:clerk]]", f.field(cluster, "spec.bootstrap"))
+		f.equal("parameters", "map[max_connections:300]", f.field(cluster, "spec.postgresql.parameters"))
+		f.equal("size", "5Gi", f.field(cluster, "spec.storage.size"))
+		f.equal("version", "15.18", f.service(ref).Status.Datastore.Version)
+	},
+	"lists the databases of an archive without a manifest": func(f *fixture) {
+		f.putArchive("plain", "")
+		f.startPostgres("main-rw").Do(f, "CREATE DATABASE shop OWNER app")
+		f.create(db, "spec: {"+restoreFrom("plain")+"}")
+		f.waitMessage(db, "RestoreFailed", "it has shop (owner app)")
+		f.checkExists(false, "Secret/main-postgres-connection")
+		f.update(db, "acceptDataLoss: unverified", "Ready")
+	},
+	"refuses a damaged archive and an image from the bucket": func(f *fixture) {
+		f.putArchive("short", `{"lastWAL": "000000020000000000000004"}`)
+		f.create(db, "spec: {"+restoreFrom("short")+"}")
+		f.waitMessage(db, "ArchiveUnreadable", "had reached 000000020000000000000004")
+		f.putArchive("custom", `{"database": {"name": "app", "image": "example.org/postgis:15.18"}}`)
+		f.create("postgres/custom", "spec: {"+restoreFrom("custom")+"}")
+		f.waitMessage("postgres/custom", "RestoreFailed", "example.org/postgis")
+		f.checkExists(false, "Cluster/main", "Cluster/custom")
+	},
+	"a saved manifest does not start from older data": func(f *fixture) {
+		const ref, older, newer = "postgres/saved", "saved-20250101000000-aaaaaa", "saved-20260101000000-bbbbbb"
+		f.putArchive(older, "")
+		f.putArchive(newer, `{"namespace": "`+f.namespace+`"}`)
+		f.putArchive("saved-20260201000000-cccccc", `{"namespace": "elsewhere"}`)
+		f.putArchive("saved-too-20260301000000-dddddd", "")
+		f.create(ref, "spec: {"+backupSettings+", "+restoreFrom(older)+"}")
+		f.waitMessage(ref, "NewerArchive", newer)
+		f.update(ref, "restore: null", "NewerArchive")
+		f.checkExists(false, "Cluster/saved")
+		f.acceptLoss(ref, "NewerArchive")
+	},
+	"refuses a Secret that would be misread": func(f *fixture) {
+		f.patch("Secret/their-s3", `stringData: {AWS_ACCESS_KEY_ID: '"id"'}`)
+		f.create("postgres/env", "spec: {backup: {destination: 's3://bucket', secretName: their-s3}}")
+		f.waitMessage("postgres/env", "InvalidSecret", "AWS_ACCESS_KEY_ID of Secret their-s3 has quotes")
+		f.patch("Secret/their-s3", "stringData: {AWS_ACCESS_KEY_ID: id, AWS_SECRET_ACCESS_KEY: '"+canary+" '}")
+		f.waitMessage("postgres/env", "InvalidSecret", "AWS_SECRET_ACCESS_KEY of Secret their-s3 has quotes or spaces")
+		f.patch("Secret/their-s3", "stringData: {AWS_SECRET_ACCESS_KEY: a, AWS_ENDPOINT_URL: 'http://s3.test', AWS_DEFAULT_REGION: eu, AWS_SESSION_TOKEN: t}")
+		f.waitMessage("postgres/env", "InvalidSecret", "--backup-endpoint")
+		f.update("postgres/env", "backup: {endpoint: 'http://s3.test'}", "Ready")
+		store := "ObjectStore/" + f.service("postgres/env").Status.Backup.Archive
+		f.equal("region", "AWS_DEFAULT_REGION", f.field(store, "spec.configuration.s3Credentials.region.key"))
+		f.equal("token", "AWS_SESSION_TOKEN", f.field(store, "spec.configuration.s3Credentials.sessionToken.key"))
+	},
+}
