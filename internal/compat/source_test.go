@@ -46,7 +46,11 @@ func parsePackages(t *testing.T, dirs ...string) map[string][]*ast.File {
 				return err
 			}
 			file, err := parser.ParseFile(token.NewFileSet(), root+name, nil, parser.SkipObjectResolution)
-			packages[path.Dir(name)] = append(packages[path.Dir(name)], file)
+			pkg := path.Dir(name)
+			if services := "internal/operator/service"; strings.HasPrefix(pkg, services+"/") {
+				pkg = services // its packages pass reasons to each other's functions
+			}
+			packages[pkg] = append(packages[pkg], file)
 			return err
 		}))
 	}
