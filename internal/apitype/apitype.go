@@ -380,6 +380,10 @@ type DiscoveryAuth struct {
 	ClientID string `json:"clientId"`
 	// The scopes to request, separated by spaces. If empty, clients use "openid profile".
 	Scope string `json:"scope,omitempty"`
+	// Selects the bearer token: the access token if empty or access-token, the ID token for id-token, and ID_TOKEN~ACCESS_TOKEN for userinfo.
+	ClaimsFrom string `json:"claimsFrom,omitempty"`
+	// The loopback redirect URI for browser sign-in. If empty, the CLI uses http://127.0.0.1/callback on any port.
+	RedirectURI string `json:"redirectUri,omitempty"`
 }
 
 // ProblemType is the media type of errors (RFC 9457).

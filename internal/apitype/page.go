@@ -8,4 +8,6 @@ type PageConfig struct {
 	ClientID string `json:"clientId"`
 	// The scopes to request, separated by spaces. If empty, clients use "openid profile".
 	Scope string `json:"scope,omitempty"`
+	// As in DiscoveryAuth.
+	ClaimsFrom string `json:"claimsFrom,omitempty"`
 }

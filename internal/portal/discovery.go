@@ -38,7 +38,9 @@ func serveOpenAPIYAML(w http.ResponseWriter, _ *http.Request) {
 func (s *Server) discovery(c *httpx.Call, _ httpx.Empty) (apitype.Discovery, error) {
 	out := apitype.Discovery{CapabilityVersion: 1, Services: []map[string]any{}}
 	if a := s.auth.Config; a.Issuer != "" {
-		out.Auth = &apitype.DiscoveryAuth{Issuer: a.Issuer, ClientID: a.ClientID, Scope: strings.Join(a.Scopes, " ")}
+		out.Auth = &apitype.DiscoveryAuth{
+			Issuer: a.Issuer, ClientID: a.ClientID, Scope: strings.Join(a.Scopes, " "), ClaimsFrom: a.ClaimsFrom, RedirectURI: a.CLIRedirectURI,
+		}
 	}
 	all, err := s.o.Store.Addons(c.Ctx)
 	if err != nil {

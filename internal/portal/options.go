@@ -161,7 +161,7 @@ func (o *Options) setDefaults() {
 	o.SessionLifetime = cmp.Or(max(o.SessionLifetime, 0), 8*time.Hour)
 	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
-	o.Auth.Log = o.Log
+	o.Auth.Log, o.Auth.WebClient = o.Log, o.WebClient
 	if o.Now == nil {
 		o.Now = time.Now
 	}

@@ -50,7 +50,9 @@ type representation struct {
 // newPage loads the page. files is nil if the binary was built without it.
 func newPage(s *Server, files fs.FS) (*page, error) {
 	p := &page{s: s, files: map[string]pageFile{}}
-	config, err := json.Marshal(apitype.PageConfig{Issuer: s.auth.Config.Issuer, ClientID: s.o.WebClient, Scope: strings.Join(s.auth.Config.Scopes, " ")})
+	config, err := json.Marshal(apitype.PageConfig{
+		Issuer: s.auth.Config.Issuer, ClientID: s.o.WebClient, Scope: strings.Join(s.auth.Config.Scopes, " "), ClaimsFrom: s.auth.Config.ClaimsFrom,
+	})
 	if err != nil {
 		return nil, fmt.Errorf("portal: the settings page: %w", err)
 	}

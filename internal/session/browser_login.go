@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
@@ -10,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strconv"
 	"time"
 
 	"golang.org/x/oauth2"
@@ -27,6 +29,10 @@ type BrowserOptions struct {
 	Open func(address string) <-chan error
 	// Timeout is how long the user has to sign in.
 	Timeout time.Duration
+	// RedirectURI is optional; see ParseRedirectURI.
+	RedirectURI string
+	// Consent sends prompt=consent, without which a conforming issuer ignores offline_access (OpenID Connect Core §11).
+	Consent bool
 }
 
 // SupportsBrowser reports whether the issuer supports the authorization code flow.
@@ -41,17 +47,30 @@ func (p *Provider) BrowserLogin(ctx context.Context, b BrowserOptions) (*oauth2.
 	if !p.SupportsBrowser() {
 		return nil, fault.New(fault.Unreachable, "issuer %s does not support browser sign-in", p.issuer)
 	}
-	listener, err := new(net.ListenConfig).Listen(ctx, "tcp4", "127.0.0.1:0")
+	redirect, err := ParseRedirectURI(b.RedirectURI)
 	if err != nil {
-		return nil, fault.New(fault.Internal, "cannot listen on a loopback port").WithCause(errors.Join(ErrNoBrowser, err))
+		return nil, fault.New(fault.Usage, "%s", err)
+	}
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp4", "127.0.0.1:"+cmp.Or(redirect.Port(), "0"))
+	if err != nil {
+		return nil, fault.New(fault.Internal, "cannot listen on a loopback port for %s", redirect).WithCause(errors.Join(ErrNoBrowser, err))
 	}
 	state, verifier := rand.Text(), oauth2.GenerateVerifier()
 	config := p.config
-	config.RedirectURL = "http://" + listener.Addr().String() + callbackPath
-	cb := &callback{host: listener.Addr().String(), state: state, issuer: p.issuer, sendsIss: p.sendsIss, response: make(chan url.Values, 1)}
+	redirect.Host = net.JoinHostPort(redirect.Hostname(), strconv.Itoa(listener.Addr().(*net.TCPAddr).Port))
+	config.RedirectURL = redirect.String()
+	cb := &callback{host: redirect.Host, path: cmp.Or(redirect.Path, "/"), state: state, issuer: p.issuer, sendsIss: p.sendsIss, response: make(chan url.Values, 1)}
 	stop := cb.serve(listener)
 	defer stop()
-	answer, err := cb.wait(ctx, b, config.AuthCodeURL(state, oauth2.S256ChallengeOption(verifier)))
+	options := []oauth2.AuthCodeOption{oauth2.S256ChallengeOption(verifier)}
+	if b.Consent {
+		options = append(options, oauth2.SetAuthURLParam("prompt", "consent"))
+	}
+	probe := config.AuthCodeURL(rand.Text(), oauth2.S256ChallengeOption(oauth2.GenerateVerifier()))
+	if err := p.checkRedirectURI(ctx, probe, config.RedirectURL); err != nil {
+		return nil, err
+	}
+	answer, err := cb.wait(ctx, b, config.AuthCodeURL(state, options...))
 	if err != nil {
 		return nil, err
 	}
@@ -74,12 +93,11 @@ func (p *Provider) BrowserLogin(ctx context.Context, b BrowserOptions) (*oauth2.
 	return token, nil
 }
 
-const callbackPath = "/callback"
-
 // callback receives the redirect. Any local process can reach it, so it accepts a single response with the expected
 // state.
 type callback struct {
 	host     string
+	path     string
 	state    string
 	issuer   string
 	sendsIss bool
@@ -151,7 +169,7 @@ func (c *callback) accept(r *http.Request) (status int, page string) {
 	switch {
 	case r.Host != c.host: // DNS rebinding
 		return http.StatusMisdirectedRequest, "Unexpected host."
-	case r.URL.Path != callbackPath:
+	case r.URL.Path != c.path:
 		return http.StatusNotFound, "Not found."
 	case r.Method != http.MethodGet:
 		return http.StatusMethodNotAllowed, "Method not allowed."

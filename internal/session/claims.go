@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"strings"
 	"time"
+
+	"zaentrum.io/zae/internal/apitype"
 )
 
 // Claims holds the unverified claims of an access token. Use them for display only.
@@ -18,10 +20,14 @@ type Claims struct {
 	Client  string // azp, else client_id
 	Roles   []string
 	Expires time.Time // zero if the token has no exp claim
+	All     map[string]any
 }
 
 // ParseClaims parses the claims of a JWT without verifying its signature. It returns false for opaque tokens.
 func ParseClaims(token string) (Claims, bool) {
+	if idToken, _, joined := strings.Cut(token, apitype.TokenSeparator); joined {
+		token = idToken
+	}
 	parts := strings.Split(token, ".")
 	if len(parts) != 3 {
 		return Claims{}, false
@@ -49,6 +55,7 @@ func ParseClaims(token string) (Claims, bool) {
 	out := Claims{
 		Issuer: c.Issuer, Subject: c.Subject, User: c.User, Name: c.Name, Email: c.Email, Client: cmp.Or(c.Azp, c.Client), Roles: c.Realm.Roles,
 	}
+	_ = json.Unmarshal(text, &out.All) // it was decoded above
 	if c.Expires != nil {
 		if at, err := c.Expires.Float64(); err == nil && at > 0 && at < 1<<40 {
 			out.Expires = time.Unix(int64(at), 0).UTC()

@@ -20,6 +20,7 @@ import (
 
 	"golang.org/x/oauth2"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -98,10 +99,11 @@ func (w HTTPConfig) safe(u *url.URL) bool {
 
 // Provider is an issuer with discovered endpoints.
 type Provider struct {
-	issuer string
-	config oauth2.Config
-	revoke string
-	web    HTTPConfig
+	issuer   string
+	config   oauth2.Config
+	revoke   string
+	userInfo string
+	web      HTTPConfig
 	// sendsIss is true if authorization responses include the iss parameter (RFC 9207).
 	sendsIss bool
 }
@@ -113,6 +115,7 @@ type metadata struct {
 	Token      string `json:"token_endpoint"`
 	Device     string `json:"device_authorization_endpoint"`
 	Revocation string `json:"revocation_endpoint"`
+	UserInfo   string `json:"userinfo_endpoint"`
 	SendsIss   bool   `json:"authorization_response_iss_parameter_supported"`
 }
 
@@ -148,7 +151,7 @@ func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Prov
 		return nil, fault.New(fault.Unreachable, "issuer %s has no token endpoint", issuer)
 	}
 	return &Provider{
-		issuer: issuer, revoke: doc.Revocation, web: w, sendsIss: doc.SendsIss,
+		issuer: issuer, revoke: doc.Revocation, userInfo: doc.UserInfo, web: w, sendsIss: doc.SendsIss,
 		config: oauth2.Config{
 			ClientID: clientID,
 			Scopes:   []string{"openid", "profile"},
@@ -194,6 +197,9 @@ func (p *Provider) SetScopes(list string) {
 	}
 	p.config.Scopes = scopes
 }
+
+// Scopes returns the scopes that a sign-in requests.
+func (p *Provider) Scopes() []string { return slices.Clone(p.config.Scopes) }
 
 // SupportsRevocation reports whether the issuer supports token revocation.
 func (p *Provider) SupportsRevocation() bool { return p.revoke != "" }
@@ -277,6 +283,9 @@ func (p *Provider) Revoke(ctx context.Context, s Session) error {
 	token, hint := s.RefreshToken, "refresh_token"
 	if token == "" {
 		token, hint = s.AccessToken, "access_token"
+		if s.ClaimsFrom == apitype.ClaimsFromUserInfo {
+			_, token, _ = strings.Cut(token, apitype.TokenSeparator)
+		}
 	}
 	if p.revoke == "" || token == "" {
 		return nil
@@ -320,7 +329,7 @@ func (p *Provider) signInError(ctx context.Context, action string, err error) er
 
 // refusalHint returns the fix for an error code that points to the client's settings, or "".
 func (p *Provider) refusalHint(code string) string {
-	const change = "pass --scope, or ask an admin to set zae serve-api --scopes"
+	const change = "pass --scope, or ask an admin to change signIn.scopes"
 	switch code {
 	case "invalid_scope":
 		return fmt.Sprintf("client %s may not request the scopes %q; %s", p.config.ClientID, strings.Join(p.config.Scopes, " "), change)
@@ -328,7 +337,7 @@ func (p *Provider) refusalHint(code string) string {
 		return "in Keycloak, the scope offline_access requires the role offline_access; to omit the scope, " + change
 	case "unauthorized_client", "invalid_client":
 		return fmt.Sprintf("client %s must be a public client with the authorization code flow or the device grant enabled; "+
-			"to use another client, pass --client-id", p.config.ClientID)
+			"to use another client, set signIn.clientId or pass --client-id", p.config.ClientID)
 	default:
 		return ""
 	}

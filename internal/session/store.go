@@ -25,6 +25,8 @@ type Session struct {
 	Instance string `json:"instance"`
 	Issuer   string `json:"issuer"`
 	ClientID string `json:"clientId"`
+	// ClaimsFrom is the server's source of claims, which determines the kind of token in AccessToken. See Bearer.
+	ClaimsFrom string `json:"claimsFrom,omitempty"`
 
 	// InKeyring is true if the tokens are in the keyring and the file holds only metadata. If they are too large for
 	// the keyring, the file also holds the short-lived access token.

@@ -130,7 +130,7 @@ func (b TokenSource) refresh(ctx context.Context, instance string) (string, erro
 	}
 	defer pending.Drop()
 	next := b.NewSession(sess.Instance, sess.Issuer, sess.ClientID, token)
-	next.SignedIn, next.InKeyring = sess.SignedIn, sess.InKeyring
+	next.SignedIn, next.InKeyring, next.ClaimsFrom = sess.SignedIn, sess.InKeyring, sess.ClaimsFrom
 	if next.RefreshToken == "" {
 		next.RefreshToken = sess.RefreshToken // the issuer does not rotate refresh tokens
 	}
@@ -180,6 +180,11 @@ func (b TokenSource) exchange(ctx context.Context, sess Session) (*Provider, *oa
 	if err != nil {
 		pending.Drop()
 		return nil, nil, nil, p.refreshError(ctx, sess, err)
+	}
+	if token, err = Bearer(token, sess.ClaimsFrom); err != nil { // the old refresh token may be used up
+		pending.Drop()
+		return nil, nil, nil, fault.New(fault.Unauthenticated, "the session for %s cannot be renewed: the issuer returned no new ID token", sess.Instance).
+			WithHint("%s", loginHint(sess.Instance)).WithCause(ErrExpired)
 	}
 	return p, token, pending, nil
 }

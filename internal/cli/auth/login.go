@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -26,12 +27,13 @@ import (
 )
 
 type loginOptions struct {
-	device     bool
-	tokenStdin bool
-	issuer     string
-	clientID   string
-	scopes     []string
-	output     cmdutil.Format
+	device      bool
+	tokenStdin  bool
+	issuer      string
+	clientID    string
+	redirectURI string
+	scopes      []string
+	output      cmdutil.Format
 }
 
 // loginResult is the -o output of zae login. Field names match zae whoami.
@@ -56,6 +58,9 @@ func NewLogin(a *cmdutil.App) *cobra.Command {
 		Long: `Sign in to a server with a browser or, if none can be opened, with a device code. Set BROWSER to
 choose the browser.
 
+The new token is tested with the server. If the server refuses it, nothing is stored, and the error
+names the setting to change.
+
 The session is stored in the system keyring, falling back to a file that only you can read, and is
 renewed automatically. The server is saved as a context; the first one becomes the current context.
 
@@ -77,6 +82,7 @@ You do not need to sign in if ZAE_TOKEN is set.`,
 	cmd.Flags().StringVar(&o.issuer, "issuer", "", "OpenID issuer `URL` (default: the server's)")
 	cmd.Flags().StringVar(&o.clientID, "client-id", "", "`CLIENT` ID (default: the server's, or zae)")
 	cmd.Flags().StringSliceVar(&o.scopes, "scope", nil, "`SCOPES` to request (default: the server's, or openid,profile)")
+	cmd.Flags().StringVar(&o.redirectURI, "redirect-uri", "", "loopback `URI` for browser sign-in (default: the server's, or http://127.0.0.1/callback on any port)")
 	o.output.Register(cmd.Flags())
 	return cmd
 }
@@ -90,6 +96,9 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	}
 	if o.issuer != "" && !strings.HasPrefix(o.issuer, "https://") && !strings.HasPrefix(o.issuer, "http://") {
 		return fault.New(fault.Usage, "--issuer must be a URL, such as https://media.example.org/auth/realms/zaentrum")
+	}
+	if _, err := session.ParseRedirectURI(o.redirectURI); err != nil {
+		return fault.New(fault.Usage, "--redirect-uri: %s", err)
 	}
 	if a.Token() != "" {
 		a.Err.Printf("no need to sign in: ZAE_TOKEN is set and overrides any session\n")
@@ -115,23 +124,48 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if err != nil {
 		return err
 	}
-	location, err := b.Store.Save(ctx, sess)
+	tested, err := testToken(ctx, a, i, sess)
 	if err != nil {
 		return err
 	}
-	doc, user := newLoginResult(i, sess, location), ""
-	if doc.User != "" {
+	if o.tokenStdin && tested.limit != nil && tested.limit.Code != fault.Forbidden {
+		return tested.limit // unlike a sign-in, this is cheap to repeat
+	}
+	location, err := b.Store.Save(ctx, sess.Session)
+	if err != nil {
+		return err
+	}
+	doc, user := newLoginResult(i, sess.Session, location), ""
+	if doc.User = cmp.Or(tested.me.Username, doc.User, tested.me.Subject); doc.User != "" {
 		user = " as " + doc.User
 	}
 	a.Err.Printf("%s to %s%s; session stored in %s\n", ui.Style(ui.Good, "signed in"), i, user, locationText(a, location))
 	if sess.RefreshToken == "" {
 		a.Err.Printf("note: the session expires %s and cannot be renewed\n", a.Until(sess.Expiry))
 		if !o.tokenStdin {
-			a.Err.Printf("hint: some issuers renew sessions only with --scope profile,offline_access\n")
+			a.Err.Printf("hint: %s\n", renewalHint(sess))
 		}
 	}
+	tested.print(a)
 	saveContext(ctx, a, i)
 	return a.Print(o.output, doc, ui.NonEmpty(doc.User), func() {})
+}
+
+const offlineAccess = "offline_access"
+
+func renewalHint(s *signedIn) string {
+	scopes := s.provider.Scopes()
+	if slices.Contains(scopes, offlineAccess) {
+		return fmt.Sprintf("allow the refresh token grant and the scope %s for client %s at the identity provider", offlineAccess, s.ClientID)
+	}
+	return fmt.Sprintf("some issuers renew sessions only with --scope %s; an admin can set that in signIn.scopes", strings.Join(append(scopes, offlineAccess), ","))
+}
+
+// signedIn is a new session. provider and response are nil for a token from stdin.
+type signedIn struct {
+	session.Session
+	provider *session.Provider
+	response *oauth2.Token
 }
 
 func newLoginResult(i client.Instance, sess session.Session, location session.Location) loginResult {
@@ -142,7 +176,7 @@ func newLoginResult(i client.Instance, sess session.Session, location session.Lo
 		doc.Source = "file"
 	}
 	if c, ok := session.ParseClaims(sess.AccessToken); ok {
-		doc.User = c.User
+		doc.User = cmp.Or(c.User, c.Name, c.Email)
 	}
 	if !sess.Expiry.IsZero() {
 		expires := sess.Expiry.UTC().Truncate(time.Second)
@@ -168,13 +202,12 @@ func locationText(a *cmdutil.App, location session.Location) string {
 // signInSettings returns the server's sign-in settings, overridden by the flags.
 func signInSettings(ctx context.Context, a *cmdutil.App, i client.Instance, o loginOptions) (apitype.DiscoveryAuth, error) {
 	var auth apitype.DiscoveryAuth
-	if o.issuer == "" || o.clientID == "" {
-		found, err := a.AnonymousClient(i).Discovery(ctx)
-		if err != nil {
-			return auth, err
-		}
+	if found, err := a.AnonymousClient(i).Discovery(ctx); err == nil {
 		auth = *cmp.Or(found.Doc.Auth, &auth)
+	} else if o.issuer == "" || o.clientID == "" {
+		return auth, err
 	}
+	auth.RedirectURI = cmp.Or(o.redirectURI, auth.RedirectURI)
 	auth.Issuer = cmp.Or(o.issuer, auth.Issuer)
 	auth.ClientID = cmp.Or(o.clientID, auth.ClientID, "zae")
 	auth.Scope = cmp.Or(strings.Join(o.scopes, " "), auth.Scope)
@@ -185,25 +218,33 @@ func signInSettings(ctx context.Context, a *cmdutil.App, i client.Instance, o lo
 	return auth, nil
 }
 
-func signIn(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, o loginOptions) (session.Session, error) {
+func signIn(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, o loginOptions) (*signedIn, error) {
 	auth, err := signInSettings(ctx, a, i, o)
 	if err != nil {
-		return session.Session{}, err
+		return nil, err
 	}
 	p, err := session.Discover(ctx, b.HTTP, auth.Issuer, auth.ClientID)
 	if err != nil {
-		return session.Session{}, err
+		return nil, err
 	}
 	p.SetScopes(auth.Scope)
-	token, err := authorize(ctx, a, p, fmt.Sprintf("%s at %s", i, auth.Issuer), o)
+	o.redirectURI = auth.RedirectURI
+	response, err := authorize(ctx, a, p, fmt.Sprintf("%s at %s", i, auth.Issuer), o)
 	if err != nil {
-		return session.Session{}, err
+		return nil, err
+	}
+	a.Err.Redactor.Add(response.AccessToken)
+	token, err := session.Bearer(response, auth.ClaimsFrom)
+	if err != nil {
+		return nil, err
 	}
 	a.Err.Redactor.Add(token.AccessToken)
 	if !client.ValidToken(token.AccessToken) {
-		return session.Session{}, fault.New(fault.Unreachable, "issuer %s returned a token with invalid characters", auth.Issuer)
+		return nil, fault.New(fault.Unreachable, "issuer %s returned a token with invalid characters", auth.Issuer)
 	}
-	return b.NewSession(i.String(), auth.Issuer, auth.ClientID, token), nil
+	sess := b.NewSession(i.String(), auth.Issuer, auth.ClientID, token)
+	sess.ClaimsFrom = auth.ClaimsFrom
+	return &signedIn{sess, p, response}, nil
 }
 
 // authorize chooses the browser or device flow and prints the reason.
@@ -219,7 +260,7 @@ func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where s
 			WithHint("set BROWSER, use a machine with a browser, or pass a token: zae login --token-stdin")
 	case browser != nil:
 		a.Err.Printf("signing in to %s with a browser: %s\n", where, why)
-		token, err := browserFlow(ctx, a, p, browser)
+		token, err := browserFlow(ctx, a, p, browser, o.redirectURI)
 		if !errors.Is(err, session.ErrNoBrowser) || !p.SupportsDevice() {
 			return token, err
 		}
@@ -230,9 +271,9 @@ func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where s
 	return deviceFlow(ctx, a, p)
 }
 
-func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, browser cmdutil.Opener) (*oauth2.Token, error) {
-	return p.BrowserLogin(ctx, session.BrowserOptions{
-		Timeout: a.Timing.Browser,
+func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, browser cmdutil.Opener, redirectURI string) (*oauth2.Token, error) {
+	options := session.BrowserOptions{
+		Timeout: a.Timing.Browser, RedirectURI: redirectURI,
 		Open: func(address string) <-chan error {
 			a.Err.Printf("\n  if no browser opens, visit this URL on this machine:\n  %s\n\n", address)
 			if p.SupportsDevice() {
@@ -241,7 +282,20 @@ func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, brows
 			a.Err.Printf("waiting for sign-in (expires %s) …\n", a.Until(a.Process.Now().Add(a.Timing.Browser)))
 			return browser(address)
 		},
-	})
+	}
+	token, err := p.BrowserLogin(ctx, options)
+	if err != nil || token.RefreshToken != "" || !slices.Contains(p.Scopes(), offlineAccess) {
+		return token, err
+	}
+	// Consent is not requested at first, because some issuers would then ask for it at every sign-in.
+	a.Err.Printf("the issuer returned no refresh token; asking for consent to %s\n", offlineAccess)
+	options.Consent = true
+	renewable, err := p.BrowserLogin(ctx, options)
+	if err != nil && ctx.Err() == nil {
+		a.Err.Printf("note: %s\n", fault.From(err).Message)
+		return token, nil
+	}
+	return renewable, err
 }
 
 func deviceFlow(ctx context.Context, a *cmdutil.App, p *session.Provider) (*oauth2.Token, error) {
@@ -282,31 +336,28 @@ func countdown(ctx context.Context, a *cmdutil.App, expires time.Time) {
 
 const maxTokenText = 64 << 10
 
-// signInWithToken reads a token from stdin and verifies it with the server.
-func signInWithToken(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, _ loginOptions) (session.Session, error) {
+// signInWithToken reads a token from stdin.
+func signInWithToken(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, _ loginOptions) (*signedIn, error) {
 	text, err := readToken(ctx, a)
 	token := strings.TrimSpace(text)
 	none := fault.New(fault.Usage, "no token on stdin").WithHint("zae login --token-stdin < token.txt")
 	switch {
 	case err != nil:
-		return session.Session{}, cmdutil.ReadError(err, none)
+		return nil, cmdutil.ReadError(err, none)
 	case token == "":
-		return session.Session{}, none
+		return nil, none
 	}
 	a.Err.Redactor.Add(token)
 	if !client.ValidToken(token) {
-		return session.Session{}, fault.New(fault.Usage, "the token on stdin contains invalid characters").WithHint(tokenAlone)
+		return nil, fault.New(fault.Usage, "the token on stdin contains invalid characters").WithHint(tokenAlone)
 	}
 	a.Err.Printf("signing in to %s with the token from stdin\n", i)
 	claims, _ := session.ParseClaims(token)
 	if !claims.Expires.IsZero() && !claims.Expires.After(a.Process.Now()) {
-		return session.Session{}, fault.New(fault.Unauthenticated, "the token expired at %s", claims.Expires.UTC().Format(time.RFC3339)).
+		return nil, fault.New(fault.Unauthenticated, "the token expired at %s", claims.Expires.UTC().Format(time.RFC3339)).
 			WithHint("pass a valid token, or sign in without --token-stdin")
 	}
-	if _, err := verifyToken(ctx, a, i, token); err != nil {
-		return session.Session{}, err
-	}
-	return b.NewSession(i.String(), claims.Issuer, claims.Client, &oauth2.Token{AccessToken: token, Expiry: claims.Expires}), nil
+	return &signedIn{Session: b.NewSession(i.String(), claims.Issuer, claims.Client, &oauth2.Token{AccessToken: token, Expiry: claims.Expires})}, nil
 }
 
 // readToken reads stdin, with hidden input on a terminal.

@@ -93,11 +93,8 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 		who.setClaims(token)
 		var admin bool
 		if admin, err = verifyToken(ctx, a, i, token); err == nil {
-			who.Viewer = admin && isViewer(ctx, a.TokenClient(i, token))
-			who.Admin = new(admin && !who.Viewer)
-			if o.platformJSON || o.role != "" {
-				who.addServerRoles(ctx, a.TokenClient(i, token))
-			}
+			who.addServerRoles(ctx, a.TokenClient(i, token))
+			who.Admin = new(admin && !who.Viewer) // a viewer can list addons too
 		}
 	}
 	if ctx.Err() != nil {
@@ -111,12 +108,6 @@ func runWhoami(ctx context.Context, a *cmdutil.App, o whoamiOptions) error {
 		return err
 	}
 	return verdict
-}
-
-// isViewer distinguishes a viewer from an admin, since both can list addons. Not every server has the endpoint.
-func isViewer(ctx context.Context, c *client.Client) bool {
-	me, err := c.Me(ctx)
-	return err == nil && me.Doc.IsViewer
 }
 
 // findToken returns the token and records its source in who.
@@ -200,7 +191,7 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	}
 	t.Row("state", ui.Style(stateRole, w.State))
 	user := w.User
-	if w.Name != "" {
+	if w.Name != "" && w.Name != user {
 		user = strings.TrimSpace(user + " (" + w.Name + ")")
 	}
 	t.Field("user", user)

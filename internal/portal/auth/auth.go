@@ -17,7 +17,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/session"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -27,6 +27,12 @@ type Config struct {
 	Issuer string
 	// ClientID is the CLI's OAuth client ID, published through discovery. Default zae.
 	ClientID string
+	// WebClient is the settings page's OAuth client ID. Default zaentrum-web.
+	WebClient string
+	// CLIRedirectURI optionally replaces the CLI's loopback redirect URI. It is published through discovery.
+	CLIRedirectURI string
+	// ClaimsFrom is one of the apitype.ClaimsFrom constants. Empty means the access token.
+	ClaimsFrom string
 	// Scopes lists the scopes that the CLI and the settings page request. If empty, they use openid and profile.
 	Scopes []string
 	// AudienceAsClient treats a token's only audience as its client if it has neither azp nor client_id, as with Dex.
@@ -34,8 +40,8 @@ type Config struct {
 	AudienceAsClient bool
 	// Audience, when set, must be in a token's aud.
 	Audience string
-	// Clients lists the clients (azp, else client_id) whose tokens may grant a role. Default zae and
-	// zaentrum-web.
+	// Clients lists the clients (azp, else client_id) whose tokens may grant a role. Default ClientID and
+	// WebClient.
 	Clients []string
 	// ServiceAccounts lists the machine clients that may be admins, by client id or token subject.
 	ServiceAccounts []string
@@ -53,21 +59,35 @@ type Config struct {
 
 func (a Config) withDefaults() Config {
 	a.ClientID = cmp.Or(a.ClientID, "zae")
+	a.WebClient = cmp.Or(a.WebClient, "zaentrum-web")
 	a.RoleClaim = cmp.Or(a.RoleClaim, "realm_access.roles")
 	a.AdminRole = cmp.Or(a.AdminRole, "zaentrum-admin")
 	if len(a.Scopes) > 0 && !slices.Contains(a.Scopes, "openid") {
 		a.Scopes = append([]string{"openid"}, a.Scopes...)
 	}
 	if len(a.Clients) == 0 {
-		a.Clients = []string{"zae", "zaentrum-web"}
+		a.Clients = slices.Compact([]string{a.ClientID, a.WebClient})
 	}
 	return a
+}
+
+func (a Config) usesIDTokens() bool {
+	return a.ClaimsFrom == apitype.ClaimsFromIDToken || a.ClaimsFrom == apitype.ClaimsFromUserInfo
 }
 
 const maxToken = 32 << 10
 
 // algorithms lists the accepted signature algorithms, all asymmetric.
-var algorithms = []jose.SignatureAlgorithm{jose.RS256, jose.PS256, jose.ES256, jose.EdDSA}
+var algorithms = []jose.SignatureAlgorithm{
+	jose.RS256, jose.RS384, jose.RS512, jose.PS256, jose.PS384, jose.PS512, jose.ES256, jose.ES384, jose.ES512, jose.EdDSA,
+}
+
+func algorithmNames() (names []string) {
+	for _, algorithm := range algorithms {
+		names = append(names, string(algorithm))
+	}
+	return names
+}
 
 // Authenticator identifies and authorizes callers.
 type Authenticator struct {
@@ -82,6 +102,12 @@ func New(a Config, now func() time.Time, tracing *telemetry.Tracing) (*Authentic
 		if u, err := url.Parse(a.Issuer); err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
 			return nil, errors.New("portal: the issuer must be an http or https URL")
 		}
+	}
+	if a.ClaimsFrom != "" && a.ClaimsFrom != apitype.ClaimsFromAccessToken && !a.usesIDTokens() {
+		return nil, errors.New("portal: the source of claims must be access-token, id-token or userinfo")
+	}
+	if _, err := session.ParseRedirectURI(a.CLIRedirectURI); err != nil {
+		return nil, fmt.Errorf("portal: %w", err)
 	}
 	return &Authenticator{Config: a, issuer: newIssuer(a, now, tracing)}, nil
 }
@@ -111,7 +137,7 @@ func (a *Authenticator) Check(ctx context.Context) apitype.Check {
 type Caller struct {
 	Subject string
 	Client  string // azp, else client_id
-	Name    string // preferred_username; for display only, since users can change it
+	Name    string // preferred_username, else name or email; for display only, since users can change it
 	Expires time.Time
 	// Viewer is true for a caller who has the viewer role and is not an admin.
 	Viewer bool
@@ -128,7 +154,7 @@ func (a *Authenticator) RequireAdmin(ctx context.Context, r *http.Request) (Call
 		return Caller{}, err
 	}
 	if who.Viewer {
-		return who, forbidden("the viewer role cannot make changes or read values, previews or logs")
+		return who, forbidden("the viewer role cannot make changes or read values, previews or logs", "sign in as an admin")
 	}
 	return who, a.checkRole(claims, a.Config.AdminRole)
 }
@@ -148,28 +174,52 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (Caller, ma
 	if a.Config.Issuer == "" {
 		return Caller{}, nil, issuerUnavailable("sign-in is unavailable: no issuer is configured")
 	}
-	// Parse first, so that garbage cannot trigger requests to the issuer.
-	if _, err := jose.ParseSignedCompact(raw, algorithms); err != nil {
-		return Caller{}, nil, invalidToken("the token is not a JWT signed with an accepted algorithm")
+	var accessToken string
+	if a.Config.ClaimsFrom == apitype.ClaimsFromUserInfo {
+		raw, accessToken, _ = strings.Cut(raw, apitype.TokenSeparator)
 	}
 	token, claims, err := a.issuer.verify(ctx, raw)
 	if err != nil {
 		return Caller{}, nil, err
 	}
-	// If the issuer marks token types, accept only access tokens.
-	switch kind, _ := claims["typ"].(string); strings.ToLower(kind) {
-	case "id", "refresh", "offline", "logout":
-		return Caller{}, nil, invalidToken("the token is not an access token")
+	if err := a.checkPurpose(claims); err != nil {
+		return Caller{}, nil, err
+	}
+	if accessToken != "" {
+		if err := a.issuer.addUserInfo(ctx, claims, accessToken); err != nil {
+			return Caller{}, nil, err
+		}
 	}
 	return Caller{
-		Subject: token.Subject, Client: a.issuedTo(claims), Name: stringClaim(claims, "preferred_username"), Expires: token.Expiry,
+		Subject: token.Subject, Client: a.issuedTo(claims), Name: displayName(claims), Expires: token.Expiry,
 		Viewer: a.isViewer(claims),
 	}, claims, nil
 }
 
+func displayName(claims map[string]any) string {
+	return cmp.Or(stringClaim(claims, "preferred_username"), stringClaim(claims, "name"), stringClaim(claims, "email"))
+}
+
+// checkPurpose checks a token's audience and, if the issuer marks it, its type.
+func (a *Authenticator) checkPurpose(claims map[string]any) error {
+	kind := strings.ToLower(stringClaim(claims, "typ"))
+	if slices.Contains([]string{"refresh", "offline", "logout"}, kind) || (kind == "id" && !a.Config.usesIDTokens()) {
+		return invalidToken("the token is not an access token")
+	}
+	accepted := []string{a.Config.Audience}
+	if a.Config.usesIDTokens() { // the audience of an ID token is its client
+		accepted = append(accepted, a.Config.ClientID, a.Config.WebClient)
+	}
+	audiences := stringsAt(claims, "aud")
+	if a.Config.Audience != "" && !slices.ContainsFunc(audiences, func(audience string) bool { return slices.Contains(accepted, audience) }) {
+		return a.Config.audienceError(audiences)
+	}
+	return nil
+}
+
 func (a *Authenticator) issuedTo(claims map[string]any) string {
 	client := cmp.Or(stringClaim(claims, "azp"), stringClaim(claims, "client_id"))
-	if client == "" && a.Config.AudienceAsClient {
+	if client == "" && (a.Config.AudienceAsClient || a.Config.usesIDTokens()) {
 		if audiences := stringsAt(claims, "aud"); len(audiences) == 1 {
 			return audiences[0]
 		}
@@ -181,7 +231,7 @@ func (a *Authenticator) issuedTo(claims map[string]any) string {
 func BearerToken(r *http.Request) (string, error) {
 	headers := r.Header.Values("Authorization")
 	if len(headers) == 0 {
-		return "", unauthorized(`Bearer realm="zaentrum"`, "a bearer token is required")
+		return "", challenge(fault.Unauthenticated, "", "a bearer token is required", hintSignIn)
 	}
 	scheme, raw, _ := strings.Cut(headers[0], " ")
 	raw = strings.TrimSpace(raw)
@@ -201,7 +251,7 @@ func (a *Authenticator) checkRole(claims map[string]any, role string) error {
 		return err
 	}
 	if !slices.Contains(stringsAt(claims, a.Config.RoleClaim), role) {
-		return forbidden("the token has no admin role")
+		return a.Config.roleError(claims, role)
 	}
 	return nil
 }
@@ -210,10 +260,7 @@ func (a *Authenticator) checkRole(claims map[string]any, role string) error {
 func (a *Authenticator) checkClient(claims map[string]any) error {
 	client := a.issuedTo(claims)
 	if !slices.Contains(a.Config.Clients, client) && !a.isServiceAccount(claims, client) {
-		if client == "" {
-			return forbidden("the token has no azp or client_id claim; for Dex, run zae serve-api with --audience-as-client")
-		}
-		return forbidden("the token was issued to a client without admin access")
+		return a.Config.clientError(client)
 	}
 	return nil
 }
@@ -262,29 +309,4 @@ func stringsAt(claims map[string]any, path string) (all []string) {
 		}
 	}
 	return all
-}
-
-func unauthorized(challenge, message string) error {
-	return &httpx.Error{
-		Fault:  fault.New(fault.Unauthenticated, "%s", message).WithHint("sign in again: zae login"),
-		Header: http.Header{"Www-Authenticate": {challenge}},
-	}
-}
-
-func invalidToken(message string) error {
-	return unauthorized(fmt.Sprintf(`Bearer realm="zaentrum", error="invalid_token", error_description=%q`, message), message)
-}
-
-func forbidden(message string) error {
-	return &httpx.Error{
-		Fault: fault.New(fault.Forbidden, "%s", message).WithHint("sign in as an admin with zae or the portal"),
-		Header: http.Header{"Www-Authenticate": {
-			fmt.Sprintf(`Bearer realm="zaentrum", error="insufficient_scope", error_description=%q`, message),
-		}},
-	}
-}
-
-// issuerUnavailable is a 503 rather than a 401: the token may be valid, and a 401 would force a needless sign-in.
-func issuerUnavailable(message string) error {
-	return fault.New(fault.SignIn, "%s", message)
 }

@@ -21,6 +21,14 @@ type responseError string
 
 func (e responseError) Error() string { return string(e) }
 
+// statusError is an error response from the issuer.
+type statusError struct {
+	status int
+	path   string
+}
+
+func (e *statusError) Error() string { return fmt.Sprintf("HTTP %d from %s", e.status, e.path) }
+
 // lastFailure holds the cause of the last failed request to the issuer.
 type lastFailure struct {
 	log *slog.Logger // may be nil
@@ -50,6 +58,7 @@ func (f *lastFailure) cause() string {
 func summarize(err error) string {
 	var (
 		response responseError
+		status   *statusError
 		mismatch *oidc.IssuerMismatchError
 	)
 	switch {
@@ -57,6 +66,8 @@ func summarize(err error) string {
 		return ""
 	case errors.As(err, &response):
 		return string(response)
+	case errors.As(err, &status):
+		return status.Error()
 	case errors.As(err, &mismatch):
 		return fmt.Sprintf("it identifies itself as %.200q; --issuer must match that exactly", mismatch.Discovered)
 	case errors.As(err, new(x509.UnknownAuthorityError)):

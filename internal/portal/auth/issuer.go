@@ -2,7 +2,7 @@ package auth
 
 import (
 	"context"
-	"fmt"
+	"errors"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -12,8 +12,10 @@ import (
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
+	"github.com/go-jose/go-jose/v4"
 	"golang.org/x/sync/singleflight"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
@@ -39,7 +41,10 @@ type issuer struct {
 	flight  singleflight.Group
 	failure *lastFailure
 
+	userInfos userInfoCache
+
 	mu       sync.Mutex
+	provider *oidc.Provider
 	verifier *oidc.IDTokenVerifier
 	keys     *keySet
 	origins  []string  // of the issuer's endpoints
@@ -77,8 +82,16 @@ func (i *issuer) close() {
 	i.client.CloseIdleConnections()
 }
 
-// verify checks a token's signature, issuer, audience and validity period.
+// verify checks a token's signature, issuer and validity period.
 func (i *issuer) verify(ctx context.Context, raw string) (*oidc.IDToken, map[string]any, error) {
+	// Parse first, so that garbage cannot trigger requests to the issuer.
+	signed, err := jose.ParseSignedCompact(raw, algorithms)
+	if unexpected, ok := errors.AsType[*jose.ErrUnexpectedSignatureAlgorithm](err); ok {
+		return nil, nil, i.config.formatError(unexpected.Got)
+	}
+	if err != nil {
+		return nil, nil, i.config.formatError("")
+	}
 	verifier := i.loadVerifier(ctx)
 	if verifier == nil {
 		return nil, nil, issuerUnavailable("cannot verify the token: the issuer is unreachable: " + i.failure.cause())
@@ -90,8 +103,7 @@ func (i *issuer) verify(ctx context.Context, raw string) (*oidc.IDToken, map[str
 		// No cached key matched, and the refresh failed.
 		return nil, nil, issuerUnavailable("cannot verify the token: the issuer's signing keys are unavailable: " + i.failure.cause())
 	case err != nil:
-		// go-oidc's error would quote claims.
-		return nil, nil, invalidToken("the token is not valid for this server's issuer")
+		return nil, nil, i.config.signatureError(signed)
 	}
 	claims := map[string]any{}
 	if err := token.Claims(&claims); err != nil {
@@ -185,17 +197,23 @@ func (i *issuer) discover(ctx context.Context) (*oidc.IDTokenVerifier, *keySet, 
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	if at, err := url.Parse(doc.Keys); err != nil || at.Host == "" || at.Scheme != "https" && at.Scheme != issuer.Scheme {
+	secure := func(endpoint string) bool {
+		u, err := url.Parse(endpoint)
+		return err == nil && u.Host != "" && (u.Scheme == "https" || u.Scheme == issuer.Scheme)
+	}
+	if !secure(doc.Keys) {
 		return nil, nil, nil, responseError("its jwks_uri is invalid or insecure")
 	}
-	keys := &keySet{client: i.client, url: doc.Keys, now: i.now, failure: i.failure}
-	var accepted []string
-	for _, algorithm := range algorithms {
-		accepted = append(accepted, string(algorithm))
+	if i.config.ClaimsFrom == apitype.ClaimsFromUserInfo && !secure(doc.UserInfo) {
+		return nil, nil, nil, responseError("its userinfo_endpoint, which signIn.claimsFrom=userinfo requires, is missing or insecure")
 	}
+	i.mu.Lock()
+	i.provider = provider
+	i.mu.Unlock()
+	keys := &keySet{client: i.client, url: doc.Keys, now: i.now, failure: i.failure}
 	return oidc.NewVerifier(i.config.Issuer, keys, &oidc.Config{
-		ClientID: i.config.Audience, SkipClientIDCheck: i.config.Audience == "",
-		SupportedSigningAlgs: accepted,
+		SkipClientIDCheck:    true, // checkPurpose checks the audience
+		SupportedSigningAlgs: algorithmNames(),
 		SkipExpiryCheck:      true, // checkValidity applies the same leeway to exp and nbf
 	}), keys, originsOf(doc.Token, doc.UserInfo, doc.Keys, doc.Revocation), nil
 }
@@ -257,7 +275,7 @@ func (t *issuerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	end(response.StatusCode, "")
 	if response.StatusCode >= http.StatusBadRequest { // go-oidc's error would quote the body
 		_ = response.Body.Close()
-		return nil, responseError(fmt.Sprintf("HTTP %d from %s", response.StatusCode, r.URL.EscapedPath()))
+		return nil, &statusError{response.StatusCode, r.URL.EscapedPath()}
 	}
 	response.Body = http.MaxBytesReader(nil, response.Body, maxIssuerResponse)
 	return response, nil

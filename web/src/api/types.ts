@@ -20,4 +20,6 @@ export interface PageConfig {
   clientId: string
   /** Separated by spaces. */
   scope?: string
+  /** The server's source of claims, which determines the bearer token. */
+  claimsFrom?: 'access-token' | 'id-token' | 'userinfo'
 }

@@ -1,7 +1,7 @@
 import { ErrorResponse, InMemoryWebStorage, UserManager, WebStorageStateStore, type User, type UserManagerSettings } from 'oidc-client-ts'
 import { NewTabSignIn, forwardResponse } from './new-tab'
 import type { TokenSource } from '../api/client'
-import { providerUnavailable } from '../api/problem'
+import { errorFromResponse, providerUnavailable } from '../api/problem'
 import { signedInAgain } from '../api/auth-events'
 import type { PageConfig } from '../api/types'
 import { currentAddress, pathOf, routeOf, type Route } from '../router'
@@ -50,6 +50,9 @@ const refreshMarginSeconds = 30
 const silentIntervalMs = 60_000
 const lastSilentKey = 'zae.asked'
 
+/** Set once the provider has ignored offline_access, as it must without prompt=consent (OpenID Connect Core §11). */
+const consentKey = 'zae.consent'
+
 /** Pages that can redirect without losing user input. */
 const withoutInput = new Set<Route['page']>(['home', 'open', 'list', 'addon', 'setup', 'rules', 'rule', 'not-found'])
 
@@ -91,7 +94,7 @@ export class Session implements TokenSource {
   private current: AuthState = { state: 'checking' }
 
   constructor(
-    config: PageConfig,
+    private readonly config: PageConfig,
     origin: string = window.location.origin,
     private readonly reload: () => void = () => window.location.reload(),
   ) {
@@ -102,6 +105,7 @@ export class Session implements TokenSource {
       post_logout_redirect_uri: origin + pathOf({ page: 'signed-out' }),
       response_type: 'code',
       scope: config.scope ?? 'openid profile',
+      ...(this.store.getItem(consentKey) ? { prompt: 'consent' } : {}),
       automaticSilentRenew: false, // refreshed on demand, one request at a time
       monitorSession: false,
       requestTimeoutInSeconds: providerTimeoutSeconds,
@@ -142,8 +146,15 @@ export class Session implements TokenSource {
       if (route.page === 'signed-in') {
         const user = await this.manager.signinRedirectCallback(href)
         await this.tab.assignNewId()
-        this.setUser(user)
         const path = (user.state as RedirectState | undefined)?.path
+        const refusal = await this.testToken(user)
+        if (refusal) {
+          await this.manager.removeUser()
+          this.setState(refusal)
+        } else if (!user.refresh_token && this.config.scope?.split(' ').includes('offline_access') && !this.store.getItem(consentKey)) {
+          this.store.setItem(consentKey, '1')
+          await this.manager.signinRedirect({ state: user.state, prompt: 'consent' })
+        } else this.setUser(user)
         return path !== undefined && routeOf(path).page !== 'not-found' ? path : pathOf({ page: 'list' })
       }
       const user = await this.manager.getUser()
@@ -157,7 +168,7 @@ export class Session implements TokenSource {
         }
         this.user = user
         // Stay signed in if the provider is unreachable. Individual requests report the outage.
-        if ((user.expires_in ?? 0) > refreshMarginSeconds || (await this.refresh()) !== 'over') {
+        if ((this.secondsLeft(user) ?? 0) > refreshMarginSeconds || (await this.refresh()) !== 'over') {
           this.setUser(this.user)
           return undefined
         }
@@ -180,11 +191,36 @@ export class Session implements TokenSource {
     return undefined
   }
 
+  /** The token that the server expects. */
+  private bearer(user: User): string {
+    const { claimsFrom } = this.config
+    if (!user.id_token || (claimsFrom !== 'id-token' && claimsFrom !== 'userinfo')) return user.access_token
+    return claimsFrom === 'id-token' ? user.id_token : `${user.id_token}~${user.access_token}`
+  }
+
+  /** The remaining lifetime of the bearer token, if it is known. */
+  private secondsLeft(user: User): number | undefined {
+    if (this.bearer(user) === user.access_token) return user.expires_in
+    return Math.min(user.profile.exp - Date.now() / 1000, user.expires_in ?? Infinity)
+  }
+
+  /** Returns the server's reason if it refuses a new token, which signing in again would not fix. */
+  private async testToken(user: User): Promise<AuthState | undefined> {
+    const res = await fetch('/api/portal/me', {
+      headers: { Authorization: `Bearer ${this.bearer(user)}` },
+      signal: AbortSignal.timeout(providerTimeoutSeconds * 1000),
+    }).catch(() => undefined)
+    if (res?.status !== 401) return undefined
+    const { message, hint } = await errorFromResponse(res)
+    return { state: 'failed', what: `The server refused the sign-in: ${message}`, hint: hint ?? 'Ask an admin to check the sign-in settings' }
+  }
+
   private async forget() {
     this.user = null
     this.newTab.close()
     this.tab.forget()
     this.store.removeItem(lastSilentKey)
+    this.store.removeItem(consentKey)
     await this.manager.removeUser()
   }
 
@@ -230,7 +266,8 @@ export class Session implements TokenSource {
     this.setState({ state: 'leaving' })
     await this.forget()
     try {
-      await this.manager.signoutRedirect(held?.id_token ? { id_token_hint: held.id_token } : {})
+      // An ID token that the server accepts is a credential, so it must not appear in a URL.
+      await this.manager.signoutRedirect(held?.id_token && this.bearer(held) === held.access_token ? { id_token_hint: held.id_token } : {})
     } catch {
       // The provider is unreachable or has no logout endpoint. The local session is already cleared.
       this.setState({ state: 'out', why: 'left' })
@@ -277,8 +314,8 @@ export class Session implements TokenSource {
   }
 
   token = (): string | undefined => {
-    if (!this.user || (this.user.expires_in ?? Infinity) <= refreshMarginSeconds) return undefined
-    return this.user.access_token
+    if (!this.user || (this.secondsLeft(this.user) ?? Infinity) <= refreshMarginSeconds) return undefined
+    return this.bearer(this.user)
   }
 
   /** Returns a token other than the rejected one. Throws if that requires the provider and it is unreachable. */
@@ -288,7 +325,7 @@ export class Session implements TokenSource {
     const outcome = await this.refresh()
     const held = this.user
     // An unexpired token is still usable if the refresh failed.
-    if (held && !held.expired && held.access_token !== rejectedToken) return held.access_token
+    if (held && (this.secondsLeft(held) ?? Infinity) > 0 && this.bearer(held) !== rejectedToken) return this.bearer(held)
     if (outcome === 'unavailable') throw providerUnavailable()
     return undefined
   }
@@ -386,7 +423,7 @@ function failure(err: unknown): AuthState {
   return {
     state: 'failed',
     what: 'Cannot reach the sign-in provider',
-    hint: 'Check your network connection and that this device trusts the provider’s certificate, then sign in again',
+    hint: `Check that the provider allows the web origin ${window.location.origin} (CORS), that this device trusts its certificate, and your network connection`,
   }
 }
 
