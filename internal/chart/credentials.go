@@ -75,6 +75,17 @@ func (loginKeychain) Resolve(target authn.Resource) (authn.Authenticator, error)
 	return authn.DefaultKeychain.Resolve(target)
 }
 
+// optionalLogin is loginKeychain for pulls. A broken login or credential helper must not block a public chart.
+type optionalLogin struct{}
+
+// Resolve implements authn.Keychain.
+func (optionalLogin) Resolve(target authn.Resource) (authn.Authenticator, error) {
+	if found, err := (loginKeychain{}).Resolve(target); err == nil {
+		return found, nil
+	}
+	return authn.Anonymous, nil
+}
+
 func readDockerConfig(path string) (*configfile.ConfigFile, error) {
 	data, err := os.ReadFile(path)
 	if err == nil {

@@ -39,7 +39,7 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 		return fault.New(fault.Chart, "%s: %s", req.subject(), refused).WithHint("%s", refused.hint).WithCause(err), refused.oversized
 	}
 	if proxy, ok := errors.AsType[*proxyError](err); ok {
-		return registryFault(req, "cannot be reached: %s", proxy).WithHint("allow the registry in the proxy").WithCause(err), isTransient(proxy.status)
+		return registryFault(req, "cannot be reached: %s", proxy).WithHint("%s", proxy.hint(f.transport.userProxy)).WithCause(err), isTransient(proxy.status)
 	}
 	status := statusOf(err)
 	flt = registryFault(req, "returned status %d", status)
@@ -55,6 +55,9 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 	case isDenied(status) && f.keychain != "":
 		flt = fault.New(fault.ChartMissing, "%s not found, or access denied", req.subject())
 		hint = "check the credentials for " + req.ref.Host + " in the --registry-config file"
+	case isDenied(status) && f.userLogin:
+		flt = fault.New(fault.ChartMissing, "%s not found, or access denied", req.subject())
+		hint = "for a private registry, run helm registry login " + req.ref.Host + " or pass --registry-config"
 	case isDenied(status):
 		flt = fault.New(fault.ChartMissing, "%s not found, or not public", req.subject())
 		hint = "charts are pulled anonymously; for a private registry, an admin can set --registry-config"
@@ -109,12 +112,15 @@ func explainPush(ref Reference, err error) error {
 func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	var dns *net.DNSError
 	var netErr net.Error
+	var op *net.OpError
 	what, hint := "failed: the connection broke or the response was invalid", hintWait
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
 		what, hint = "did not respond within "+timeout.String(), hintReach
 	case errors.Is(err, context.Canceled):
 		what = "did not respond before the request was canceled"
+	case errors.As(err, &op) && op.Op == "proxyconnect":
+		what, hint = "cannot be reached: the connection to the proxy failed", "check HTTPS_PROXY or, for a server, fetchProxy.url"
 	case errors.As(err, &dns) && dns.IsNotFound:
 		what, hint = "cannot be reached: no such host", "check the host in the reference"
 	case errors.As(err, &dns):

@@ -41,9 +41,10 @@ type FetcherOptions struct {
 	Deny func(netip.Addr) (why string, denied bool)
 	// Timeout limits one fetch, including all its requests. It defaults to DefaultTimeout.
 	Timeout time.Duration
-	// Proxy is the URL of an HTTP proxy for all but loopback registries. Proxy environment variables are ignored. The
-	// proxy resolves names itself, so it must block forbidden addresses too.
-	Proxy string
+	// Proxy applies to all but loopback registries.
+	Proxy ProxyOptions
+	// UserLogin uses the user's Helm or Docker login for OCI registries, unless RegistryConfig is set.
+	UserLogin bool
 	// RegistryConfig is the path of a Docker config.json with credentials for OCI registries. The file is read again
 	// when a registry rejects them, so it can be rotated without a restart.
 	RegistryConfig string
@@ -86,6 +87,7 @@ type Fetcher struct {
 	cache     *cache
 	parsed    *lru[*Chart]
 	keychain  registryConfig
+	userLogin bool
 	trust     *trust.Policy
 	timeout   time.Duration
 	stats     counts
@@ -141,6 +143,7 @@ func NewFetcher(o FetcherOptions) (*Fetcher, error) {
 		cache:     &cache{store: store},
 		parsed:    newLRU[*Chart](parsedBytes),
 		keychain:  registryConfig(o.RegistryConfig),
+		userLogin: o.UserLogin && o.RegistryConfig == "",
 		trust:     o.Trust,
 		timeout:   o.Timeout,
 		now:       o.Now,

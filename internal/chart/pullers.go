@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
@@ -60,8 +61,12 @@ func (p *pullers) drop(repo name.Repository, failed *remote.Puller) {
 func (f *Fetcher) newPuller() (*remote.Puller, error) { return f.newPullerWith(f.transport) }
 
 func (f *Fetcher) newPullerWith(transport http.RoundTripper) (*remote.Puller, error) {
+	var keychain authn.Keychain = f.keychain
+	if f.userLogin {
+		keychain = optionalLogin{}
+	}
 	return remote.NewPuller(
-		remote.WithAuthFromKeychain(f.keychain),
+		remote.WithAuthFromKeychain(keychain),
 		remote.WithTransport(transport),
 		remote.WithUserAgent(userAgent),
 		remote.WithRetryBackoff(remote.Backoff{Duration: time.Millisecond, Steps: 1}), // the transport retries

@@ -3,6 +3,7 @@ package chart
 import (
 	"context"
 	"errors"
+	"net/http"
 	"strings"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -24,6 +25,12 @@ func PushImage(ctx context.Context, image v1.Image, ref Reference, allowLoopback
 	err = explainPush(ref, err)
 	if f, ok := errors.AsType[*fault.Fault](err); ok {
 		f.Message = strings.Replace(f.Message, "chart "+SchemeOCI+"://", "image ", 1)
+		switch statusOf(err) {
+		case http.StatusRequestEntityTooLarge:
+			f.Hint = "raise the request body limit of the proxy in front of the registry (nginx: client_max_body_size 0)"
+		case http.StatusConflict, http.StatusPreconditionFailed:
+			f.Hint = "the tag may be immutable; to deploy the existing image, pass it with --image"
+		}
 	}
 	return err
 }

@@ -80,6 +80,9 @@ func ParseReference(raw string) (Reference, error) {
 		return parseOCI(rest)
 	case ok && scheme == SchemeHTTPS:
 		return parseHTTPS(raw)
+	case !ok && (strings.IndexAny(raw, "./~") == 0 || strings.HasSuffix(raw, ".tgz")):
+		return Reference{}, badReference("must start with oci:// or https://").
+			WithHint("the operator pulls charts from a registry; publish a local chart with zae addon push CHART oci://registry/path")
 	default:
 		return Reference{}, badReference("must start with oci:// or https://").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}

@@ -102,25 +102,27 @@ func (f roundTripperFunc) RoundTrip(req *http.Request) (*http.Response, error) {
 // guardedTransport carries all of a Fetcher's traffic. It follows redirects itself, so that the same rules apply to
 // OCI and HTTPS.
 type guardedTransport struct {
-	client   *http.Client
-	base     *http.Transport
-	loopback loopbackRegistries
-	deny     func(netip.Addr) (string, bool)
-	retries  retries
-	proxy    *url.URL // optional
-	outside  func(netip.Addr) bool
-	resolver *net.Resolver // optional
+	client    *http.Client
+	base      *http.Transport
+	loopback  loopbackRegistries
+	deny      func(netip.Addr) (string, bool)
+	retries   retries
+	proxy     func(*url.URL) (*url.URL, error)
+	userProxy bool // from the environment
+	outside   func(netip.Addr) bool
+	resolver  *net.Resolver // optional
 }
 
 func newGuardedTransport(o FetcherOptions) (*guardedTransport, error) {
 	c := &guardedTransport{
-		deny:     o.Deny,
-		retries:  retries{o.Now, o.Sleep, o.Random},
-		outside:  o.outside,
-		resolver: o.resolver,
+		deny:      o.Deny,
+		retries:   retries{o.Now, o.Sleep, o.Random},
+		userProxy: o.Proxy.FromEnvironment,
+		outside:   o.outside,
+		resolver:  o.resolver,
 	}
 	var err error
-	if c.proxy, err = parseProxy(o.Proxy); err != nil {
+	if c.proxy, err = o.Proxy.selector(); err != nil {
 		return nil, err
 	}
 	if c.loopback, err = parseLoopback(o.AllowLoopback); err != nil {
@@ -147,8 +149,8 @@ func newGuardedTransport(o FetcherOptions) (*guardedTransport, error) {
 
 // dial checks each resolved address just before connecting, which defeats DNS rebinding.
 func (c *guardedTransport) dial(ctx context.Context, network, addr string) (net.Conn, error) {
-	if c.proxy != nil && addr == hostport(c.proxy) {
-		return dialContext(&net.Dialer{Timeout: dialTimeout}, ctx, network, addr) // the admin chose this address
+	if ctx.Value(proxiedKey{}) != nil {
+		return dialContext(&net.Dialer{Timeout: dialTimeout}, ctx, network, addr) // the admin or the user chose this address
 	}
 	listed := c.loopback[addr]
 	d := net.Dialer{
@@ -252,15 +254,18 @@ func (c *guardedTransport) send(req *http.Request) (*http.Response, error) {
 	if !c.schemeAllowed(req) {
 		return nil, refuse(hintScheme, "refusing a non-HTTPS URL")
 	}
-	if c.proxy != nil && !c.loopback[hostport(req.URL)] {
+	sent := req
+	if proxy, _ := c.proxyFor(req); proxy != nil { // RoundTrip reports an error
 		if why := refuseHost(req.URL.Hostname(), c.deny); why != "" {
 			return nil, refuseTo(why)
 		}
+		sent = req.WithContext(context.WithValue(req.Context(), proxiedKey{}, true))
 	}
-	resp, err := c.base.RoundTrip(req)
+	resp, err := c.base.RoundTrip(sent)
 	if err != nil {
 		return nil, err
 	}
+	resp.Request = req // the mark must not reach a later request
 	limit, ok := req.Context().Value(responseLimitKey{}).(int64)
 	if !ok {
 		limit = maxResponse

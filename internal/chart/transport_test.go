@@ -248,7 +248,7 @@ func TestFetch_Proxy(t *testing.T) {
 	}))
 	src := v1alpha1.ChartSource{Ref: "https://example.com/a.tgz"}
 	nowhere := newDNSServer(t, always())
-	f := fetcher(t, FetcherOptions{Proxy: proxy.URL, roots: roots(target), resolver: nowhere.resolver()})
+	f := fetcher(t, FetcherOptions{Proxy: ProxyOptions{URL: proxy.URL}, roots: roots(target), resolver: nowhere.resolver()})
 	mustFetch(t, f, src, example(t, "one"))
 	if len(asked) != 1 || asked[0] != "CONNECT example.com:443" {
 		t.Errorf("asked: %v", asked)
@@ -267,7 +267,7 @@ func TestFetch_Proxy(t *testing.T) {
 	// A loopback registry is reached without it.
 	reg := newRegistry(t, false)
 	reg.push("example", "1.2.0", example(t, "two"))
-	both := fetcher(t, FetcherOptions{Proxy: proxy.URL}, reg.server)
+	both := fetcher(t, FetcherOptions{Proxy: ProxyOptions{URL: proxy.URL}}, reg.server)
 	mustFetch(t, both, reg.source("example", "1.2.0", ""), example(t, "two"))
 	if len(asked) != 0 {
 		t.Errorf("the proxy was asked for %v", asked)
@@ -283,7 +283,7 @@ func TestFetch_Proxy(t *testing.T) {
 	}
 
 	for _, bad := range []string{"proxy:3128", "socks5://proxy", "http://", "http://user:hunter2@proxy:3128", "http://proxy/path", "http://%zz"} {
-		_, err := NewFetcher(FetcherOptions{Proxy: bad})
+		_, err := NewFetcher(FetcherOptions{Proxy: ProxyOptions{URL: bad}})
 		if err == nil || strings.Contains(err.Error(), "hunter2") {
 			t.Errorf("%s: %v", bad, err)
 		}

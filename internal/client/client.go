@@ -64,6 +64,8 @@ type Options struct {
 	UserAgent   string
 	// Debug receives each call's request line, status, duration and trace id, but no headers or bodies.
 	Debug func(line string)
+	// OnOutage is called once per outage, when a watch starts to wait for the server.
+	OnOutage func(error)
 	// Trace returns the parent span for a call.
 	Trace func() trace.Context
 }
@@ -73,6 +75,9 @@ type Client struct {
 	o      Options
 	http   *http.Client
 	server atomic.Int32 // serverUnknown, serverZae or serverPlatform
+	// reached is true once the API has answered a call, which rules out a wrong URL.
+	reached atomic.Bool
+	outage  atomic.Pointer[error]
 }
 
 // New returns a Client without contacting the server.
@@ -129,6 +134,7 @@ type request struct {
 	key          string // the idempotency key
 	anonymous    bool
 	ifMatch      string
+	origin       string
 	accept       string // defaults to JSON
 	lastEvent    string // Last-Event-ID
 }
@@ -160,6 +166,7 @@ func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error
 		}
 		return nil, err
 	}
+	c.reached.Store(true)
 	got.ETag = strongETag(header.Get("ETag"))
 	if addon, ok := any(&got.Doc).(*apitype.AddonChart); ok {
 		if got.ETag != "" && addon.Jobs != nil { // the platform's portal-api sends neither
@@ -219,7 +226,7 @@ func (c *Client) send(ctx context.Context, r request) (json.RawMessage, http.Hea
 	}
 	res, err := c.roundTrip(req)
 	if err != nil {
-		return nil, nil, markAmbiguous(err, c.transportError(ctx, err))
+		return nil, nil, markAmbiguous(err, explainClosedConnection(c.transportError(ctx, err), token))
 	}
 	defer func() { _ = res.Body.Close() }()
 	raw, err := c.read(ctx, r, res)
@@ -285,7 +292,7 @@ func (c *Client) build(ctx context.Context, r request, token string) (*http.Requ
 		req.Header.Set("Authorization", "Bearer "+token)
 	}
 	for name, value := range map[string]string{
-		"Last-Event-ID": r.lastEvent, apitype.HeaderIdempotencyKey: r.key, "If-Match": r.ifMatch, "User-Agent": c.o.UserAgent,
+		"Last-Event-ID": r.lastEvent, apitype.HeaderIdempotencyKey: r.key, "If-Match": r.ifMatch, "Origin": r.origin, "User-Agent": c.o.UserAgent,
 	} {
 		if value != "" {
 			req.Header.Set(name, value)

@@ -2,9 +2,11 @@ package client
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"net/url"
 	"slices"
@@ -28,8 +30,7 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 	// Only the platform sends API errors as plain text. Any other plain text is from a proxy or an unrelated server.
 	plain := (kind == "text/plain" || kind == "") && c.IsPlatform(ctx)
 	if kind != apitype.ProblemType && kind != "application/json" && !plain {
-		return c.unreachable("responded to %s with status %d and %s instead of an API error", what, res.StatusCode, describeMediaType(kind)).
-			WithHint("check that --url points to a zaentrum platform")
+		return c.foreignError(what, res.StatusCode, kind, res.Request.Header.Get("Authorization"))
 	}
 	raw, err := c.readBody(what, res.Body, maxProblem)
 	if err != nil {
@@ -58,6 +59,38 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 		f = f.WithCause(errUnknownEndpoint)
 	}
 	return f
+}
+
+// foreignError describes an error response that is not from the API, but from a proxy or an unrelated server.
+func (c *Client) foreignError(what string, status int, kind, authorization string) *fault.Fault {
+	if status >= http.StatusBadGateway && status <= http.StatusGatewayTimeout {
+		return c.unreachable("responded to %s with status %d: the API server behind the ingress is not responding", what, status).
+			WithHint("try again later; if the error persists, check the pods of the Deployment zae-api")
+	}
+	f := c.unreachable("responded to %s with status %d and %s instead of an API error", what, status, describeMediaType(kind))
+	if len(authorization) > headerLimit && (status == http.StatusBadRequest || status == http.StatusRequestHeaderFieldsTooLarge) {
+		return withTokenSizeHint(f, authorization)
+	}
+	return f.WithHint("check that --url points to a zaentrum platform")
+}
+
+// headerLimit is slightly below the 8 KiB that nginx and other proxies allow for one header by default.
+const headerLimit = 8000
+
+// explainClosedConnection adds a hint if a large token is the likely reason why a server closed the connection, which is
+// how proxies refuse it over HTTP/2.
+func explainClosedConnection(err error, token string) error {
+	op, isOp := errors.AsType[*net.OpError](err)
+	notSent := (isOp && op.Op == "dial") || errors.As(err, new(*tls.CertificateVerificationError))
+	if len(token) <= headerLimit || fault.CodeOf(err) != fault.Unreachable || notSent || errors.Is(err, context.DeadlineExceeded) {
+		return err
+	}
+	return withTokenSizeHint(fault.From(err), token)
+}
+
+func withTokenSizeHint(f *fault.Fault, token string) *fault.Fault {
+	return f.WithHint("the token is %.1f kB, and many proxies allow 8 kB per header; put fewer groups or claims in the token, "+
+		"or raise the ingress's limit (nginx: large_client_header_buffers)", float64(len(token))/1000)
 }
 
 // errUnknownEndpoint is the cause of a 404 from a zae server that lacks the endpoint.

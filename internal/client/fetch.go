@@ -17,6 +17,8 @@ type RawResponse struct {
 	Status    int
 	MediaType string
 	Body      []byte
+	// AllowOrigin is the Access-Control-Allow-Origin header.
+	AllowOrigin string
 	// TLS is nil for plain HTTP.
 	TLS *tls.ConnectionState
 }
@@ -25,6 +27,11 @@ type RawResponse struct {
 // response.
 func (c *Client) Fetch(ctx context.Context, path string) (*RawResponse, error) {
 	return c.fetch(ctx, request{method: http.MethodGet, path: path, anonymous: true})
+}
+
+// FetchFrom is like Fetch, as a script on another origin would send it.
+func (c *Client) FetchFrom(ctx context.Context, origin, path string) (*RawResponse, error) {
+	return c.fetch(ctx, request{method: http.MethodGet, path: path, anonymous: true, origin: origin})
 }
 
 // Do is like Fetch for any method, and sends the token. It never retries.
@@ -63,5 +70,7 @@ func (c *Client) fetch(ctx context.Context, r request) (*RawResponse, error) {
 	if token != "" {
 		body = bytes.ReplaceAll(body, []byte(token), []byte("[bearer]"))
 	}
-	return &RawResponse{Status: res.StatusCode, MediaType: mediaType(res), Body: body, TLS: res.TLS}, nil
+	return &RawResponse{
+		Status: res.StatusCode, MediaType: mediaType(res), Body: body, AllowOrigin: res.Header.Get("Access-Control-Allow-Origin"), TLS: res.TLS,
+	}, nil
 }

@@ -39,6 +39,8 @@ func (c *Client) identify(ctx context.Context) error {
 	case res.MediaType == apitype.ProblemType || bytes.Contains(res.Body, []byte(`/{name}/values-secrets"`)):
 		c.server.Store(serverZae)
 		return nil
+	case res.Status >= http.StatusBadGateway && res.Status <= http.StatusGatewayTimeout:
+		return c.foreignError("GET "+path, res.Status, res.MediaType, "")
 	case res.Status >= 500 || res.Status == http.StatusTooManyRequests:
 		return c.unreachable("responded to GET %s with status %d", path, res.Status)
 	}

@@ -22,12 +22,12 @@ const (
 	maxEvent         = maxResponse
 	maxBackoff       = 30 * time.Second
 	// maxFailures is the number of consecutive streams without an event after which a watch switches to polling. It
-	// also limits the consecutive retries of a failed poll.
+	// also limits the retries of a poll if the server has never answered.
 	maxFailures = 3
 )
 
 // Watch calls onUpdate with the addon's current state and after each change, until onUpdate is done or fails, the addon
-// is deleted (fault.NotFound) or ctx is done. It resumes broken streams, retries transient errors, and falls back to
+// is deleted (fault.NotFound) or ctx is done. It resumes broken streams, outlasts outages, and falls back to
 // polling if streaming is unavailable. Intermediate states may be skipped.
 func (c *Client) Watch(ctx context.Context, name string, onUpdate func(*Response[apitype.AddonChart]) (done bool, err error)) error {
 	w := &watcher[apitype.AddonChart]{
@@ -83,6 +83,8 @@ func (w *watcher[T]) run(ctx context.Context) error {
 			return w.poll(ctx)
 		case err != nil && !isTransient(err):
 			return err
+		case err != nil:
+			w.c.recordOutage(err)
 		}
 		if gotEvent || end == apitype.EndShutdown {
 			pause, failures = 0, 0
@@ -92,6 +94,20 @@ func (w *watcher[T]) run(ctx context.Context) error {
 		pause = min(max(2*pause, time.Second/2), maxBackoff)
 	}
 	return w.poll(ctx)
+}
+
+// Outage returns the error that a watch is retrying, or nil.
+func (c *Client) Outage() error {
+	if err := c.outage.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
+
+func (c *Client) recordOutage(err error) {
+	if c.reached.Load() && c.outage.Swap(&err) == nil && c.o.OnOutage != nil {
+		c.o.OnOutage(err)
+	}
 }
 
 func (w *watcher[T]) stop(err error) error {
@@ -115,13 +131,15 @@ func (w *watcher[T]) poll(ctx context.Context) error {
 			return context.Cause(ctx)
 		case err == nil:
 			failed = 0
+			w.c.outage.Store(nil)
 			if w.emit(got) != nil {
 				return w.result
 			}
-		case !isTransient(err) || failed >= maxFailures:
+		case !isTransient(err), failed >= maxFailures && !w.c.reached.Load():
 			return err
 		default:
 			failed++
+			w.c.recordOutage(err)
 		}
 		if !async.Sleep(ctx, w.interval) {
 			return context.Cause(ctx)
@@ -153,6 +171,8 @@ func (w *watcher[T]) stream(ctx context.Context) (gotEvent bool, end apitype.End
 	if res.StatusCode != http.StatusOK || mediaType(res) != apitype.EventStreamType {
 		return false, "", w.handleNonStream(ctx, r, res, token)
 	}
+	w.c.reached.Store(true)
+	w.c.outage.Store(nil)
 	gotData := false
 	body := &notifyingReader{Reader: res.Body, onRead: func() { gotData = true; watchdog.Reset(w.c.o.IdleTimeout) }}
 	err = readEvents(body, func(kind, id string, data []byte) error {
@@ -265,5 +285,5 @@ func readEvents(from io.Reader, handle func(kind, id string, data []byte) error)
 }
 
 func isTransient(err error) bool {
-	return slices.Contains([]fault.Code{fault.Unreachable, fault.Cluster, fault.RateLimited, fault.Busy, fault.SignIn}, fault.CodeOf(err))
+	return slices.Contains([]fault.Code{fault.Unreachable, fault.Cluster, fault.Database, fault.RateLimited, fault.Busy, fault.SignIn}, fault.CodeOf(err))
 }

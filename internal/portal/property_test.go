@@ -225,7 +225,7 @@ func TestAPI_RandomRequests(t *testing.T) {
 	b := newFixture(t, func(o *portal.Options) {
 		o.WritesPerSecond, o.WriteBurst = 1e6, 1e6
 		o.Resolve = map[string]string{"my-addon": down, "other": down}
-		o.FetchProxy = denying.URL
+		o.FetchProxy.URL = denying.URL
 		o.Apps.Scheme, o.Apps.Domain, o.Apps.Issuer = "https", appsDomain, appsIssuer
 	})
 	b.grant("api-services.yaml", apitype.PathServices, apitype.PathCapabilities)

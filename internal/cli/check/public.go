@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
@@ -43,11 +44,36 @@ func checkServer(ctx context.Context, a *cmdutil.App, i client.Instance, realm s
 		named.OIDCIssuer = catalog.Auth.Issuer
 	}
 	issuer := cmp.Or(named.OIDCIssuer, i.String()+"/auth/realms/"+url.PathEscape(cmp.Or(realm, "zaentrum")))
-	return []result{
-		checkCertificate(home.TLS, a.Process.Now()),
-		checkPage("/", home, nil), checkPage("/portal", portal, portalErr), checkPage("/api/config", config, configErr),
+	// An Ingress that routes only zae's paths answers for the platform's pages itself.
+	standalone := catalogErr == nil && configErr == nil && config.Status == http.StatusNotFound && !c.IsPlatform(ctx)
+	results := []result{
+		checkCertificate(home.TLS, a.Process.Now()), checkPage("/", home, nil, standalone),
+		checkPage("/portal", portal, portalErr, standalone), checkPage("/api/config", config, configErr, standalone),
 		checkDiscovery(catalog, catalogErr), checkIssuer(ctx, a, issuer),
 	}
+	if standalone {
+		results = append(results, checkSettingsPage(ctx, a, i, issuer))
+	}
+	return results
+}
+
+// checkSettingsPage checks the page's route, and that the issuer lets the page read its metadata.
+func checkSettingsPage(ctx context.Context, a *cmdutil.App, i client.Instance, issuer string) result {
+	const name = apitype.PathSettingsPage
+	config, err := a.AnonymousClient(i).Fetch(ctx, name+"/config.json")
+	if err != nil || config.Status != http.StatusOK {
+		return checkPage(name, config, err, false)
+	}
+	provider, err := client.ParsePublicInstance(issuer)
+	if err != nil || strings.HasPrefix(issuer+"/", i.String()+"/") {
+		return passed(name, "the page is served")
+	}
+	metadata, err := a.AnonymousClient(provider).FetchFrom(ctx, i.String(), "/.well-known/openid-configuration")
+	if err == nil && metadata.Status == http.StatusOK && metadata.AllowOrigin != "*" && metadata.AllowOrigin != i.String() {
+		return failure(name, "the issuer does not allow requests from the page",
+			"allow the web origin "+i.String()+" (CORS) at the identity provider; for Dex, set web.allowedOrigins")
+	}
+	return passed(name, "the page is served")
 }
 
 func checkCertificate(state *tls.ConnectionState, now time.Time) result {
@@ -62,7 +88,7 @@ func checkCertificate(state *tls.ConnectionState, now time.Time) result {
 	return passed("tls", note)
 }
 
-func checkPage(path string, res *client.RawResponse, err error) result {
+func checkPage(path string, res *client.RawResponse, err error, standalone bool) result {
 	const hint = "check the Ingress or Route for this path, and its pods"
 	if err != nil {
 		return failure(path, err.Error(), hint)
@@ -71,6 +97,8 @@ func checkPage(path string, res *client.RawResponse, err error) result {
 	switch {
 	case res.Status == http.StatusNotFound && res.MediaType == apitype.ProblemType:
 		return skipped(path, "zae's API server does not serve this platform page")
+	case res.Status == http.StatusNotFound && standalone:
+		return skipped(path, "no platform is installed at this address")
 	case res.Status == http.StatusNotFound || res.Status >= 500:
 		return failure(path, note, hint)
 	default:
@@ -113,7 +141,7 @@ func checkImage(ctx context.Context, image chart.Reference, loopback []string) r
 	if image.Host == "" {
 		return skipped("image", "pass --image to check an anonymous pull")
 	}
-	f, err := cmdutil.NewFetcher(chart.FetcherOptions{AllowLoopback: loopback})
+	f, err := cmdutil.NewAnonymousFetcher(chart.FetcherOptions{AllowLoopback: loopback})
 	if err == nil {
 		defer func() { _ = f.Close() }()
 		err = f.CheckImage(ctx, image)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -57,8 +58,12 @@ func UnknownCommand(cmd *cobra.Command, name string) error {
 		return fault.New(fault.Usage, "%q is out of scope: zae does not manage the platform itself", name).
 			WithHint("use the platform's own CLI; for diagnostics, run zae doctor or zae check")
 	}
+	fallback := "see: " + cmd.CommandPath() + " --help"
+	if cmd.Name() == "template" { // as in helm template
+		fallback = "to render an addon's chart, run zae addon render CHART; for tenant templates, " + fallback
+	}
 	return fault.New(fault.Usage, "unknown command %q for %q", name, cmd.CommandPath()).
-		WithHint("%s", cmp.Or(CommandHint(cmd, name), "see: "+cmd.CommandPath()+" --help"))
+		WithHint("%s", cmp.Or(CommandHint(cmd, name), fallback))
 }
 
 // CommandHint suggests the built-in command that name most likely means. It returns "" if none is similar.
@@ -189,11 +194,14 @@ func CheckName(name string) error {
 
 // AddonArg requires the name of an existing addon as the only argument.
 func AddonArg(cmd *cobra.Command, args []string) error {
-	if err := ExactArgs("NAME")(cmd, args); err != nil {
-		return err
-	}
-	if cmd.Name() == "install" && strings.Contains(args[0], "/") {
+	if cmd.Name() == "install" && strings.Contains(strings.Join(args, ""), "/") {
 		return fault.New(fault.Usage, "install takes an addon name; to install a chart, run zae addon add REF")
+	}
+	if err := ExactArgs("NAME")(cmd, args); err != nil {
+		if revision, invalid := strconv.ParseUint(strings.Join(args[min(1, len(args)):], " "), 10, 16); invalid == nil && cmd.Name() == "rollback" {
+			return fault.From(err).WithHint("to select a revision, pass --revision %d", revision)
+		}
+		return err
 	}
 	return CheckName(args[0])
 }

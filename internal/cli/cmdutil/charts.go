@@ -2,6 +2,7 @@ package cmdutil
 
 import (
 	"context"
+	"os"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -19,7 +20,7 @@ func RegisterLoopback(flags *pflag.FlagSet, loopback *[]string) {
 
 // RegisterRegistryConfig adds --registry-config.
 func RegisterRegistryConfig(flags *pflag.FlagSet, path *string) {
-	flags.StringVar(path, "registry-config", "", "read OCI registry credentials from `FILE`, a Docker config.json (default: pull anonymously)")
+	flags.StringVar(path, "registry-config", "", "read OCI registry credentials from `FILE`, a Docker config.json (default: none for a server, otherwise your Helm or Docker login)")
 }
 
 // RegisterAllowRules adds --allow-rule.
@@ -27,8 +28,22 @@ func RegisterAllowRules(flags *pflag.FlagSet, rules *guard.AllowList) {
 	flags.Var(rules, "allow-rule", "downgrade the guardrail `ID` to a warning; only some support this (repeatable)")
 }
 
-// NewFetcher creates a chart fetcher from flag values. The caller must close it.
+// RegisterFetchProxy adds a server's proxy flags. The credentials come from the environment, so that a Secret can hold them.
+func RegisterFetchProxy(flags *pflag.FlagSet, o *chart.ProxyOptions) {
+	flags.StringVar(&o.URL, "fetch-proxy", "", "proxy `URL` for registry requests; the proxy must block cluster-internal addresses")
+	flags.StringSliceVar(&o.Direct, "fetch-no-proxy", nil, "`HOSTS` that bypass --fetch-proxy, in the syntax of NO_PROXY")
+	o.Username, o.Password = os.Getenv("ZAE_PROXY_USERNAME"), os.Getenv("ZAE_PROXY_PASSWORD")
+}
+
+// NewFetcher creates a chart fetcher for a local command, with the user's proxy and registry login. The caller must close it.
 func NewFetcher(o chart.FetcherOptions) (*chart.Fetcher, error) {
+	o.UserLogin = true
+	return NewAnonymousFetcher(o)
+}
+
+// NewAnonymousFetcher is like NewFetcher, without the user's registry login.
+func NewAnonymousFetcher(o chart.FetcherOptions) (*chart.Fetcher, error) {
+	o.Proxy.FromEnvironment = true
 	f, err := chart.NewFetcher(o)
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --registry-config and --allow-loopback-registry")
@@ -36,7 +51,7 @@ func NewFetcher(o chart.FetcherOptions) (*chart.Fetcher, error) {
 	return f, nil
 }
 
-// ChartVersions lists a chart's versions anonymously, newest first.
+// ChartVersions lists a chart's versions, newest first.
 func ChartVersions(ctx context.Context, ref string, loopback []string) (versions []string, truncated bool, err error) {
 	f, err := NewFetcher(chart.FetcherOptions{AllowLoopback: loopback})
 	if err != nil {

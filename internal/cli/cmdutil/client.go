@@ -78,6 +78,7 @@ func (a *App) clientOptions(i client.Instance) client.Options {
 	return client.Options{
 		Instance: i, Transport: a.roundTripper(), Debug: a.debugHook(), Trace: a.trace, Poll: a.Timing.Poll, PollList: a.Timing.PollList,
 		Timeout:   a.Timing.Request,
+		OnOutage:  func(err error) { a.Err.Printf("note: waiting for the server: %s\n", err) },
 		UserAgent: "zae/" + a.Version + " (" + runtime.GOOS + "/" + runtime.GOARCH + ")",
 	}
 }

@@ -37,7 +37,7 @@ previous values are kept, also after zae uninstall. --export=values lists all op
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
   zae install --set templates.enabled=true --dry-run
   zae install -f values.yaml --export > zae.yaml`,
-		Args: noArgs("zae addon install"),
+		Args: noArgs("zae addon add"),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runInstall(ctx, a, &o) }),
 	}
 	flags := cmd.Flags()

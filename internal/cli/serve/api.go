@@ -145,7 +145,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.IntVar(&o.Streams, "event-streams", 512, "maximum `NUMBER` of open event streams")
 	flags.IntVar(&o.StreamsPerCaller, "event-streams-per-caller", 32, "maximum `NUMBER` of open event streams per caller")
 	flags.StringVar(&traces, "otlp-endpoint", "", tracesUsage)
-	flags.StringVar(&o.FetchProxy, "fetch-proxy", "", "proxy `URL` for registry requests; the proxy must block cluster-internal addresses")
+	cmdutil.RegisterFetchProxy(flags, &o.FetchProxy)
 	flags.StringArrayVar(&o.CatalogSources, "catalog-source", nil, "add `NAME=URL` to the addon catalog: a Helm repository or an oci:// chart (repeatable)")
 	flags.DurationVar(&o.UpdateInterval, "update-interval", 15*time.Minute, "`DURATION` between checks for newer chart versions; 0 also turns off automatic updates")
 	registerTrustPolicy(flags, &o.Trust)

@@ -94,7 +94,7 @@ func (o *operatorOptions) register(flags *pflag.FlagSet) {
 	flags.StringVar(&o.ProbeAddr, "probe-addr", ":8081", "`ADDRESS` for /healthz and /readyz; 0 to disable")
 	flags.IntVar(&o.workers, "workers", 8, "reconcile up to `N` resources concurrently per namespace")
 	flags.IntVar(&o.renderWorkers, "render-workers", 2, "render up to `N` charts concurrently, each in its own process")
-	flags.StringVar(&o.fetch.Proxy, "fetch-proxy", "", "proxy `URL` for chart pulls; the proxy must block cluster-internal addresses")
+	cmdutil.RegisterFetchProxy(flags, &o.fetch.Proxy)
 	cmdutil.RegisterLoopback(flags, &o.fetch.AllowLoopback)
 	cmdutil.RegisterRegistryConfig(flags, &o.fetch.RegistryConfig)
 	registerTrustPolicy(flags, &o.fetch.Trust)

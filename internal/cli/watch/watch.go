@@ -18,9 +18,13 @@ var ErrTimeout = errors.New("timed out")
 // Addon calls observe on every change and every tick, until it returns true or an error. It also stops if the addon is
 // deleted (fault.NotFound), ctx is done or the timeout expires. A zero timeout means no limit.
 func Addon(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration, observe func(*client.Response[apitype.AddonChart]) (bool, error)) error {
-	return follow(ctx, a, timeout, func(ctx context.Context, deliver func(*client.Response[apitype.AddonChart]) (bool, error)) error {
+	err := follow(ctx, a, timeout, func(ctx context.Context, deliver func(*client.Response[apitype.AddonChart]) (bool, error)) error {
 		return c.Watch(ctx, name, deliver)
 	}, observe)
+	if outage := c.Outage(); outage != nil && errors.Is(err, ErrTimeout) {
+		return fault.From(outage).WithHint("the wait timed out, but the change continues; to follow it: zae addon status %s --watch", name)
+	}
+	return err
 }
 
 // follow runs source, which delivers documents, and passes the latest one to observe on every delivery and every tick.
