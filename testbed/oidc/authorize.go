@@ -23,7 +23,12 @@ func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) logEntry {
 		return p.page(w, http.StatusBadRequest, "Sign in", "Unknown client.", logEntry{err: zoidc.ErrInvalidClient()})
 	}
 	n := logEntry{client: c.ID}
-	if err := checkRedirect(c, req.RedirectURI); err != nil {
+	if p.o.Dex != nil {
+		if !dexAllowsRedirect(c, req.RedirectURI) {
+			n.err = zoidc.ErrInvalidRequestRedirectURI()
+			return p.page(w, http.StatusBadRequest, "Bad Request", "Unregistered redirect_uri.", n)
+		}
+	} else if err := checkRedirect(c, req.RedirectURI); err != nil {
 		n.err = err
 		return p.page(w, http.StatusBadRequest, "Sign in", "The redirect URI is not allowed.", n)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	zoidc "github.com/zitadel/oidc/v3/pkg/oidc"
@@ -60,6 +61,9 @@ func (p *Provider) handler() http.Handler {
 		endSessionPath:                   p.endSession,
 		"POST " + TestbedTokenPath:       p.testbedToken,
 	} {
+		if p.o.Dex != nil && (pattern == "POST "+revokePath || pattern == endSessionPath) {
+			continue
+		}
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 			r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 			p.log(r, h(w, r))
@@ -83,6 +87,9 @@ func (p *Provider) handler() http.Handler {
 
 // allowedOrigin allows CORS for origins that match a client's redirect URIs.
 func (p *Provider) allowedOrigin(origin string) bool {
+	if p.o.Dex != nil {
+		return slices.Contains(p.o.Dex.AllowedOrigins, origin)
+	}
 	if u, err := url.Parse(origin); err != nil || u.Host == "" || u.Path != "" {
 		return false
 	}
@@ -113,7 +120,7 @@ func (p *Provider) log(r *http.Request, n logEntry) {
 }
 
 func (p *Provider) discovery(w http.ResponseWriter, r *http.Request) logEntry {
-	writeJSON(w, http.StatusOK, &zoidc.DiscoveryConfiguration{
+	doc := &zoidc.DiscoveryConfiguration{
 		Issuer:                                    p.issuer,
 		AuthorizationEndpoint:                     p.issuer + authorizePath,
 		TokenEndpoint:                             p.issuer + tokenPath,
@@ -134,7 +141,11 @@ func (p *Provider) discovery(w http.ResponseWriter, r *http.Request) logEntry {
 		IntrospectionEndpointAuthMethodsSupported: []zoidc.AuthMethod{zoidc.AuthMethodBasic, zoidc.AuthMethodPost},
 		CodeChallengeMethodsSupported:             []zoidc.CodeChallengeMethod{zoidc.CodeChallengeMethodS256},
 		ClaimsSupported:                           []string{"iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "azp", "sid", "preferred_username", "name", "email", "email_verified"},
-	})
+	}
+	if p.o.Dex != nil {
+		doc.RevocationEndpoint, doc.EndSessionEndpoint = "", ""
+	}
+	writeJSON(w, http.StatusOK, doc)
 	return logEntry{}
 }
 

@@ -55,6 +55,8 @@ type Options struct {
 	DeviceAnnounced time.Duration
 	// EndSessionOnReuse ends a session when a refresh token is reused. Otherwise only the reused token is rejected.
 	EndSessionOnReuse bool
+	// Dex, if set, replaces Keycloak's behavior with that of Dex.
+	Dex *Dex
 	// Now defaults to time.Now.
 	Now func() time.Time
 }
@@ -262,6 +264,9 @@ func (p *Provider) decideDevice(userCode string, decide func(*device)) error {
 	defer p.mu.Unlock()
 	for _, d := range p.devices {
 		if normalizeUserCode(d.userCode) == normalizeUserCode(userCode) && d.user == nil && !d.denied && p.o.Now().Before(d.expires) {
+			if p.o.Dex != nil && !dexAllowsRedirect(d.client, dexDeviceCallback) {
+				return errors.New("unregistered redirect_uri")
+			}
 			decide(d)
 			return nil
 		}
@@ -288,7 +293,7 @@ func (p *Provider) accessToken(s *session) (token string, expires time.Time, err
 	claims["client_id"] = s.client.ID
 	claims["scope"] = strings.Join(s.scopes, " ")
 	claims["realm_access"] = map[string]any{"roles": s.user.Roles}
-	token, err = p.sign(claims)
+	token, err = p.signFor(s, claims)
 	return token, expires, err
 }
 
@@ -305,6 +310,13 @@ func (p *Provider) idToken(s *session, accessToken string) (string, error) {
 		return "", err
 	}
 	claims["at_hash"] = hash
+	return p.signFor(s, claims)
+}
+
+func (p *Provider) signFor(s *session, claims map[string]any) (string, error) {
+	if p.o.Dex != nil {
+		claims = dexClaims(s, claims)
+	}
 	return p.sign(claims)
 }
 

@@ -25,7 +25,7 @@ func (p *Provider) token(w http.ResponseWriter, r *http.Request) logEntry {
 		zoidc.GrantTypeDeviceCode:        p.exchangeDevice,
 		zoidc.GrantTypeClientCredentials: p.exchangeCredentials,
 	}[grant]
-	if !ok {
+	if !ok || (p.o.Dex != nil && grant == zoidc.GrantTypeClientCredentials) {
 		n.err = zoidc.ErrUnsupportedGrantType().WithDescription("grant_type is missing or not supported")
 		return p.fail(w, n)
 	}
@@ -67,7 +67,7 @@ func (p *Provider) tokens(s *session, grant zoidc.GrantType) (*zoidc.AccessToken
 		return response, nil
 	}
 	// Keycloak issues refresh tokens even without offline_access.
-	if s.client.allows(zoidc.GrantTypeRefreshToken) {
+	if s.client.allows(zoidc.GrantTypeRefreshToken) && (p.o.Dex == nil || p.dexIssuesRefresh(s)) {
 		s.refresh, s.expires = random(), p.o.Now().Add(p.o.RefreshTokenLifetime)
 		p.refresh[s.refresh] = s
 		response.RefreshToken = s.refresh
@@ -104,6 +104,9 @@ func (p *Provider) exchangeRefresh(c Client, form url.Values) (*session, *zoidc.
 	s := p.refresh[token]
 	if s == nil || s.client.ID != c.ID {
 		return nil, zoidc.ErrInvalidGrant().WithDescription("the refresh token is not known")
+	}
+	if p.o.Dex != nil && (s.ended || s.refresh != token) {
+		return nil, zoidc.ErrInvalidRequest().WithDescription("Refresh token is invalid or has already been claimed by another client.")
 	}
 	if s.refresh != token {
 		if p.o.EndSessionOnReuse {
