@@ -29,7 +29,7 @@ func runExport(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err != nil {
 		return err
 	}
-	rendered, _, err := render(spec)
+	rendered, _, err := render(ctx, spec)
 	if err != nil {
 		return err
 	}

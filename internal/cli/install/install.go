@@ -28,11 +28,12 @@ func NewInstall(a *cmdutil.App) *cobra.Command {
 		Use:   "install",
 		Short: "install or upgrade zae on a cluster",
 		Long: `Install zae's operator and API server as the Helm release zae, using your kubeconfig. The command
-checks the cluster, shows a plan, asks for confirmation and waits for the rollout. It changes nothing
-that zae does not own, unless you pass --take-over.
+checks the values and the cluster, shows a plan, asks for confirmation, waits for the rollout and
+tries the public URL. It changes nothing that zae does not own, unless you pass --take-over.
 
-A first installation needs an image, the public --url and an --issuer. Run it again to upgrade; the
-previous values are kept, also after zae uninstall. --export=values lists all options.`,
+A first installation needs an image, the public --url and an --issuer, and asks for them on a
+terminal. Run it again to upgrade; the previous values are kept, also after zae uninstall.
+--export=values lists all options.`,
 		Example: `  zae install --push-image registry.example.org/tools --url https://media.example.org \
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
   zae install --set templates.enabled=true --dry-run
@@ -49,7 +50,7 @@ previous values are kept, also after zae uninstall. --export=values lists all op
 	flags.StringVar(&o.issuer, "issuer", "", "OpenID issuer `URL` for sign-in")
 	flags.BoolVar(&o.skipIssuer, "skip-issuer-check", false, "do not contact the issuer from this machine")
 	flags.StringSliceVar(&o.takeOver, "take-over", nil, "replace the platform's `OBJECTS`: crd (ZaentrumAddon), service (portal-api)")
-	flags.BoolVar(&o.wait, "wait", true, "wait until the Deployments are ready")
+	flags.BoolVar(&o.wait, "wait", true, "wait until the Deployments are ready, and try the public URL")
 	flags.StringVar(&o.export, "export", "", "print `PART` without a cluster: all, crds, objects, tenancy-crds, or the default values")
 	flags.Lookup("export").NoOptDefVal = "all"
 	return cmd
@@ -113,6 +114,9 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	}
 	if o.wait {
 		if err := in.awaitRollout(ctx, a, o.timeout); err != nil {
+			return err
+		}
+		if err := in.checkPublicURL(ctx, a, o.timeout); err != nil {
 			return err
 		}
 	}

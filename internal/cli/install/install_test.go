@@ -51,6 +51,12 @@ func TestExport_Options(t *testing.T) {
 		"--export=all":          {"name: zaentrumaddonpreviews.zaentrum.io", "kind: Namespace", "!name: templates.templates"},
 		"--export=tenancy-crds": {"name: integrationconfigs.tenancy", "--- apiVersion", "name: tenants.tenancy", "!Deployment"},
 		`--set services.enabled=true --set-literal services.catalog={"workloads":[]}`: {"--capability-catalog=", "checksum/catalog", "catalog.yaml:"},
+		"--set catalog.updateInterval=2d":                                             {"--update-interval=48h"},
+		"--set-json catalog.updateInterval=0":                                         {"--update-interval=0"},
+		"--set api.extraArgs={--audit-age=$(AGE)},registrySecret=charts":              {"--audit-age=$(AGE)", "--registry-config="},
+		"--set fetchProxy.url=http://proxy.invalid,fetchProxy.noProxy={a,b},fetchProxy.credentialsSecret=proxy": {
+			"--fetch-proxy=http://proxy.invalid", "--fetch-no-proxy=a,b", "name: ZAE_PROXY_PASSWORD",
+		},
 		"--export=values": {"privateCA:"},
 		"-n 123 --set services.enabled=true,templates.enabled=true,openshift=true": {`namespace: "123"`, "zae-api-capabilities.123", "!fsGroup"},
 		"--set operator.allNamespaces=true,api.enabled=false":                      {"kind: ClusterRole ", "!--watch-namespace", "!zae-api", "!kind: Zaentrum"},
@@ -90,6 +96,9 @@ func TestExport_Options(t *testing.T) {
 
 func TestExport_RejectsInvalidInput(t *testing.T) {
 	t.Parallel()
+	source := func(i int, name, url string) string {
+		return fmt.Sprintf("catalog.sources[%d].name=%s,catalog.sources[%[1]d].url=%[3]s", i, name, url)
+	}
 	for flags, want := range map[string]string{
 		"":                                      "is required",
 		"--export=crd":                          "--export must be",
@@ -98,15 +107,28 @@ func TestExport_RejectsInvalidInput(t *testing.T) {
 		"--take-over all":                       "must be crd or service",
 		"--push-image https://registry.invalid": "without a scheme",
 		"--push-image registry.invalid/zae:1":   "without a scheme or tag",
-		"--push-image registry.invalid --image-binary install.go":            "not a zae binary",
-		required + "--set ingres.enabled=true":                               "ingres.enabled",
-		required + "--set url=media.invalid":                                 "url",
-		required + "--set privateCA=ca.pem":                                  "PEM certificates",
-		required + "--set services.catalog=catalog.yaml":                     "invalid services.catalog",
-		required + "--set api.replicas=2":                                    "requires postgresql.url",
-		required + "--set postgresql.url=postgres://zae:s3cret@db/zae":       "must not contain a password",
-		required + "--set api.enabled=false,operator.enabled=false":          "all components are disabled",
-		required + "--set services.enabled=true,services.namespace=zaentrum": "cluster-admin",
+		"--push-image registry.invalid --image-binary install.go":                                             "not a zae binary",
+		required + "--set ingres.enabled=true":                                                                "ingres.enabled",
+		required + "--set url=media.invalid":                                                                  "url",
+		required + "--set privateCA=ca.pem":                                                                   "PEM certificates",
+		required + "--set services.catalog=catalog.yaml":                                                      "invalid services.catalog",
+		required + "--set-string catalog.updateInterval=15":                                                   "invalid catalog.updateInterval: zae-api would not start",
+		required + "--set catalog.updateInterval=1ms":                                                         "invalid catalog.updateInterval",
+		required + "--set " + source(0, "Community", "https://a.invalid"):                                     "invalid catalog.sources[0]",
+		required + "--set " + source(0, "a", "http://a.invalid"):                                              "invalid catalog.sources[0]",
+		required + "--set " + source(0, "a", "oci://a.invalid/chart:1.0.0"):                                   "invalid catalog.sources[0]",
+		required + "--set " + source(0, "a", "https://a.invalid") + "," + source(1, "a", "https://b.invalid"): "invalid catalog.sources[1]",
+		required + "--set signIn.cliRedirectUri=https://media.invalid/callback":                               "invalid signIn.cliRedirectUri",
+		required + "--set fetchProxy.url=http://user:s3cret@proxy.invalid":                                    "invalid fetchProxy.url",
+		required + "--set extraArgs={--debug,--audit-entries=1}":                                              "invalid extraArgs[1]: zae-operator would not start: unknown flag",
+		required + "--set api.extraArgs={--audit-entries,s3cret}":                                             "invalid api.extraArgs[1]",
+		required + "--set operator.extraArgs={--render-memory=1Mi}":                                           "invalid operator.extraArgs[0]",
+		required + "--set services.enabled=true,services.extraArgs={--capability-upgrade=all}":                "invalid services.extraArgs[0]",
+		required + "--set templates.enabled=true,templates.extraArgs={--resync=1m}":                           "requires --controllers=addons",
+		required + "--set api.replicas=2":                                                                     "requires postgresql.url",
+		required + "--set postgresql.url=postgres://zae:s3cret@db/zae":                                        "must not contain a password",
+		required + "--set api.enabled=false,operator.enabled=false":                                           "all components are disabled",
+		required + "--set services.enabled=true,services.namespace=zaentrum":                                  "cluster-admin",
 	} {
 		if out, err := export(t, flags); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "s3cret") || out != "" {
 			t.Errorf("%s: got %v, want %q", flags, err, want)

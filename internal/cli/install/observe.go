@@ -22,8 +22,9 @@ type installation struct {
 	desired *helmrelease.Rendered
 	targets []target
 
-	omittedCRDs manifest.Set // of disabled components
-	resumed     bool         // the previous values were kept by an uninstall
+	omittedCRDs   manifest.Set // of disabled components
+	resumed       bool         // the previous values were kept by an uninstall
+	routeProblems []string     // found by preflight, each with its fix
 }
 
 // target is an object that the installation writes.
@@ -50,7 +51,7 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	if err := in.skipExistingPlatform(ctx); err != nil {
 		return nil, cmdutil.KubeError(err)
 	}
-	if in.desired, in.omittedCRDs, err = render(in.spec); err != nil {
+	if in.desired, in.omittedCRDs, err = render(ctx, in.spec); err != nil {
 		return nil, err
 	}
 	if err := spareForeign(ctx, in.Release, in.desired.Objects); err != nil {

@@ -2,10 +2,8 @@ package install
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"fmt"
-	"net/http"
+	"net"
 	"path"
 	"slices"
 	"strings"
@@ -27,18 +25,19 @@ import (
 // preflight runs read-only checks and prints one line per finding.
 type preflight struct {
 	*installation
-	app       *cmdutil.App
-	options   *installOptions
-	failures  int
-	forbidden bool
+	app        *cmdutil.App
+	options    *installOptions
+	failures   int
+	forbidden  bool
+	lookupHost func(context.Context, string) ([]string, error)
 }
 
 func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *installOptions) error {
-	p := &preflight{installation: in, app: a, options: o}
+	p := &preflight{installation: in, app: a, options: o, lookupHost: net.DefaultResolver.LookupHost}
 	a.Err.Printf("%s\n", ui.Style(ui.Strong, "Preflight for "+in.Name))
 	for _, check := range []func(context.Context) error{
 		p.checkVersion, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
-		p.checkReferences, p.checkUnmanaged,
+		p.checkReferences, p.checkRoutes, p.checkWildcardHost, p.checkUnmanaged,
 	} {
 		if err := check(ctx); err != nil {
 			return cmdutil.KubeError(err)
@@ -155,13 +154,10 @@ func (p *preflight) checkIssuer(ctx context.Context) error {
 	if p.options.skipIssuer || !deploys(p.desired, apiName) {
 		return nil
 	}
-	roots, err := x509.SystemCertPool()
+	transport, err := trustingTransport(p.spec.Values)
 	if err != nil {
 		return err
 	}
-	ca, _ := p.spec.Values["privateCA"].(string)
-	roots.AppendCertsFromPEM([]byte(ca))
-	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: roots}}
 	authenticator, err := auth.New(auth.Config{Issuer: issuer, Transport: transport}, p.app.Process.Now, nil)
 	if err != nil {
 		return err

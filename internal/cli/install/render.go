@@ -42,6 +42,9 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if err := checkTrustPolicy(spec.Values); err != nil {
 		return spec, err
 	}
+	if err := o.askRequired(ctx, a, spec.Values); err != nil {
+		return spec, err
+	}
 	if err := o.push.build(a.Version); err != nil {
 		return spec, err
 	}
@@ -73,14 +76,17 @@ var groupUsers = map[string][]string{
 	"templates.zaentrum.io": {"zae-templates"},
 }
 
-// render renders the chart and returns the CRDs of disabled components separately.
-func render(spec helmrelease.Spec) (_ *helmrelease.Rendered, omitted manifest.Set, _ error) {
+// render renders the chart, checks the servers' arguments, and returns the CRDs of disabled components separately.
+func render(ctx context.Context, spec helmrelease.Spec) (_ *helmrelease.Rendered, omitted manifest.Set, _ error) {
 	hint := "list the options with zae install --export=values"
 	if spec.Values["image"] == nil || spec.Values["url"] == nil || spec.Values["issuer"] == nil {
 		hint = "a first installation needs --url, --issuer, and --image or --push-image"
 	}
 	rendered, err := helmcmd.Preview(spec, hint)
 	if err != nil {
+		return nil, nil, err
+	}
+	if err := checkArguments(ctx, rendered.Objects, spec.Values); err != nil {
 		return nil, nil, err
 	}
 	all := rendered.CRDs

@@ -1,0 +1,121 @@
+package install
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/trace"
+)
+
+const (
+	probeTimeout = 5 * time.Second
+	// routeTimeout is how long an ingress controller may take to serve a new route.
+	routeTimeout = 30 * time.Second
+)
+
+// trustingTransport returns a transport that also trusts the value privateCA.
+func trustingTransport(values map[string]any) (*http.Transport, error) {
+	roots, err := x509.SystemCertPool()
+	if err != nil {
+		return nil, err
+	}
+	ca, _ := values["privateCA"].(string)
+	roots.AppendCertsFromPEM([]byte(ca))
+	return &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: roots}}, nil
+}
+
+// sampleAddonURL returns the URL that an isolated addon would have, or nil without apps.domain.
+func sampleAddonURL(values map[string]any) *url.URL {
+	domain, _ := field(values, "apps.domain").(string)
+	scheme, _, _ := strings.Cut(fmt.Sprint(values["url"]), ":")
+	if domain == "" {
+		return nil
+	}
+	return &url.URL{Scheme: scheme, Host: sampleAddon + "." + domain, Path: "/"}
+}
+
+// checkPublicURL requests the installation's addresses. A failure is an error only if preflight found a cause in the
+// cluster, since this machine may simply have no route to them.
+func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, timeout time.Duration) error {
+	if !deploys(in.desired, apiName) {
+		return nil
+	}
+	transport, err := trustingTransport(in.spec.Values)
+	if err != nil {
+		return err
+	}
+	defer transport.CloseIdleConnections()
+	public := strings.TrimSuffix(fmt.Sprint(in.spec.Values["url"]), "/")
+	addresses := []string{public + apitype.PathDiscovery}
+	if addon := sampleAddonURL(in.spec.Values); addon != nil {
+		addresses = append(addresses, addon.String())
+	}
+	problem := probeAll(ctx, transport, addresses)
+	routed := slices.ContainsFunc(in.desired.Objects, func(o manifest.Object) bool { return o.ID().Kind == kindIngress || o.ID().Kind == kindHTTPRoute })
+	if problem != "" && routed {
+		a.Err.Printf("waiting for the route to %s\n", public)
+		last, err := watch.Until(ctx, a, min(timeout, routeTimeout), func(string) {}, func() (string, error) { return probeAll(ctx, transport, addresses), nil })
+		if err != nil && !errors.Is(err, watch.ErrTimeout) {
+			return err
+		}
+		if err == nil || last != "" { // otherwise the wait ended before its first request did
+			problem = last
+		}
+	}
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case problem == "":
+		a.Err.Printf("%s is %s\n", public, ui.Style(ui.Good, "reachable"))
+	case len(in.routeProblems) > 0:
+		return fault.New(fault.NotReady, "zae is running, but %s", problem).WithHint("%s", strings.Join(in.routeProblems, "; "))
+	case routed:
+		a.Err.Printf("%s %s\nhint: check DNS, the certificate and the ingress controller's log, then run zae doctor --url %s\n",
+			ui.Style(ui.Changed, "warning:"), problem, public)
+	default:
+		a.Err.Printf("%s %s\nhint: set ingress.enabled=true or httpRoute.enabled=true, or add your own route\n", ui.Style(ui.Changed, "warning:"), problem)
+	}
+	return nil
+}
+
+// probeAll describes the first address at which zae's API server does not respond, or returns "".
+func probeAll(ctx context.Context, transport http.RoundTripper, addresses []string) string {
+	for _, address := range addresses {
+		if err := probe(ctx, transport, address); err != nil {
+			return fmt.Sprintf("%s does not reach zae from this machine: %s", strings.TrimSuffix(address, apitype.PathDiscovery), err)
+		}
+	}
+	return ""
+}
+
+func probe(ctx context.Context, transport http.RoundTripper, address string) error {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil {
+		return err
+	}
+	res, err := transport.RoundTrip(req)
+	if err != nil {
+		return err
+	}
+	_ = res.Body.Close()
+	if res.Header.Get(trace.HeaderResponse) == "" { // zae sets it on every response
+		return fmt.Errorf("another server responded with status %d", res.StatusCode)
+	}
+	return nil
+}

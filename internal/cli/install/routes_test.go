@@ -1,0 +1,123 @@
+package install
+
+import (
+	"context"
+	"encoding/pem"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/trace"
+)
+
+// newPreflight renders the chart with the values for a cluster that has the objects.
+func newPreflight(t *testing.T, values string, objects ...client.Object) (*preflight, *strings.Builder) {
+	t.Helper()
+	a, out := newApp()
+	a.Process.Now = time.Now
+	o := &installOptions{image: "zae", issuer: "https://id.invalid"}
+	o.Namespace = "zaentrum"
+	spec, err := o.spec(t.Context(), a, parse(t, values).Tree)
+	var desired *helmrelease.Rendered
+	if err == nil {
+		desired, _, err = render(t.Context(), spec)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	cluster := &helmcmd.Cluster{Kube: fake.NewClientBuilder().WithObjects(objects...).Build(), Namespace: o.Namespace}
+	return &preflight{app: a, installation: &installation{Release: &helmcmd.Release{Cluster: cluster}, spec: spec, desired: desired}}, out
+}
+
+func TestPreflight_Routes(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewTLSServer(nil) // its certificate covers example.com and *.example.com
+	server.Close()
+	secret := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: "tls"},
+		Data:       map[string][]byte{"tls.crt": pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})},
+	}
+	for _, tc := range []struct {
+		values       string
+		defaultClass bool
+		want         string // the warning, if any
+	}{
+		{"ingress: {enabled: true, tlsSecret: tls}", true, ""},
+		{"ingress: {enabled: true, className: traefik}", false, ""},
+		{"ingress: {enabled: true, className: nginx}", true, "nginx does not exist: set ingress.className to one of: traefik"},
+		{"ingress: {enabled: true}", false, "no default IngressClass: set ingress.className"},
+		{"ingress: {enabled: true, tlsSecret: typo}", true, "typo does not exist: create it, change ingress.tlsSecret"},
+		{"ingress: {enabled: true, tlsSecret: new, annotations: {cert-manager.io/issuer: ca}}", true, ""},
+		{"ingress: {enabled: true}, apps: {domain: example.com, tlsSecret: tls}", true, ""},
+		{"ingress: {enabled: true}, apps: {domain: apps.example.com, tlsSecret: tls}", true, "does not cover *.apps.example.com: replace the certificate, or change apps.tlsSecret"},
+		{"httpRoute: {enabled: true, parentRefs: [{name: edge}]}", false, "edge does not exist: create it, or change httpRoute.parentRefs"},
+	} {
+		class := &networkingv1.IngressClass{ObjectMeta: metav1.ObjectMeta{Name: "traefik"}}
+		if tc.defaultClass {
+			class.Annotations = map[string]string{networkingv1.AnnotationIsDefaultIngressClass: "true"}
+		}
+		p, out := newPreflight(t, "url: 'https://media.example.com', "+tc.values, class, secret.DeepCopy())
+		err := p.checkRoutes(t.Context())
+		if got := strings.Join(p.routeProblems, "\n"); err != nil || !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
+			t.Errorf("%s: got %v\n%s\nwant %q", tc.values, err, out, tc.want)
+		}
+	}
+}
+
+func TestPreflight_WildcardHost(t *testing.T) {
+	t.Parallel()
+	p, out := newPreflight(t, "url: 'https://media.invalid', apps: {domain: 'apps.invalid:8443'}")
+	p.lookupHost = func(_ context.Context, host string) ([]string, error) { return nil, errors.New(host) }
+	if err := p.checkWildcardHost(t.Context()); err != nil || !strings.Contains(out.String(), "*.apps.invalid does not resolve") {
+		t.Errorf("got %v: %s", err, out)
+	}
+}
+
+func TestCheckPublicURL(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		failures int // before zae responds
+		problems []string
+		code     fault.Code
+		want     string
+	}{
+		"served despite a warning": {0, []string{"no class"}, "", "is reachable"},
+		"served after a delay":     {2, nil, "", "is reachable"},
+		"not served from here":     {1 << 30, nil, "", "another server responded with status 404"},
+		"not served, with a cause": {1 << 30, []string{"no class"}, fault.NotReady, "waiting for the route"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if tc.failures--; tc.failures >= 0 {
+					http.NotFound(w, r)
+					return
+				}
+				w.Header().Set(trace.HeaderResponse, "set")
+			}))
+			defer server.Close()
+			p, out := newPreflight(t, "url: '"+server.URL+"', ingress: {enabled: true}")
+			p.routeProblems, p.app.Timing = tc.problems, cmdutil.Timing{Poll: 10 * time.Millisecond, Tick: time.Second}
+			timeout := time.Minute
+			if tc.failures > 100 {
+				timeout = 200 * time.Millisecond
+			}
+			if err := p.checkPublicURL(t.Context(), p.app, timeout); fault.CodeOf(err) != tc.code || !strings.Contains(out.String(), tc.want) {
+				t.Errorf("got %v: %s", err, out)
+			}
+		})
+	}
+}
