@@ -1,0 +1,39 @@
+// Signs in on the settings page, forces a refresh, and prints the grants that the page used and its text.
+import { createRequire } from 'node:module'
+
+const [web, executablePath, url, user] = process.argv.slice(2)
+const { chromium } = createRequire(`${web}/`)('playwright-core')
+const args = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
+const browser = await chromium.launch({ executablePath, args, timeout: 120_000 })
+const page = await browser.newPage()
+page.setDefaultTimeout(120_000)
+page.on('response', (response) => {
+  const grant = /grant_type=(\w+)/.exec(response.request().postData() ?? '')
+  if (grant) console.log(`grant ${grant[1]}: ${response.status()}`)
+})
+const signedIn = page.getByRole('button', { name: /sign out/i })
+const failed = page.locator('.auth-card [role=alert]')
+const form = page.locator('form[method=post]').first()
+const listed = () => page.waitForResponse((r) => r.url().includes('/api/portal/addon') && r.status() === 200)
+try {
+  await page.goto(`${url}/portal/settings/addons`)
+  for (;;) {
+    await signedIn.or(failed).or(form).first().waitFor()
+    if (!(await form.isVisible())) break
+    if (await page.locator('[name=login]').isVisible()) {
+      await page.fill('[name=login]', user)
+      await page.fill('[name=password]', 'password')
+    }
+    await Promise.all([page.waitForEvent('framenavigated'), form.locator('[type=submit]').click()])
+  }
+  if (await signedIn.isVisible()) {
+    await page.evaluate(() => {
+      const key = Object.keys(sessionStorage).find((name) => name.startsWith('oidc.user:'))
+      sessionStorage.setItem(key, JSON.stringify({ ...JSON.parse(sessionStorage.getItem(key)), expires_at: 1 }))
+    })
+    await Promise.all([listed(), page.reload()])
+  }
+} finally {
+  console.log(await page.locator('body').innerText())
+  await browser.close()
+}
