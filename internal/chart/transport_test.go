@@ -290,6 +290,37 @@ func TestFetch_Proxy(t *testing.T) {
 	}
 }
 
+func TestFetch_ProxyCredentialsAndDirectHosts(t *testing.T) {
+	target := serve(t, true, &archives{data: example(t, "one")})
+	var asked atomic.Int32
+	proxy := serve(t, false, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		asked.Add(1)
+		if r.Header.Get("Proxy-Authorization") != "Basic dXNlcjpodW50ZXIy" { // user:hunter2
+			w.WriteHeader(http.StatusProxyAuthRequired)
+			return
+		}
+		tunnel(t, w, target.host())
+	}))
+	src := v1alpha1.ChartSource{Ref: "https://example.com/a.tgz"}
+	with := func(o ProxyOptions) *Fetcher {
+		o.URL = proxy.URL
+		return fetcher(t, FetcherOptions{Proxy: o, roots: roots(target), resolver: newDNSServer(t, always("127.0.0.1")).resolver()})
+	}
+	if _, err := with(ProxyOptions{}).Fetch(t.Context(), src); err == nil || !strings.Contains(fault.From(err).Hint, "fetchProxy.credentialsSecret") {
+		t.Errorf("without credentials: %v", err)
+	}
+	mustFetch(t, with(ProxyOptions{Username: "user", Password: "hunter2", Direct: []string{".internal"}}), src, example(t, "one"))
+
+	// A direct host bypasses the proxy, but not the address checks, even on the proxy's own port.
+	asked.Store(0)
+	_, port, _ := net.SplitHostPort(proxy.host())
+	_, err := with(ProxyOptions{Direct: []string{".internal"}}).Fetch(t.Context(), v1alpha1.ChartSource{Ref: "https://charts.internal:" + port + "/a.tgz"})
+	wantFault(t, err, fault.Chart, "refusing to connect to a loopback address")
+	if asked.Load() != 0 {
+		t.Error("the proxy was asked for a direct host")
+	}
+}
+
 // tunnel handles CONNECT with a fixed target.
 func tunnel(t *testing.T, w http.ResponseWriter, to string) {
 	far, err := (&net.Dialer{}).DialContext(context.Background(), "tcp", to)

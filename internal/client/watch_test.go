@@ -271,3 +271,21 @@ func TestWatchList_SurvivesRestart(t *testing.T) {
 		})
 	}
 }
+
+func TestWatch_OutlastsOutage(t *testing.T) {
+	t.Parallel()
+	var requests, notes atomic.Int32
+	c := newTestClient(t, func(w http.ResponseWriter, r *http.Request) {
+		switch n := requests.Add(1); {
+		case n == 1:
+			events(addonEvent("a", 1))(w, r)
+		case n < 10*maxFailures:
+			send(502, "text/html", "Bad Gateway")(w, r)
+		default:
+			send(200, "application/json", `{"name":"example","generation":2}`)(w, r)
+		}
+	}, fastPolling, func(o *Options) { o.OnOutage = func(error) { notes.Add(1) } })
+	if got, err := generations(t, c, 2); err != nil || fmt.Sprint(got) != "[1 2]" || notes.Load() != 1 || c.Outage() != nil {
+		t.Errorf("got %v, %v after %d notes; outage %v", got, err, notes.Load(), c.Outage())
+	}
+}

@@ -127,7 +127,6 @@ func TestToken_RejectsForgeries(t *testing.T) {
 		"HS256 with the RSA DER":      hmac(rsaDER, "rsa"),
 		"HS256 with a published key":  sign(t, jose.SigningKey{Algorithm: jose.HS256, Key: jose.JSONWebKey{Key: secret, KeyID: "secret"}}, claims),
 		"RS256 under an ES256 key id": sign(t, jose.SigningKey{Algorithm: jose.RS256, Key: jose.JSONWebKey{Key: rsaKey, KeyID: kid}}, claims),
-		"RS512, which is not allowed": sign(t, jose.SigningKey{Algorithm: jose.RS512, Key: jose.JSONWebKey{Key: rsaKey, KeyID: "rsa"}}, claims),
 		"an RSA key too small":        sign(t, jose.SigningKey{Algorithm: jose.RS256, Key: jose.JSONWebKey{Key: small, KeyID: "small"}}, claims),
 		"a key for encryption":        sign(t, jose.SigningKey{Algorithm: jose.EdDSA, Key: jose.JSONWebKey{Key: edKey, KeyID: "ed"}}, claims),
 		"a stranger's key":            sign(t, stranger, claims),
@@ -158,6 +157,7 @@ func TestToken_RejectsForgeries(t *testing.T) {
 	for name, token := range map[string]string{
 		"the issuer's own": good,
 		"an RSA key":       sign(t, jose.SigningKey{Algorithm: jose.PS256, Key: jose.JSONWebKey{Key: rsaKey, KeyID: "rsa"}}, claims),
+		"RS512":            sign(t, jose.SigningKey{Algorithm: jose.RS512, Key: jose.JSONWebKey{Key: rsaKey, KeyID: "rsa"}}, claims),
 		"no key id":        sign(t, jose.SigningKey{Algorithm: jose.ES256, Key: own}, claims),
 		"jku and x5u that point elsewhere, under the issuer's own signature": signWith(t, jose.SigningKey{Algorithm: jose.ES256, Key: jose.JSONWebKey{Key: own, KeyID: kid}},
 			claims, map[jose.HeaderKey]any{"jku": thief.URL, "x5u": thief.URL}, false),

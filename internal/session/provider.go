@@ -137,7 +137,8 @@ func Discover(ctx context.Context, w HTTPConfig, issuer, clientID string) (*Prov
 		return nil, err
 	}
 	if doc.Issuer != issuer {
-		return nil, fault.New(fault.Unreachable, "issuer mismatch: the discovery document of %s names %.200q", issuer, doc.Issuer)
+		return nil, fault.New(fault.Unreachable, "issuer mismatch: the discovery document of %s names %.200q", issuer, doc.Issuer).
+			WithHint("set the value issuer, or --issuer, to exactly that URL")
 	}
 	for _, endpoint := range []string{doc.Auth, doc.Token, doc.Device, doc.Revocation} {
 		if endpoint == "" {

@@ -270,7 +270,7 @@ func TestLogin_Device(t *testing.T) {
 	h.signIn(5, nil, h.withCode(h.provider.DenyDevice), "--device")
 	var waiting sync.WaitGroup
 	before := h.log.count("error=slow_down") // the denied login may have polled too
-	r := h.signIn(0, nil, h.withCode(func(code string) error {
+	r := h.signIn(5, nil, h.withCode(func(code string) error {
 		waiting.Go(func() {
 			h.eventually("the provider returns slow_down", func() bool { return h.log.count("error=slow_down") > before })
 			if err := h.provider.ApproveDevice(code, "admin"); err != nil {
@@ -285,11 +285,10 @@ func TestLogin_Device(t *testing.T) {
 	}
 
 	// The token has the wrong audience.
-	if who := h.whoami(5); who["state"] != "refused" || who["user"] != "admin" {
+	if who := h.whoami(5); who["state"] != "none" {
 		t.Errorf("another audience: %v", who)
 	}
-	r = h.zae(5, "addon", "list")
-	if !strings.Contains(r.Stderr, "error: the token is not valid for this server's issuer\n") {
+	if !strings.Contains(r.Stderr, `refused the new token: the token's audience is "account"; expected "portal"`) {
 		t.Errorf("stderr:\n%s", r.Stderr)
 	}
 
