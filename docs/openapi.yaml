@@ -1267,9 +1267,17 @@ components:
     DiscoveryAuth:
       description: DiscoveryAuth holds the CLI's sign-in settings.
       properties:
+        claimsFrom:
+          description: 'Selects the bearer token: the access token if empty or access-token,
+            the ID token for id-token, and ID_TOKEN~ACCESS_TOKEN for userinfo.'
+          type: string
         clientId:
           type: string
         issuer:
+          type: string
+        redirectUri:
+          description: The loopback redirect URI for browser sign-in. If empty, the
+            CLI uses http://127.0.0.1/callback on any port.
           type: string
         scope:
           description: The scopes to request, separated by spaces. If empty, clients

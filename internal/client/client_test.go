@@ -76,7 +76,7 @@ func TestClient_NonAPIResponseIsUnreachable(t *testing.T) {
 		says string
 	}{
 		"HTML":                 {send(200, "text/html; charset=utf-8", "<html>"), "text/html instead of JSON"},
-		"an HTML error":        {send(502, "text/html", "<html>"), "status 502 and text/html"},
+		"an HTML error":        {send(502, "text/html", "<html>"), "status 502: the API server behind the ingress is not responding"},
 		"an HTML 401":          {send(401, "text/html", "<html>"), "status 401"},
 		"a plain 404":          {send(404, "text/plain", "404 page not found"), "status 404"},
 		"no content type":      {func(w http.ResponseWriter, _ *http.Request) { w.Header()["Content-Type"] = nil }, "an unknown content type"},
