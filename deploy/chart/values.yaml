@@ -12,6 +12,13 @@ compat: ""
 privateCA: ""
 # A Secret of type kubernetes.io/dockerconfigjson for chart registries, in each component's namespace.
 registrySecret: ""
+# An HTTP proxy for chart pulls; see docs/registries.md.
+fetchProxy:
+  url: ""
+  # Hosts that bypass it, as in NO_PROXY.
+  noProxy: []
+  # A Secret with the keys username and password, in each component's namespace.
+  credentialsSecret: ""
 # Let OpenShift assign the pods' group.
 openshift: false
 # These apply to every component.
@@ -67,7 +74,7 @@ apps:
 catalog:
   # Each source has a name and a url: an https:// Helm repository or an oci:// chart. Credentials come from registrySecret.
   sources: []
-  # How often to check for newer chart versions. The default is 15m. "0" turns off the check and automatic updates.
+  # How often to check for newer chart versions, such as 6h or 1d. The default is 15m. 0 turns off the check and automatic updates.
   updateInterval: ""
 
 # The trust policy for chart signatures; see docs/signatures.md. Without rules, nothing is verified.
@@ -102,7 +109,7 @@ templates:
   extraArgs: []
   extraEnv: []
 
-# Each value sets the zae serve-api flag of the same name. An empty value keeps the flag's default.
+# Each value sets the zae serve-api flag of the same name. An empty value keeps the flag's default. See docs/providers.md.
 signIn:
   scopes: []
   clientId: ""
@@ -113,6 +120,9 @@ signIn:
   viewerRole: ""
   roleClaim: ""
   audience: ""
+  # access-token, id-token or userinfo.
+  claimsFrom: ""
+  cliRedirectUri: ""
   audienceAsClient: false
 
 # Routes zae's paths on the host of url, and all hosts under apps.domain.

@@ -68,6 +68,12 @@ spec:
             {{- if $all.registrySecret }}
             - --registry-config=/etc/zae/registry/.dockerconfigjson
             {{- end }}
+            {{- with $all.fetchProxy.url }}
+            - {{ print "--fetch-proxy=" . | quote }}
+            {{- end }}
+            {{- with $all.fetchProxy.noProxy }}
+            - {{ join "," . | print "--fetch-no-proxy=" | quote }}
+            {{- end }}
             {{- if $trust }}
             - --trust-policy=/etc/zae/trust/policy.yaml
             {{- end }}
@@ -82,6 +88,13 @@ spec:
             {{- if $all.privateCA }}
             - name: SSL_CERT_DIR
               value: /etc/zae/ca
+            {{- end }}
+            {{- with $secret := $all.fetchProxy.credentialsSecret }}
+            {{- range list "username" "password" }}
+            - name: ZAE_PROXY_{{ upper . }}
+              valueFrom:
+                secretKeyRef: {name: {{ quote $secret }}, key: {{ . }}}
+            {{- end }}
             {{- end }}
             {{- with and $api (include "zae.databaseEnv" .root) }}
             {{- nindent 12 . }}

@@ -94,7 +94,8 @@ subjects:
 {{- $args = append $args (printf "--catalog-source=%s=%s" .name .url) }}
 {{- end }}
 {{- with toString .Values.catalog.updateInterval }}
-{{- $args = append $args (print "--update-interval=" .) }}
+{{- $interval := regexMatch "^[0-9]{1,4}d$" . | ternary (printf "%dh" (trimSuffix "d" . | atoi | mul 24)) . }}
+{{- $args = append $args (print "--update-interval=" $interval) }}
 {{- end }}
 {{- $ports := dict "http" 8080 "metrics" 9090 }}
 {{ include "zae.component" (dict "root" . "component" "api" "namespace" $ns "container" "api" "args" $args "ports" $ports) }}

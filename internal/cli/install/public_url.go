@@ -84,10 +84,10 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 	case len(in.routeProblems) > 0:
 		return fault.New(fault.NotReady, "zae is running, but %s", problem).WithHint("%s", strings.Join(in.routeProblems, "; "))
 	case routed:
-		a.Err.Printf("%s %s\nhint: check DNS, the certificate and the ingress controller's log, then run zae doctor --url %s\n",
-			ui.Style(ui.Changed, "warning:"), problem, public)
-	default:
-		a.Err.Printf("%s %s\nhint: set ingress.enabled=true or httpRoute.enabled=true, or add your own route\n", ui.Style(ui.Changed, "warning:"), problem)
+		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
+		a.Err.Printf("hint: check DNS, the certificate and the ingress controller's log, then run zae doctor --url %s\n", public)
+	default: // the chart's notes explain how to add a route
+		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
 	}
 	return nil
 }

@@ -32,14 +32,17 @@ import (
 const drainTimeout = 10 * time.Second
 
 // NewAPI returns the zae serve-api command.
-func NewAPI(a *cmdutil.App) *cobra.Command {
+func NewAPI(a *cmdutil.App) *cobra.Command { return newAPI(a, false) }
+
+func newAPI(a *cmdutil.App, checkOnly bool) *cobra.Command {
+	var cmd *cobra.Command
 	var (
 		kubeconfig, listen, metrics, database, traces, compat string
 		shutdownDelay                                         time.Duration
 		elect                                                 bool
 		o                                                     portal.Options
 	)
-	cmd := &cobra.Command{
+	cmd = &cobra.Command{
 		Use:   "serve-api",
 		Short: "run the API server",
 		Long: `Serve the API and the settings page, and register each Ready addon from its manifest. Without a
@@ -53,6 +56,12 @@ cluster the server still starts, but chart addons are unavailable.`,
 			}
 			if err := checkApps(o.Apps); err != nil {
 				return err
+			}
+			if !cmd.Flags().Changed("admin-clients") {
+				o.Auth.Clients = nil // follows --client-id and --web-client
+			}
+			if checkOnly {
+				return checkAPI(o)
 			}
 			config, err := clusterConfig(a, kubeconfig)
 			if err != nil {
@@ -77,7 +86,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 			} else {
 				o.Log.Warn("this binary was built without the settings page", "hint", "install Node.js and run make build without PAGE=no")
 			}
-			if o.Auth.Issuer != "" && !slices.Contains(o.Auth.Clients, o.WebClient) {
+			if o.Auth.Issuer != "" && len(o.Auth.Clients) > 0 && !slices.Contains(o.Auth.Clients, o.WebClient) {
 				o.Log.Warn("the settings page has no admin access: --web-client is not in --admin-clients", "client", o.WebClient)
 			}
 			if config != nil {
@@ -120,14 +129,16 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.StringVar(&o.Auth.Issuer, "issuer", "", "OpenID issuer `URL` whose tokens are accepted")
 	flags.StringVar(&o.Auth.ClientID, "client-id", "zae", "`CLIENT` ID for CLI sign-in")
 	flags.StringVar(&o.WebClient, "web-client", "zaentrum-web", "`CLIENT` ID for settings page sign-in")
-	flags.StringSliceVar(&o.Auth.Clients, "admin-clients", []string{"zae", "zaentrum-web"}, "`CLIENTS` whose tokens may carry the admin role")
+	flags.StringSliceVar(&o.Auth.Clients, "admin-clients", []string{"zae", "zaentrum-web"}, "`CLIENTS` whose tokens may carry the admin role; unless set, --client-id and --web-client")
 	flags.StringSliceVar(&o.Auth.ServiceAccounts, "service-accounts", nil, "`CLIENTS` of service accounts that may be admins")
 	flags.StringVar(&o.Auth.AdminRole, "admin-role", "zaentrum-admin", "`ROLE` that grants admin access")
 	flags.StringVar(&o.Auth.ViewerRole, "viewer-role", "zaentrum-addon-viewer", "`ROLE` that grants read access without values, previews or logs; empty to disable")
 	flags.StringVar(&o.Auth.RoleClaim, "role-claim", "realm_access.roles", "dotted `PATH` of the claim that lists roles")
 	flags.StringVar(&o.Auth.Audience, "audience", "", "required token `AUDIENCE` (default: any)")
 	flags.StringSliceVar(&o.Auth.Scopes, "scopes", nil, "`SCOPES` that the CLI and the settings page request (default: openid,profile)")
-	flags.BoolVar(&o.Auth.AudienceAsClient, "audience-as-client", false, "use a token's only audience as its client, for Dex; also admits ID tokens")
+	flags.StringVar(&o.Auth.ClaimsFrom, "claims-from", "", "`SOURCE` of a user's claims: access-token (the default), id-token or userinfo")
+	flags.StringVar(&o.Auth.CLIRedirectURI, "cli-redirect-uri", "", "loopback `URI` for CLI sign-in (default: http://127.0.0.1/callback on any port)")
+	flags.BoolVar(&o.Auth.AudienceAsClient, "audience-as-client", false, "use a token's only audience as its client; --claims-from=id-token includes this")
 	flags.StringVar(&o.PublicOrigin, "public-origin", "", "public `URL` of the portal")
 	registerApps(flags, &o.Apps)
 	flags.DurationVar(&o.SessionLifetime, "session-lifetime", 8*time.Hour, "`DURATION` of a sign-in to an isolated addon")

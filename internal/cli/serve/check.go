@@ -42,10 +42,7 @@ func CheckArgs(ctx context.Context, args []string, env map[string]string) error 
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return flagError(err) })
 	root.SetOut(io.Discard)
 	root.SetArgs(args)
-	if err := root.ExecuteContext(ctx); !errors.Is(err, errChecked) {
-		return err
-	}
-	return nil
+	return root.ExecuteContext(ctx)
 }
 
 type ignoredValue struct{}
@@ -79,13 +76,19 @@ func checkAPI(o portal.Options) error {
 	return err
 }
 
-// checkFetcher is the last step of checking a controller's options.
-func (o *operatorOptions) checkFetcher() error {
+// check runs a controller until it asks for its fetcher, and validates the options that it would use after that.
+func (o *operatorOptions) check(ctx context.Context, run runController, renderMemory string) error {
+	if err := run(ctx, o); !errors.Is(err, errChecked) {
+		return err
+	}
 	o.fetch.CacheDir = ""
 	fetcher, err := chart.NewFetcher(o.fetch)
 	if err != nil {
 		return err
 	}
-	_ = fetcher.Close() // it was never used
-	return errChecked
+	pool, err := o.app.NewWorkers(renderMemory, o.renderWorkers)
+	if err == nil {
+		err = pool.Close()
+	}
+	return errors.Join(err, fetcher.Close())
 }

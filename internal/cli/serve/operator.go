@@ -42,12 +42,15 @@ type operatorOptions struct {
 	controller, kubeconfig string
 	workers, renderWorkers int
 	cacheSize              string
+	checkOnly              bool // see CheckArgs
 	fetch                  chart.FetcherOptions
 }
 
 // NewOperator returns the zae serve-operator command.
-func NewOperator(a *cmdutil.App) *cobra.Command {
-	o := &operatorOptions{app: a}
+func NewOperator(a *cmdutil.App) *cobra.Command { return newOperator(a, false) }
+
+func newOperator(a *cmdutil.App, checkOnly bool) *cobra.Command {
+	o := &operatorOptions{app: a, checkOnly: checkOnly}
 	cmd := &cobra.Command{
 		Use:   "serve-operator",
 		Short: "run the addons, services or templates controller",
@@ -68,6 +71,9 @@ Each needs its own Deployment and ServiceAccount. With several replicas, only th
 		run, err := selectController(o.controller)
 		if err != nil {
 			return err
+		}
+		if checkOnly {
+			return o.check(ctx, run, cmd.Flag("render-memory").Value.String())
 		}
 		if o.Config, err = clusterConfig(a, o.kubeconfig); err != nil {
 			return err
@@ -131,6 +137,9 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chart.Fetcher, sto
 	size, err := resource.ParseQuantity(o.cacheSize)
 	if err != nil || size.Value() <= 0 {
 		return nil, nil, fault.New(fault.Usage, "--cache-size must be a size such as 512Mi")
+	}
+	if o.checkOnly {
+		return nil, nil, errChecked
 	}
 	if o.fetch.CacheDir == "" {
 		dir, err := o.app.Process.CacheDir()
