@@ -20,7 +20,6 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/debian"
 	"zaentrum.io/zae/testbed/oidcprovider"
 	"zaentrum.io/zae/testbed/stack"
@@ -252,12 +251,7 @@ func (h *harness) expireSession() {
 // visitPage signs in on the settings page with Chromium, has it refresh the session, and returns the text that it shows.
 func (h *harness) visitPage(user string) string {
 	h.Helper()
-	chromium, err := exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
+	text, err := oidcprovider.VisitPage(h.ctx, oidcprovider.Visit{PortalURL: h.url, User: user})
 	h.must(err)
-	cmd := exec.CommandContext(h.ctx, "node", "testdata/page.mjs", filepath.Join(testbed.Root(), "web"), chromium, h.url, user)
-	output, err := cmd.CombinedOutput()
-	if err != nil {
-		h.Fatalf("%v\n%s", err, output)
-	}
-	return string(output)
+	return text
 }

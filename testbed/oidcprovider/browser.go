@@ -1,6 +1,7 @@
 package oidcprovider
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,8 +10,13 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
+
+	"zaentrum.io/zae/testbed"
 )
 
 // Password is what SignIn enters in password fields.
@@ -61,6 +67,31 @@ func SignIn(ctx context.Context, transport http.RoundTripper, address, user stri
 		fields.Set("password", Password)
 	}
 	return errors.New("the provider keeps showing forms")
+}
+
+// Visit describes a visit to the settings page.
+type Visit struct {
+	PortalURL, User string
+	// ApplicationURL is optionally opened afterwards.
+	ApplicationURL string
+	// Enter optionally runs the browser in another network.
+	Enter string
+}
+
+// VisitPage signs in on the settings page with Chromium and has it refresh its session. It returns a line
+// "grant TYPE: STATUS" for each token request, and the text of the pages.
+func VisitPage(ctx context.Context, v Visit) (string, error) {
+	chromium, err := exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
+	if err != nil {
+		return "", err
+	}
+	root := testbed.Root()
+	output, err := exec.CommandContext(ctx, cmp.Or(v.Enter, "env"), "node", filepath.Join(root, "testbed/oidcprovider/page.mjs"),
+		filepath.Join(root, "web"), chromium, v.PortalURL, v.User, v.ApplicationURL).CombinedOutput()
+	if err != nil {
+		return "", fmt.Errorf("the browser failed: %w\n%s", err, output)
+	}
+	return string(output), nil
 }
 
 func attribute(tag, name string) string {

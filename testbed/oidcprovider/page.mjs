@@ -1,17 +1,18 @@
-// Signs in on the settings page, forces a refresh, and prints the grants that the page used and its text.
+// Signs in on the settings page, forces a refresh, and prints the grants that the page used and its text. Then it
+// opens the optional application URL, and prints that page's text too.
 import { createRequire } from 'node:module'
 
-const [web, executablePath, url, user] = process.argv.slice(2)
+const [web, executablePath, url, user, application] = process.argv.slice(2)
 const { chromium } = createRequire(`${web}/`)('playwright-core')
 const args = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
 const browser = await chromium.launch({ executablePath, args, timeout: 120_000 })
-const page = await browser.newPage()
+const page = await browser.newPage({ ignoreHTTPSErrors: true }) // Chromium does not read SSL_CERT_FILE
 page.setDefaultTimeout(120_000)
 page.on('response', (response) => {
   const grant = /grant_type=(\w+)/.exec(response.request().postData() ?? '')
   if (grant) console.log(`grant ${grant[1]}: ${response.status()}`)
 })
-const signedIn = page.getByRole('button', { name: /sign out/i })
+const signedIn = page.getByRole('button', { name: 'Sign out' })
 const failed = page.locator('.auth-card [role=alert]')
 const form = page.locator('form[method=post]').first()
 const listed = () => page.waitForResponse((r) => r.url().includes('/api/portal/addon') && r.status() === 200)
@@ -32,8 +33,14 @@ try {
       sessionStorage.setItem(key, JSON.stringify({ ...JSON.parse(sessionStorage.getItem(key)), expires_at: 1 }))
     })
     await Promise.all([listed(), page.reload()])
+    await signedIn.waitFor()
+  }
+  if (application) {
+    console.log(await page.locator('body').textContent())
+    await page.goto(application)
+    await page.waitForURL((at) => at.origin === new URL(application).origin && !at.pathname.startsWith('/.zae/'))
   }
 } finally {
-  console.log(await page.locator('body').innerText())
+  console.log(await page.locator('body').textContent())
   await browser.close()
 }

@@ -62,9 +62,9 @@ func (a Config) formatError(algorithm jose.SignatureAlgorithm) error {
 			"select an asymmetric signing key, such as RS256, for the client at the identity provider")
 	case a.usesIDTokens():
 		return challenge(fault.Unauthenticated, "invalid_token", "the token is not a signed JWT; this server expects an ID token",
-			"turn off token encryption at the identity provider, or sign in again with a current zae")
+			"turn off token encryption at the identity provider, or run zae login again with a current zae")
 	default:
-		return a.unusableToken("the token is not a signed JWT", "if the identity provider issues opaque access tokens, "+hintIDToken)
+		return a.unusableToken("the token is not a signed JWT", "if the identity provider issues opaque access tokens, "+hintIDToken+" and run zae login again")
 	}
 }
 
