@@ -114,7 +114,8 @@ func probe(ctx context.Context, transport http.RoundTripper, address string) err
 		return err
 	}
 	_ = res.Body.Close()
-	if res.Header.Get(trace.HeaderResponse) == "" { // zae sets it on every response
+	// The API sets the trace header, and the host of an unknown addon responds with a problem.
+	if res.Header.Get(trace.HeaderResponse) == "" && !strings.HasPrefix(res.Header.Get("Content-Type"), apitype.ProblemType) {
 		return fmt.Errorf("another server responded with status %d", res.StatusCode)
 	}
 	return nil
