@@ -6,6 +6,7 @@ import Provider from 'oidc-provider'
 
 const o = JSON.parse(process.argv[2])
 const server = createServer().listen(0, '127.0.0.1')
+server.keepAliveTimeout = 0 // on a busy machine, closing an idle connection races with its reuse
 await once(server, 'listening')
 const address = `127.0.0.1:${server.address().port}`
 
