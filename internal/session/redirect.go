@@ -35,6 +35,9 @@ func ParseRedirectURI(raw string) (*url.URL, error) {
 // redirectParameter matches the parameter's name in an error page, but not in a link that repeats the request.
 var redirectParameter = lazy.Regexp(`(?i)redirect[_ ]uri[^=%&]`)
 
+// unknownClient matches the error pages of oidc-provider, Dex and Keycloak.
+var unknownClient = lazy.Regexp(`(?i)invalid[_ ]client|client not found`)
+
 // checkRedirectURI sends an authorization request that is never completed. An issuer must not redirect to a URI that it
 // does not allow (RFC 6749 §4.1.2.1), so the sign-in would otherwise wait until it times out. Any response other than a
 // clear refusal is left to the browser.
@@ -52,12 +55,17 @@ func (p *Provider) checkRedirectURI(ctx context.Context, address, redirectURI st
 	if err != nil {
 		return nil //nolint:nilerr // the browser reports it
 	}
+	req.Close = true // the issuer may close an idle connection just when the code is redeemed
 	res, err := client.Do(req)
 	if err != nil {
 		return nil //nolint:nilerr // the browser may still reach the issuer
 	}
 	defer func() { _ = res.Body.Close() }()
 	page, _ := io.ReadAll(res.Body) // guardedTransport has buffered it
+	if res.StatusCode >= http.StatusBadRequest && unknownClient().Match(page) {
+		return fault.New(fault.Unauthenticated, "issuer %s does not know client %s", p.issuer, p.config.ClientID).
+			WithHint("create it at the identity provider, set signIn.clientId, or pass --client-id")
+	}
 	if res.StatusCode != http.StatusBadRequest || !redirectParameter().Match(page) {
 		return nil
 	}
