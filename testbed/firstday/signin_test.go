@@ -30,7 +30,11 @@ func TestOIDCProvider(t *testing.T) {
 			}
 			h.expect(h.runAs("guest", "login"), 0, "you cannot manage addons", `lists "users"`)
 			h.run(5, "addon list")
-			if text := h.visitPage("admin"); !strings.Contains(text, "grant refresh_token: 200") || !strings.Contains(text, "admin (name)") {
+			header := "admin (name)Sign out"
+			if claimsFrom == "userinfo" { // the page reads only the ID token, which has no name here
+				header = "adminSign out"
+			}
+			if text := h.visitPage("admin"); !strings.Contains(text, "grant refresh_token: 200") || !strings.Contains(text, header) {
 				t.Errorf("the page:\n%s", text)
 			}
 		})
