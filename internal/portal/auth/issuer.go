@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/trace"
 )
@@ -41,7 +42,7 @@ type issuer struct {
 	flight  singleflight.Group
 	failure *lastFailure
 
-	userInfos userInfoCache
+	userInfos memo.Cache[string, map[string]any] // by access token
 
 	mu       sync.Mutex
 	provider *oidc.Provider
@@ -60,6 +61,7 @@ func newIssuer(a Config, now func() time.Time, tracing *telemetry.Tracing) *issu
 		transport = own
 	}
 	i := &issuer{config: a, now: now, tracing: tracing, failure: &lastFailure{log: a.Log}}
+	i.userInfos.MaxAge, i.userInfos.Now = userInfoTTL, now
 	i.client = &http.Client{
 		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: issuerTimeout,
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
