@@ -110,7 +110,7 @@ func restore(t *testing.T, kube client.Client, stored *unstructured.Unstructured
 	live := stored.DeepCopy()
 	must(t, kube.Create(ctx, live))
 	t.Cleanup(func() { must(t, kube.Delete(context.WithoutCancel(ctx), live)) })
-	if status := stored.Object["status"]; status != nil {
+	if status := stored.Object["status"]; status != nil && stored.GetKind() != "PostgresArchive" { // it has no status subresource
 		live.Object["status"] = status
 		must(t, kube.Status().Update(ctx, live))
 	}

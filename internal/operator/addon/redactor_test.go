@@ -64,6 +64,17 @@ var notRedacted = map[string]string{
 	"Plan.ValuesOutline":            "public chart content; must remain valid JSON",
 }
 
+func init() {
+	for _, field := range []string{"Mode", "Access", "Roles", "PublicPaths", "Peers.Namespace", "Peers.PodLabels"} {
+		notRedacted["Route.Route."+field] = "copied from the spec; the proxy enforces it"
+		notRedacted["Plan.Route.Route."+field] = "copied from the spec for comparison"
+		notRedacted["Plan.SuggestedRoute."+field] = "public chart content"
+	}
+	for _, path := range []string{"Route.URL", "Plan.Route.URL"} {
+		notRedacted[path] = "the addon's name and the installation's domain"
+	}
+}
+
 // leftOut lists the fields that are cleared if they contain a secret.
 var leftOut = map[string]bool{"Plan.Inputs.ChartValue": true}
 
