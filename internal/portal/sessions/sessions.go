@@ -29,9 +29,10 @@ import (
 )
 
 const (
-	// ReservedPrefix is the only path on an addon's host that is not forwarded. CallbackPath completes a sign-in there.
+	// ReservedPrefix is the only path on an addon's host that is not forwarded.
 	ReservedPrefix = "/.zae/"
-	CallbackPath   = ReservedPrefix + "callback"
+	// CallbackPath completes a sign-in there.
+	CallbackPath = ReservedPrefix + "callback"
 
 	codeLifetime = time.Minute
 	// cacheAge is how long another replica may still accept a session that has ended.

@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	// Plugin and Sidecar name the Barman Cloud plugin and its container.
-	Plugin      = "barman-cloud.cloudnative-pg.io"
+	// Plugin is the name of the Barman Cloud plugin.
+	Plugin = "barman-cloud.cloudnative-pg.io"
+	// Sidecar is the name of the plugin's container.
 	Sidecar     = "plugin-barman-cloud"
 	compactTime = "20060102150405"
 )
