@@ -421,6 +421,12 @@ func (b *fixture) do(method, path string, body any, edit ...func(*http.Request))
 		f(r)
 	}
 	c := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}, Timeout: 60 * time.Second}
+	c.CheckRedirect = func(next *http.Request, _ []*http.Request) error {
+		if next.URL.Host != r.URL.Host {
+			return http.ErrUseLastResponse
+		}
+		return nil
+	}
 	response, err := c.Do(r)
 	b.must(err)
 	defer func() { _ = response.Body.Close() }()

@@ -46,7 +46,10 @@ func newBackend(t *testing.T) *backend {
 	b := &backend{}
 	b.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		b.mu.Lock()
-		b.seen = append(b.seen, r)
+		// Registration reads the manifest in the background, at any time. Only the proxy sets this header.
+		if r.URL.Path != appmanifest.WellKnownPath || r.Header.Get("X-Forwarded-For") != "" {
+			b.seen = append(b.seen, r)
+		}
 		answer := b.handler
 		b.mu.Unlock()
 		if answer != nil {
@@ -71,7 +74,7 @@ func (b *backend) with(answer http.HandlerFunc) {
 	b.handler = answer
 }
 
-// last returns the latest request since the previous call, or nil.
+// last returns the latest proxied request since the previous call, or nil.
 func (b *backend) last() *http.Request {
 	b.mu.Lock()
 	defer b.mu.Unlock()
