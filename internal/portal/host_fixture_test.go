@@ -35,6 +35,7 @@ type hostFixture struct {
 func newHostFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture {
 	t.Helper()
 	h := &hostFixture{app: newBackend(t)}
+	h.app.skipManifest.Store(true)
 	h.adjust = append([]func(*portal.Options){func(o *portal.Options) {
 		o.Apps = values.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
 		o.Resolve = map[string]string{"*": h.app.address()}

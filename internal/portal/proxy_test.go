@@ -39,6 +39,8 @@ type backend struct {
 	bodies  []string
 	handler http.HandlerFunc
 	server  *httptest.Server
+	// skipManifest leaves out the requests that registration sends in the background.
+	skipManifest atomic.Bool
 }
 
 func newBackend(t *testing.T) *backend {
@@ -46,8 +48,7 @@ func newBackend(t *testing.T) *backend {
 	b := &backend{}
 	b.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		b.mu.Lock()
-		// Registration reads the manifest in the background, at any time. Only the proxy sets this header.
-		if r.URL.Path != appmanifest.WellKnownPath || r.Header.Get("X-Forwarded-For") != "" {
+		if !b.skipManifest.Load() || r.URL.Path != appmanifest.WellKnownPath {
 			b.seen = append(b.seen, r)
 		}
 		answer := b.handler
@@ -74,7 +75,7 @@ func (b *backend) with(answer http.HandlerFunc) {
 	b.handler = answer
 }
 
-// last returns the latest proxied request since the previous call, or nil.
+// last returns the latest request since the previous call, or nil.
 func (b *backend) last() *http.Request {
 	b.mu.Lock()
 	defer b.mu.Unlock()
