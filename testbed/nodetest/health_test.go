@@ -337,7 +337,7 @@ func TestInstall_NamesPodProblems(t *testing.T) {
 	ctx, stop := context.WithCancel(h.ctx)
 	defer stop()
 	output := &stopOnText{text: "repeatedly: run kubectl logs --namespace broken zae-operator-", stop: stop}
-	_, err := h.Zae(ctx, stack.Call{Args: strings.Fields(install + " --set operator.extraArgs={--kubeconfig=/absent}"), Echo: output})
+	_, err := h.Zae(ctx, stack.Call{Args: strings.Fields(install + " --set operator.extraArgs={--trust-policy=/absent}"), Echo: output})
 	if got := output.String(); !strings.Contains(got, "waiting for Deployment/broken/zae-operator: CrashLoopBackOff") || strings.Contains(got, "error:") {
 		t.Errorf("zae install with a crashing operator: %v\n%s", err, got)
 	}

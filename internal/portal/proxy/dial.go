@@ -14,7 +14,11 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
-const dialTimeout = 5 * time.Second
+const (
+	dialTimeout = 5 * time.Second
+	redials     = 3
+	redialPause = 500 * time.Millisecond
+)
 
 var errBlockedAddress = errors.New("resolves to a blocked address")
 
@@ -51,6 +55,26 @@ func (d *Dialer) Dial(ctx context.Context, network, addr string) (net.Conn, erro
 	guarded := net.Dialer{Timeout: dialTimeout, Resolver: d.resolver, Control: d.checkAddress}
 	return guarded.DialContext(ctx, network, addr)
 }
+
+// withRedial retries a connection that was refused or had no route. A Service's routing follows its pods with a delay,
+// so it can have no endpoint, or a deleted one, while the addon is ready. Nothing was sent, so any method is safe.
+func withRedial(dial dialFunc, pause time.Duration) dialFunc {
+	return func(ctx context.Context, network, addr string) (net.Conn, error) {
+		for attempt := 0; ; attempt++ {
+			conn, err := dial(ctx, network, addr)
+			if attempt == redials || !errors.Is(err, syscall.ECONNREFUSED) && !errors.Is(err, syscall.EHOSTUNREACH) {
+				return conn, err
+			}
+			select {
+			case <-ctx.Done():
+				return nil, err
+			case <-time.After(pause):
+			}
+		}
+	}
+}
+
+type dialFunc = func(ctx context.Context, network, addr string) (net.Conn, error)
 
 func (d *Dialer) checkAddress(_, address string, _ syscall.RawConn) error {
 	ap, err := netip.ParseAddrPort(address)

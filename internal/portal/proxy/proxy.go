@@ -97,7 +97,7 @@ func New(d *Dialer, o Options) *Proxy {
 	}
 	p.transport = &rotatingTransport{now: o.Now, current: transport}
 	patient := transport.Clone()
-	patient.DialContext, patient.ResponseHeaderTimeout = d.Dial, 0
+	patient.DialContext, patient.ResponseHeaderTimeout = withRedial(d.Dial, redialPause), 0
 	p.hostTransport = &rotatingTransport{now: o.Now, current: patient}
 	p.reverse, p.hostReverse = p.newReverse(p.transport), p.newReverse(p.hostTransport)
 	return p
