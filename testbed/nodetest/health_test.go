@@ -149,7 +149,15 @@ func (s stall) template() string {
 
 // privateRegistry is a fake that answers 401 at private.zae.test, which the node routes to this Service.
 const privateRegistry = `
-{apiVersion: v1, kind: Service, metadata: {name: zae-api}, spec: {selector: {app: private}, ports: [{port: 80, targetPort: 8080}]}}
+{apiVersion: v1, kind: Service, metadata: {name: private}, spec: {selector: {app: private}, ports: [{port: 80, targetPort: 8080}]}}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: private}
+spec:
+  rules:
+  - host: private.zae.test
+    http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: private, port: {number: 80}}}}]}
 ---
 apiVersion: v1
 kind: Pod
