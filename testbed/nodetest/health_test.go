@@ -147,7 +147,7 @@ func (s stall) template() string {
 `, workload, cmp.Or(s.image, "REGISTRY/busybox:1"), s.container, s.pod, s.spec, s.object), "NAME", s.name)
 }
 
-// privateRegistry is a fake that answers 401 at private.zae.test, which the node routes to this Service.
+// privateRegistry is a fake that answers 401 at private.zae.test.
 const privateRegistry = `
 {apiVersion: v1, kind: Service, metadata: {name: private}, spec: {selector: {app: private}, ports: [{port: 80, targetPort: 8080}]}}
 ---

@@ -65,7 +65,7 @@ func (h *harness) migrateWithVerification(keptPassword string) {
 	// zae compares host names only with the Services of its own namespace, so it has to ask the server about this alias.
 	h.kubectl("create", "namespace", "aliases")
 	h.kubectl("create", "service", "externalname", "-n", "aliases", "db", "--external-name", "source-rw."+h.Namespace+".svc.cluster.local")
-	h.kubectl("create", "service", "clusterip", "no-server", "--tcp", "5432")
+	h.kubectl("expose", "pod", "kept-1", "--name", "no-server", "--port", "5432", "--target-port", "1") // a closed port
 	setTarget := func(password, host string) {
 		h.apply(fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: target}, stringData: {uri: 'postgres://app:%s@%s/app'}}", password, host))
 	}
