@@ -1097,6 +1097,26 @@ components:
       required:
       - checks
       type: object
+    Comparison:
+      description: Comparison is the result of comparing a planned chart with the
+        deployed one.
+      properties:
+        differences:
+          description: Differences lists what changes. Those that need review come
+            first, the most serious at the top.
+          items:
+            $ref: '#/components/schemas/Difference'
+          type: array
+        harmless:
+          description: Harmless is true if every difference is known to be harmless,
+            including those that are omitted.
+          type: boolean
+        omitted:
+          description: Omitted is the number of differences that are not listed.
+          type: integer
+      required:
+      - harmless
+      type: object
     Component:
       description: Component is one applied Deployment.
       properties:
@@ -1247,6 +1267,41 @@ components:
           type: string
       required:
       - name
+      type: object
+    Difference:
+      description: Difference is one finding of a Comparison. It never contains a
+        secret value.
+      properties:
+        from:
+          description: From is the deployed value. It is set only for identifiers,
+            such as an image or a mount path.
+          type: string
+        harmless:
+          description: Harmless is true if this kind of change may be installed without
+            review.
+          type: boolean
+        id:
+          description: ID is the stable identifier of the kind of change, such as
+            mount-changed.
+          type: string
+        message:
+          description: Message describes the difference in one line, including its
+            object.
+          type: string
+        object:
+          $ref: '#/components/schemas/ObjectRef'
+          description: Object is the object that changes. The chart and its inputs
+            have kind Chart and no name.
+        path:
+          description: Path is the object's field, or the dotted path of an input.
+          type: string
+        to:
+          description: To is the planned value, in the same form as From.
+          type: string
+      required:
+      - id
+      - object
+      - message
       type: object
     Discovery:
       description: Discovery is the response to GET /api/portal/cli/discovery.
@@ -2088,6 +2143,11 @@ components:
           description: Changes are the differences from the deployed objects.
         chart:
           $ref: '#/components/schemas/PlanChart'
+        comparison:
+          $ref: '#/components/schemas/Comparison'
+          description: Comparison compares the planned chart with the deployed one.
+            It is set only while a change of chart waits to be applied. A plan without
+            it is not known to be harmless.
         deletesData:
           description: DeletesData lists the objects in changes.removed that hold
             data. They are deleted once the new revision is healthy.

@@ -55,6 +55,11 @@ type Plan struct {
 	// +listType=atomic
 	DeletesData []ObjectRef `json:"deletesData,omitempty"`
 
+	// Comparison compares the planned chart with the deployed one. It is set only while a change of chart waits to be
+	// applied. A plan without it is not known to be harmless.
+	// +optional
+	Comparison *Comparison `json:"comparison,omitempty"`
+
 	// Route is the planned spec.route.
 	// +optional
 	Route *RouteStatus `json:"route,omitempty"`

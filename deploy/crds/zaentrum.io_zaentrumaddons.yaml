@@ -720,6 +720,73 @@ spec:
                       version:
                         type: string
                     type: object
+                  comparison:
+                    description: |-
+                      Comparison compares the planned chart with the deployed one. It is set only while a change of chart waits to be
+                      applied. A plan without it is not known to be harmless.
+                    properties:
+                      differences:
+                        description: Differences lists what changes. Those that need
+                          review come first, the most serious at the top.
+                        items:
+                          description: Difference is one finding of a Comparison.
+                            It never contains a secret value.
+                          properties:
+                            from:
+                              description: From is the deployed value. It is set only
+                                for identifiers, such as an image or a mount path.
+                              type: string
+                            harmless:
+                              description: Harmless is true if this kind of change
+                                may be installed without review.
+                              type: boolean
+                            id:
+                              description: ID is the stable identifier of the kind
+                                of change, such as mount-changed.
+                              type: string
+                            message:
+                              description: Message describes the difference in one
+                                line, including its object.
+                              type: string
+                            object:
+                              description: Object is the object that changes. The
+                                chart and its inputs have kind Chart and no name.
+                              properties:
+                                kind:
+                                  type: string
+                                name:
+                                  type: string
+                              required:
+                              - kind
+                              - name
+                              type: object
+                            path:
+                              description: Path is the object's field, or the dotted
+                                path of an input.
+                              type: string
+                            to:
+                              description: To is the planned value, in the same form
+                                as From.
+                              type: string
+                          required:
+                          - id
+                          - message
+                          - object
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      harmless:
+                        description: Harmless is true if every difference is known
+                          to be harmless, including those that are omitted.
+                        type: boolean
+                      omitted:
+                        description: Omitted is the number of differences that are
+                          not listed.
+                        format: int32
+                        type: integer
+                    required:
+                    - harmless
+                    type: object
                   deletesData:
                     description: DeletesData lists the objects in changes.removed
                       that hold data. They are deleted once the new revision is healthy.

@@ -82,6 +82,17 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		text(&f.Object.Name)
 		text(&f.Path)
 	}
+	if p.Comparison != nil {
+		for i := range p.Comparison.Differences {
+			d := &p.Comparison.Differences[i]
+			for _, t := range []*string{&d.Object.Name, &d.Path, &d.From, &d.To, &d.Message} {
+				text(t)
+			}
+			if d.Object.Name != "" {
+				kind(&d.Object.Kind)
+			}
+		}
+	}
 	for i := range p.Workloads {
 		w := &p.Workloads[i]
 		kind(&w.Kind)
