@@ -15,6 +15,7 @@ func AddToScheme(s *runtime.Scheme) error {
 		&ZaentrumAddon{}, &ZaentrumAddonList{},
 		&Zaentrum{}, &ZaentrumList{},
 		&ZaentrumAddonPreview{}, &ZaentrumAddonPreviewList{},
+		&ZaentrumBackupTask{}, &ZaentrumBackupTaskList{},
 	)
 	metav1.AddToGroupVersion(s, GroupVersion)
 	return nil

@@ -276,6 +276,10 @@ type ZaentrumAddonStatus struct {
 	// +listType=atomic
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
 
+	// Backups is set if the installation has a backup repository.
+	// +optional
+	Backups *AddonBackups `json:"backups,omitempty"`
+
 	// History lists the revisions for rollback, newest first. It always includes the last healthy one.
 	// +optional
 	// +listType=atomic

@@ -240,6 +240,132 @@ spec:
             description: Status has a default so that kstatus does not report a new
               addon as current before its first reconcile.
             properties:
+              backups:
+                description: Backups is set if the installation has a backup repository.
+                properties:
+                  beforeUpgrade:
+                    description: BeforeUpgrade is the backup from before the last
+                      upgrade.
+                    properties:
+                      addon:
+                        type: string
+                      bytes:
+                        description: Bytes is the size of the files and dumps, before
+                          compression and deduplication.
+                        format: int64
+                        type: integer
+                      cause:
+                        description: BackupCause is why a backup was taken.
+                        enum:
+                        - Request
+                        - Schedule
+                        - Upgrade
+                        - Downgrade
+                        - Restore
+                        type: string
+                      data:
+                        description: Data lists the PVCs and databases in the backup,
+                          such as pvc/files and postgres/notes.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      id:
+                        type: string
+                      leftOut:
+                        description: LeftOut lists what the addon used and the backup
+                          does not hold, such as redis/cache.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      live:
+                        description: Live is true if the addon was not stopped.
+                        type: boolean
+                      revision:
+                        format: int64
+                        type: integer
+                      time:
+                        format: date-time
+                        type: string
+                      version:
+                        description: Version and Revision are the chart version and
+                          the revision that were deployed.
+                        type: string
+                    required:
+                    - addon
+                    - id
+                    - time
+                    type: object
+                  dueAt:
+                    description: DueAt is the first scheduled time that no complete
+                      backup has followed.
+                    format: date-time
+                    type: string
+                  error:
+                    type: string
+                  failedAt:
+                    description: FailedAt and Error are set if a backup has failed
+                      since the last complete one.
+                    format: date-time
+                    type: string
+                  last:
+                    description: Last is the last complete backup.
+                    properties:
+                      addon:
+                        type: string
+                      bytes:
+                        description: Bytes is the size of the files and dumps, before
+                          compression and deduplication.
+                        format: int64
+                        type: integer
+                      cause:
+                        description: BackupCause is why a backup was taken.
+                        enum:
+                        - Request
+                        - Schedule
+                        - Upgrade
+                        - Downgrade
+                        - Restore
+                        type: string
+                      data:
+                        description: Data lists the PVCs and databases in the backup,
+                          such as pvc/files and postgres/notes.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      id:
+                        type: string
+                      leftOut:
+                        description: LeftOut lists what the addon used and the backup
+                          does not hold, such as redis/cache.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      live:
+                        description: Live is true if the addon was not stopped.
+                        type: boolean
+                      revision:
+                        format: int64
+                        type: integer
+                      time:
+                        format: date-time
+                        type: string
+                      version:
+                        description: Version and Revision are the chart version and
+                          the revision that were deployed.
+                        type: string
+                    required:
+                    - addon
+                    - id
+                    - time
+                    type: object
+                  task:
+                    description: Task names the backup or restore that is in progress.
+                    type: string
+                type: object
               components:
                 description: Components are the applied Deployments.
                 items:
