@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -34,7 +35,7 @@ func newBindings(a *v1alpha1.ZaentrumAddon) (refs []services.Ref) {
 }
 
 func (r *reconciler) getService(ctx context.Context, namespace string, ref services.Ref) (*services.Service, error) {
-	u := object(ref.Kind.GVK())
+	u := resources.New(ref.Kind.GVK())
 	if err := r.live.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, u); err != nil {
 		return nil, err
 	}
@@ -54,7 +55,7 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 	remaining := bindingGrace - r.now().Sub(s.generationSeenAt)
 	for _, ref := range newBindings(a) {
 		secret := client.ObjectKey{Namespace: a.Namespace, Name: ref.BindingSecretName(a.Name)}
-		if remaining <= 0 || !apierrors.IsNotFound(r.client.Get(ctx, secret, object(secretKind))) {
+		if remaining <= 0 || !apierrors.IsNotFound(r.client.Get(ctx, secret, resources.New(resources.SecretKind))) {
 			continue
 		}
 		service, err := r.getService(ctx, a.Namespace, ref)

@@ -12,12 +12,12 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/operator/addon"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 )
 
 // fakeLinks stands in for an HTTPS server. It serves the fixture's links, only under their exact URL, from the registry.
 type fakeLinks struct {
-	addon.Fetcher
+	charts.Fetcher
 	h *fixture
 }
 

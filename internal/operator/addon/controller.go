@@ -11,12 +11,9 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
-	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/util/workqueue"
@@ -29,44 +26,27 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/operator/addon/podwatch"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/operator/addon/secretgc"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
 )
 
-// kinds are the kinds that a chart may render, all of which are watched.
-var kinds = []schema.GroupVersionKind{
-	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
-	secretKind,
-	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
-	corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"),
-	corev1.SchemeGroupVersion.WithKind("Service"),
-	appsv1.SchemeGroupVersion.WithKind("Deployment"),
-	batchv1.SchemeGroupVersion.WithKind("Job"),
-}
-
-var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
-
 // LeaderElectionID is the name of the controller's Lease.
 const LeaderElectionID = "zae-operator"
-
-// Fetcher fetches chart archives. *chart.Fetcher implements it.
-type Fetcher interface {
-	engine.Fetcher
-	// Resolve is like Fetch, but may omit the archive's bytes.
-	Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error)
-}
 
 // Options configures the addon controller and its runtime.
 type Options struct {
 	operator.Options
 
-	Fetcher   Fetcher
+	Fetcher   charts.Fetcher
 	Worker    engine.Worker
 	Telemetry *telemetry.Operator // optional
 	// AllowRules are the guardrails that only warn instead of blocking a plan.
@@ -89,7 +69,7 @@ func Run(ctx context.Context, o Options) (err error) {
 	o.SetDefaults()
 	o.Workers = cmp.Or(o.Workers, 8)
 	o.Resync = cmp.Or(o.Resync, 5*time.Minute)
-	o.FetchWait = cmp.Or(o.FetchWait, defaultFetchWait)
+	o.FetchWait = cmp.Or(o.FetchWait, charts.DefaultWait)
 	o.MaxRetryDelay = cmp.Or(o.MaxRetryDelay, slowRetry)
 	if o.Telemetry == nil {
 		if o.Telemetry, err = telemetry.NewOperator(telemetry.OperatorOptions{}); err != nil {
@@ -109,8 +89,8 @@ func (addonController) CacheOptions() cache.Options {
 	selector, err := labels.Parse(v1alpha1.LabelAddon)
 	utilruntime.Must(err)
 	o := cache.Options{ByObject: map[client.Object]cache.ByObject{}, DefaultTransform: stripMetadata}
-	for _, gvk := range kinds {
-		o.ByObject[object(gvk)] = cache.ByObject{Label: selector, Transform: apply.Pack(v1alpha1.ReservedPrefix, v1alpha1.LabelAddon)}
+	for _, gvk := range resources.Kinds {
+		o.ByObject[resources.New(gvk)] = cache.ByObject{Label: selector, Transform: apply.Pack(v1alpha1.ReservedPrefix, v1alpha1.LabelAddon)}
 	}
 	return o
 }
@@ -140,11 +120,11 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		return nil, err
 	}
 	mgr := s.Manager
-	pods, err := newPodWatch(s)
+	pods, err := podwatch.New(s)
 	if err != nil {
 		return nil, err
 	}
-	fetcher := newAsyncFetcher(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
+	fetcher := charts.NewAsync(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
 	r := &reconciler{
 		shard: s, client: mgr.GetClient(), live: s.Live, charts: fetcher, telemetry: c.Telemetry, log: c.Log,
 		apps: c.Apps, probes: &probeRunner{prober: c.Prober},
@@ -165,9 +145,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if r.policies, err = netpol.New(mgr, s.Namespace); err != nil {
 		return nil, err
 	}
-	collector := &secretCollector{
-		client: r.client, live: r.live, cache: s.Cache, now: c.Now, log: c.Log, firstSeen: map[types.NamespacedName]unreferenced{},
-	}
+	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, References: references}
 	registerMetrics(s, c.Telemetry)
 	waitPreviews, err := c.setupPreviews(ctx, r, pods)
 	if err != nil {
@@ -176,51 +154,48 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	wait = func() {
 		waitPreviews()
 		fetcher.Wait()
-		pods.running.Wait()
+		pods.Wait()
 		r.probes.running.Wait()
 	}
 	return wait, errors.Join(
-		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(addonByLabel)), pods),
-		collector.register(c.newBuilder(mgr, "values-secrets", 1)),
-		mgr.Add(&prefetcher{cache: s.Cache, live: s.Live, charts: c.Fetcher, elected: mgr.Elected(), every: c.Resync}),
+		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(resources.AddonByLabel)), pods),
+		registerCollector(c.newBuilder(mgr, "values-secrets", 1), collector),
+		mgr.Add(&charts.Prefetcher{Cache: s.Cache, Live: s.Live, Charts: c.Fetcher, Elected: mgr.Elected(), Interval: c.Resync}),
 	)
 }
-
-// indexAddon indexes cached objects by their addon label.
-const indexAddon = v1alpha1.LabelAddon
 
 func setupCache(ctx context.Context, c *operator.Cache) error {
 	addonName := func(o client.Object) []string { return []string{o.GetLabels()[v1alpha1.LabelAddon]} }
 	required := []client.Object{&v1alpha1.ZaentrumAddon{}, &v1alpha1.Zaentrum{}}
-	for _, gvk := range kinds {
-		if err := c.IndexField(ctx, object(gvk), indexAddon, addonName); err != nil {
+	for _, gvk := range resources.Kinds {
+		if err := c.IndexField(ctx, resources.New(gvk), resources.IndexAddon, addonName); err != nil {
 			return err
 		}
-		required = append(required, object(gvk))
+		required = append(required, resources.New(gvk))
 	}
 	return c.Require(ctx, required...)
 }
 
-func newCluster(mgr ctrl.Manager, pods *podWatch) *apply.Cluster {
+func newCluster(mgr ctrl.Manager, pods *podwatch.Watch) *apply.Cluster {
 	return &apply.Cluster{
 		Cache:             mgr.GetCache(),
 		Live:              mgr.GetAPIReader(),
 		Client:            mgr.GetClient(),
 		FieldManager:      v1alpha1.FieldManager,
-		Kinds:             kinds,
+		Kinds:             resources.Kinds,
 		OwnerLabel:        v1alpha1.LabelAddon,
-		OwnerIndex:        indexAddon,
+		OwnerIndex:        resources.IndexAddon,
 		PruneLabels:       map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
-		OwnerExists:       addonExists(mgr.GetAPIReader(), metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))),
+		OwnerExists:       addonExists(mgr.GetAPIReader(), resources.Metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))),
 		OwnerExistsCached: addonExists(mgr.GetCache(), &v1alpha1.ZaentrumAddon{}),
 		ReservedPrefix:    v1alpha1.ReservedPrefix, // values objects have the addon label too, but this package manages them
-		CachedPods:        pods.list,
+		CachedPods:        pods.List,
 	}
 }
 
 // registerMetrics exports the shard's addons, which are read from the cache on each scrape.
 func registerMetrics(s *operator.Shard, t *telemetry.Operator) {
-	for _, gvk := range kinds {
+	for _, gvk := range resources.Kinds {
 		t.InitKinds(gvk.Kind)
 	}
 	t.Watch(telemetry.Addons{

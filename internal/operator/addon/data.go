@@ -8,31 +8,21 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	marks "zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // An addon's data has no owner reference, so no kind of garbage collection deletes it. Only pruning and deleteData do.
 
-// dataKinds returns the kinds that a chart may render and that hold data.
-func dataKinds() []schema.GroupVersionKind {
-	return slices.DeleteFunc(slices.Clone(kinds), func(gvk schema.GroupVersionKind) bool { return !idOf(metadata(gvk)).IsDataKind() })
-}
-
-func idOf(m *metav1.PartialObjectMetadata) manifest.ID {
-	return manifest.ID{APIVersion: m.APIVersion, Kind: m.Kind, Name: m.Name}
-}
-
 // removeDataOwnerReferences replaces the owner references that earlier versions put on data, even if the addon is
 // suspended or cannot be planned. It reports whether the addon owns data.
 func (r *reconciler) removeDataOwnerReferences(ctx context.Context, a *v1alpha1.ZaentrumAddon) (hasData bool, _ error) {
-	data, err := cachedData(ctx, r.client, client.ObjectKeyFromObject(a))
+	data, err := resources.CachedData(ctx, r.client, client.ObjectKeyFromObject(a))
 	if err != nil {
 		return false, err
 	}
@@ -43,7 +33,7 @@ func (r *reconciler) removeDataOwnerReferences(ctx context.Context, a *v1alpha1.
 		}
 		hasData = true
 		if ownedBy(u, a) {
-			if err := r.markData(ctx, a, metadataOf(u), owner(a).Mark(u.GetName())); err != nil {
+			if err := r.markData(ctx, a, resources.MetadataOf(u), owner(a).Mark(u.GetName())); err != nil {
 				return false, err
 			}
 		}
@@ -53,7 +43,7 @@ func (r *reconciler) removeDataOwnerReferences(ctx context.Context, a *v1alpha1.
 
 // markData sets the owner annotation of a data object and removes the addon's owner reference.
 func (r *reconciler) markData(ctx context.Context, a *v1alpha1.ZaentrumAddon, m *metav1.PartialObjectMetadata, mark string) error {
-	id, before := idOf(m), operator.OptimisticPatch(m)
+	id, before := resources.IDOf(m), operator.OptimisticPatch(m)
 	m.OwnerReferences = withoutOwner(m.OwnerReferences, a)
 	marks.MarkData(m, mark)
 	if err := r.client.Patch(ctx, m, before); client.IgnoreNotFound(err) != nil {
@@ -64,12 +54,12 @@ func (r *reconciler) markData(ctx context.Context, a *v1alpha1.ZaentrumAddon, m 
 
 // keepData marks a deleted addon's data as kept, so that a new addon of the same name takes it back.
 func (r *reconciler) keepData(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
-	data, err := r.listLive(ctx, a, dataKinds()...)
+	data, err := r.listLive(ctx, a, resources.DataKinds()...)
 	if err != nil {
 		return err
 	}
 	for _, m := range data {
-		if owner(a).Controls(idOf(m), m) {
+		if owner(a).Controls(resources.IDOf(m), m) {
 			if err := r.markData(ctx, a, m, v1alpha1.OwnerKept); err != nil {
 				return err
 			}
@@ -84,23 +74,23 @@ func (r *reconciler) deleteData(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if requested, err := r.dataDeletionRequested(ctx, a); err != nil || !requested {
 		return err
 	}
-	data, err := r.listLive(ctx, a, dataKinds()...)
+	data, err := r.listLive(ctx, a, resources.DataKinds()...)
 	if err != nil {
 		return err
 	}
 	for _, m := range data {
-		if owner(a).OriginOf(idOf(m), m).Restored { // it outlives the addon, and may be unreadable without the values
+		if owner(a).OriginOf(resources.IDOf(m), m).Restored { // it outlives the addon, and may be unreadable without the values
 			withValues = false
 		}
 	}
-	doomed := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(idOf(m), m) })
+	doomed := slices.DeleteFunc(data, func(m *metav1.PartialObjectMetadata) bool { return !owner(a).Controls(resources.IDOf(m), m) })
 	if withValues {
-		secrets, err := r.listLive(ctx, a, secretKind)
+		secrets, err := r.listLive(ctx, a, resources.SecretKind)
 		if err != nil {
 			return err
 		}
 		for _, s := range secrets {
-			if isValuesSecret(s, a.Name) && !isKept(s) && everReferenced(a, s.Name) {
+			if resources.IsValuesSecret(s, a.Name) && !resources.IsKept(s) && everReferenced(a, s.Name) {
 				doomed = append(doomed, s)
 			}
 		}
@@ -132,7 +122,7 @@ func everReferenced(a *v1alpha1.ZaentrumAddon, secret string) bool {
 // dataDeletionRequested reports whether the addon's deletion includes its dependents. It reads from the API server,
 // because keep-data may have been set, or the finalizer removed, after the cached version.
 func (r *reconciler) dataDeletionRequested(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
-	current := metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))
+	current := resources.Metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))
 	if err := r.live.Get(ctx, client.ObjectKeyFromObject(a), current); err != nil {
 		return false, client.IgnoreNotFound(err)
 	}
@@ -149,6 +139,6 @@ func (r *reconciler) dataDeletionRequested(ctx context.Context, a *v1alpha1.Zaen
 		return false, err
 	}
 	owned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return ownedBy(m, a) })
-	orphaned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return owner(a).OriginOf(idOf(m), m).Restored })
+	orphaned := slices.ContainsFunc(services, func(m *metav1.PartialObjectMetadata) bool { return owner(a).OriginOf(resources.IDOf(m), m).Restored })
 	return owned || !orphaned, nil
 }

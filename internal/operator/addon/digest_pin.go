@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 )
 
 // resolvedChart is what a chart reference currently points to.
@@ -172,7 +173,7 @@ const republishedPrefix = "the chart was published again, "
 
 // message describes the change. The chart reference comes last, because a long one may be truncated.
 func (m *republished) message(a *v1alpha1.ZaentrumAddon) string {
-	return fmt.Sprintf("%s%s replaces %s: %s (%s)", republishedPrefix, m.newDigest, m.oldDigest, m.consequence, displayRef(a.Spec.Chart))
+	return fmt.Sprintf("%s%s replaces %s: %s (%s)", republishedPrefix, m.newDigest, m.oldDigest, m.consequence, charts.DisplayRef(a.Spec.Chart))
 }
 
 // republishedWarning returns the plan's warning that the tag moved to digest, or "".
@@ -193,16 +194,4 @@ func replanHint(a *v1alpha1.ZaentrumAddon) string {
 		flag = "--chart with the same URL"
 	}
 	return "to plan the new content, run zae addon upgrade " + a.Name + " " + flag + ", or set spec.suspend"
-}
-
-// displayRef formats a chart source without its URL query, which may contain credentials.
-func displayRef(src v1alpha1.ChartSource) string {
-	ref, err := chart.ParseReference(src.Ref)
-	if err != nil {
-		return "the chart"
-	}
-	if ref.Scheme == chart.SchemeHTTPS {
-		return ref.String()
-	}
-	return ref.String() + " " + src.Version
 }

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -97,7 +98,7 @@ func (r *reconciler) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon, span
 // reportDenial reports a missing permission in the status or, if patching the status is denied, in an event.
 func (r *reconciler) reportDenial(ctx context.Context, a *v1alpha1.ZaentrumAddon, permission apply.Permission) (ctrl.Result, error) {
 	o := failedOutcome(a, reasonRBAC, r.shard.RBAC.Explain(permission), operator.RBACRetry)
-	patch, err := r.patchStatus(ctx, a, o, &secretSet{}) // the outcome contains nothing rendered
+	patch, err := r.patchStatus(ctx, a, o, &redaction.Secrets{}) // the outcome contains nothing rendered
 	if permission, denied := apply.MissingPermission(err); denied {
 		if s, message := r.state(a), r.shard.RBAC.Explain(permission); s.reportedDenial != message {
 			s.reportedDenial = message
@@ -118,17 +119,6 @@ func requeue(after time.Duration, err error) (ctrl.Result, error) {
 	}
 	return ctrl.Result{RequeueAfter: after}, nil
 }
-
-// ignoreStale ignores the error from writing an object that has changed since it was read. Its watch event triggers
-// another reconcile.
-func ignoreStale(err error) error {
-	if isStale(err) {
-		return nil
-	}
-	return err
-}
-
-func isStale(err error) bool { return apierrors.IsNotFound(err) || apierrors.IsConflict(err) }
 
 // errShuttingDown replaces an error that the shutdown itself may have caused.
 var errShuttingDown = errors.New("the operator is shutting down")

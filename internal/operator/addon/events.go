@@ -18,6 +18,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator/addon/drift"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -110,7 +112,7 @@ func (r *reconciler) recordRepublished(ctx context.Context, a *v1alpha1.Zaentrum
 }
 
 // recordApply updates the metrics after an apply, and reports any drift that it corrected.
-func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet, report apply.Report) {
+func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets, report apply.Report) {
 	report.Drifted = withoutStop(report.Drifted)
 	r.state(a).contention.Record(report.Live)
 	r.telemetry.Applied(ctx, report)
@@ -128,11 +130,11 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	if len(reports) == 0 {
 		return
 	}
-	redactor := known.redactor()
+	redactor := known.Redactor()
 	text := display.Fit(redactor.Line(drift.Message(reports)), maxNote)
 	var related runtime.Object
 	if id := reports[0].ID; len(reports) == 1 && redactor.Line(id.Name) == id.Name {
-		o := metadata(id.GVK())
+		o := resources.Metadata(id.GVK())
 		o.Namespace, o.Name = a.Namespace, id.Name
 		related = o
 	}
@@ -141,12 +143,12 @@ func (r *reconciler) recordApply(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 }
 
 // recordPrune updates the metrics after pruning, and reports the data that was deleted or kept.
-func (r *reconciler) recordPrune(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet, c *engine.Converged) {
+func (r *reconciler) recordPrune(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets, c *engine.Converged) {
 	r.telemetry.Pruned(ctx, c.Pruned)
 	report := func(ids []manifest.ID, eventType, reason, outcome string) {
 		for _, id := range ids {
 			if id.IsDataKind() {
-				text := known.redactor().Line(id.String()) + " is no longer rendered, and " + outcome
+				text := known.Redactor().Line(id.String()) + " is no longer rendered, and " + outcome
 				r.logAddon(ctx, a, slog.LevelInfo, "obsolete data", slog.String("reason", text))
 				r.recordEvent(a, nil, eventType, reason, text)
 			}

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // finalizerHandlesValues reports whether a finalizer, instead of garbage collection, deletes the addon's values Secrets.
@@ -77,7 +78,7 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 			return err
 		}
 	}
-	if err := r.client.Patch(ctx, released, operator.OptimisticPatch(a)); err != nil && !isStale(err) {
+	if err := r.client.Patch(ctx, released, operator.OptimisticPatch(a)); err != nil && !resources.IsStale(err) {
 		return fmt.Errorf("finalizer: %w", err)
 	}
 	return nil
@@ -128,14 +129,14 @@ func (r *reconciler) namespaceTerminating(ctx context.Context, namespace string)
 // if keep is set. It bypasses the cache, because a missed Secret would be lost. Unreferenced Secrets are left to be
 // deleted.
 func (r *reconciler) orphanValuesSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon, keep bool) error {
-	secrets, err := r.listLive(ctx, a, secretKind)
+	secrets, err := r.listLive(ctx, a, resources.SecretKind)
 	if err != nil {
 		return err
 	}
 	for _, s := range secrets {
 		inputs := deployedInputs(a, s.Name)
-		done := !ownedBy(s, a) && (!keep || (isKept(s) && s.Annotations[v1alpha1.AnnotationKeptInputs] == inputs))
-		if done || !isValuesSecret(s, a.Name) || !references(a, s.Name) {
+		done := !ownedBy(s, a) && (!keep || (resources.IsKept(s) && s.Annotations[v1alpha1.AnnotationKeptInputs] == inputs))
+		if done || !resources.IsValuesSecret(s, a.Name) || !references(a, s.Name) {
 			continue
 		}
 		before := operator.OptimisticPatch(s)

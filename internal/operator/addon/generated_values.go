@@ -20,6 +20,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 )
@@ -27,7 +29,7 @@ import (
 // generator returns a function that reads the addon's stored generated values and creates any that are missing. Writes
 // use create or optimistic locking, so concurrent operators never overwrite a value. The values, and the paths of those
 // not yet deployed, are added to known.
-func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secretSet) engine.Generator {
+func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) engine.Generator {
 	return func(ctx context.Context, wanted []inputs.Input) (map[string]string, error) {
 		secret, err := r.generatedSecret(ctx, a)
 		if err != nil {
@@ -37,11 +39,11 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secretSet) engi
 		missing := map[string][]byte{}
 		for _, in := range wanted {
 			if secret != nil {
-				if v, ok := dataValue(secret, in.Path); ok && v != "" {
-					known.add(v)
+				if v, ok := resources.DataValue(secret, in.Path); ok && v != "" {
+					known.Add(v)
 					out[in.Path] = v
 					if r.state(a).unapplied[in.Path] || inPlanEffects(a, in.Path) {
-						known.generated = append(known.generated, in.Path)
+						known.Generated = append(known.Generated, in.Path)
 					}
 					continue
 				}
@@ -50,10 +52,10 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *secretSet) engi
 			if err != nil {
 				return nil, err
 			}
-			known.add(v)
+			known.Add(v)
 			out[in.Path] = v
 			missing[in.Path] = []byte(v)
-			known.generated = append(known.generated, in.Path)
+			known.Generated = append(known.Generated, in.Path)
 		}
 		if len(missing) == 0 {
 			return out, nil
@@ -99,7 +101,7 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 	// attempt.
 	if state := r.state(a); !state.lookedUpGenerated && a.Status.Phase == "" && !a.Spec.Suspend {
 		state.lookedUpGenerated = true
-		if apierrors.IsNotFound(r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, object(secretKind))) {
+		if apierrors.IsNotFound(r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, resources.New(resources.SecretKind))) {
 			return nil, nil
 		}
 	}
@@ -111,7 +113,7 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if s == nil {
 		return nil, err
 	}
-	if s.GetDeletionTimestamp() == nil && (isKept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0) {
+	if s.GetDeletionTimestamp() == nil && (resources.IsKept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0) {
 		return s, nil
 	}
 	// It belongs to a deleted addon of the same name. Wait for garbage collection, so that old and new values never
@@ -129,7 +131,7 @@ func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAd
 		Data: data,
 	}
 	if !finalizerHandlesValues(a) { // see syncSecretOwners
-		s.OwnerReferences = []metav1.OwnerReference{ownerReference(a)}
+		s.OwnerReferences = []metav1.OwnerReference{resources.OwnerReference(a)}
 	}
 	// The Secret may have been garbage collected because the addon was deleted, which the cache may not show yet.
 	switch there, err := r.engine.Cluster.OwnerExists(ctx, owner(a)); {
@@ -162,7 +164,7 @@ func (r *reconciler) extendGenerated(ctx context.Context, s *unstructured.Unstru
 		}
 	}
 	err := r.client.Patch(ctx, s, before)
-	if isStale(err) {
+	if resources.IsStale(err) {
 		return errGeneratedConflict
 	}
 	return storeError(s.GetName(), err)

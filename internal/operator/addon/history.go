@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -13,15 +12,13 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 )
 
 const (
 	// maxHistoryBytes limits the history without its values, which long valuesFrom lists could make too large.
 	maxHistoryBytes = 192 << 10
-	// Shorter secrets would match plain values by coincidence, and the spec shows those values anyway.
-	minHistorySecretLength = 8
-	maxChangedBy           = 256
+	maxChangedBy    = 256
 )
 
 // updateHistory adds the applied revision, unless it equals the latest. The revision holds its values at any size;
@@ -39,7 +36,7 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 			revision.RenderVersion = renderVersion
 		}
 		if o.plan != nil {
-			revision.ChartVersion = display.Fit(display.Visible(o.plan.Chart.Version), maxChartText)
+			revision.ChartVersion = display.Fit(display.Visible(o.plan.Chart.Version), statuslimit.MaxChartText)
 		}
 		recordValues(&revision, a, o.plan)
 		history = slices.Insert(history, 0, revision)
@@ -61,7 +58,7 @@ func recordValues(revision *v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, pl
 	}
 	revision.Values = &runtime.RawExtension{Raw: compacted(a.Spec.Values.Raw)}
 	if hasPlainSecret(a, plan) {
-		omitValues(revision)
+		statuslimit.OmitValues(revision)
 	}
 }
 
@@ -136,7 +133,7 @@ func sizeWithoutValues(history []v1alpha1.Installation) int {
 	for i := range history {
 		history[i].Values = nil
 	}
-	return size(&v1alpha1.ZaentrumAddonStatus{History: history})
+	return statuslimit.Size(&v1alpha1.ZaentrumAddonStatus{History: history})
 }
 
 // forgetDigests drops the digest of values that contained a secret, once their revision is no longer deployed. The
@@ -170,13 +167,6 @@ func compacted(raw []byte) []byte {
 	return out.Bytes()
 }
 
-func omitValues(revision *v1alpha1.Installation) {
-	if revision.Values != nil {
-		revision.ValuesDigest = v1alpha1.ValuesDigest(revision.Values)
-		revision.Values, revision.ValuesLeftOut = nil, true
-	}
-}
-
 // hasPlainSecret reports whether spec.values may contain a secret input.
 func hasPlainSecret(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) bool {
 	if p == nil {
@@ -185,22 +175,4 @@ func hasPlainSecret(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) bool {
 	schema, err := inputs.Describe([]byte(p.ValuesSchema))
 	tree, valuesErr := plainValues(a)
 	return err != nil || valuesErr != nil || len(schema.PlainSecrets(tree)) > 0
-}
-
-// foundInValues reports whether a values document contains a known secret.
-func (s *secretSet) foundInValues(v *runtime.RawExtension) bool {
-	if v == nil {
-		return false
-	}
-	var tree any
-	if json.Unmarshal(v.Raw, &tree) != nil {
-		return true
-	}
-	return slices.ContainsFunc(values.Strings(tree), s.foundIn)
-}
-
-func (s *secretSet) foundIn(text string) bool {
-	return slices.ContainsFunc(s.values, func(secret string) bool {
-		return len(secret) >= minHistorySecretLength && strings.Contains(text, secret)
-	})
 }

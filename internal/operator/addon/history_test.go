@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
 )
 
 // install updates a as if a new revision had been applied.
@@ -96,9 +97,9 @@ func TestHistory_OmitsSecrets(t *testing.T) {
 		t.Errorf("another one: %s", got)
 	}
 	install(a, "3", `{"a":["url with c4n4ry-secret in it"]}`, v1alpha1.PhaseReady, schema)
-	known := &secretSet{}
-	known.add("c4n4ry-secret")
-	known.redactStatus(&a.Status)
+	known := &redaction.Secrets{}
+	known.Add("c4n4ry-secret")
+	known.RedactStatus(&a.Status)
 	if got := formatHistory(a); !strings.HasPrefix(got, "3-! ") {
 		t.Errorf("a value that is a secret elsewhere: %s", got)
 	}

@@ -12,17 +12,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // listKept answers a preview with spec.listKept. The operator does this because the API server may not read Secrets.
 func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.PreviewStatus, error) {
 	status := v1alpha1.PreviewStatus{Phase: v1alpha1.PhasePlanned}
-	for _, gvk := range append(dataKinds(), secretKind) {
+	for _, gvk := range append(resources.DataKinds(), resources.SecretKind) {
 		// Read from the API server, so that the list reflects a removal that has just finished.
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
 		selector := client.ListOption(client.HasLabels{v1alpha1.LabelAddon})
-		if gvk == secretKind {
+		if gvk == resources.SecretKind {
 			selector = client.MatchingLabels{v1alpha1.LabelKeep: "true"}
 		}
 		if err := r.live.List(ctx, list, client.InNamespace(namespace), selector); err != nil {
@@ -54,22 +56,22 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	} else if err != nil {
 		return nil, err
 	}
-	id := idOf(metadataOf(u))
+	id := resources.IDOf(resources.MetadataOf(u))
 	origin := owner(a).OriginOf(id, u)
 	leftData := id.IsDataKind() && (origin.Kept || origin.Restored)
-	leftValues := !id.IsDataKind() && isValuesSecret(u, a.Name) && (a.UID == "" || !references(a, id.Name))
+	leftValues := !id.IsDataKind() && resources.IsValuesSecret(u, a.Name) && (a.UID == "" || !references(a, id.Name))
 	if !leftData && !leftValues {
 		return nil, nil
 	}
-	known := &secretSet{addonName: a.Name}
-	if err := known.addValuesSecrets(ctx, r.client, key); err != nil {
+	known := &redaction.Secrets{AddonName: a.Name}
+	if err := known.AddValuesSecrets(ctx, r.client, key); err != nil {
 		return nil, err
 	}
 	size, _, _ := unstructured.NestedString(u.Object, "spec", "resources", "requests", "storage")
 	var inputs []string
 	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
 	return &v1alpha1.KeptObject{
-		Addon: a.Name, Kind: id.Kind, Name: known.redactor().Line(id.Name), Size: size, Inputs: inputs,
+		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs,
 		NeedsAdoption: leftData && origin.Restored, CreatedAt: u.GetCreationTimestamp(),
 	}, nil
 }

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // policyVersions are the resource versions of an addon's policies. Each is "" if the policy does not exist.
@@ -100,7 +101,7 @@ func (r *reconciler) releaseOrphanedPolicies(ctx context.Context, key types.Name
 	if usable, _ := r.shard.Cache.Usable(); !usable || r.policyVersions(key) == (policyVersions{}) {
 		return result, nil
 	}
-	workloads, err := cachedObjects(ctx, r.client, key, "Deployment", "Job")
+	workloads, err := resources.Cached(ctx, r.client, key, "Deployment", "Job")
 	if err != nil {
 		return result, err
 	}

@@ -20,6 +20,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // probeRunner runs network probes in the background, and enqueues an addon when its probe has a result.
@@ -87,7 +88,7 @@ func (r *reconciler) probeTarget(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 		return target, err
 	}
 	target.Peers, target.Control = a.DeployedRoute().DeepCopy().Peers, net.JoinHostPort(api.Hostname(), cmp.Or(api.Port(), api.Scheme))
-	objects, err := cachedObjects(ctx, r.client, client.ObjectKeyFromObject(a), "Service", "Deployment")
+	objects, err := resources.Cached(ctx, r.client, client.ObjectKeyFromObject(a), "Service", "Deployment")
 	for _, o := range objects {
 		var into any = &target.Service
 		if id := o.ID(); id.Kind == "Deployment" {

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 )
 
 // Condition reasons.
@@ -88,8 +89,8 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
 	o.plan.Effects = append(o.plan.Effects, policyEffects(a, p)...)
 	o.plan.Chart.Requested = chartAt(a, a.Spec.Chart.Digest)
-	o.plan.Adopt = display.Fit(a.Annotations[v1alpha1.AnnotationAdopt], maxMessage)
-	o.plan.Replan = display.Fit(a.Annotations[v1alpha1.AnnotationReplan], maxMessage)
+	o.plan.Adopt = display.Fit(a.Annotations[v1alpha1.AnnotationAdopt], statuslimit.MaxMessage)
+	o.plan.Replan = display.Fit(a.Annotations[v1alpha1.AnnotationReplan], statuslimit.MaxMessage)
 	return o
 }
 
@@ -193,15 +194,15 @@ func (o *outcome) markUnchanged(p *engine.Previewed) {
 
 // addWarning adds text to the plan's warnings and to the message.
 func (o *outcome) addWarning(text string) {
-	o.plan.Warnings = append(o.plan.Warnings, display.Fit(text, maxMessage))
+	o.plan.Warnings = append(o.plan.Warnings, display.Fit(text, statuslimit.MaxMessage))
 	o.appendMessage(text)
 }
 
 // appendMessage adds text to the message and to the Planned condition.
 func (o *outcome) appendMessage(text string) {
-	text = "; " + display.Fit(text, maxMessage/2)
-	o.message = display.Fit(o.message, maxMessage-len(text)) + text
-	o.planned.message = display.Fit(o.planned.message, maxMessage-len(text)) + text
+	text = "; " + display.Fit(text, statuslimit.MaxMessage/2)
+	o.message = display.Fit(o.message, statuslimit.MaxMessage-len(text)) + text
+	o.planned.message = display.Fit(o.planned.message, statuslimit.MaxMessage-len(text)) + text
 }
 
 // chartAt returns the addon's chart reference and version with digest.
@@ -214,7 +215,7 @@ func chartAt(a *v1alpha1.ZaentrumAddon, digest string) *v1alpha1.AppliedChart {
 func deployedChart(a *v1alpha1.ZaentrumAddon, facts v1alpha1.PlanChart) *v1alpha1.AppliedChart {
 	deployed := chartAt(a, facts.Digest)
 	if isArchiveURL(deployed.Ref) && deployed.Version != "" {
-		deployed.Version = display.Fit(display.Visible(facts.Version), maxChartText)
+		deployed.Version = display.Fit(display.Visible(facts.Version), statuslimit.MaxChartText)
 	}
 	return deployed
 }
@@ -255,7 +256,7 @@ func terminatingNote(c *engine.Converged) string {
 	if len(terminating) == 0 {
 		return ""
 	}
-	return display.Fit("; pruned but still terminating: "+strings.Join(terminating, ", "), maxMessage/2)
+	return display.Fit("; pruned but still terminating: "+strings.Join(terminating, ", "), statuslimit.MaxMessage/2)
 }
 
 func staleNote(stale string) string {

@@ -15,8 +15,12 @@ import (
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/charts"
+	"zaentrum.io/zae/internal/operator/addon/podwatch"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/operator/preview"
-	"zaentrum.io/zae/internal/worker"
 )
 
 // deployedRenderTimeout limits the render of the deployed chart, so that a slow registry cannot block a preview that
@@ -31,9 +35,9 @@ type previewRun struct {
 }
 
 // setupPreviews registers the preview controller. The returned function waits for its fetches.
-func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods *podWatch) (wait func(), err error) {
+func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods *podwatch.Watch) (wait func(), err error) {
 	// A shared fetcher would let a preview consume the result that an addon is waiting for.
-	fetcher := newAsyncFetcher(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
+	fetcher := charts.NewAsync(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
 	plan := func(ctx context.Context, dryRun client.Client, p *v1alpha1.ZaentrumAddonPreview) (v1alpha1.PreviewStatus, error) {
 		if p.Spec.ListKept {
 			return r.listKept(ctx, p.Namespace)
@@ -81,16 +85,16 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 			return out, err
 		}
 	}
-	secrets, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy)
+	secrets, err := resources.ValuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return out, err
 	}
 	status := computeStatus(a, o, summarizeSecrets(secrets, a.Name), metav1.NewTime(r.now()))
-	known.redactStatus(&status)
+	known.RedactStatus(&status)
 	for _, c := range status.Charts() {
 		c.Ref = v1alpha1.HideQuery(c.Ref)
 	}
-	shrinkStatus(&status, maxStatusBytes)
+	statuslimit.Shrink(&status, statuslimit.MaxBytes)
 	if o.waiting != "" {
 		return out, &engine.Waiting{Reason: status.Message, After: max(o.retryAfter, operator.CacheRetry)}
 	}
@@ -100,7 +104,7 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	return v1alpha1.PreviewStatus{Phase: status.Phase, Message: status.Message, Plan: status.Plan, Diff: diff, ValuesSecrets: status.ValuesSecrets}, nil
 }
 
-func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*outcome, []v1alpha1.ObjectDiff, error) {
+func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*outcome, []v1alpha1.ObjectDiff, error) {
 	platform, err := r.getPlatform(ctx, a.Namespace)
 	if err != nil {
 		return nil, nil, err
@@ -116,7 +120,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
 	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
-	r.listGenerated(a, o, known.generated)
+	r.listGenerated(a, o, known.Generated)
 
 	var proposed, deployed manifest.Set
 	changes := o.plan.Changes
@@ -130,12 +134,12 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			o.addWarning(v1alpha1.DiffWarningPrefix + "old values, because the deployed revision cannot be rendered with placeholder secrets")
 		}
 	}
-	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), known.foundIn), nil
+	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), known.FoundIn), nil
 }
 
 // renderDeployed renders the deployed revision with placeholder secrets, or returns nil if that fails. Values that the
 // revision derives from secrets are added to known, because the plan lists the revision's object names and images.
-func (r previewRun) renderDeployed(ctx context.Context, platform *v1alpha1.Zaentrum, known *secretSet) manifest.Set {
+func (r previewRun) renderDeployed(ctx context.Context, platform *v1alpha1.Zaentrum, known *redaction.Secrets) manifest.Set {
 	ctx, cancel := context.WithTimeout(ctx, deployedRenderTimeout)
 	defer cancel()
 	a := r.current.DeepCopy()
@@ -148,11 +152,7 @@ func (r previewRun) renderDeployed(ctx context.Context, platform *v1alpha1.Zaent
 	if err != nil {
 		return nil
 	}
-	request.OnTaint = func(found *worker.Taint) {
-		if found != nil {
-			known.derived, known.numbers = append(known.derived, found.Strings...), append(known.numbers, found.Numbers...)
-		}
-	}
+	request.OnTaint = known.AddDerived
 	checked, err := (&engine.Engine{Fetch: r.charts, Worker: r.recorder}).Check(ctx, request)
 	if err != nil {
 		return nil

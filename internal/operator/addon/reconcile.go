@@ -25,7 +25,10 @@ import (
 	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
@@ -42,7 +45,7 @@ type reconciler struct {
 	probes    *probeRunner
 	apps      values.Apps
 	format    statuspatch.Format
-	charts    Fetcher
+	charts    charts.Fetcher
 	engine    *engine.Engine
 	telemetry *telemetry.Operator
 	log       *slog.Logger
@@ -138,7 +141,7 @@ func (r *reconciler) getAddon(ctx context.Context, key types.NamespacedName) (*v
 
 // planAndApply resolves the addon's inputs, plans it and, unless it is suspended, applies the plan. It adds the secret
 // values that it reads or generates to known.
-func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*outcome, error) {
+func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*outcome, error) {
 	if err := chart.CheckName(a.Name); err != nil {
 		return nil, &preconditionError{reasonName, err}
 	}
@@ -171,19 +174,19 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return nil, err
 	}
-	r.listGenerated(a, o, known.generated)
+	r.listGenerated(a, o, known.Generated)
 	return o, nil
 }
 
 // checkContention fails while another controller applies the addon's objects.
-func (r *reconciler) checkContention(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) error {
-	live, err := cachedObjects(ctx, r.client, client.ObjectKeyFromObject(a), "Service", "Deployment", "Job")
+func (r *reconciler) checkContention(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) error {
+	live, err := resources.Cached(ctx, r.client, client.ObjectKeyFromObject(a), "Service", "Deployment", "Job")
 	if err != nil {
 		return err
 	}
 	if err := r.state(a).contention.Check(live, a.Generation, r.now()); err != nil {
 		// Also record an event, because the other controller overwrites the status.
-		r.warnOnce(ctx, a, v1alpha1.ReasonControllerConflict, known.redactor().Line(err.Error()))
+		r.warnOnce(ctx, a, v1alpha1.ReasonControllerConflict, known.Redactor().Line(err.Error()))
 		return &preconditionError{v1alpha1.ReasonControllerConflict, err}
 	}
 	return nil
@@ -216,7 +219,7 @@ func (r *reconciler) getPlatform(ctx context.Context, namespace string) (*v1alph
 }
 
 // buildRequest resolves the addon's values and takes ownership of the Secrets they come from.
-func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, known *secretSet) (engine.Request, error) {
+func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, platform *v1alpha1.Zaentrum, known *redaction.Secrets) (engine.Request, error) {
 	from, err := r.resolveValuesFrom(ctx, a, known)
 	if err != nil {
 		return engine.Request{}, err
@@ -224,7 +227,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err := r.syncSecretOwners(ctx, a, from.secrets); err != nil {
 		return engine.Request{}, err
 	}
-	workloads, err := cachedObjects(ctx, r.client, client.ObjectKeyFromObject(a), "Deployment", "Job")
+	workloads, err := resources.Cached(ctx, r.client, client.ObjectKeyFromObject(a), "Deployment", "Job")
 	if err != nil {
 		return engine.Request{}, err
 	}
@@ -249,8 +252,8 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 			derived := &r.state(a).derived
 			r.mu.Lock() // previews read it
 			defer r.mu.Unlock()
-			derived.update(found)
-			known.setDerived(*derived)
+			derived.Update(found)
+			known.SetDerived(*derived)
 		},
 	}, nil
 }
@@ -270,7 +273,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 }
 
 // converge plans and applies an addon.
-func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *secretSet) (*outcome, error) {
+func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, error) {
 	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
 	ensurePolicy := r.vpnEnsurer(a, request.Platform.Spec.VPN)
 	if err := ensurePolicy(ctx, request.Workloads); err != nil {

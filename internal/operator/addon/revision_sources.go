@@ -1,15 +1,13 @@
 package addon
 
 import (
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // trackSources compares the valuesFrom objects of each revision with the content that it read. If applied is set, the
@@ -57,13 +55,7 @@ func (all valuesObjects) contentDigest(source v1alpha1.RevisionSource, entries [
 	}
 	encoded, _ := json.Marshal(content) // decoded from JSON, so it cannot fail
 	if source.Kind == v1alpha1.ValuesFromSecret {
-		return keyedDigest(string(u.GetUID()), string(encoded))
+		return resources.KeyedDigest(string(u.GetUID()), string(encoded))
 	}
-	return keyedDigest("", string(encoded))
-}
-
-func keyedDigest(key, content string) string {
-	mac := hmac.New(sha256.New, []byte(key))
-	mac.Write([]byte(content))
-	return hex.EncodeToString(mac.Sum(nil)[:8])
+	return resources.KeyedDigest("", string(encoded))
 }

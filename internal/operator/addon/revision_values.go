@@ -14,6 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -36,7 +39,7 @@ type valuesObjectID struct {
 func (r *reconciler) valuesObjects(ctx context.Context, a *v1alpha1.ZaentrumAddon) (valuesObjects, error) {
 	all := valuesObjects{}
 	for _, kind := range []v1alpha1.ValuesSourceKind{v1alpha1.ValuesFromSecret, v1alpha1.ValuesFromConfigMap} {
-		items, err := listCached(ctx, r.client, client.ObjectKeyFromObject(a), corev1.SchemeGroupVersion.WithKind(string(kind)), client.UnsafeDisableDeepCopy)
+		items, err := resources.ListCached(ctx, r.client, client.ObjectKeyFromObject(a), corev1.SchemeGroupVersion.WithKind(string(kind)), client.UnsafeDisableDeepCopy)
 		if err != nil {
 			return nil, err
 		}
@@ -61,7 +64,7 @@ func (all valuesObjects) storedValues(revision *v1alpha1.Installation) *runtime.
 		if u == nil {
 			return nil
 		}
-		part, _ := dataValue(u, v1alpha1.RevisionValuesKey)
+		part, _ := resources.DataValue(u, v1alpha1.RevisionValuesKey)
 		parts = append(parts, []byte(part))
 	}
 	raw, err := values.Decompress(parts)
@@ -84,12 +87,12 @@ func (r *reconciler) loadDeployedValues(ctx context.Context, a *v1alpha1.Zaentru
 }
 
 // dropStoredSecrets forgets stored values that contain a secret, such as one that has since become a secret input.
-func dropStoredSecrets(history []v1alpha1.Installation, objects valuesObjects, known *secretSet) {
-	if len(known.values) == 0 {
+func dropStoredSecrets(history []v1alpha1.Installation, objects valuesObjects, known *redaction.Secrets) {
+	if known.Empty() {
 		return
 	}
 	for i := range history {
-		if revision := &history[i]; known.foundInValues(objects.storedValues(revision)) {
+		if revision := &history[i]; known.FoundInValues(objects.storedValues(revision)) {
 			revision.ValuesConfigMaps = nil
 		}
 	}
@@ -106,7 +109,7 @@ func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 				continue
 			}
 			parts := values.Compress(revision.Values.Raw)
-			omitValues(revision)
+			statuslimit.OmitValues(revision)
 			var err error
 			if revision.ValuesConfigMaps, err = r.createValuesConfigMaps(ctx, a, revision.ValuesDigest, parts, objects); err != nil {
 				stored = false
@@ -116,7 +119,7 @@ func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		}
 	}
 	storeAbove(maxHistoryValuesBytes)
-	if size(status) > maxStatusBytes {
+	if statuslimit.Size(status) > statuslimit.MaxBytes {
 		storeAbove(0)
 	}
 	return stored
@@ -126,16 +129,16 @@ func (r *reconciler) storeValues(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 // values share them, and from the addon's UID, so a recreated addon never relies on objects that are being deleted.
 func (r *reconciler) createValuesConfigMaps(ctx context.Context, a *v1alpha1.ZaentrumAddon, digest string, parts [][]byte, objects valuesObjects) (names []string, _ error) {
 	for i, part := range parts {
-		name := fmt.Sprintf("%srevision-%s-%d", v1alpha1.ValuesObjectPrefix(a.Name), keyedDigest(string(a.UID), digest), i)
+		name := fmt.Sprintf("%srevision-%s-%d", v1alpha1.ValuesObjectPrefix(a.Name), resources.KeyedDigest(string(a.UID), digest), i)
 		names = append(names, name)
 		if objects.configMap(name) != nil {
 			continue
 		}
-		u := object(configMapKind)
+		u := resources.New(configMapKind)
 		u.SetNamespace(a.Namespace)
 		u.SetName(name)
 		u.SetLabels(map[string]string{v1alpha1.LabelAddon: a.Name, v1alpha1.LabelRevisionValues: "true"})
-		u.SetOwnerReferences([]metav1.OwnerReference{ownerReference(a)})
+		u.SetOwnerReferences([]metav1.OwnerReference{resources.OwnerReference(a)})
 		u.Object["immutable"] = true
 		u.Object["binaryData"] = map[string]any{v1alpha1.RevisionValuesKey: base64.StdEncoding.EncodeToString(part)}
 		if err := r.client.Create(ctx, u, client.FieldOwner(v1alpha1.FieldManager)); client.IgnoreAlreadyExists(err) != nil {
@@ -153,9 +156,9 @@ func (r *reconciler) deleteUnusedValues(ctx context.Context, history []v1alpha1.
 		if !isStore || u.GetDeletionTimestamp() != nil || slices.ContainsFunc(history, uses) {
 			continue
 		}
-		unused := metadata(configMapKind)
+		unused := resources.Metadata(configMapKind)
 		unused.Namespace, unused.Name = u.GetNamespace(), u.GetName()
-		if err := ignoreStale(r.client.Delete(ctx, unused, client.Preconditions{UID: new(u.GetUID())})); err != nil {
+		if err := resources.IgnoreStale(r.client.Delete(ctx, unused, client.Preconditions{UID: new(u.GetUID())})); err != nil {
 			return fmt.Errorf("delete ConfigMap %s: %w", id.name, err)
 		}
 	}

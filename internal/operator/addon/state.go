@@ -8,8 +8,10 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/contention"
 	"zaentrum.io/zae/internal/operator/addon/drift"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -26,12 +28,11 @@ type addonState struct {
 	steady     *steadyState
 	render     lastRender
 	drift      drift.Tracker
-	derived    derivedValues
+	derived    redaction.Derived
 	contention contention.Detector
-	// chartURLs is the content of the chart URL Secret, or nil if it has not been read.
-	chartURLs map[string]string
-	policies  policyVersions
-	probe     *probeRun
+	chartURLs  charts.URLs
+	policies   policyVersions
+	probe      *probeRun
 	// generation was first reconciled at generationSeenAt.
 	generation       int64
 	generationSeenAt time.Time

@@ -16,6 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 )
 
 // computeStatus returns the addon's next status, before redaction and size limits. It is pure, and the result shares
@@ -56,7 +59,7 @@ type patchResult struct {
 
 // patchStatus writes the outcome to the status. If the installed CRD rejects that status, patchStatus writes one that
 // reports the rejection and has no plan.
-func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *secretSet) (patchResult, error) {
+func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *redaction.Secrets) (patchResult, error) {
 	result, err := r.writeStatus(ctx, a, o, known, historyLimit(a))
 	if apierrors.IsInvalid(err) && len(a.Status.History) == v1alpha1.MaxHistory { // the CRD may be an earlier release's
 		result, err = r.writeStatus(ctx, a, o, known, v1alpha1.MaxHistory)
@@ -77,11 +80,11 @@ func (r *reconciler) patchStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 }
 
 // writeStatus completes the next status and stores it, together with the values of its revisions.
-func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *secretSet, maxRevisions int) (patchResult, error) {
+func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome, known *redaction.Secrets, maxRevisions int) (patchResult, error) {
 	secrets := a.Status.ValuesSecrets
 	var objects valuesObjects                        // nil if the cache cannot be read
 	if usable, _ := r.shard.Cache.Usable(); usable { // reading an unsynced cache would block
-		if list, err := valuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy); err == nil {
+		if list, err := resources.ValuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a), client.UnsafeDisableDeepCopy); err == nil {
 			secrets = summarizeSecrets(list, a.Name)
 		}
 		objects, _ = r.valuesObjects(ctx, a)
@@ -93,13 +96,13 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		trackSources(status.History, objects, o.applied != nil)
 		dropStoredSecrets(status.History, objects, known)
 	}
-	known.redactStatus(&status)
+	known.RedactStatus(&status)
 	var result patchResult
 	urlsStored := r.storeChartURLs(ctx, a, &status)
 	if !r.storeValues(ctx, a, &status, objects) || !urlsStored {
 		result.deferredFor = r.maxRetryDelay
 	}
-	result.truncated = shrinkStatus(&status, statusRoom(a))
+	result.truncated = statuslimit.Shrink(&status, statuslimit.Room(a))
 	forgetDigests(status.History)
 	r.format.Normalize(&status)
 
@@ -157,7 +160,7 @@ func summarizeSecrets(list []unstructured.Unstructured, addon string) []v1alpha1
 		keys, _ := data.(map[string]any)
 		all = append(all, v1alpha1.ValuesSecret{
 			Name: s.GetName(), Keys: slices.Sorted(maps.Keys(keys)), CreatedAt: s.GetCreationTimestamp(),
-			Kept: isKept(s), Generated: s.GetName() == v1alpha1.GeneratedSecretName(addon),
+			Kept: resources.IsKept(s), Generated: s.GetName() == v1alpha1.GeneratedSecretName(addon),
 		})
 	}
 	slices.SortFunc(all, func(a, b v1alpha1.ValuesSecret) int {

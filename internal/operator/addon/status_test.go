@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/testutil/fields"
 )
 
 func TestSummarizeSecrets_KeepsNewest(t *testing.T) {
@@ -39,13 +41,13 @@ func TestSummarizeSecrets_KeepsNewest(t *testing.T) {
 func TestComputeStatus_SharesNoMemory(t *testing.T) {
 	t.Parallel()
 	a := &v1alpha1.ZaentrumAddon{}
-	fill(reflect.ValueOf(&a.Status).Elem(), "c4n4ry-value")
+	fields.Fill(reflect.ValueOf(&a.Status).Elem(), "c4n4ry-value")
 	before := a.DeepCopy()
-	known := &secretSet{}
-	known.add("c4n4ry-value")
+	known := &redaction.Secrets{}
+	known.Add("c4n4ry-value")
 	for _, o := range []*outcome{{waiting: "waiting"}, {phase: v1alpha1.PhaseReady, plan: a.Status.Plan}} {
 		status := computeStatus(a, o, a.Status.ValuesSecrets, metav1.Now())
-		known.redactStatus(&status)
+		known.RedactStatus(&status)
 		if !reflect.DeepEqual(a, before) {
 			t.Errorf("outcome %+v modified the addon", o)
 		}

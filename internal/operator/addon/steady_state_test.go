@@ -17,14 +17,14 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/operator/addon"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/worker"
 )
 
 // counting wraps the worker and the fetcher to count calls and inject failures.
 type counting struct {
 	engine.Worker
-	addon.Fetcher
+	charts.Fetcher
 	renders, fetches atomic.Int64
 	fetched          atomic.Int64 // completed fetches
 	// failing names an addon whose render panics with the canary.

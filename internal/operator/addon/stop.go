@@ -17,6 +17,8 @@ import (
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // stopManager is the field manager that scales a stopped addon.
@@ -32,9 +34,9 @@ type resumeState struct {
 // planAndApplyUnlessStopped is planAndApply, except while a service has stopped the addon. Afterwards it starts the
 // Deployments again. If a connection has changed meanwhile, it does so only once the new one is applied: a pod with the
 // old connection would write to a datastore that has already been copied.
-func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*outcome, error) {
+func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*outcome, error) {
 	key := client.ObjectKeyFromObject(a)
-	secrets, err := valuesSecrets(ctx, r.client, key, client.UnsafeDisableDeepCopy)
+	secrets, err := resources.ValuesSecrets(ctx, r.client, key, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +45,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if len(requests) > 0 {
 		return r.stop(ctx, a, requests, bindings)
 	}
-	deployments, err := cachedObjects(ctx, r.client, key, "Deployment")
+	deployments, err := resources.Cached(ctx, r.client, key, "Deployment")
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +107,7 @@ func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, reques
 	}
 	var requesters []string
 	for i := range requests {
-		secret := metadataOf(&requests[i])
+		secret := resources.MetadataOf(&requests[i])
 		request := secret.Annotations[v1alpha1.AnnotationStop]
 		requester, _, _ := strings.Cut(request, ":")
 		requesters = append(requesters, requester)
@@ -114,7 +116,7 @@ func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, reques
 		}
 		before := operator.OptimisticPatch(secret)
 		secret.Annotations[v1alpha1.AnnotationStopped] = request
-		if err := r.client.Patch(ctx, secret, before); ignoreStale(err) != nil {
+		if err := r.client.Patch(ctx, secret, before); resources.IgnoreStale(err) != nil {
 			return nil, fmt.Errorf("acknowledge the stop on Secret %s: %w", secret.Name, err)
 		}
 	}

@@ -2,7 +2,6 @@ package addon
 
 import (
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"slices"
@@ -12,13 +11,15 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -56,7 +57,7 @@ func unknownKeyWarnings(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) (warnings [
 	for _, key := range schema.UnknownKeys(tree) {
 		warnings = append(warnings, key+" is not in the chart's schema or values.yaml, and may have no effect")
 	}
-	return truncateMessages(warnings, maxUnknownKeys)
+	return statuslimit.TruncateMessages(warnings, maxUnknownKeys)
 }
 
 // resolved is the result of reading spec.valuesFrom.
@@ -64,12 +65,12 @@ type resolved struct {
 	from     []values.From
 	problems []string                     // values errors for the plan
 	secrets  []*unstructured.Unstructured // the Secrets that were read
-	known    *secretSet                   // receives their values
+	known    *redaction.Secrets           // receives their values
 }
 
 // resolveValuesFrom reads spec.valuesFrom. An object without the addon's name prefix and label is refused without
 // reading its data, even if it is optional. Only failed API requests return an error.
-func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *secretSet) (*resolved, error) {
+func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*resolved, error) {
 	out := &resolved{known: known}
 	read := map[string]*unstructured.Unstructured{}
 	for i, src := range a.Spec.ValuesFrom {
@@ -95,8 +96,8 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 		}
 		out.add(where, src, u)
 	}
-	if known.tooMany() {
-		out.refuse("valuesFrom: the addon's values Secrets hold more than %d values", maxSecrets)
+	if known.TooMany() {
+		out.refuse("valuesFrom: the addon's values Secrets hold more than %d values", redaction.MaxSecrets)
 	}
 	slices.Sort(out.problems)
 	return out, nil
@@ -114,7 +115,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		}
 		return
 	}
-	text, found := dataValue(u, src.Key())
+	text, found := resources.DataValue(u, src.Key())
 	if !found {
 		if !src.Optional {
 			o.refuse("%s has no key %s", where, src.Key())
@@ -127,7 +128,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 			return
 		}
 		if src.Kind == v1alpha1.ValuesFromSecret {
-			o.known.add(text)
+			o.known.Add(text)
 		}
 		o.from = append(o.from, values.From{TargetPath: src.TargetPath, Text: text, Secret: src.Kind == v1alpha1.ValuesFromSecret})
 		return
@@ -138,25 +139,9 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		return
 	}
 	if src.Kind == v1alpha1.ValuesFromSecret {
-		o.known.addTree(document)
+		o.known.AddTree(document)
 	}
 	o.from = append(o.from, values.From{Document: document, Secret: src.Kind == v1alpha1.ValuesFromSecret})
-}
-
-// dataValue returns the decoded value of a key in a Secret or ConfigMap.
-func dataValue(u *unstructured.Unstructured, key string) (string, bool) {
-	if s, ok, _ := unstructured.NestedString(u.Object, "data", key); ok {
-		if u.GetKind() != string(v1alpha1.ValuesFromSecret) {
-			return s, true
-		}
-		plain, err := base64.StdEncoding.DecodeString(s)
-		return string(plain), err == nil
-	}
-	if s, ok, _ := unstructured.NestedString(u.Object, "binaryData", key); ok {
-		plain, err := base64.StdEncoding.DecodeString(s)
-		return string(plain), err == nil
-	}
-	return "", false
 }
 
 var errNotLabeled = errors.New("the object does not have the addon's label")
@@ -172,10 +157,10 @@ func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAd
 		return err
 	}
 	gvk := corev1.SchemeGroupVersion.WithKind(string(kind))
-	u := object(gvk)
+	u := resources.New(gvk)
 	err := get(r.client, u)
 	if apierrors.IsNotFound(err) {
-		if err = get(r.live, metadata(gvk)); err == nil {
+		if err = get(r.live, resources.Metadata(gvk)); err == nil {
 			err = get(r.live, u)
 		}
 	}
@@ -190,31 +175,31 @@ func (r *reconciler) getValuesObject(ctx context.Context, a *v1alpha1.ZaentrumAd
 // Secrets with the keep label are skipped.
 func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumAddon, secrets []*unstructured.Unstructured) error {
 	if a.Status.LastAppliedChart == nil && !finalizerHandlesValues(a) { // a restored PVC would outlive the addon, so its Secrets must too
-		if restored, err := hasRestoredData(ctx, r.client, client.ObjectKeyFromObject(a)); restored || err != nil {
+		if restored, err := resources.HasRestoredData(ctx, r.client, client.ObjectKeyFromObject(a)); restored || err != nil {
 			return err
 		}
 	}
-	generated := object(secretKind)
+	generated := resources.New(resources.SecretKind)
 	switch err := r.client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: v1alpha1.GeneratedSecretName(a.Name)}, generated); {
-	case err == nil && isValuesSecret(generated, a.Name) && (ownedBy(generated, a) || len(generated.GetOwnerReferences()) == 0):
+	case err == nil && resources.IsValuesSecret(generated, a.Name) && (ownedBy(generated, a) || len(generated.GetOwnerReferences()) == 0):
 		secrets = append(slices.Clone(secrets), generated)
 	case client.IgnoreNotFound(err) != nil:
 		return err
 	}
 	for _, s := range secrets {
-		if isKept(s) || ownedBy(s, a) == !finalizerHandlesValues(a) || s.GetDeletionTimestamp() != nil {
+		if resources.IsKept(s) || ownedBy(s, a) == !finalizerHandlesValues(a) || s.GetDeletionTimestamp() != nil {
 			continue
 		}
-		meta := metadataOf(s)
+		meta := resources.MetadataOf(s)
 		before := operator.OptimisticPatch(meta)
 		if finalizerHandlesValues(a) {
 			meta.SetOwnerReferences(withoutOwner(meta.GetOwnerReferences(), a))
 		} else {
-			meta.SetOwnerReferences(append(meta.GetOwnerReferences(), ownerReference(a)))
+			meta.SetOwnerReferences(append(meta.GetOwnerReferences(), resources.OwnerReference(a)))
 		}
 		err := r.client.Patch(ctx, meta, before)
 		switch {
-		case err == nil || isStale(err):
+		case err == nil || resources.IsStale(err):
 		case apierrors.ReasonForError(err) == metav1.StatusReasonUnknown: // no response: retry without failing the addon
 			return fmt.Errorf("owner of Secret %s: %w", s.GetName(), err)
 		default:
@@ -224,15 +209,37 @@ func (r *reconciler) syncSecretOwners(ctx context.Context, a *v1alpha1.ZaentrumA
 	return nil
 }
 
-func isKept(o client.Object) bool { return o.GetLabels()[v1alpha1.LabelKeep] == "true" }
-
-// valuesSecrets lists an addon's cached values Secrets, including generated and unreferenced ones.
-func valuesSecrets(ctx context.Context, c client.Reader, addon types.NamespacedName, opts ...client.ListOption) ([]unstructured.Unstructured, error) {
-	secrets, err := listCached(ctx, c, addon, secretKind, opts...)
-	return slices.DeleteFunc(secrets, func(u unstructured.Unstructured) bool { return !isValuesSecret(&u, addon.Name) }), err
+// references reports whether the spec or a restorable revision uses a values Secret. An addon that cannot be decoded may
+// use any Secret.
+func references(a *v1alpha1.ZaentrumAddon, name string) bool {
+	if name == v1alpha1.GeneratedSecretName(a.Name) || a.Undecodable() {
+		return true
+	}
+	reads := func(src v1alpha1.ValuesSource) bool { return src.Kind == v1alpha1.ValuesFromSecret && src.Name == name }
+	if slices.ContainsFunc(a.Spec.ValuesFrom, reads) {
+		return true
+	}
+	if a.Status.LastAppliedChart == nil {
+		return false
+	}
+	if len(a.Status.History) == 0 {
+		return a.Spec.Suspend // deployed before history was recorded, so it may use any values Secret
+	}
+	return slices.ContainsFunc(restorableSources(a), reads)
 }
 
-// isValuesSecret distinguishes values Secrets from rendered ones, which cannot use the reserved prefix.
-func isValuesSecret(o client.Object, addon string) bool {
-	return o.GetLabels()[v1alpha1.LabelAddon] == addon && strings.HasPrefix(o.GetName(), v1alpha1.ValuesObjectPrefix(addon))
+// restorableSources returns the valuesFrom entries of the deployed revision and the rollback target.
+func restorableSources(a *v1alpha1.ZaentrumAddon) (sources []v1alpha1.ValuesSource) {
+	for _, revision := range restorable(a, a.Status.History) {
+		sources = append(sources, revision.ValuesFrom...)
+	}
+	return sources
+}
+
+// knownSecrets reads all of the addon's values Secrets. Unreferenced ones count too, because deployed objects may
+// have been rendered from them.
+func (r *reconciler) knownSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*redaction.Secrets, error) {
+	known := &redaction.Secrets{AddonName: a.Name}
+	known.SetDerived(r.state(a).derived)
+	return known, known.AddValuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a))
 }

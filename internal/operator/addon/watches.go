@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -16,15 +15,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/podwatch"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/operator/addon/secretgc"
 )
 
-func (r *reconciler) register(b *builder.Builder, pods *podWatch) error {
+func (r *reconciler) register(b *builder.Builder, pods *podwatch.Watch) error {
 	b = b.For(&v1alpha1.ZaentrumAddon{}, builder.WithPredicates(onUpdate(specOrMetadataChanged), r.markQueued())).
 		Watches(&v1alpha1.Zaentrum{}, handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),
 			builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(pods).WatchesRawSource(r.probes)
-	for _, gvk := range kinds {
-		b = b.Watches(object(gvk), handler.EnqueueRequestsFromMapFunc(addonByLabel))
+	for _, gvk := range resources.Kinds {
+		b = b.Watches(resources.New(gvk), handler.EnqueueRequestsFromMapFunc(resources.AddonByLabel))
 	}
 	if r.namespace != nil {
 		b = b.WatchesRawSource(&source.Informer{
@@ -48,13 +50,6 @@ func (r *reconciler) markQueued() predicate.Predicate {
 	return p
 }
 
-func (c *secretCollector) register(b *builder.Builder) error {
-	changed := predicate.Or(onUpdate(specOrMetadataChanged), onUpdate(restorableSourcesChanged))
-	return b.Watches(object(secretKind), handler.EnqueueRequestsFromMapFunc(addonByLabel)).
-		Watches(&v1alpha1.ZaentrumAddon{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(changed)).
-		Complete(c)
-}
-
 // onUpdate filters addon updates. Creations and deletions always pass.
 func onUpdate(changed func(before, after *v1alpha1.ZaentrumAddon) bool) predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
@@ -74,18 +69,6 @@ func restorableSourcesChanged(before, after *v1alpha1.ZaentrumAddon) bool {
 	return !slices.Equal(restorableSources(before), restorableSources(after))
 }
 
-func addonByLabel(_ context.Context, o client.Object) []reconcile.Request {
-	if addon := addonOf(o); addon.Name != "" {
-		return []reconcile.Request{{NamespacedName: addon}}
-	}
-	return nil
-}
-
-// addonOf returns the addon that an object's label names.
-func addonOf(o client.Object) types.NamespacedName {
-	return types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetLabels()[v1alpha1.LabelAddon]}
-}
-
 // addonsInNamespace returns the addons in the namespace of o, or in o if it is a Namespace.
 func (r *reconciler) addonsInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	var list v1alpha1.ZaentrumAddonList
@@ -97,4 +80,11 @@ func (r *reconciler) addonsInNamespace(ctx context.Context, o client.Object) []r
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
 	}
 	return requests
+}
+
+func registerCollector(b *builder.Builder, c *secretgc.Collector) error {
+	changed := predicate.Or(onUpdate(specOrMetadataChanged), onUpdate(restorableSourcesChanged))
+	return b.Watches(resources.New(resources.SecretKind), handler.EnqueueRequestsFromMapFunc(resources.AddonByLabel)).
+		Watches(&v1alpha1.ZaentrumAddon{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(changed)).
+		Complete(c)
 }

@@ -1,4 +1,5 @@
-package addon
+// Package statuslimit keeps an addon's status within etcd's size limit.
+package statuslimit
 
 import (
 	"encoding/json"
@@ -12,8 +13,14 @@ import (
 	"zaentrum.io/zae/internal/lazy"
 )
 
-// maxStatusBytes keeps the resource well below etcd's size limit, above which it could no longer be updated.
-const maxStatusBytes = 480 << 10
+// MaxMessage keeps messages readable. The API would allow 32 KiB.
+const MaxMessage = 1024
+
+// MaxChartText limits each string of chart metadata in a plan.
+const MaxChartText = 2048
+
+// MaxBytes keeps the resource well below etcd's size limit, above which it could no longer be updated.
+const MaxBytes = 480 << 10
 
 const (
 	maxAnnotations = 64
@@ -23,8 +30,8 @@ const (
 	minEntriesWithSchema = 64
 )
 
-// statusRoom returns how large the addon's status may be, which is less than maxStatusBytes beside a large spec.
-func statusRoom(a *v1alpha1.ZaentrumAddon) int {
+// Room returns how large the addon's status may be, which is less than MaxBytes beside a large spec.
+func Room(a *v1alpha1.ZaentrumAddon) int {
 	const (
 		etcdLimit = 1536 << 10
 		reserve   = 32 << 10 // for the other metadata and the API server's overhead
@@ -36,16 +43,16 @@ func statusRoom(a *v1alpha1.ZaentrumAddon) int {
 	for key, value := range a.Annotations {
 		room -= len(key) + len(value)
 	}
-	return min(room, maxStatusBytes)
+	return min(room, MaxBytes)
 }
 
-// shrinkStatus shrinks a status to room bytes. It drops optional detail first, then list entries, then the schema. It
+// Shrink shrinks a status to room bytes. It drops optional detail first, then list entries, then the schema. It
 // reports whether entries or the schema were dropped, which the status also mentions.
-func shrinkStatus(s *v1alpha1.ZaentrumAddonStatus, room int) bool {
+func Shrink(s *v1alpha1.ZaentrumAddonStatus, room int) bool {
 	if p := s.Plan; p != nil && len(p.Chart.Annotations) > maxAnnotations {
 		p.Chart.Annotations = ownAnnotations(p.Chart.Annotations)
 	}
-	if size(s) <= room {
+	if Size(s) <= room {
 		return false
 	}
 	if p := s.Plan; p != nil {
@@ -56,14 +63,14 @@ func shrinkStatus(s *v1alpha1.ZaentrumAddonStatus, room int) bool {
 		}
 	}
 	for i := range s.History {
-		omitValues(&s.History[i])
+		OmitValues(&s.History[i])
 	}
-	if size(s) <= room {
+	if Size(s) <= room {
 		return false
 	}
 	full := *s // each attempt starts from the full status, to keep the counts correct
 	for limit := maxListEntries; limit > 0; limit /= 2 {
-		if truncateStatus(s, full, limit, limit < minEntriesWithSchema); size(s) <= room {
+		if truncateStatus(s, full, limit, limit < minEntriesWithSchema); Size(s) <= room {
 			return true
 		}
 	}
@@ -105,7 +112,7 @@ func truncateStatus(s *v1alpha1.ZaentrumAddonStatus, full v1alpha1.ZaentrumAddon
 	}
 	if len(without) > 0 {
 		note := " (plan truncated; omitted: " + strings.Join(without, ", ") + ")"
-		s.Message = display.Fit(s.Message, maxMessage-len(note)) + note
+		s.Message = display.Fit(s.Message, MaxMessage-len(note)) + note
 	}
 }
 
@@ -120,10 +127,10 @@ func truncateJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
 }
 
 func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
-	p.Violations = truncateMessages(p.Violations, limit)
-	p.ValuesErrors = truncateMessages(p.ValuesErrors, limit)
-	p.Warnings = truncateMessages(p.Warnings, limit)
-	p.Effects = truncateMessages(p.Effects, limit)
+	p.Violations = TruncateMessages(p.Violations, limit)
+	p.ValuesErrors = TruncateMessages(p.ValuesErrors, limit)
+	p.Warnings = TruncateMessages(p.Warnings, limit)
+	p.Effects = TruncateMessages(p.Effects, limit)
 	p.Inputs = truncateList(p.Inputs, limit, omitted)
 	p.Findings = truncateList(p.Findings, limit, omitted)
 	p.Objects = truncateList(p.Objects, limit, omitted)
@@ -138,14 +145,14 @@ func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
 	p.Changes.Images = truncateList(p.Changes.Images, limit, omitted)
 	p.Changes.Modified = truncateList(p.Changes.Modified, limit, omitted)
 	for i := range p.Changes.Modified {
-		p.Changes.Modified[i].Fields = truncateMessages(p.Changes.Modified[i].Fields, limit)
+		p.Changes.Modified[i].Fields = TruncateMessages(p.Changes.Modified[i].Fields, limit)
 	}
 }
 
 var moreEntry = lazy.Regexp(`^… and (\d+) more$`)
 
-// truncateMessages ends a list that is too long with "… and N more", adding to any existing count.
-func truncateMessages(list []string, limit int) []string {
+// TruncateMessages ends a list that is too long with "… and N more", adding to any existing count.
+func TruncateMessages(list []string, limit int) []string {
 	if len(list) <= limit {
 		return list
 	}
@@ -167,10 +174,19 @@ func truncateList[T any](list []T, limit int, omitted *int) []T {
 	return slices.Clone(list)
 }
 
-func size(s *v1alpha1.ZaentrumAddonStatus) int {
+// Size returns the length of a status in JSON.
+func Size(s *v1alpha1.ZaentrumAddonStatus) int {
 	b, err := json.Marshal(s)
 	if err != nil {
 		return 0
 	}
 	return len(b)
+}
+
+// OmitValues replaces a revision's values with their digest.
+func OmitValues(revision *v1alpha1.Installation) {
+	if revision.Values != nil {
+		revision.ValuesDigest = v1alpha1.ValuesDigest(revision.Values)
+		revision.Values, revision.ValuesLeftOut = nil, true
+	}
 }

@@ -1,4 +1,5 @@
-package addon
+// Package podwatch caches the pods of addons for health diagnosis.
+package podwatch
 
 import (
 	"cmp"
@@ -21,11 +22,12 @@ import (
 	"zaentrum.io/zae/internal/async"
 	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
-// podWatch caches addon pods and enqueues an addon when a pod's diagnosis changes. It is separate from the manager's
+// Watch caches addon pods and enqueues an addon when a pod's diagnosis changes. It is separate from the manager's
 // cache because permission to watch pods is optional: without it, health comes from Deployments and Jobs alone.
-type podWatch struct {
+type Watch struct {
 	pods    *informer.Informer[*corev1.Pod]
 	rbac    *operator.RBAC
 	deleted deletedPods
@@ -36,9 +38,10 @@ type podWatch struct {
 	running sync.WaitGroup
 }
 
-const podWatchRetry = 5 * time.Second
+const retryDelay = 5 * time.Second
 
-func newPodWatch(s *operator.Shard) (*podWatch, error) {
+// New returns a watch for the shard's pods, which starts with the controller.
+func New(s *operator.Shard) (*Watch, error) {
 	config := rest.CopyConfig(s.Manager.GetConfig())
 	config.ContentType = runtime.ContentTypeProtobuf
 	config.AcceptContentTypes = runtime.ContentTypeProtobuf + "," + runtime.ContentTypeJSON
@@ -46,10 +49,10 @@ func newPodWatch(s *operator.Shard) (*podWatch, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &podWatch{rbac: s.RBAC, settled: make(chan struct{})}
+	w := &Watch{rbac: s.RBAC, settled: make(chan struct{})}
 	w.pods = informer.New(informer.Select(c.Pods(s.Namespace), v1alpha1.LabelAddon, ""), informer.Options[*corev1.Pod]{
 		Name:      "pods",
-		Indexers:  toolscache.Indexers{indexAddon: func(p any) ([]string, error) { return []string{addonOf(p.(*corev1.Pod)).String()}, nil }},
+		Indexers:  toolscache.Indexers{resources.IndexAddon: func(p any) ([]string, error) { return []string{resources.AddonOf(p.(*corev1.Pod)).String()}, nil }},
 		Transform: func(p any) (any, error) { return health.SlimPod(p.(*corev1.Pod)), nil },
 		OnChange:  w.changed,
 		OnState:   w.setState,
@@ -57,27 +60,28 @@ func newPodWatch(s *operator.Shard) (*podWatch, error) {
 	return w, nil
 }
 
-// list returns an addon's cached pods, and deleted ones that explain a failure. Callers must not modify them.
-func (w *podWatch) list(namespace, addon string) []*corev1.Pod {
+// List returns an addon's cached pods, and deleted ones that explain a failure. Callers must not modify them.
+func (w *Watch) List(namespace, addon string) []*corev1.Pod {
 	if !w.usable.Load() {
 		return nil
 	}
-	return append(w.deleted.list(namespace, addon), w.pods.ByIndex(indexAddon, namespace+"/"+addon)...)
+	return append(w.deleted.list(namespace, addon), w.pods.ByIndex(resources.IndexAddon, namespace+"/"+addon)...)
 }
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // String keeps controller-runtime from logging the struct's fields, which would be a data race.
-func (w *podWatch) String() string { return "pods" }
+func (w *Watch) String() string { return "pods" }
 
-func (w *podWatch) Start(ctx context.Context, q queue) error {
+// Start implements source.Source.
+func (w *Watch) Start(ctx context.Context, q queue) error {
 	w.queue = q
 	w.running.Go(func() { w.pods.Run(ctx) })
 	return nil
 }
 
 // WaitForSync delays the controller's start until the pods are cached or the watch is denied.
-func (w *podWatch) WaitForSync(ctx context.Context) error {
+func (w *Watch) WaitForSync(ctx context.Context) error {
 	select {
 	case <-w.settled:
 		return nil
@@ -87,7 +91,7 @@ func (w *podWatch) WaitForSync(ctx context.Context) error {
 }
 
 // setState hides the cached pods during a denial. Other failures keep them in use.
-func (w *podWatch) setState(ctx context.Context, err error) {
+func (w *Watch) setState(ctx context.Context, err error) {
 	denied := apierrors.IsForbidden(err)
 	if err != nil && !denied {
 		return
@@ -101,16 +105,19 @@ func (w *podWatch) setState(ctx context.Context, err error) {
 		close(w.settled)
 	}
 	// Send no request until the operator's RBAC check finds that the permission has been granted.
-	for denied && async.Sleep(ctx, podWatchRetry) {
+	for denied && async.Sleep(ctx, retryDelay) {
 		denied = w.rbac.Denies("pods")
 	}
 }
 
-func (w *podWatch) changed(before, after *corev1.Pod) {
+func (w *Watch) changed(before, after *corev1.Pod) {
 	if after == nil {
 		w.deleted.add(before)
 	}
 	if health.PodChanged(before, after) {
-		w.queue.Add(reconcile.Request{NamespacedName: addonOf(cmp.Or(after, before))})
+		w.queue.Add(reconcile.Request{NamespacedName: resources.AddonOf(cmp.Or(after, before))})
 	}
 }
+
+// Wait waits for the informer to stop. Cancel the context passed to Start first.
+func (w *Watch) Wait() { w.running.Wait() }

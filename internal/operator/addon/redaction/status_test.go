@@ -1,4 +1,4 @@
-package addon
+package redaction
 
 import (
 	"encoding/base64"
@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/redact"
+	"zaentrum.io/zae/internal/testutil/fields"
 )
 
 // notRedacted lists the status fields that are exempt from redaction, with the reason.
@@ -81,11 +82,11 @@ var leftOut = map[string]bool{"Plan.Inputs.ChartValue": true}
 // A new status field fails this test until it is redacted or exempted.
 func TestRedact_EveryStatusField(t *testing.T) {
 	const secret = "c4n4ry-value"
-	known := &secretSet{}
-	known.add(secret)
+	known := &Secrets{}
+	known.Add(secret)
 	s := &v1alpha1.ZaentrumAddonStatus{}
-	fill(reflect.ValueOf(s).Elem(), "see c4n4ry-\x01value and "+secret)
-	known.redactStatus(s)
+	fields.Fill(reflect.ValueOf(s).Elem(), "see c4n4ry-\x01value and "+secret)
+	known.RedactStatus(s)
 	seen := map[string]bool{}
 	walk(reflect.ValueOf(s).Elem(), "", func(path, text string) {
 		seen[path] = true
@@ -115,44 +116,17 @@ func TestRedact_EveryStatusField(t *testing.T) {
 }
 
 func TestRedact_ChartDefaults(t *testing.T) {
-	known := &secretSet{}
-	known.add("c4n4ry-value", "info\nline")
+	known := &Secrets{}
+	known.Add("c4n4ry-value", "info\nline")
 	s := &v1alpha1.ZaentrumAddonStatus{Plan: &v1alpha1.Plan{}}
 	want := []string{`1`, `"a \u0001 b\n\u200b"`, `{"a":"…"}`, "\"\u00a0 \u202e\"", ``, ``}
 	for _, text := range append(want[:4:4], `["see c4n4ry-value"]`, `"info\nline"`) {
 		s.Plan.Inputs = append(s.Plan.Inputs, v1alpha1.PlanInput{Path: "a", ChartValue: text})
 	}
-	known.redactStatus(s)
+	known.RedactStatus(s)
 	for i, in := range s.Plan.Inputs {
 		if in.ChartValue != want[i] {
 			t.Errorf("%q, want %q", in.ChartValue, want[i])
-		}
-	}
-}
-
-// fill populates every field of v, setting each string to text.
-func fill(v reflect.Value, text string) {
-	switch v.Kind() {
-	case reflect.String:
-		v.SetString(text)
-	case reflect.Pointer:
-		v.Set(reflect.New(v.Type().Elem()))
-		fill(v.Elem(), text)
-	case reflect.Slice:
-		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
-		fill(v.Index(0), text)
-	case reflect.Map:
-		key, value := reflect.New(v.Type().Key()).Elem(), reflect.New(v.Type().Elem()).Elem()
-		fill(key, text)
-		fill(value, text)
-		v.Set(reflect.MakeMap(v.Type()))
-		v.SetMapIndex(key, value)
-	case reflect.Struct:
-		if v.Type() == reflect.TypeFor[metav1.Time]() {
-			return
-		}
-		for i := range v.NumField() {
-			fill(v.Field(i), text)
 		}
 	}
 }
@@ -185,10 +159,10 @@ func walk(v reflect.Value, path string, visit func(path, text string)) {
 
 func TestRedact_Encodings(t *testing.T) {
 	const value = "s3cret-And/Quite=long"
-	known := &secretSet{addonName: "example"}
-	known.add(value, "example", "Service")
-	known.addTree(map[string]any{"pin": int64(8675309), "port": int64(5432), "list": []any{"in-a-list"}})
-	r := known.redactor()
+	known := &Secrets{AddonName: "example"}
+	known.Add(value, "example", "Service")
+	known.AddTree(map[string]any{"pin": int64(8675309), "port": int64(5432), "list": []any{"in-a-list"}})
+	r := known.Redactor()
 	for _, text := range []string{
 		value, strings.ToUpper(value), strings.ToLower(value), "x" + value + "y", "cm-8675309", "in-a-list", "see IN-A-LIST",
 		"s3cret-And%2FQuite%3Dlong", hex.EncodeToString([]byte(value)),
@@ -208,7 +182,7 @@ func TestRedact_Encodings(t *testing.T) {
 		}
 	}
 	s := &v1alpha1.ZaentrumAddonStatus{Plan: &v1alpha1.Plan{Objects: []v1alpha1.ObjectRef{{Kind: "Service", Name: "Service"}}}}
-	known.redactStatus(s)
+	known.RedactStatus(s)
 	if got := s.Plan.Objects[0]; got.Kind != "Service" || got.Name != redact.Placeholder {
 		t.Errorf("want the name redacted but not the kind: %+v", got)
 	}
@@ -216,15 +190,15 @@ func TestRedact_Encodings(t *testing.T) {
 
 func TestRedact_MultilineSecret(t *testing.T) {
 	const secret = "P4ss/word+\"x\nsecond line"
-	known := &secretSet{}
-	known.add(secret)
-	known.addTree(map[string]any{"a": []any{"hidden-in-a-list"}})
+	known := &Secrets{}
+	known.Add(secret)
+	known.AddTree(map[string]any{"a": []any{"hidden-in-a-list"}})
 	for _, text := range []string{
 		secret, "see p4ss/word+\"x here", "second line", "UDRzcy93b3JkKyJ4CnNlY29uZCBsaW5l",
 		"P4ss%2Fword%2B%22x%0Asecond+line", `P4ss/word+\"x\nsecond line`, "hidden-in-a-list", "P4ss/word+\"x second line",
 	} {
 		s := &v1alpha1.ZaentrumAddonStatus{Message: text, Conditions: []metav1.Condition{{Message: text}}}
-		known.redactStatus(s)
+		known.RedactStatus(s)
 		for _, part := range []string{"word", "second", "UDRz", "hidden"} {
 			if strings.Contains(s.Message+s.Conditions[0].Message, part) {
 				t.Errorf("%q became %q", text, s.Message)
@@ -232,15 +206,15 @@ func TestRedact_MultilineSecret(t *testing.T) {
 		}
 	}
 	s := &v1alpha1.ZaentrumAddonStatus{Message: "nothing to hide"}
-	known.redactStatus(s)
+	known.RedactStatus(s)
 	if s.Message != "nothing to hide" {
 		t.Errorf("%q", s.Message)
 	}
 }
 
 func TestSecretSet_IgnoresDuplicates(t *testing.T) {
-	known := &secretSet{}
-	if known.add("c4n4ry", "c4n4ry"); len(known.values) != 1 {
+	known := &Secrets{}
+	if known.Add("c4n4ry", "c4n4ry"); len(known.values) != 1 {
 		t.Errorf("%d values", len(known.values))
 	}
 }

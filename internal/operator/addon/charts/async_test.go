@@ -1,4 +1,4 @@
-package addon
+package charts
 
 import (
 	"context"
@@ -45,7 +45,7 @@ func TestAsyncFetcher_ContinuesInBackground(t *testing.T) {
 		var mu sync.Mutex
 		at := time.Unix(0, 0)
 		ctx, cancel := context.WithCancel(t.Context())
-		f := newAsyncFetcher(ctx, g, defaultFetchWait, func() time.Time {
+		f := NewAsync(ctx, g, DefaultWait, func() time.Time {
 			mu.Lock()
 			defer mu.Unlock()
 			return at
@@ -105,7 +105,7 @@ func (b brokenFetcher) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*
 
 func TestAsyncFetcher_RecoversPanic(t *testing.T) {
 	t.Parallel()
-	f := newAsyncFetcher(t.Context(), brokenFetcher{}, time.Minute, time.Now, unwatched)
+	f := NewAsync(t.Context(), brokenFetcher{}, time.Minute, time.Now, unwatched)
 	defer f.Wait()
 	src := v1alpha1.ChartSource{Ref: "oci://registry.example.org/example", Version: "1"}
 	_, err := f.Fetch(t.Context(), src)

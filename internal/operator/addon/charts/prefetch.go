@@ -1,4 +1,4 @@
-package addon
+package charts
 
 import (
 	"context"
@@ -10,40 +10,41 @@ import (
 	"zaentrum.io/zae/internal/operator"
 )
 
-// prefetcher fills a standby replica's chart cache, so that it can take over during a registry outage.
-type prefetcher struct {
-	cache   *operator.Cache
-	live    client.Reader
-	charts  Fetcher
-	elected <-chan struct{}
-	every   time.Duration
+// Prefetcher fills a standby replica's chart cache, so that it can take over during a registry outage.
+type Prefetcher struct {
+	Cache    *operator.Cache
+	Live     client.Reader
+	Charts   Fetcher
+	Elected  <-chan struct{}
+	Interval time.Duration
 }
 
-func (s *prefetcher) NeedLeaderElection() bool { return false }
+// NeedLeaderElection implements manager.LeaderElectionRunnable.
+func (s *Prefetcher) NeedLeaderElection() bool { return false }
 
 // Start prefetches until this replica is elected or ctx is canceled.
-func (s *prefetcher) Start(ctx context.Context) error {
+func (s *Prefetcher) Start(ctx context.Context) error {
 	previous := map[v1alpha1.AppliedChart]bool{}
 	for pause := time.Second; ; {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-s.elected:
+		case <-s.Elected:
 			return nil
 		case <-time.After(pause):
 		}
-		if usable, _ := s.cache.Usable(); usable {
+		if usable, _ := s.Cache.Usable(); usable {
 			previous = s.fetch(ctx, previous)
-			pause = s.every
+			pause = s.Interval
 		}
 	}
 }
 
 // fetch fetches the deployed charts that are not in previous, and returns all that are now cached.
-func (s *prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedChart]bool) map[v1alpha1.AppliedChart]bool {
+func (s *Prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedChart]bool) map[v1alpha1.AppliedChart]bool {
 	cached := map[v1alpha1.AppliedChart]bool{}
 	var list v1alpha1.ZaentrumAddonList
-	if err := s.cache.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+	if err := s.Cache.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
 		return previous
 	}
 	for i := range list.Items {
@@ -61,10 +62,10 @@ func (s *prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedCha
 	return cached
 }
 
-func (s *prefetcher) fetchDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
-	src, err := withQuery(v1alpha1.ChartSource(*a.Status.LastAppliedChart), func() (map[string]string, error) { return readChartURLs(ctx, s.live, a) })
+func (s *Prefetcher) fetchDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	src, err := new(URLs).Restore(ctx, s.Live, a, v1alpha1.ChartSource(*a.Status.LastAppliedChart))
 	if err == nil {
-		_, err = s.charts.Fetch(ctx, src)
+		_, err = s.Charts.Fetch(ctx, src)
 	}
 	return err
 }

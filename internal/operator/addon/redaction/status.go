@@ -1,4 +1,4 @@
-package addon
+package redaction
 
 import (
 	"slices"
@@ -7,23 +7,18 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 )
 
-const (
-	// maxMessage keeps messages readable. The API would allow 32 KiB.
-	maxMessage = 1024
-	// maxChartText limits each string of chart metadata in a plan.
-	maxChartText = 2048
-)
-
-// redactStatus removes secrets, control characters and excess length from every string that comes from rendering or the
+// RedactStatus removes secrets, control characters and excess length from every string that comes from rendering or the
 // cluster. Chart metadata is not searched for secrets: it is public, so redacting a word in it would reveal that this
 // word is the secret.
-func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
-	r := s.redactor()
-	text := func(t *string) { *t = display.Fit(r.Line(*t), maxMessage) }
+func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
+	r := s.Redactor()
+	text := func(t *string) { *t = display.Fit(r.Line(*t), statuslimit.MaxMessage) }
 	kind := func(t *string) {
-		if !slices.ContainsFunc(kinds, func(known schema.GroupVersionKind) bool { return known.Kind == *t }) {
+		if !slices.ContainsFunc(resources.Kinds, func(known schema.GroupVersionKind) bool { return known.Kind == *t }) {
 			text(t)
 		}
 	}
@@ -56,8 +51,8 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		texts(status.ValuesSecrets[i].Keys)
 	}
 	for i := range status.History {
-		if s.foundInValues(status.History[i].Values) {
-			omitValues(&status.History[i])
+		if s.FoundInValues(status.History[i].Values) {
+			statuslimit.OmitValues(&status.History[i])
 		}
 		texts(status.History[i].KeptClaims)
 	}
@@ -114,16 +109,16 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		kind(&c.Kind)
 	}
 	for _, t := range []*string{&p.Chart.Name, &p.Chart.Version, &p.Chart.AppVersion, &p.Chart.Description} {
-		*t = display.Fit(display.Visible(*t), maxChartText)
+		*t = display.Fit(display.Visible(*t), statuslimit.MaxChartText)
 	}
 	if signature := p.Chart.Signature; signature != nil {
 		for _, t := range []*string{&signature.Signer, &signature.Issuer, &signature.Message} {
-			*t = display.Fit(display.Visible(*t), maxChartText)
+			*t = display.Fit(display.Visible(*t), statuslimit.MaxChartText)
 		}
 	}
 	annotations := make(map[string]string, len(p.Chart.Annotations))
 	for k, v := range p.Chart.Annotations {
-		annotations[display.Fit(display.Visible(k), maxChartText)] = display.Fit(display.Visible(v), maxChartText)
+		annotations[display.Fit(display.Visible(k), statuslimit.MaxChartText)] = display.Fit(display.Visible(v), statuslimit.MaxChartText)
 	}
 	if declared, ok := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]; ok {
 		annotations[v1alpha1.ChartAnnotationManifest] = display.Visible(declared) // registration needs all of it
@@ -131,7 +126,7 @@ func (s *secretSet) redactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 	p.Chart.Annotations = annotations
 	for i := range p.Inputs {
 		in := &p.Inputs[i]
-		in.Path = display.Fit(display.Visible(in.Path), maxChartText)
+		in.Path = display.Fit(display.Visible(in.Path), statuslimit.MaxChartText)
 		if r.Line(in.ChartValue) != display.Visible(in.ChartValue) {
 			in.ChartValue = "" // a partly redacted default would look like a different value
 		}

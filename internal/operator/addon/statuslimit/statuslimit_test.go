@@ -1,4 +1,4 @@
-package addon
+package statuslimit_test
 
 import (
 	"fmt"
@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/testutil/tier"
 )
 
@@ -21,8 +23,8 @@ func TestLimitStatus_ReportsOmissions(t *testing.T) {
 		s.Plan.Changes.Added = append(s.Plan.Changes.Added, ref)
 		s.Plan.Violations = append(s.Plan.Violations, ref.String()+": not allowed")
 	}
-	shrinkStatus(s, maxStatusBytes)
-	if n := size(s); n > maxStatusBytes {
+	statuslimit.Shrink(s, statuslimit.MaxBytes)
+	if n := statuslimit.Size(s); n > statuslimit.MaxBytes {
 		t.Fatalf("%d bytes", n)
 	}
 	shown := len(s.Plan.Violations) - 1
@@ -47,15 +49,15 @@ func TestLimitStatus_TruncatesChartMetadata(t *testing.T) {
 		Violations: []string{"a", "b", "c"},
 		Objects:    []v1alpha1.ObjectRef{{Kind: "Service", Name: "example"}, {Kind: "Job", Name: "x"}},
 	}}
-	(&secretSet{}).redactStatus(s)
-	shrinkStatus(s, maxStatusBytes)
+	(&redaction.Secrets{}).RedactStatus(s)
+	statuslimit.Shrink(s, statuslimit.MaxBytes)
 	if len(s.Plan.Violations) != 3 || len(s.Plan.Objects) != 2 || s.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] != "example" {
 		t.Errorf("%d violations, %d objects, annotations %d", len(s.Plan.Violations), len(s.Plan.Objects), len(s.Plan.Chart.Annotations))
 	}
 	if got := s.Plan.Chart.Annotations["title"]; got != "a[31mbc" {
 		t.Errorf("control characters: %q", got)
 	}
-	if n := size(s); n > 20<<10 {
+	if n := statuslimit.Size(s); n > 20<<10 {
 		t.Errorf("%d bytes", n)
 	}
 }
@@ -65,7 +67,7 @@ func TestLimitStatus_DropsChartDefaultsFirst(t *testing.T) {
 	for i := range 500 {
 		s.Plan.Inputs = append(s.Plan.Inputs, v1alpha1.PlanInput{Path: fmt.Sprint(i), State: v1alpha1.InputFromChart, ChartValue: strings.Repeat("1", 500)})
 	}
-	if cut := shrinkStatus(s, maxStatusBytes); cut || len(s.Plan.Inputs) != 500 || s.Plan.Inputs[0].ChartValue != "" || s.Plan.Inputs[499].State != v1alpha1.InputFromChart {
+	if cut := statuslimit.Shrink(s, statuslimit.MaxBytes); cut || len(s.Plan.Inputs) != 500 || s.Plan.Inputs[0].ChartValue != "" || s.Plan.Inputs[499].State != v1alpha1.InputFromChart {
 		t.Errorf("cut: %v, %d inputs, the first %+v", cut, len(s.Plan.Inputs), s.Plan.Inputs[0])
 	}
 }
@@ -142,7 +144,7 @@ func huge(r *rand.Rand, counts ...int) *v1alpha1.ZaentrumAddonStatus {
 		})
 	}
 	for _, kind := range []string{v1alpha1.ConditionPlanned, v1alpha1.ConditionReady} {
-		s.Conditions = append(s.Conditions, metav1.Condition{Type: kind, Reason: reasonViolations, Message: long(40000)})
+		s.Conditions = append(s.Conditions, metav1.Condition{Type: kind, Reason: "Violations", Message: long(40000)})
 	}
 	if r.IntN(10) == 0 {
 		s.Plan = nil
@@ -158,10 +160,10 @@ func TestLimitStatus_WorstCase(t *testing.T) {
 			counts = []int{longest}
 		}
 		s := huge(rand.New(rand.NewPCG(seed, 1)), counts...)
-		(&secretSet{}).redactStatus(s)
+		(&redaction.Secrets{}).RedactStatus(s)
 		before := s.DeepCopy()
-		shrinkStatus(s, maxStatusBytes)
-		if n := size(s); n > maxStatusBytes || n >= 512<<10 {
+		statuslimit.Shrink(s, statuslimit.MaxBytes)
+		if n := statuslimit.Size(s); n > statuslimit.MaxBytes || n >= 512<<10 {
 			t.Fatalf("seed %d: %d bytes", seed, n)
 		}
 		left, texts := lost(reflect.ValueOf(before).Elem(), reflect.ValueOf(s).Elem(), "")
@@ -185,7 +187,7 @@ func TestLimitStatus_WorstCase(t *testing.T) {
 			t.Errorf("seed %d: the primary is gone", seed)
 		}
 		again := s.DeepCopy()
-		shrinkStatus(again, maxStatusBytes)
+		statuslimit.Shrink(again, statuslimit.MaxBytes)
 		if !reflect.DeepEqual(again, s) {
 			t.Errorf("seed %d: a status that fits is cut", seed)
 		}
@@ -234,8 +236,8 @@ func lost(whole, cut reflect.Value, path string) (int, []string) {
 
 func TestLimitStatus_DropsOutlineBeforeSchema(t *testing.T) {
 	t.Parallel()
-	p := &v1alpha1.Plan{ValuesSchema: strings.Repeat("s", maxStatusBytes-1024), ValuesOutline: strings.Repeat("o", 2048)}
-	if shrinkStatus(&v1alpha1.ZaentrumAddonStatus{Plan: p}, maxStatusBytes) || p.ValuesOutline != "" || p.ValuesSchema == "" {
+	p := &v1alpha1.Plan{ValuesSchema: strings.Repeat("s", statuslimit.MaxBytes-1024), ValuesOutline: strings.Repeat("o", 2048)}
+	if statuslimit.Shrink(&v1alpha1.ZaentrumAddonStatus{Plan: p}, statuslimit.MaxBytes) || p.ValuesOutline != "" || p.ValuesSchema == "" {
 		t.Errorf("kept %d bytes of outline and %d of schema", len(p.ValuesOutline), len(p.ValuesSchema))
 	}
 }

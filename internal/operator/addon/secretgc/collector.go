@@ -1,4 +1,5 @@
-package addon
+// Package secretgc garbage-collects the values Secrets of addons.
+package secretgc
 
 import (
 	"context"
@@ -18,6 +19,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -35,14 +37,16 @@ const (
 	clockSkew = time.Minute
 )
 
-// secretCollector deletes unreferenced values Secrets and orphans those labeled to be kept. The grace period starts at
+// Collector deletes unreferenced values Secrets and orphans those labeled to be kept. The grace period starts at
 // a time stored in an annotation, so it survives restarts.
-type secretCollector struct {
-	client client.Client
-	live   client.Reader
-	cache  *operator.Cache
-	now    func() time.Time
-	log    *slog.Logger
+type Collector struct {
+	Client client.Client
+	Live   client.Reader
+	Cache  *operator.Cache
+	Now    func() time.Time
+	Log    *slog.Logger
+	// References reports whether an addon needs the named Secret.
+	References func(a *v1alpha1.ZaentrumAddon, secret string) bool
 
 	firstSeen map[types.NamespacedName]unreferenced // needs no lock: the collector has one worker
 }
@@ -50,8 +54,9 @@ type secretCollector struct {
 // unreferenced records when Secrets that are not annotated yet were first seen without a reference.
 type unreferenced map[types.UID]time.Time
 
-func (c *secretCollector) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	if usable, _ := c.cache.Usable(); !usable {
+// Reconcile implements reconcile.Reconciler.
+func (c *Collector) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	if usable, _ := c.Cache.Usable(); !usable {
 		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
 	}
 	result, err := c.reconcile(ctx, req)
@@ -62,13 +67,13 @@ func (c *secretCollector) Reconcile(ctx context.Context, req ctrl.Request) (ctrl
 }
 
 // reconcile checks all values Secrets of an addon, which may no longer exist.
-func (c *secretCollector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	list, err := valuesSecrets(ctx, c.client, req.NamespacedName)
+func (c *Collector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	list, err := resources.ValuesSecrets(ctx, c.Client, req.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	a := &v1alpha1.ZaentrumAddon{}
-	if err := c.client.Get(ctx, req.NamespacedName, a); apierrors.IsNotFound(err) {
+	if err := c.Client.Get(ctx, req.NamespacedName, a); apierrors.IsNotFound(err) {
 		a = nil
 	} else if err != nil {
 		return ctrl.Result{}, err
@@ -92,26 +97,26 @@ func (c *secretCollector) reconcile(ctx context.Context, req ctrl.Request) (ctrl
 }
 
 // orphan removes the addon's owner reference from a Secret that was labeled to be kept after it was adopted.
-func (c *secretCollector) orphan(ctx context.Context, req ctrl.Request, s *unstructured.Unstructured) error {
+func (c *Collector) orphan(ctx context.Context, req ctrl.Request, s *unstructured.Unstructured) error {
 	others := slices.DeleteFunc(s.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
 		return ref.APIVersion == v1alpha1.GroupVersion.String() && ref.Kind == v1alpha1.KindZaentrumAddon && ref.Name == req.Name
 	})
 	if len(others) == len(s.GetOwnerReferences()) {
 		return nil
 	}
-	meta := metadataOf(s)
+	meta := resources.MetadataOf(s)
 	before := operator.OptimisticPatch(meta)
 	meta.SetOwnerReferences(others)
-	return ignoreStale(c.client.Patch(ctx, meta, before))
+	return resources.IgnoreStale(c.Client.Patch(ctx, meta, before))
 }
 
 // collect handles one Secret and returns when to check it again. a is nil if the addon does not exist.
-func (c *secretCollector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req ctrl.Request, s *unstructured.Unstructured) (time.Duration, error) {
-	if isKept(s) {
+func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req ctrl.Request, s *unstructured.Unstructured) (time.Duration, error) {
+	if resources.IsKept(s) {
 		return 0, c.orphan(ctx, req, s)
 	}
 	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
-	if a != nil && references(a, s.GetName()) {
+	if a != nil && c.References(a, s.GetName()) {
 		if stamp == "" {
 			return 0, nil
 		}
@@ -120,48 +125,48 @@ func (c *secretCollector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	limit := unreferencedTTL
 	if a == nil {
 		limit = orphanTTL
-		if restored, err := hasRestoredData(ctx, c.client, req.NamespacedName); restored || err != nil {
+		if restored, err := resources.HasRestoredData(ctx, c.Client, req.NamespacedName); restored || err != nil {
 			return limit, err
 		}
 	}
 	since, err := time.Parse(time.RFC3339, stamp)
 	if err != nil { // missing or malformed
 		since := c.firstSeen[req.NamespacedName][s.GetUID()]
-		if left := since.Add(annotateAfter).Sub(c.now()); left > 0 {
+		if left := since.Add(annotateAfter).Sub(c.Now()); left > 0 {
 			return left, nil
 		}
 		return limit, c.annotate(ctx, s, since)
 	}
-	if now := c.now(); since.After(now.Add(clockSkew)) {
+	if now := c.Now(); since.After(now.Add(clockSkew)) {
 		return limit, c.annotate(ctx, s, now)
 	}
-	if left := since.Add(limit).Sub(c.now()); left > 0 {
+	if left := since.Add(limit).Sub(c.Now()); left > 0 {
 		return left, nil
 	}
 	// Deletion is irreversible, so do not rely on the cache.
 	live := &v1alpha1.ZaentrumAddon{}
-	switch err := c.live.Get(ctx, req.NamespacedName, live); {
-	case err == nil && references(live, s.GetName()):
+	switch err := c.Live.Get(ctx, req.NamespacedName, live); {
+	case err == nil && c.References(live, s.GetName()):
 		return time.Minute, nil
 	case err == nil && a == nil:
 		return unreferencedTTL, nil // the addon exists again
 	case err != nil && !apierrors.IsNotFound(err):
 		return 0, err
 	}
-	err = c.client.Delete(ctx, metadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
-	if err != nil && !isStale(err) {
+	err = c.Client.Delete(ctx, resources.MetadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
+	if err != nil && !resources.IsStale(err) {
 		return 0, err
 	}
-	c.log.Info("values Secret deleted", telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "secret", s.GetName(), "since", stamp)
+	c.Log.Info("values Secret deleted", telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "secret", s.GetName(), "since", stamp)
 	return 0, nil
 }
 
 // trackUnreferenced rebuilds an addon's entry in firstSeen.
-func (c *secretCollector) trackUnreferenced(key types.NamespacedName, a *v1alpha1.ZaentrumAddon, secrets []unstructured.Unstructured) {
-	now, current := c.now(), unreferenced{}
+func (c *Collector) trackUnreferenced(key types.NamespacedName, a *v1alpha1.ZaentrumAddon, secrets []unstructured.Unstructured) {
+	now, current := c.Now(), unreferenced{}
 	for _, s := range secrets {
 		_, err := time.Parse(time.RFC3339, s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince])
-		if err == nil || isKept(&s) || a != nil && references(a, s.GetName()) {
+		if err == nil || resources.IsKept(&s) || a != nil && c.References(a, s.GetName()) {
 			continue
 		}
 		since, ok := c.firstSeen[key][s.GetUID()]
@@ -170,6 +175,9 @@ func (c *secretCollector) trackUnreferenced(key types.NamespacedName, a *v1alpha
 		}
 		current[s.GetUID()] = since
 	}
+	if c.firstSeen == nil {
+		c.firstSeen = map[types.NamespacedName]unreferenced{}
+	}
 	c.firstSeen[key] = current
 	if len(current) == 0 {
 		delete(c.firstSeen, key)
@@ -177,40 +185,13 @@ func (c *secretCollector) trackUnreferenced(key types.NamespacedName, a *v1alpha
 }
 
 // annotate sets the unreferenced-since annotation, or removes it if since is zero.
-func (c *secretCollector) annotate(ctx context.Context, s *unstructured.Unstructured, since time.Time) error {
-	m := metadataOf(s)
+func (c *Collector) annotate(ctx context.Context, s *unstructured.Unstructured, since time.Time) error {
+	m := resources.MetadataOf(s)
 	patch := operator.OptimisticPatch(m)
 	if since.IsZero() {
 		delete(m.Annotations, v1alpha1.AnnotationUnreferencedSince)
 	} else {
 		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.AnnotationUnreferencedSince, since.UTC().Format(time.RFC3339))
 	}
-	return ignoreStale(c.client.Patch(ctx, m, patch))
-}
-
-// references reports whether the spec or a restorable revision uses a values Secret. An addon that cannot be decoded may
-// use any Secret.
-func references(a *v1alpha1.ZaentrumAddon, name string) bool {
-	if name == v1alpha1.GeneratedSecretName(a.Name) || a.Undecodable() {
-		return true
-	}
-	reads := func(src v1alpha1.ValuesSource) bool { return src.Kind == v1alpha1.ValuesFromSecret && src.Name == name }
-	if slices.ContainsFunc(a.Spec.ValuesFrom, reads) {
-		return true
-	}
-	if a.Status.LastAppliedChart == nil {
-		return false
-	}
-	if len(a.Status.History) == 0 {
-		return a.Spec.Suspend // deployed before history was recorded, so it may use any values Secret
-	}
-	return slices.ContainsFunc(restorableSources(a), reads)
-}
-
-// restorableSources returns the valuesFrom entries of the deployed revision and the rollback target.
-func restorableSources(a *v1alpha1.ZaentrumAddon) (sources []v1alpha1.ValuesSource) {
-	for _, revision := range restorable(a, a.Status.History) {
-		sources = append(sources, revision.ValuesFrom...)
-	}
-	return sources
+	return resources.IgnoreStale(c.Client.Patch(ctx, m, patch))
 }
