@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/pflag"
 
-	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/inputs"
@@ -56,7 +55,7 @@ func (f *ChangeFlags) Confirm(ctx context.Context, a *cmdutil.App, verb, name st
 }
 
 // PrintResult prints the outcome in the selected format.
-func (f *ChangeFlags) PrintResult(a *cmdutil.App, r *Release, name string, plan *templates.Plan, result string) error {
+func (f *ChangeFlags) PrintResult(a *cmdutil.App, r *Release, name string, plan any, result string) error {
 	doc := map[string]any{"name": name, "cluster": r.Name, "namespace": r.Namespace, "plan": plan, "result": result}
 	return a.Print(f.Output, doc, []string{name}, func() { a.Out.Printf("%s %s\n", name, result) })
 }

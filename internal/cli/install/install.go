@@ -89,8 +89,9 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err := in.preflight(ctx, a, o); err != nil {
 		return err
 	}
-	plan := in.plan()
-	in.PrintPlan(a.Err, plan)
+	plan := installPlan{Plan: in.plan(), Addresses: in.addresses}
+	in.PrintPlan(a.Err, plan.Plan)
+	printAddressChanges(a.Err, plan.Addresses)
 	if o.DryRun {
 		return o.PrintResult(a, in.Release, releaseName, plan, "planned")
 	}

@@ -25,6 +25,7 @@ type installation struct {
 	omittedCRDs   manifest.Set // of disabled components
 	resumed       bool         // the previous values were kept by an uninstall
 	routeProblems []string     // found by preflight, each with its fix
+	addresses     []addressChange
 }
 
 // target is an object that the installation writes.

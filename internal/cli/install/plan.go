@@ -17,6 +17,11 @@ const (
 	actionTakeOver templates.Action = "take-over"
 )
 
+type installPlan struct {
+	*templates.Plan
+	Addresses []addressChange `json:"addresses,omitempty"`
+}
+
 func (in *installation) plan() *templates.Plan {
 	plan := &templates.Plan{}
 	for _, t := range in.targets {

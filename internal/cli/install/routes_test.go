@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -119,5 +120,29 @@ func TestCheckPublicURL(t *testing.T) {
 				t.Errorf("got %v: %s", err, out)
 			}
 		})
+	}
+}
+
+func TestPlan_NamesAddonsThatLoseTheirAddress(t *testing.T) {
+	t.Parallel()
+	addon := func(namespace, name, mode string) client.Object {
+		u := &unstructured.Unstructured{Object: parse(t, "metadata: {namespace: "+namespace+", name: "+name+"}, status: {route: {mode: "+mode+"}}").Tree}
+		u.SetGroupVersionKind(addonKind)
+		return u
+	}
+	const url, domain = "url: 'https://media.example.org'", ", apps: {domain: apps.example.org}"
+	for _, tc := range []struct{ previous, desired, want string }{
+		{domain, "", "notes: https://notes.apps.example.org -> none\nnote:"},
+		{domain, ", apps: {domain: 'example.net:8443'}", "notes: https://notes.apps.example.org -> https://notes.example.net:8443\nnote:"},
+		{domain, domain, ""},
+		{"", domain, ""},
+	} {
+		p, out := newPreflight(t, url+tc.desired, addon("zaentrum", "notes", "Isolated"), addon("zaentrum", "console", "Shared"), addon("other", "wiki", "Isolated"))
+		p.Stored = &helmrelease.Rendered{Values: parse(t, url+tc.previous).Tree}
+		err := p.findAddressChanges(t.Context())
+		printAddressChanges(p.app.Err, p.addresses)
+		if _, got, _ := strings.Cut(out.String(), "lose their address:\n  "); err != nil || !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
+			t.Errorf("from %q to %q: got %v\n%s\nwant %q", tc.previous, tc.desired, err, out, tc.want)
+		}
 	}
 }
