@@ -318,7 +318,7 @@ func (p *Provider) signInError(ctx context.Context, action string, err error) er
 	switch code := re.ErrorCode; {
 	case code == "" || isTransient(code, statusOf(re)):
 		return p.statusError(action, re)
-	case code == "access_denied":
+	case code == "access_denied", code == "authorization_declined": // the latter is Entra ID's
 		return fault.New(fault.Forbidden, "sign-in was denied by the issuer").WithCause(err)
 	case code == "expired_token":
 		return fault.New(fault.Unauthenticated, "the device code has expired").WithCause(err).WithHint("run zae login again")

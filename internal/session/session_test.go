@@ -99,6 +99,7 @@ func TestDeviceLogin_Errors(t *testing.T) {
 		message string
 	}{
 		"refused":           {func(i *issuertest.Issuer) { i.Fail = "access_denied" }, fault.Forbidden, "denied by the issuer"},
+		"declined":          {func(i *issuertest.Issuer) { i.Fail = "authorization_declined" }, fault.Forbidden, "denied by the issuer"},
 		"too late":          {func(i *issuertest.Issuer) { i.Fail = "expired_token" }, fault.Unauthenticated, "code has expired"},
 		"code ended":        {func(i *issuertest.Issuer) { i.Pending, i.CodeLifetime = 99, time.Second }, fault.Unauthenticated, "code has expired"},
 		"another error":     {func(i *issuertest.Issuer) { i.Fail = "invalid_client" }, fault.Unauthenticated, "invalid_client"},

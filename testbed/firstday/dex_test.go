@@ -128,7 +128,7 @@ func (h *harness) checkDexRecipe(start func(address, config string) (stop func()
 	h.Log("the CLI's client lists a redirect URI, and no origin is allowed")
 	stop()
 	fixed := "http://" + h.freeAddress() + "/callback"
-	config = strings.NewReplacer("name: zae CLI", "redirectURIs: ["+fixed+"]", "allowedOrigins: ["+h.url, "allowedOrigins: [").Replace(config)
+	config = strings.NewReplacer("name: zae CLI", "name: zae CLI\n    redirectURIs: ["+fixed+"]", "allowedOrigins: ["+h.url, "allowedOrigins: [").Replace(config)
 	defer start(address, config)()
 	h.expect(h.serve("-f", "values.yaml"), 0)
 	h.run(5, "login", "does not allow the redirect URI", "remove the client's redirectURIs")
