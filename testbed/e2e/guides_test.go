@@ -214,9 +214,10 @@ func TestGuides_Addons(t *testing.T) {
 	}
 }
 
-// The command reference is generated, and the other exempt pages list the commands that run the tests and benchmarks.
+// The command reference is generated, TestFirstDay runs the tutorial on the real node, and the other exempt pages list
+// the commands that run the tests and benchmarks.
 func TestGuides_CoverTheManual(t *testing.T) {
-	covered := []string{"docs/commands.md", "docs/testing.md", "docs/performance.md"}
+	covered := []string{"docs/commands.md", "docs/tutorial.md", "docs/testing.md", "docs/performance.md"}
 	for _, g := range slices.Concat(addonGuides, installationGuides) {
 		covered = append(covered, g.page)
 	}

@@ -2,17 +2,21 @@ package nodetest
 
 import (
 	"bufio"
+	"fmt"
+	"net/http"
 	"net/http/httputil"
 	"net/url"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/server"
 	"zaentrum.io/zae/testbed/oidcprovider"
-	"zaentrum.io/zae/testbed/stack"
 )
 
 // useOIDCProvider replaces the node's own OpenID provider with oidc-provider.
@@ -29,75 +33,134 @@ func (h *harness) useOIDCProvider(o oidcprovider.Options) *oidcprovider.Provider
 	return p
 }
 
-// withSession runs the CLI with the stored session instead of ZAE_TOKEN, and requires it to succeed.
-func (h *harness) withSession(args string) string {
-	h.Helper()
-	r, err := h.Zae(h.ctx, stack.Call{Args: strings.Fields(args), Env: []string{"ZAE_TOKEN="}})
-	h.must(err)
-	if r.Exit != 0 {
-		h.Fatal(r)
-	}
-	return r.Stdout
+var (
+	shellBlock      = regexp.MustCompile("(?s)```sh\n(.*?)```")
+	verificationURL = regexp.MustCompile(`or open (\S+)`)
+)
+
+// tutorial is a user's shell in the node's network, with the files that docs/tutorial.md assumes.
+type tutorial struct {
+	*harness
+	text, dir string
 }
 
-var verificationURL = regexp.MustCompile(`or open (\S+)`)
-
-func (h *harness) loginWithDevice(user string) string {
+func newTutorial(h *harness, values string) *tutorial {
 	h.Helper()
-	cmd := exec.CommandContext(h.ctx, h.Binary(), "login", "--url", h.URL)
-	cmd.Env = append(h.Env(), "ZAE_TOKEN=")
-	pipe, err := cmd.StderrPipe()
+	page, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/tutorial.md"))
 	h.must(err)
-	h.must(cmd.Start())
-	var output strings.Builder
+	names := strings.NewReplacer("https://media.example.org", h.URL, "apps.example.org", h.Node.AppsDomain(), "registry.example.org", h.Registry)
+	u := &tutorial{harness: h, text: names.Replace(string(page)), dir: h.TempDir()}
+	for name, target := range map[string]string{
+		"zae": zae, "examples": filepath.Join(testbed.Root(), "examples"),
+		"tls.crt": h.Node.Dir + "/pki/apiserver.crt", "tls.key": h.Node.Dir + "/pki/apiserver.key",
+	} {
+		h.must(os.Symlink(target, filepath.Join(u.dir, name)))
+	}
+	h.must(os.WriteFile(filepath.Join(u.dir, "provider.yaml"), []byte(values), 0o600))
+	return u
+}
+
+// follow runs the shell blocks of a section, and checks that their output contains each of want.
+func (u *tutorial) follow(heading string, want ...string) string {
+	u.Helper()
+	_, section, _ := strings.Cut(u.text, "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	var script string
+	for _, block := range shellBlock.FindAllStringSubmatch(section, -1) {
+		script += block[1]
+	}
+	if script == "" {
+		u.Fatalf("the section %q has no commands", heading)
+	}
+	u.text = strings.Replace(u.text, section, "", 1)
+	return u.shell(script, want...)
+}
+
+// shell runs a script that must succeed. If it prints a device code, the user admin confirms it.
+func (u *tutorial) shell(script string, want ...string) string {
+	u.Helper()
+	cmd := exec.CommandContext(u.ctx, u.Node.Enter, "bash", "-ec", fmt.Sprintf("exec 2>&1; cd %q; PATH=$PWD:$PATH\n%s", u.dir, script))
+	cmd.Env = append(u.Env(), "ZAE_URL=")
+	pipe, err := cmd.StdoutPipe()
+	u.must(err)
+	u.must(cmd.Start())
+	var output string
 	for lines := bufio.NewScanner(pipe); lines.Scan(); {
-		output.WriteString(lines.Text() + "\n")
+		output += lines.Text() + "\n"
 		if match := verificationURL.FindStringSubmatch(lines.Text()); match != nil {
-			h.must(oidcprovider.SignIn(h.ctx, h.Node.Transport, match[1], user))
+			u.must(oidcprovider.SignIn(u.ctx, u.Node.Transport, match[1], "admin"))
 		}
 	}
-	if err := cmd.Wait(); err != nil {
-		h.Fatalf("zae login: %v\n%s", err, &output)
+	u.Logf("%s\n%s", script, output)
+	u.must(cmd.Wait())
+	for _, part := range want {
+		if !strings.Contains(strings.Join(strings.Fields(output), " "), part) {
+			u.Errorf("the output lacks %q", part)
+		}
 	}
-	return output.String()
+	return output
 }
 
-// TestFirstDay follows deploy/README.md with Traefik and oidc-provider.
+// tutorialValues pushes the images that the node cannot pull from their publishers, and returns the values for its provider,
+// CA and size.
+func (h *harness) tutorialValues() string {
+	h.Helper()
+	image, version, err := images.Miniflux(h.ctx, nil)
+	h.must(err)
+	_, err = h.PushImage(h.ctx, "miniflux/miniflux:"+version, image)
+	h.must(err)
+	services, err := h.PushCloudNativePG(h.ctx)
+	h.must(err)
+	catalog, err := os.ReadFile(strings.TrimPrefix(services[len(services)-1], "services.catalog="))
+	h.must(err)
+	ca, err := os.ReadFile(h.Node.CAFile)
+	h.must(err)
+	return fmt.Sprintf("{issuer: %q, signIn: {scopes: [profile, offline_access]}, privateCA: %q, operator: {replicas: 1}, services: {replicas: 1, catalog: %q}}",
+		h.Node.Identity.Issuer(), ca, catalog)
+}
+
+// TestFirstDay runs docs/tutorial.md with Traefik, oidc-provider, CloudNativePG and Miniflux.
 func TestFirstDay(t *testing.T) {
 	h := newNode(t)
 	provider := h.useOIDCProvider(oidcprovider.Options{TokenSeconds: 45})
-	install := slices.Concat(h.InstallArgs(), smallInstallation, []string{
-		"--set", "ingress.tlsSecret=media-tls,signIn.scopes={profile,offline_access},apps.domain=" + h.Node.AppsDomain(),
-	})
+	u := newTutorial(h, h.tutorialValues())
+	address := h.AddonURL("miniflux")
 
-	t.Log("a class and a Secret that do not exist")
-	wrong := strings.Join(install, " ") + " --set ingress.className=nginx"
-	h.run(1, wrong, "zae is running, but", "set ingress.className to one of: traefik", "media-tls does not exist")
-
-	t.Log("after following the hints")
-	h.kubectl("create", "secret", "tls", "media-tls", "--cert", h.Node.Dir+"/pki/apiserver.crt", "--key", h.Node.Dir+"/pki/apiserver.key")
-	h.run(0, strings.Join(install, " ")+" --set ingress.className=traefik",
-		"ok IngressClass traefik", "ok certificate for", "ok wildcard host", h.URL+" is reachable", h.URL+"/portal/settings/addons")
-	if output := h.loginWithDevice("admin"); !strings.Contains(output, "as admin (name);") || strings.Contains(output, "warning") {
-		t.Errorf("zae login:\n%s", output)
+	u.follow("Install zae", "ok IngressClass traefik", "ok certificate for", "ok wildcard host", h.URL+" is reachable", h.URL+"/portal/settings/addons")
+	if output := u.follow("Sign in", "as admin (name);"); strings.Contains(output, "warning") {
+		t.Error("signing in printed a warning")
 	}
-	h.withSession("doctor")
-	h.withSession("check")
-	h.withSession("addon add " + h.pushChart("notes", "pods: {notes: {}}", workloadsTemplate) + " --version 1.0.0 --yes --wait")
+	u.follow("Add the application", "open it at "+address)
 	h.eventually("the session is refreshed", func() bool {
-		h.withSession("addon list")
+		u.shell("zae audit; sleep 2", "admin (name)")
 		return strings.Contains(provider.Log(), "grant=refresh_token client=zae\n")
 	})
-	if log := h.withSession("audit"); !strings.Contains(log, "admin (name)") {
-		t.Errorf("the audit log lacks the user's name:\n%s", log)
+	text, err := oidcprovider.VisitPage(h.ctx, oidcprovider.Visit{PortalURL: h.URL, User: "admin", ApplicationURL: address, Enter: h.Node.Enter})
+	h.must(err)
+	for _, part := range []string{"grant refresh_token: 200", "admin (name)", "There are no unread entries"} {
+		if !strings.Contains(text, part) {
+			t.Errorf("the browser did not show %q:\n%s", part, text)
+		}
+	}
+	if got := h.psql("miniflux", "select username from users where last_login_at is not null"); got != "admin" {
+		t.Errorf("the users who signed in to Miniflux are %q, want admin", got)
+	}
+	u.shell("zae install --unset apps.domain --dry-run", "miniflux: "+address+" -> none")
+	u.follow("Remove the application")
+	h.eventually("the addon and its database are deleted", func() bool {
+		return len(h.list("pvc", "cnpg.io/cluster")) == 0 && h.get("deploy/miniflux", ".metadata.uid") == ""
+	})
+	if block := shellBlock.FindString(u.text); block != "" {
+		t.Errorf("this part of the tutorial did not run:\n%s", block)
 	}
 
-	text, err := oidcprovider.VisitPage(h.ctx, oidcprovider.Visit{PortalURL: h.URL, User: "admin", ApplicationURL: h.AddonURL("notes"), Enter: h.Node.Enter})
-	h.must(err)
-	if pod := h.get("pod", `.items[?(@.metadata.labels.app=="notes")].metadata.name`); pod == "" || !strings.HasSuffix(strings.TrimSpace(text), pod) {
-		t.Errorf("want the addon's page from pod %q, got:\n%s", pod, text)
-	}
-	if !strings.Contains(text, "grant refresh_token: 200") || !strings.Contains(text, "admin (name)") {
-		t.Errorf("the settings page:\n%s", text)
-	}
+	t.Log("a class and a Secret that do not exist")
+	h.kubectl("delete", "ingress", "--all")
+	h.eventually("the route is deleted", func() bool {
+		status, _, _ := h.send(http.MethodGet, h.URL+"/api/portal/cli/discovery", "")
+		return status == http.StatusNotFound
+	})
+	u.shell("zae install --yes --set ingress.className=nginx,ingress.tlsSecret=typo || echo exit $?",
+		"zae is running, but", "set ingress.className to one of: traefik", "typo does not exist", "exit 1")
+	u.shell("zae install --yes --set ingress.className=traefik,ingress.tlsSecret=media-tls", h.URL+" is reachable")
 }
