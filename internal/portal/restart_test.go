@@ -84,6 +84,10 @@ func TestRestart_Refusals(t *testing.T) {
 	refused("/restart", `{"component":"migrate"}`, 400, "invalid", "zae addon rerun example migrate")
 	refused("/rerun", `{"job":"example"}`, 404, "not-found", "Jobs: migrate")
 	refused("/rerun", `{}`, 400, "invalid", "job is required")
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
+		a.Status.Components = append(a.Status.Components, v1alpha1.Component{Name: "of-[redacted]", Kind: "Deployment"})
+	})
+	refused("/restart", `{}`, 400, "invalid", "cannot restart all components")
 
 	// A second rerun must not interrupt the first.
 	var first apitype.RestartAnswer

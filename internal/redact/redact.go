@@ -31,6 +31,8 @@ type Redactor struct {
 	Placeholder string
 	// Short makes Add accept secrets shorter than MinSecret, which are matched as whole words.
 	Short bool
+	// PublicNames holds object names that stay intact, even if they contain a known value.
+	PublicNames map[string]bool
 
 	known    map[string]bool     // true for secrets, false for derived values
 	byPrefix map[string][]string // the known values by their first MinSecret bytes
@@ -104,7 +106,7 @@ func (r *Redactor) Redact(text string) string {
 	done := 0 // the end of the last match
 	for at := 0; at < len(text); at++ {
 		end := r.matchEnd(text, at)
-		if end <= max(at, done) {
+		if end <= max(at, done) || r.inPublicName(text, at, end) {
 			continue
 		}
 		if at >= done {
@@ -128,6 +130,17 @@ func (r *Redactor) matchEnd(text string, at int) (end int) {
 		}
 	}
 	return end
+}
+
+// inPublicName reports whether text[from:to] is part of a public name. A longer name that contains one does not count.
+func (r *Redactor) inPublicName(text string, from, to int) bool {
+	if len(r.PublicNames) == 0 {
+		return false
+	}
+	inName := func(c rune) bool { return c == '-' || c == '.' || unicode.IsLetter(c) || unicode.IsDigit(c) }
+	start := len(strings.TrimRightFunc(text[:from], inName))
+	end := len(text) - len(strings.TrimLeftFunc(text[to:], inName))
+	return r.PublicNames[text[start:end]]
 }
 
 // IsWord reports whether text[from:to] is not adjacent to a letter or digit.

@@ -69,6 +69,9 @@ func (t analysis) size() int {
 	n := textSize(t.warnings)
 	if d := t.dependence; d != nil {
 		n += textSize(d.Strings) + textSize(d.Untraceable) + 8*len(d.Numbers)
+		for name := range d.Independent {
+			n += len(name)
+		}
 		for path, text := range d.Decoys {
 			n += len(path) + len(text)
 		}

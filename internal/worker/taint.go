@@ -27,6 +27,8 @@ type Taint struct {
 	Strings []string
 	// Numbers are the derived integers.
 	Numbers []int64
+	// Independent reports for each rendered object name whether it is known not to depend on a secret.
+	Independent map[string]bool
 	// Decoys are the stand-in values used for the secrets, by input path or by location in a valuesFrom document.
 	Decoys map[string]string
 	// Untraceable lists the inputs for which the chart accepted no decoy. If there are any, Strings has every rendered
@@ -113,7 +115,7 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 		t.decoys[path] = newDecoy(text)
 	}
 	other := t.find(ctx)
-	out := &Taint{Decoys: map[string]string{}}
+	out := &Taint{Decoys: map[string]string{}, Independent: map[string]bool{}}
 	c := &taintDiff{tainted: map[string]bool{}, clean: map[string]bool{}, numbers: map[int64]bool{}, sources: l.sourceText()}
 	for _, path := range slices.Sorted(maps.Keys(secrets)) {
 		text := t.decoys[path].text()
@@ -135,6 +137,8 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 	counterparts, _ := c.Pair(set, other)
 	for i, o := range set {
 		c.object(o, counterparts[i].Tree)
+		name := o.ID().Name
+		out.Independent[name] = out.Independent[name] || (name == counterparts[i].ID().Name && !c.hasKeptPart(name))
 	}
 	out.Strings, out.Numbers = c.result()
 	return out
@@ -311,12 +315,16 @@ func (c *taintDiff) field(f manifest.Field) bool {
 // recordShared records a string that both renders share. It still counts as derived if it contains a part of a secret
 // that the decoy left unchanged.
 func (c *taintDiff) recordShared(text string) {
-	lower := strings.ToLower(c.Mask(text))
-	if slices.ContainsFunc(c.kept, func(part string) bool { return strings.Contains(lower, part) }) {
+	if c.hasKeptPart(c.Mask(text)) {
 		c.tainted[text] = true
 		return
 	}
 	c.clean[text] = true
+}
+
+func (c *taintDiff) hasKeptPart(text string) bool {
+	lower := strings.ToLower(text)
+	return slices.ContainsFunc(c.kept, func(part string) bool { return strings.Contains(lower, part) })
 }
 
 // taintAll marks as derived the contents of a value that has no counterpart in the decoy render.

@@ -63,7 +63,7 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	if !leftData && !leftValues {
 		return nil, nil
 	}
-	known := &redaction.Secrets{AddonName: a.Name}
+	known := redaction.For(a, redaction.Derived{})
 	if err := known.AddValuesSecrets(ctx, r.client, key); err != nil {
 		return nil, err
 	}

@@ -3,9 +3,11 @@ package addon_test
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -225,4 +227,55 @@ func TestRedact_DerivedFromDocument(t *testing.T) {
 			t.Errorf("the plan contains %s", derived)
 		}
 	}
+}
+
+const shopTemplate = `{{- range list "shop-admin" "shop-postgresql-backup" (print "of-" (.Values.user | default "none")) }}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: {{ . }}}
+spec:
+  selector: {matchLabels: {app: {{ . }}}}
+  template:
+    metadata: {labels: {app: {{ . }}}}
+    spec: {containers: [{name: main, image: "registry.test/postgresql:1"}]}
+{{- end }}
+`
+
+func TestRedact_KeepsNamesThatDoNotDependOnASecret(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("shop", "1.0.0", shopTemplate)
+	binding := services.Binding{Path: "type", Service: services.Ref{Kind: services.KindPostgres, Name: "db"}, Key: services.KeyType}.ValuesSource("shop")
+	h.secret(binding.Name, "shop", map[string]string{"type": "postgresql", "password": canary})
+	h.secret("zaentrum-addon-shop-values", "shop", map[string]string{"user": "admin"})
+	check := func(when string, a *v1alpha1.ZaentrumAddon) {
+		t.Helper()
+		var names []string
+		for _, c := range a.Status.Components {
+			names = append(names, c.Name)
+		}
+		if want := []string{"of-[redacted]", "shop-admin", "shop-postgresql-backup"}; !slices.Equal(names, want) {
+			t.Errorf("%s: got the components %q, want %q", when, names, want)
+		}
+	}
+	a := h.addon("shop", "shop", "1.0.0")
+	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{binding, {Kind: v1alpha1.ValuesFromSecret, Name: "zaentrum-addon-shop-values", ValuesKey: "user", TargetPath: "user"}}
+	a = h.create(a, v1alpha1.PhaseInstalling)
+	check("installed", a)
+	if image := a.Status.Plan.Workloads[0].Images[0]; image != "registry.test/postgresql:1" {
+		t.Errorf("the binding's type is redacted in the image %s", image)
+	}
+
+	unused := h.addon("other", "shop", "1.0.0")
+	unused.Spec.Suspend = true
+	h.secret("zaentrum-addon-other-values", "other", map[string]string{"user": "admin"})
+	if objects := fmt.Sprint(h.create(unused, v1alpha1.PhasePlanFailed).Status.Plan.Objects); !strings.Contains(objects, "shop-admin") {
+		t.Errorf("with an unreferenced Secret, the plan lists %s", objects)
+	}
+
+	h.stop()
+	h.must(h.Delete(h.Context(), h.platform("platform")))
+	h.start()
+	check("without a render after a restart", h.waitPhase("shop", v1alpha1.PhaseFailed))
 }

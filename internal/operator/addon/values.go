@@ -94,7 +94,7 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 				out.secrets = append(out.secrets, u)
 			}
 		}
-		out.add(where, src, u)
+		out.add(where, src, u, redaction.IsSecret(a.Name, src))
 	}
 	if known.TooMany() {
 		out.refuse("valuesFrom: the addon's values Secrets hold more than %d values", redaction.MaxSecrets)
@@ -108,7 +108,7 @@ func (o *resolved) refuse(format string, args ...any) {
 }
 
 // add reads one entry from u, which is nil if the object does not exist.
-func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.Unstructured) {
+func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.Unstructured, secret bool) {
 	if u == nil {
 		if !src.Optional {
 			o.refuse("%s not found", where)
@@ -127,10 +127,10 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 			o.refuse("valuesFrom targetPath %s: %v", src.TargetPath, err)
 			return
 		}
-		if src.Kind == v1alpha1.ValuesFromSecret {
+		if secret {
 			o.known.Add(text)
 		}
-		o.from = append(o.from, values.From{TargetPath: src.TargetPath, Text: text, Secret: src.Kind == v1alpha1.ValuesFromSecret})
+		o.from = append(o.from, values.From{TargetPath: src.TargetPath, Text: text, Secret: secret})
 		return
 	}
 	document, err := values.Decode([]byte(text))
@@ -138,10 +138,10 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		o.refuse("%s key %s: %v", where, src.Key(), err)
 		return
 	}
-	if src.Kind == v1alpha1.ValuesFromSecret {
+	if secret {
 		o.known.AddTree(document)
 	}
-	o.from = append(o.from, values.From{Document: document, Secret: src.Kind == v1alpha1.ValuesFromSecret})
+	o.from = append(o.from, values.From{Document: document, Secret: secret})
 }
 
 var errNotLabeled = errors.New("the object does not have the addon's label")
@@ -239,7 +239,6 @@ func restorableSources(a *v1alpha1.ZaentrumAddon) (sources []v1alpha1.ValuesSour
 // knownSecrets reads all of the addon's values Secrets. Unreferenced ones count too, because deployed objects may
 // have been rendered from them.
 func (r *reconciler) knownSecrets(ctx context.Context, a *v1alpha1.ZaentrumAddon) (*redaction.Secrets, error) {
-	known := &redaction.Secrets{AddonName: a.Name}
-	known.SetDerived(r.state(a).derived)
+	known := redaction.For(a, r.state(a).derived)
 	return known, known.AddValuesSecrets(ctx, r.client, client.ObjectKeyFromObject(a))
 }

@@ -140,6 +140,10 @@ func selectComponents(a *v1alpha1.ZaentrumAddon, name string) ([]string, error) 
 	case name != "":
 		return nil, fault.New(fault.NotFound, "addon %s has no component %s", a.Name, httpx.Sanitize(name)).
 			WithHint("components: %s", cmp.Or(fault.JoinFirst(all), "none"))
+	case len(all) < len(a.Status.Components):
+		return nil, httpx.Invalid("cannot restart all components of addon %s: the name of one derives from a secret", a.Name).
+			WithHint("name a component (%s), or use kubectl rollout restart deployment -n %s -l %s=%s",
+				cmp.Or(fault.JoinFirst(all), "none"), a.Namespace, v1alpha1.LabelAddon, a.Name)
 	case len(all) == 0:
 		return nil, httpx.Invalid("addon %s has no components to restart", a.Name)
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/redact"
@@ -38,8 +40,39 @@ type Secrets struct {
 	// derived and numbers hold rendered values of any length that depend on a secret.
 	derived []string
 	numbers []int64
-	// AddonName is never redacted, because it appears on every object.
-	AddonName string
+	// addonName is never redacted, because it appears on every object.
+	addonName string
+	// independent holds true for the object names that do not depend on a secret.
+	independent map[string]bool
+	// secretFree is set if the last render, unless it failed, received no secret.
+	secretFree bool
+}
+
+// For returns a set that knows the addon's earlier renders, but no secret value yet. The names in the stored status are
+// public already, so they stay intact even if the chart cannot be rendered after a restart.
+func For(a *v1alpha1.ZaentrumAddon, d Derived) *Secrets {
+	s := &Secrets{addonName: a.Name, independent: map[string]bool{}}
+	for _, name := range a.Status.VolumeClaims {
+		s.independent[name] = true
+	}
+	for _, c := range a.Status.Components {
+		s.independent[c.Name] = true
+	}
+	for _, j := range a.Status.Jobs {
+		s.independent[j.Name] = true
+	}
+	s.addIndependent(a.Status.PendingPrune)
+	if a.Status.Plan != nil {
+		s.addIndependent(a.Status.Plan.Objects)
+	}
+	s.SetDerived(d)
+	return s
+}
+
+func (s *Secrets) addIndependent(objects []v1alpha1.ObjectRef) {
+	for _, o := range objects {
+		s.independent[o.Name] = true
+	}
 }
 
 // Add adds secret values.
@@ -48,7 +81,7 @@ func (s *Secrets) Add(values ...string) {
 		s.seen = map[string]bool{}
 	}
 	for _, v := range values {
-		if len(v) >= redact.MinSecret && v != s.AddonName && !s.seen[v] {
+		if len(v) >= redact.MinSecret && v != s.addonName && !s.seen[v] {
 			s.seen[v] = true
 			s.values = append(s.values, v)
 		}
@@ -74,19 +107,29 @@ func (s *Secrets) TooMany() bool { return len(s.values) > MaxSecrets }
 
 // Derived holds the secret-dependent output of the last two distinct renders. Objects of the previous render may
 // still be deployed, and a failed render does not report which values depend on secrets.
-type Derived struct{ current, previous worker.Taint }
+type Derived struct {
+	current, previous worker.Taint
+	secretFree        bool
+}
 
 // Update records the result of a render. found is nil if the render failed or used no secret.
 func (d *Derived) Update(found *worker.Taint) {
-	if found != nil && (!slices.Equal(d.current.Strings, found.Strings) || !slices.Equal(d.current.Numbers, found.Numbers)) {
-		d.current, d.previous = *found, d.current
+	if d.secretFree = found == nil; d.secretFree {
+		return
 	}
+	if !slices.Equal(d.current.Strings, found.Strings) || !slices.Equal(d.current.Numbers, found.Numbers) {
+		d.previous = d.current
+	}
+	d.current = *found
 }
 
 // SetDerived replaces the derived values.
 func (s *Secrets) SetDerived(d Derived) {
 	s.derived = slices.Concat(d.current.Strings, d.previous.Strings)
 	s.numbers = slices.Concat(d.current.Numbers, d.previous.Numbers)
+	s.secretFree = d.secretFree
+	maps.Copy(s.independent, d.previous.Independent)
+	maps.Copy(s.independent, d.current.Independent)
 }
 
 // AddValuesSecrets adds the content of all of an addon's values Secrets.
@@ -101,7 +144,7 @@ func (s *Secrets) AddValuesSecrets(ctx context.Context, c client.Reader, addon c
 		keys, _, _ := unstructured.NestedMap(u.Object, "data")
 		for key := range keys {
 			text, ok := resources.DataValue(u, key)
-			if !ok {
+			if !ok || !IsSecret(addon.Name, v1alpha1.ValuesSource{Kind: v1alpha1.ValuesFromSecret, Name: u.GetName(), ValuesKey: key}) {
 				continue
 			}
 			s.Add(text)
@@ -116,9 +159,24 @@ func (s *Secrets) AddValuesSecrets(ctx context.Context, c client.Reader, addon c
 	return nil
 }
 
-// Redactor returns a redactor for messages.
+// IsSecret reports whether a valuesFrom entry reads a secret. The type, host and port of a binding are not secret.
+func IsSecret(addon string, src v1alpha1.ValuesSource) bool {
+	if b, ok := services.BindingOf(addon, src); ok {
+		return b.Key != services.KeyType && b.Key != services.KeyHost && b.Key != services.KeyPort
+	}
+	return src.Kind == v1alpha1.ValuesFromSecret
+}
+
+// Redactor returns a redactor that leaves object names intact unless they depend on a secret.
 func (s *Secrets) Redactor() *redact.Redactor {
-	return redact.ForStatus(s.values, s.derived, s.AddonName)
+	r := redact.ForStatus(s.values, s.derived, s.addonName)
+	r.PublicNames = maps.Clone(s.independent)
+	for _, v := range s.values {
+		if isNumber := strings.Trim(v, "0123456789") == ""; isNumber { // the worker traces only strings
+			maps.DeleteFunc(r.PublicNames, func(name string, _ bool) bool { return strings.Contains(name, v) })
+		}
+	}
+	return r
 }
 
 // FoundInValues reports whether a values document contains a known secret.
@@ -145,7 +203,11 @@ func (s *Secrets) Empty() bool { return len(s.values) == 0 }
 
 // AddDerived adds the secret-dependent output of another render. found may be nil.
 func (s *Secrets) AddDerived(found *worker.Taint) {
-	if found != nil {
-		s.derived, s.numbers = append(s.derived, found.Strings...), append(s.numbers, found.Numbers...)
+	if found == nil {
+		return
+	}
+	s.derived, s.numbers = append(s.derived, found.Strings...), append(s.numbers, found.Numbers...)
+	for name, independent := range found.Independent {
+		s.independent[name] = s.independent[name] || independent
 	}
 }

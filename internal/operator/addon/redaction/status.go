@@ -1,9 +1,12 @@
 package redaction
 
 import (
+	"cmp"
+	"reflect"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/display"
@@ -11,124 +14,111 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 )
 
-// RedactStatus removes secrets, control characters and excess length from every string that comes from rendering or the
-// cluster. Chart metadata is not searched for secrets: it is public, so redacting a word in it would reveal that this
-// word is the secret.
+// safeFields lists the types, and the fields as Type.Field, that cannot hold a secret and are stored as they are.
+var safeFields = sets.New(
+	// Constants and times.
+	"Phase", "JobState", "InputState", "FindingLevel", "BackupCause", "Time", "Condition.Type", "Condition.Status",
+	"Condition.Reason", "Finding.ID", "Finding.Title", "Difference.ID", "ChartSignature.Method",
+	// Digests and names that zae generates.
+	"JobRun.Run", "PlanChart.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
+	"Backup.ID", "Backup.Addon", "AddonBackups.Task",
+	// Copies of the spec, the annotations and the metadata of values Secrets, which are compared with their source.
+	"AppliedChart", "ValuesSource", "ValuesSecret", "Route", "RouteStatus", "Plan.Adopt", "Plan.Replan", "Installation.ChangedBy",
+	// Chart content that is limited elsewhere, or must remain valid JSON.
+	"Installation.ChartVersion", "Backup.Version", "Plan.ValuesSchema", "Plan.ValuesOutline",
+)
+
+// chartFields lists the fields with public chart metadata. They are cleaned and shortened but not searched for secrets,
+// because redacting a public word would reveal that this word is the secret.
+var chartFields = sets.New(
+	"PlanChart.Name", "PlanChart.Version", "PlanChart.AppVersion", "PlanChart.Description", "PlanChart.Annotations", "PlanInput.Path",
+	"ChartSignature.Signer", "ChartSignature.Issuer", "ChartSignature.Message",
+)
+
+// RedactStatus removes secrets, control characters and excess length from every string that is not declared safe.
 func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
+	p := cmp.Or(status.Plan, &v1alpha1.Plan{})
+	if s.secretFree {
+		s.addIndependent(p.Objects)
+	}
 	r := s.Redactor()
-	text := func(t *string) { *t = display.Fit(r.Line(*t), statuslimit.MaxMessage) }
-	kind := func(t *string) {
-		if !slices.ContainsFunc(resources.Kinds, func(known schema.GroupVersionKind) bool { return known.Kind == *t }) {
-			text(t)
-		}
-	}
-	texts := func(list []string) {
-		for i := range list {
-			text(&list[i])
-		}
-	}
-	text(&status.Message)
-	texts(status.VolumeClaims)
-	for i := range status.PendingPrune {
-		kind(&status.PendingPrune[i].Kind)
-		text(&status.PendingPrune[i].Name)
-	}
-	for i := range status.Conditions {
-		text(&status.Conditions[i].Message)
-	}
-	for i := range status.Components {
-		c := &status.Components[i]
-		kind(&c.Kind)
-		text(&c.Name)
-		text(&c.Reason)
-	}
-	for i := range status.Jobs {
-		text(&status.Jobs[i].Name)
-		text(&status.Jobs[i].Reason)
-	}
-	for i := range status.ValuesSecrets {
-		text(&status.ValuesSecrets[i].Name)
-		texts(status.ValuesSecrets[i].Keys)
-	}
+	// These would be misleading if they were only partly redacted.
 	for i := range status.History {
 		if s.FoundInValues(status.History[i].Values) {
 			statuslimit.OmitValues(&status.History[i])
 		}
-		texts(status.History[i].KeptClaims)
 	}
-	p := status.Plan
-	if p == nil {
+	for i, in := range p.Inputs {
+		if r.Line(in.ChartValue) != display.Visible(in.ChartValue) {
+			p.Inputs[i].ChartValue = ""
+		}
+	}
+	for i, w := range p.Workloads {
+		p.Workloads[i].Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(s.numbers, int64(port)) })
+	}
+	manifest, hasManifest := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]
+	rewrite(reflect.ValueOf(status), func(text string) string { return display.Fit(r.Line(text), statuslimit.MaxMessage) })
+	if hasManifest {
+		p.Chart.Annotations[v1alpha1.ChartAnnotationManifest] = display.Visible(manifest) // registration needs all of it
+	}
+}
+
+// checkedFields lists the fields that RedactStatus keeps or drops as a whole.
+var checkedFields = sets.New("Installation.Values", "PlanInput.ChartValue")
+
+// rewrite applies edit to the strings in v, and clears the values that it cannot search.
+func rewrite(v reflect.Value, edit func(string) string) {
+	if !v.IsValid() || v.IsZero() || safeFields.Has(v.Type().Name()) {
 		return
 	}
-	text(&p.Replan)
-	texts(p.ValuesErrors)
-	texts(p.Violations)
-	texts(p.Effects)
-	texts(p.Warnings)
-	for _, list := range [][]v1alpha1.ObjectRef{p.Objects, p.Changes.Added, p.Changes.Removed, p.Changes.Adopted, p.DeletesData} {
-		for i := range list {
-			kind(&list[i].Kind)
-			text(&list[i].Name)
+	switch v.Kind() {
+	case reflect.String:
+		v.SetString(edit(v.String()))
+	case reflect.Pointer:
+		rewrite(v.Elem(), edit)
+	case reflect.Struct:
+		rewriteFields(v, edit)
+	case reflect.Slice, reflect.Array:
+		if v.Type().Elem().Kind() == reflect.Uint8 {
+			v.SetZero()
+		}
+		for i := range v.Len() {
+			rewrite(v.Index(i), edit)
+		}
+	case reflect.Map:
+		edited := reflect.MakeMapWithSize(v.Type(), v.Len())
+		for key, value := range v.Seq2() {
+			edited.SetMapIndex(rewritten(key, edit), rewritten(value, edit))
+		}
+		v.Set(edited)
+	case reflect.Interface:
+		v.SetZero()
+	}
+}
+
+// rewritten is rewrite for a value that cannot be set.
+func rewritten(v reflect.Value, edit func(string) string) reflect.Value {
+	out := reflect.New(v.Type()).Elem()
+	out.Set(v)
+	rewrite(out, edit)
+	return out
+}
+
+func rewriteFields(v reflect.Value, edit func(string) string) {
+	for i := range v.NumField() {
+		field, value := v.Type().Field(i), v.Field(i)
+		switch name := v.Type().Name() + "." + field.Name; {
+		case !field.IsExported(), safeFields.Has(name), checkedFields.Has(name):
+		case field.Name == "Kind" && isKnownKind(value.String()): // any other kind comes from a template
+		case chartFields.Has(name):
+			rewrite(value, func(text string) string { return display.Fit(display.Visible(text), statuslimit.MaxChartText) })
+		default:
+			rewrite(value, edit)
 		}
 	}
-	for i := range p.Findings {
-		f := &p.Findings[i]
-		text(&f.Object.Kind)
-		text(&f.Object.Name)
-		text(&f.Path)
-	}
-	if p.Comparison != nil {
-		for i := range p.Comparison.Differences {
-			d := &p.Comparison.Differences[i]
-			for _, t := range []*string{&d.Object.Name, &d.Path, &d.From, &d.To, &d.Message} {
-				text(t)
-			}
-			if d.Object.Name != "" {
-				kind(&d.Object.Kind)
-			}
-		}
-	}
-	for i := range p.Workloads {
-		w := &p.Workloads[i]
-		kind(&w.Kind)
-		text(&w.Name)
-		texts(w.Images)
-		w.Ports = slices.DeleteFunc(w.Ports, func(p int32) bool { return slices.Contains(s.numbers, int64(p)) })
-	}
-	for i := range p.Changes.Modified {
-		m := &p.Changes.Modified[i]
-		kind(&m.Kind)
-		text(&m.Name)
-		texts(m.Fields)
-	}
-	for i := range p.Changes.Images {
-		c := &p.Changes.Images[i]
-		for _, t := range []*string{&c.Name, &c.Container, &c.From, &c.To} {
-			text(t)
-		}
-		kind(&c.Kind)
-	}
-	for _, t := range []*string{&p.Chart.Name, &p.Chart.Version, &p.Chart.AppVersion, &p.Chart.Description} {
-		*t = display.Fit(display.Visible(*t), statuslimit.MaxChartText)
-	}
-	if signature := p.Chart.Signature; signature != nil {
-		for _, t := range []*string{&signature.Signer, &signature.Issuer, &signature.Message} {
-			*t = display.Fit(display.Visible(*t), statuslimit.MaxChartText)
-		}
-	}
-	annotations := make(map[string]string, len(p.Chart.Annotations))
-	for k, v := range p.Chart.Annotations {
-		annotations[display.Fit(display.Visible(k), statuslimit.MaxChartText)] = display.Fit(display.Visible(v), statuslimit.MaxChartText)
-	}
-	if declared, ok := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]; ok {
-		annotations[v1alpha1.ChartAnnotationManifest] = display.Visible(declared) // registration needs all of it
-	}
-	p.Chart.Annotations = annotations
-	for i := range p.Inputs {
-		in := &p.Inputs[i]
-		in.Path = display.Fit(display.Visible(in.Path), statuslimit.MaxChartText)
-		if r.Line(in.ChartValue) != display.Visible(in.ChartValue) {
-			in.ChartValue = "" // a partly redacted default would look like a different value
-		}
-	}
+}
+
+// isKnownKind reports whether a chart may render the kind, or it stands for the chart itself.
+func isKnownKind(kind string) bool {
+	return kind == "Chart" || slices.ContainsFunc(resources.Kinds, func(known schema.GroupVersionKind) bool { return known.Kind == kind })
 }

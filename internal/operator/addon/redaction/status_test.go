@@ -3,66 +3,74 @@ package redaction
 import (
 	"encoding/base64"
 	"encoding/hex"
+	"encoding/json"
 	"reflect"
 	"strings"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/testutil/fields"
+	"zaentrum.io/zae/internal/worker"
 )
 
 // notRedacted lists the status fields that are exempt from redaction, with the reason.
 var notRedacted = map[string]string{
-	"Phase":                         "a constant",
-	"Conditions.Type":               "a constant",
-	"Conditions.Status":             "a constant",
-	"Conditions.Reason":             "a constant",
-	"Plan.Inputs.State":             "a constant",
-	"Jobs.State":                    "a constant",
-	"Jobs.Run":                      "a digest; compared with others",
-	"Plan.Findings.ID":              "a constant",
-	"Plan.Findings.Level":           "a constant",
-	"Plan.Findings.Title":           "a constant",
-	"Reviewed.Ref":                  "copied from the spec for comparison",
-	"Reviewed.Version":              "copied from the spec for comparison",
-	"Reviewed.Digest":               "a digest; compared with others",
-	"LastAppliedChart.Ref":          "copied from the spec for comparison",
-	"LastAppliedChart.Version":      "copied from the spec for comparison",
-	"LastAppliedChart.Digest":       "a digest; compared with others",
-	"History.Chart.Ref":             "copied from the spec for comparison",
-	"History.Chart.Version":         "copied from the spec for comparison",
-	"History.Chart.Digest":          "a digest; compared with others",
-	"History.ValuesFrom.Kind":       "copied from the spec for rollback",
-	"History.ValuesFrom.Name":       "copied from the spec for rollback",
-	"History.ValuesFrom.ValuesKey":  "copied from the spec for rollback",
-	"History.ValuesFrom.TargetPath": "copied from the spec for rollback",
-	"History.Sources.Kind":          "copied from the spec for rollback",
-	"History.Sources.Name":          "copied from the spec for rollback",
-	"History.Sources.Digest":        "a digest; compared with others",
-	"History.Sources.State":         "a constant",
-	"History.ValuesConfigMaps":      "the addon's name and a digest",
-	"History.ChangedBy":             "a user name, which is not derived from values",
-	"Plan.Chart.Requested.Ref":      "copied from the spec for comparison",
-	"Plan.Chart.Requested.Version":  "copied from the spec for comparison",
-	"Plan.Chart.Requested.Digest":   "a digest; compared with others",
-	"Plan.Chart.Digest":             "a digest; compared with others",
-	"Plan.Chart.Signature.Method":   "a constant",
-	"Plan.Chart.Signature.Signer":   "from the trust policy or the public signature",
-	"Plan.Chart.Signature.Issuer":   "from the trust policy or the public signature",
-	"Plan.Chart.Signature.Message":  "about the public chart; written before values are read",
-	"Plan.Adopt":                    "copied from the annotation for comparison",
-	"History.ChartVersion":          "public chart content",
-	"Plan.Chart.Name":               "public chart content",
-	"Plan.Chart.Version":            "public chart content",
-	"Plan.Chart.AppVersion":         "public chart content",
-	"Plan.Chart.Description":        "public chart content",
-	"Plan.Chart.Annotations":        "public chart content; names the primary",
-	"Plan.ValuesSchema":             "public chart content; must remain valid JSON",
-	"Plan.Inputs.Path":              "public chart content",
-	"Plan.ValuesOutline":            "public chart content; must remain valid JSON",
+	"Phase":                          "a constant",
+	"Conditions.Type":                "a constant",
+	"Conditions.Status":              "a constant",
+	"Conditions.Reason":              "a constant",
+	"Plan.Inputs.State":              "a constant",
+	"Jobs.State":                     "a constant",
+	"Jobs.Run":                       "a digest; compared with others",
+	"Plan.Findings.ID":               "a constant",
+	"Plan.Findings.Level":            "a constant",
+	"Plan.Findings.Title":            "a constant",
+	"Reviewed.Ref":                   "copied from the spec for comparison",
+	"Reviewed.Version":               "copied from the spec for comparison",
+	"Reviewed.Digest":                "a digest; compared with others",
+	"LastAppliedChart.Ref":           "copied from the spec for comparison",
+	"LastAppliedChart.Version":       "copied from the spec for comparison",
+	"LastAppliedChart.Digest":        "a digest; compared with others",
+	"History.Chart.Ref":              "copied from the spec for comparison",
+	"History.Chart.Version":          "copied from the spec for comparison",
+	"History.Chart.Digest":           "a digest; compared with others",
+	"History.ValuesFrom.Kind":        "copied from the spec for rollback",
+	"History.ValuesFrom.Name":        "copied from the spec for rollback",
+	"History.ValuesFrom.ValuesKey":   "copied from the spec for rollback",
+	"History.ValuesFrom.TargetPath":  "copied from the spec for rollback",
+	"History.Sources.Kind":           "copied from the spec for rollback",
+	"History.Sources.Name":           "copied from the spec for rollback",
+	"History.Sources.Digest":         "a digest; compared with others",
+	"History.Sources.State":          "a constant",
+	"History.ValuesConfigMaps":       "the addon's name and a digest",
+	"History.ChangedBy":              "a user name, which is not derived from values",
+	"Plan.Chart.Requested.Ref":       "copied from the spec for comparison",
+	"Plan.Chart.Requested.Version":   "copied from the spec for comparison",
+	"Plan.Chart.Requested.Digest":    "a digest; compared with others",
+	"Plan.Chart.Digest":              "a digest; compared with others",
+	"Plan.Chart.Signature.Method":    "a constant",
+	"Plan.Chart.Signature.Signer":    "from the trust policy or the public signature",
+	"Plan.Chart.Signature.Issuer":    "from the trust policy or the public signature",
+	"Plan.Chart.Signature.Message":   "about the public chart; written before values are read",
+	"Plan.Adopt":                     "copied from the annotation for comparison",
+	"Plan.Comparison.Differences.ID": "a constant",
+	"Plan.Replan":                    "copied from the annotation for comparison",
+	"ValuesSecrets.Name":             "chosen by the client, which reads it back",
+	"ValuesSecrets.Keys":             "chosen by the client, which reads it back",
+	"Backups.Task":                   "generated by the operator",
+	"History.ChartVersion":           "public chart content",
+	"Plan.Chart.Name":                "public chart content",
+	"Plan.Chart.Version":             "public chart content",
+	"Plan.Chart.AppVersion":          "public chart content",
+	"Plan.Chart.Description":         "public chart content",
+	"Plan.Chart.Annotations":         "public chart content; names the primary",
+	"Plan.ValuesSchema":              "public chart content; must remain valid JSON",
+	"Plan.Inputs.Path":               "public chart content",
+	"Plan.ValuesOutline":             "public chart content; must remain valid JSON",
 }
 
 func init() {
@@ -70,6 +78,10 @@ func init() {
 		notRedacted["Route.Route."+field] = "copied from the spec; the proxy enforces it"
 		notRedacted["Plan.Route.Route."+field] = "copied from the spec for comparison"
 		notRedacted["Plan.SuggestedRoute."+field] = "public chart content"
+	}
+	for _, field := range []string{"ID", "Addon", "Cause", "Version"} {
+		notRedacted["Backups.Last."+field] = "identifies the backup"
+		notRedacted["Backups.BeforeUpgrade."+field] = "identifies the backup"
 	}
 	for _, path := range []string{"Route.URL", "Plan.Route.URL"} {
 		notRedacted[path] = "the addon's name and the installation's domain"
@@ -79,7 +91,7 @@ func init() {
 // leftOut lists the fields that are cleared if they contain a secret.
 var leftOut = map[string]bool{"Plan.Inputs.ChartValue": true}
 
-// A new status field fails this test until it is redacted or exempted.
+// Exactly the listed fields are exempt.
 func TestRedact_EveryStatusField(t *testing.T) {
 	const secret = "c4n4ry-value"
 	known := &Secrets{}
@@ -159,7 +171,7 @@ func walk(v reflect.Value, path string, visit func(path, text string)) {
 
 func TestRedact_Encodings(t *testing.T) {
 	const value = "s3cret-And/Quite=long"
-	known := &Secrets{AddonName: "example"}
+	known := &Secrets{addonName: "example"}
 	known.Add(value, "example", "Service")
 	known.AddTree(map[string]any{"pin": int64(8675309), "port": int64(5432), "list": []any{"in-a-list"}})
 	r := known.Redactor()
@@ -216,5 +228,41 @@ func TestSecretSet_IgnoresDuplicates(t *testing.T) {
 	known := &Secrets{}
 	if known.Add("c4n4ry", "c4n4ry"); len(known.values) != 1 {
 		t.Errorf("%d values", len(known.values))
+	}
+}
+
+func TestRewrite_CoversUndeclaredFields(t *testing.T) {
+	type future struct {
+		Text   *string
+		Nested []struct{ ByName map[string][]string }
+		Raw    runtime.RawExtension
+	}
+	v := future{Text: new("secret"), Raw: runtime.RawExtension{Raw: []byte(`"secret"`)}}
+	fields.Fill(reflect.ValueOf(&v.Nested).Elem(), "secret")
+	rewrite(reflect.ValueOf(&v), func(string) string { return "x" })
+	got, err := json.Marshal(v)
+	if want := `{"Text":"x","Nested":[{"ByName":{"x":["x"]}}],"Raw":null}`; err != nil || string(got) != want {
+		t.Errorf("got %s, %v; want %s", got, err, want)
+	}
+}
+
+func TestRedact_Names(t *testing.T) {
+	stored := &v1alpha1.ZaentrumAddon{Status: v1alpha1.ZaentrumAddonStatus{VolumeClaims: []string{"stored-admin", "now-admin"}}}
+	var d Derived
+	d.Update(&worker.Taint{Independent: map[string]bool{"shop-admin": true, "now-admin": false, "pin-8675309": true}})
+	known := For(stored, d)
+	known.Add("admin", "8675309")
+	for text, want := range map[string]string{
+		"shop-admin":                      "shop-admin",
+		"Deployment/shop-admin: no admin": "Deployment/shop-admin: no [redacted]",
+		"stored-admin=1Gi":                "stored-admin=1Gi",
+		"now-admin":                       "now-[redacted]",
+		"shop-admin-2":                    "shop-[redacted]-2",
+		"my-shop-admin":                   "my-shop-[redacted]",
+		"pin-8675309":                     "pin-[redacted]",
+	} {
+		if got := known.Redactor().Line(text); got != want {
+			t.Errorf("%q becomes %q, want %q", text, got, want)
+		}
 	}
 }
