@@ -317,6 +317,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+              chartDigest:
+                description: ChartDigest identifies the Helm chart archive that was
+                  last applied. The trust policy does not refuse it.
+                type: string
               conditions:
                 items:
                   description: Condition contains details for one aspect of the current

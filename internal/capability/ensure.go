@@ -71,7 +71,7 @@ func (m *Manager) ensurePrerequisites(ctx context.Context, d *Descriptor, s Stat
 
 // apply carries out op. It repeats detection after the download, so that the decision is as recent as possible.
 func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState, op operation) error {
-	archive, err := m.fetch(ctx, d.Chart, op.version)
+	archive, err := m.fetch(ctx, d.Chart, op.version, state.deployedDigest(d.Chart))
 	if err != nil {
 		return err
 	}
@@ -98,19 +98,38 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 	err = state.helm.Apply(ctx, spec)
 	if err == nil {
 		m.reportApplied(d, state, op)
+		if warning := archive.TrustWarning(); warning != "" {
+			m.emit(state, corev1.EventTypeWarning, v1alpha1.ReasonUnverified, "%s: %s", d.ID, warning)
+		}
 	}
 	return err
 }
 
-func (m *Manager) fetch(ctx context.Context, c Chart, version string) (archive *chart.Archive, err error) {
+// deployedDigest returns the digest of the release's archive, or "". If an earlier version of zae recorded none, the
+// catalog's pin for the deployed version stands in.
+func (s *releaseState) deployedDigest(c Chart) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch record := s.observed.record; {
+	case record == nil:
+		return ""
+	case record.ChartDigest == "" && sameVersion(record.Version, c.Version):
+		return c.Digest
+	default:
+		return record.ChartDigest
+	}
+}
+
+func (m *Manager) fetch(ctx context.Context, c Chart, version, deployed string) (*chart.Archive, error) {
 	if version != c.Version {
 		c.Digest = ""
 	}
-	if c.Repo != "" {
-		archive, err = m.opts.Fetcher.FetchFromRepository(ctx, c.Repo, c.Name, version, c.Digest)
-	} else {
-		archive, err = m.opts.Fetcher.Fetch(ctx, v1alpha1.ChartSource{Ref: c.Ref, Version: version, Digest: c.Digest})
-	}
+	archive, err := chart.FetchMaintained(c.Digest, deployed, func(digest string) (*chart.Archive, error) {
+		if c.Repo != "" {
+			return m.opts.Fetcher.FetchFromRepository(ctx, c.Repo, c.Name, version, digest)
+		}
+		return m.opts.Fetcher.Fetch(ctx, v1alpha1.ChartSource{Ref: c.Ref, Version: version, Digest: digest})
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -118,10 +118,13 @@ type Archive struct {
 	Stale string
 	// Signature is set if a rule of the trust policy covers the chart.
 	Signature *v1alpha1.ChartSignature
+	// Uncovered is set if there is a trust policy, but none of its rules covers the chart.
+	Uncovered bool
 	// Symlinks lists the links that Pack followed, as "name -> target".
 	Symlinks []string
 
-	parsed *lru[*Chart] // the fetcher's cache of loaded charts, or nil
+	parsed     *lru[*Chart] // the fetcher's cache of loaded charts, or nil
+	superseded bool         // see FetchMaintained
 }
 
 // NewFetcher returns a Fetcher, which the caller must close.
@@ -184,7 +187,7 @@ func (f *Fetcher) wait(ctx context.Context, src v1alpha1.ChartSource, digestOnly
 	if err != nil {
 		return nil, err
 	}
-	req.digestOnly = digestOnly
+	req.digestOnly, req.origin = digestOnly, OriginsIn(ctx).Of(src.Ref)
 	return f.await(ctx, req)
 }
 
@@ -244,6 +247,7 @@ type request struct {
 	version    string // empty for an archive URL
 	digest     string // empty if not pinned
 	digestOnly bool   // the caller does not need the bytes
+	origin     Origin // set if a repository listed ref
 }
 
 func newRequest(src v1alpha1.ChartSource) (request, error) {

@@ -21,13 +21,75 @@ type UnverifiedError struct{ Archive *Archive }
 
 func (e *UnverifiedError) Error() string { return e.Archive.Signature.String() }
 
+// AllowDeployed takes the result of a fetch, and returns a refused archive if it has one of the deployed digests. Refusing
+// it would not stop what runs from it, only its maintenance.
+func AllowDeployed(a *Archive, err error, deployed ...string) (*Archive, error) {
+	if refused, ok := errors.AsType[*UnverifiedError](err); ok && slices.Contains(deployed, refused.Archive.Digest) {
+		return refused.Archive, nil
+	}
+	return a, err
+}
+
+// FetchMaintained calls fetch with the digest pin, which may be empty. If the trust policy refuses the result, it falls
+// back to the deployed archive, provided that it was fetched under the same reference and version.
+func FetchMaintained(pin, deployed string, fetch func(digest string) (*Archive, error)) (*Archive, error) {
+	a, err := fetch(pin)
+	a, err = AllowDeployed(a, err, deployed)
+	if fault.CodeOf(err) != fault.Unverified || pin != "" || deployed == "" {
+		return a, err
+	}
+	previous, previousErr := fetch(deployed)
+	if previous, previousErr = AllowDeployed(previous, previousErr, deployed); previousErr != nil {
+		return nil, err
+	}
+	kept := *previous
+	kept.superseded = true
+	return &kept, nil
+}
+
+// TrustWarning returns what users must know about the trust policy's result for an archive that is in use, or "".
+func (a *Archive) TrustWarning() string {
+	switch {
+	case a.superseded:
+		return "keeping the deployed chart, because its version was published again with content that is not verified"
+	case a.Uncovered:
+		return "the chart is not verified: no rule of the trust policy matches it"
+	case a.Signature.Refused():
+		return "the deployed chart is still maintained, but is " + a.Signature.String()
+	case a.Signature != nil && !a.Signature.Verified:
+		return "the chart is " + a.Signature.String()
+	}
+	return ""
+}
+
+// rulesFor returns the rule for the chart's location, and that for the repository which listed it. An origin only adds a
+// rule, because any user who can edit an addon can set it.
+func (f *Fetcher) rulesFor(req request) (rules []*trust.Rule) {
+	location := req.ref.String()
+	if req.name != "" {
+		location = Origin{location, req.name}.location()
+	}
+	if rule := f.trust.Match(location); rule != nil {
+		rules = append(rules, rule)
+	}
+	if rule := f.trust.Match(req.origin.location()); rule != nil && !rule.IsFallback() && !slices.Contains(rules, rule) {
+		rules = append(rules, rule)
+	}
+	return rules
+}
+
 // applyPolicy checks a fetched archive against the trust policy. Every archive that leaves the fetcher passes through it.
 func (f *Fetcher) applyPolicy(ctx context.Context, req request, a *Archive) (*Archive, error) {
-	rule := f.trust.Match(req.ref.String())
-	if rule == nil {
+	rules := f.rulesFor(req)
+	if len(rules) == 0 {
+		a.Uncovered = f.trust != nil
 		return a, nil
 	}
-	a.Signature = new(f.verify(ctx, rule, req, a))
+	for _, rule := range rules { // the worst result counts
+		if result := new(f.verify(ctx, rule, req, a)); a.Signature == nil || a.Signature.Verified || result.Refused() {
+			a.Signature = result
+		}
+	}
 	switch {
 	case req.digestOnly:
 		a.Bytes = nil

@@ -217,3 +217,40 @@ func TestIsOtherVersion(t *testing.T) {
 		}
 	}
 }
+
+func TestVerify_AppliesTheRuleOfTheListingRepository(t *testing.T) {
+	t.Parallel()
+	signer, archive := signtest.New(t, "release"), example(t, "a")
+	files := map[string][]byte{"/signed.tgz": archive, "/signed.tgz.prov": signer.Sign(trust.Provenance, digestOf(archive)).Data, "/unsigned.tgz": archive}
+	s := serve(t, true, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if files[r.URL.Path] == nil {
+			w.WriteHeader(http.StatusNotFound)
+		}
+		_, _ = w.Write(files[r.URL.Path])
+	}))
+	repo := s.URL + "/repo"
+	repoRule := fmt.Sprintf("{match: %q, keyrings: [%q]}", repo+"/index.yaml", signer.Keyring)
+	for _, tc := range []struct{ rules, file, repo, want string }{
+		{repoRule, "signed", repo, "signed by release"},
+		{repoRule, "unsigned", repo, "refused by the trust policy"},
+		{repoRule, "unsigned", "", "no rule of the trust policy matches"},
+		{repoRule + `, {match: "*", mode: warn}`, "unsigned", repo, "refused by the trust policy"},
+		{fmt.Sprintf(`{match: %q, mode: warn}, {match: "*"}`, repo), "unsigned", repo, "refused by the trust policy"},
+		{fmt.Sprintf(`{match: %q, keyrings: [%q]}, {match: "*"}`, s.URL+"/signed.tgz", signer.Keyring), "signed", repo, "signed by release"},
+	} {
+		policy, err := trust.Parse([]byte("rules: [" + tc.rules + "]"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		ref := s.URL + "/" + tc.file + ".tgz"
+		a, err := fetcher(t, FetcherOptions{roots: roots(s), Trust: policy}, s).
+			Fetch(WithOrigins(t.Context(), Origins{ref: {tc.repo, "a"}}), v1alpha1.ChartSource{Ref: ref})
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = fmt.Sprint(a.Signature, a.TrustWarning())
+		}
+		if !strings.Contains(got, tc.want) {
+			t.Errorf("%s from %q with the rules %.60s: got %q, want %q", tc.file, tc.repo, tc.rules, got, tc.want)
+		}
+	}
+}

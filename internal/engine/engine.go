@@ -228,7 +228,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		r.OnTaint(out.Taint)
 	}
 	out.Nondeterministic = len(result.Warnings) > 0
-	out.Warnings = slices.Concat(signatureWarnings(r.Chart, c.Facts), result.Warnings, result.Leaks, result.Notes, versionWarnings)
+	out.Warnings = slices.Concat(signatureWarnings(r.Chart, archive, c.Facts.Version), result.Warnings, result.Leaks, result.Notes, versionWarnings)
 	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
 	if len(out.ValuesErrors) == 0 {
 		out.Objects = result.Objects

@@ -121,7 +121,7 @@ func (c *Client) deploy(cfg *action.Configuration, spec Spec, loaded *helmchart.
 	if err != nil {
 		return err
 	}
-	labels := map[string]string{managedByLabel: c.marks.Manager, checksumLabel: Checksum(spec.Values)}
+	labels := map[string]string{managedByLabel: c.marks.Manager, checksumLabel: Checksum(spec.Values), digestLabel: encodeDigest(spec.Archive.Digest)}
 	if current == nil {
 		install := action.NewInstall(cfg)
 		install.ReleaseName, install.Namespace = spec.Release.Name, spec.Release.Namespace

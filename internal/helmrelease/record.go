@@ -3,9 +3,12 @@ package helmrelease
 import (
 	"cmp"
 	"context"
+	"encoding/base32"
+	"encoding/hex"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"helm.sh/helm/v3/pkg/release"
 	"helm.sh/helm/v3/pkg/storage/driver"
@@ -24,6 +27,7 @@ const RecordSelector = "owner=helm"
 // Labels on release records. Helm copies them to later revisions.
 const (
 	checksumLabel = "zaentrum.io/values-checksum"
+	digestLabel   = "zaentrum.io/chart-digest"
 	claimedLabel  = "zaentrum.io/claimed"
 )
 
@@ -36,6 +40,8 @@ type Record struct {
 	Labeled, Annotated bool
 	// Checksum identifies the values that zae last applied. It is empty if zae never applied the release.
 	Checksum string
+	// ChartDigest identifies the archive that zae last applied. Earlier releases did not record it.
+	ChartDigest string
 	Content
 
 	secret *metav1.PartialObjectMetadata
@@ -131,12 +137,13 @@ func (c *Client) newest(ctx context.Context, key types.NamespacedName) (*Record,
 	}
 	secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
 	return &Record{
-		Revision:  revision(&secret),
-		Status:    secret.Labels["status"],
-		Labeled:   c.marks.labeled(&secret),
-		Annotated: c.marks.annotated(&secret),
-		Checksum:  secret.Labels[checksumLabel],
-		secret:    &secret,
+		Revision:    revision(&secret),
+		Status:      secret.Labels["status"],
+		Labeled:     c.marks.labeled(&secret),
+		Annotated:   c.marks.annotated(&secret),
+		Checksum:    secret.Labels[checksumLabel],
+		ChartDigest: decodeDigest(secret.Labels[digestLabel]),
+		secret:      &secret,
 	}, nil
 }
 
@@ -189,4 +196,20 @@ func (c *Client) ownedRecord(ctx context.Context, key types.NamespacedName) (*Re
 		return nil, fault.New(fault.NameTaken, "Helm release %s is not owned by zae", key)
 	}
 	return record, err
+}
+
+// digestEncoding shortens a digest, which in hex is too long for a label value.
+var digestEncoding = base32.StdEncoding.WithPadding(base32.NoPadding)
+
+func encodeDigest(digest string) string {
+	sum, _ := hex.DecodeString(strings.TrimPrefix(digest, "sha256:"))
+	return digestEncoding.EncodeToString(sum)
+}
+
+func decodeDigest(label string) string {
+	sum, err := digestEncoding.DecodeString(label)
+	if err != nil || label == "" {
+		return ""
+	}
+	return "sha256:" + hex.EncodeToString(sum)
 }

@@ -25,7 +25,7 @@ type keySpec struct {
 // key is a cosign public key.
 type key struct {
 	name string
-	// verifiers has an entry for each algorithm that a version of cosign uses with the key.
+	// verifiers has an entry for each algorithm that cosign can use with the key.
 	verifiers []*verify.Verifier
 }
 
@@ -48,6 +48,11 @@ func parseKey(spec keySpec) (key, error) {
 	algorithms := []signature.Verifier{withSHA256}
 	if preferred, err := signature.LoadDefaultVerifier(public, options.WithED25519ph()); err == nil {
 		algorithms = append(algorithms, preferred)
+	}
+	for _, hash := range []crypto.Hash{crypto.SHA384, crypto.SHA512} { // key management services use these with large keys
+		if algorithm, err := signature.LoadVerifier(public, hash); err == nil {
+			algorithms = append(algorithms, algorithm)
+		}
 	}
 	k := key{name: spec.Name}
 	for _, algorithm := range algorithms {

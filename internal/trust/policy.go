@@ -13,6 +13,7 @@ import (
 	"github.com/ProtonMail/go-crypto/openpgp"
 	"sigs.k8s.io/yaml"
 
+	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -152,6 +153,7 @@ func parseMatch(match string) (string, error) {
 	case u.Scheme == "oci" && strings.ContainsAny(u.Path, ":@"):
 		return "", errors.New("match cannot contain a tag or a digest")
 	}
+	u.Path = strings.TrimSuffix(strings.TrimSuffix(u.Path, "/"), "/index.yaml") // an index stands for its repository
 	return canonical(u), nil
 }
 
@@ -194,7 +196,11 @@ func (p *Policy) ReportOnly() *Policy {
 // IsReportOnly reports whether p comes from ReportOnly.
 func (p *Policy) IsReportOnly() bool { return p != nil && p.reportOnly }
 
-// Match returns the rule with the longest prefix of a chart's URL, or nil.
+// archiveSuffix matches what helm package appends to a chart's name, in a canonical location.
+var archiveSuffix = lazy.Regexp(`-v?\d+\.\d+\.\d+[^/]*\.tgz/$`)
+
+// Match returns the rule with the longest prefix of a chart's URL, or nil. REPO/NAME is a prefix of
+// REPO/NAME-VERSION.tgz.
 func (p *Policy) Match(chartURL string) *Rule {
 	if p == nil {
 		return nil
@@ -203,13 +209,17 @@ func (p *Policy) Match(chartURL string) *Rule {
 	if u, err := url.Parse(chartURL); err == nil {
 		location = canonical(u)
 	}
+	unversioned := archiveSuffix().ReplaceAllString(location, "/")
 	for _, rule := range p.rules {
-		if strings.HasPrefix(location, rule.location) {
+		if strings.HasPrefix(location, rule.location) || strings.HasPrefix(unversioned, rule.location) {
 			return rule
 		}
 	}
 	return nil
 }
+
+// IsFallback reports whether the rule matches "*".
+func (r *Rule) IsFallback() bool { return r.location == "" }
 
 // AcceptsCosign reports whether the rule has a cosign key or a keyless identity.
 func (r *Rule) AcceptsCosign() bool { return len(r.keys) > 0 || r.keyless != nil }

@@ -75,6 +75,8 @@ func TestMatch(t *testing.T) {
 - {match: "oci://ghcr.io/example/lab/", mode: warn}
 - {match: "oci://docker.io/example"}
 - {match: "https://charts.example.org/stable"}
+- {match: "https://charts.example.org/stable/notes-lab", mode: warn}
+- {match: "https://index.example.org/stable/index.yaml"}
 - {match: "*", mode: warn, charts: [templates]}
 - {match: "oci://ghcr.io/example", mode: warn, charts: [capabilities]}`)
 	mode := func(rule *trust.Rule) string {
@@ -97,6 +99,11 @@ func TestMatch(t *testing.T) {
 		{trust.Addons, "oci://registry-1.docker.io/example/notes", "enforce"},
 		{trust.Addons, "https://charts.example.org/dev/..//%53table/notes.tgz", "enforce"},
 		{trust.Addons, "https://charts.example.org/dev/notes.tgz", "none"},
+		{trust.Addons, "https://index.example.org/stable/notes-1.0.0.tgz", "enforce"},
+		{trust.Addons, "https://index.example.org/stable/index.yaml", "enforce"},
+		{trust.Addons, "https://index.example.org/stables/notes-1.0.0.tgz", "none"},
+		{trust.Addons, "https://charts.example.org/stable/notes-lab-1.0.0-rc.1.tgz", "warn"},
+		{trust.Addons, "https://charts.example.org/stable/notes-lab-two-1.0.0.tgz", "enforce"},
 		{trust.Capabilities, "oci://ghcr.io/example/notes", "warn"},
 		{trust.Capabilities, "oci://docker.io/example/notes", "none"},
 		{trust.Templates, "oci://ghcr.io/example/notes", "warn"},

@@ -2,6 +2,12 @@ package trust_test
 
 import (
 	"bytes"
+	"crypto"
+	"crypto/rand"
+	"crypto/rsa"
+	"crypto/x509"
+	"encoding/base64"
+	"encoding/pem"
 	"strings"
 	"testing"
 
@@ -79,4 +85,30 @@ func FuzzVerify(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestVerify_RSAWithOtherHashes(t *testing.T) {
+	key, err := rsa.GenerateKey(rand.Reader, 2048)
+	if err != nil {
+		t.Fatal(err)
+	}
+	der, _ := x509.MarshalPKIXPublicKey(key.Public())
+	rule := parse(t, `rules: [{match: "*", keys: [{name: kms, publicKey: %q}]}]`, pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: der})).Match("oci://example.org/a")
+	for hash, want := range map[crypto.Hash]string{
+		crypto.SHA256: "signed by kms", crypto.SHA384: "signed by kms", crypto.SHA512: "signed by kms", crypto.SHA1: "does not match",
+	} {
+		signature, err := crypto.SignMessage(key, rand.Reader, signtest.Payload(digestA), hash)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := trust.Signature{Format: trust.SimpleSigning, Digest: digestA, Data: signtest.Payload(digestA), Annotations: map[string]string{
+			"dev.cosignproject.cosign/signature": base64.StdEncoding.EncodeToString(signature),
+		}}
+		if got := verdict(rule, s); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", hash, got, want)
+		}
+		if s.Digest, s.Data = digestB, signtest.Payload(digestB); !strings.Contains(verdict(rule, s), "does not match") {
+			t.Errorf("%s: an edited payload is %s", hash, verdict(rule, s))
+		}
+	}
 }

@@ -177,6 +177,9 @@ type TemplateInstanceStatus struct {
 	// Applied is true once an apply has succeeded.
 	Applied bool `json:"applied,omitempty"`
 
+	// ChartDigest identifies the Helm chart archive that was last applied. The trust policy does not refuse it.
+	ChartDigest string `json:"chartDigest,omitempty"`
+
 	// Objects is the number of managed objects.
 	Objects int `json:"objects,omitempty"`
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/x509"
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -17,7 +16,6 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/helmrelease"
 	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/trust"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -39,7 +37,7 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 			return spec, fault.New(fault.Invalid, "invalid services.catalog: %s", err).WithHint("use --set-file services.catalog=FILE")
 		}
 	}
-	if err := checkTrustPolicy(spec.Values); err != nil {
+	if err := checkTrustPolicy(a, spec.Values); err != nil {
 		return spec, err
 	}
 	if err := o.askRequired(ctx, a, spec.Values); err != nil {
@@ -55,18 +53,6 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	}
 	spec.Archive, err = deploy.Archive(a.Version)
 	return spec, err
-}
-
-// checkTrustPolicy rejects a policy that would keep every new pod from starting.
-func checkTrustPolicy(tree map[string]any) error {
-	if rules, _ := field(tree, "trust.rules").([]any); len(rules) == 0 {
-		return nil
-	}
-	policy, _ := json.Marshal(tree["trust"]) // decoded from YAML, so it cannot fail
-	if _, err := trust.Parse(policy); err != nil {
-		return fault.New(fault.Invalid, "trust: %s", err)
-	}
-	return nil
 }
 
 // groupUsers lists the Deployments that need the CRDs of each API group.

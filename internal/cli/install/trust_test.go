@@ -52,3 +52,18 @@ func TestExport_TrustPolicy(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckTrustPolicy_WarnsAboutUncoveredSources(t *testing.T) {
+	t.Parallel()
+	var tree map[string]any
+	if err := yaml.Unmarshal([]byte(`
+trust: {rules: [{match: "https://a.example.org/stable/index.yaml"}, {match: "https://b.example.org", charts: [templates]}]}
+catalog: {sources: [{name: covered, url: "https://a.example.org/stable"}, {name: other, url: "https://b.example.org"}]}`), &tree); err != nil {
+		t.Fatal(err)
+	}
+	a, stderr := newApp()
+	err := checkTrustPolicy(a, tree)
+	if got := stderr.String(); err != nil || !strings.Contains(got, "catalog source other") || strings.Contains(got, "covered") {
+		t.Errorf("got %q, %v; want one warning", got, err)
+	}
+}

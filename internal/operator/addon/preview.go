@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
@@ -75,6 +76,7 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	for key, value := range spec.Annotations {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, key, value)
 	}
+	ctx = chart.WithOrigins(ctx, chart.OriginsOf(a))
 	known, err := r.knownSecrets(ctx, a)
 	if err != nil {
 		return out, err

@@ -2,6 +2,7 @@ package addon_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/testutil/signtest"
 	"zaentrum.io/zae/internal/trust"
 )
@@ -96,4 +98,20 @@ func TestSignature_DeployedChartStaysMaintained(t *testing.T) {
 	if got := h.waitPhase("notes", v1alpha1.PhaseReady).Status.LastAppliedChart; got.Digest != first.Chart.Digest {
 		t.Errorf("deployed %v, want %v", got, first.Chart)
 	}
+}
+
+func TestSignature_RuleOfTheListingRepository(t *testing.T) {
+	t.Parallel()
+	const repo = "https://charts.example.test/stable"
+	h := newFixture(t, func(h *fixture) { h.trust = signtest.New(t, "release").Policy(repo, "enforce") })
+	h.pushChart("notes", "1.0.0", configMap("first"))
+	a := h.addon("notes", "notes", "1.0.0")
+	a.Spec.Suspend = true
+	h.create(a, v1alpha1.PhasePlanned)
+	h.waitWarning("notes", "no rule of the trust policy matches")
+
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) {
+		metav1.SetMetaDataAnnotation(&a.ObjectMeta, chart.AnnotationOrigins, fmt.Sprintf(`{%q: {"repo": %q, "chart": "notes"}}`, a.Spec.Chart.Ref, repo))
+	})
+	h.waitMessage("notes", v1alpha1.PhasePlanFailed, "refused by the trust policy")
 }

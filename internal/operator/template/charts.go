@@ -35,3 +35,24 @@ func (c *sharedCharts) FetchFromRepository(ctx context.Context, repository, name
 	}
 	return archive, err
 }
+
+// instanceCharts fetches the chart of one render. It keeps the instance's deployed archive in use if the trust policy
+// refuses it.
+type instanceCharts struct {
+	shared   template.Charts
+	deployed string
+	fetched  fetchedChart
+}
+
+// fetchedChart is zero for a template without a chart.
+type fetchedChart struct{ digest, warning string }
+
+func (c *instanceCharts) FetchFromRepository(ctx context.Context, repository, name, version, digest string) (*chart.Archive, error) {
+	archive, err := chart.FetchMaintained(digest, c.deployed, func(digest string) (*chart.Archive, error) {
+		return c.shared.FetchFromRepository(ctx, repository, name, version, digest)
+	})
+	if err == nil {
+		c.fetched = fetchedChart{archive.Digest, archive.TrustWarning()}
+	}
+	return archive, err
+}

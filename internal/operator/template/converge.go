@@ -38,6 +38,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
+	p.status.ChartDigest = p.state.chart.digest
 	if err := p.setOutputs(report.Live); err != nil {
 		return err
 	}

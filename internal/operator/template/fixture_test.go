@@ -38,6 +38,7 @@ import (
 	"zaentrum.io/zae/internal/testutil/tier"
 	"zaentrum.io/zae/internal/testutil/upstreamtest"
 	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/trust"
 	"zaentrum.io/zae/internal/worker"
 )
 
@@ -68,7 +69,9 @@ type fixture struct {
 	ns             string
 	options        Options
 	registries     []string
-	spawnWebhook   bool // spawned controllers serve the webhook
+	trust          *trust.Policy
+	cacheDir       string // if empty, each controller starts with an empty chart cache
+	spawnWebhook   bool   // spawned controllers serve the webhook
 	logs, requests journal
 }
 
@@ -128,7 +131,7 @@ func newFixture(tb testing.TB) *fixture {
 
 // start runs a controller until stop is called or the test ends.
 func (f *fixture) start() (stop func()) {
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{CacheDir: f.TempDir(), AllowLoopback: f.registries})
+	fetcher, err := chart.NewFetcher(chart.FetcherOptions{CacheDir: cmp.Or(f.cacheDir, f.TempDir()), AllowLoopback: f.registries, Trust: f.trust})
 	f.must(err)
 	pool := workertest.Pool(f, worker.Options{Max: 1, Limits: f.options.Renderer.Limits.Worker()})
 	f.options.Renderer.Workers, f.options.Renderer.Charts = pool, fetcher

@@ -111,7 +111,10 @@ func lossless(parameters map[string]any) map[string]any {
 
 func (p *pass) renderObjects(ctx context.Context) ([]byte, error) {
 	start := time.Now()
-	objects, err := p.Renderer.Render(ctx, p.source(), &p.template, p.instance, p.parameters)
+	renderer, charts := p.Renderer, &instanceCharts{shared: p.Renderer.Charts, deployed: p.status.ChartDigest}
+	renderer.Charts = charts
+	objects, err := renderer.Render(ctx, p.source(), &p.template, p.instance, p.parameters)
+	p.state.chart = charts.fetched
 	p.Telemetry.Rendered(time.Since(start), err)
 	if err != nil {
 		return nil, err

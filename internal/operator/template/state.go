@@ -21,6 +21,7 @@ type instanceState struct {
 	cluster    *apply.Cluster
 	lastWrite  lastwrite.Write
 	rendered   rendering
+	chart      fetchedChart // of rendered
 	patched    map[manifest.ID]appliedFields
 	drift      driftBackoff
 	grace      graceTimers

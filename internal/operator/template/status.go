@@ -78,6 +78,9 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	if p.instance.DeletionTimestamp != nil {
 		phase = v1alpha1.PhaseDeleting
 	}
+	if warning := p.state.chart.warning; warning != "" && phase != v1alpha1.PhaseDeleting {
+		message += "; " + warning
+	}
 	s := p.status
 	s.Phase, s.Message, s.ObservedGeneration = phase, p.redact(message), p.instance.Generation
 	s.Plan, s.HeldPrune, s.PendingPrune, s.Conditions = nil, nil, nil, nil

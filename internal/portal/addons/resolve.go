@@ -18,52 +18,37 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-// annotationRepositories maps archive URLs to their origins, as JSON, so that an upgrade needs only a version. It
-// covers the history too, which keeps it correct after a rollback or a canceled change.
-const annotationRepositories = "zaentrum.io/repositories"
-
 // origin is a chart name in a repository or, without a repository, a chart reference.
-type origin struct {
-	Repo  string `json:"repo"`
-	Chart string `json:"chart"`
-}
-
-func recordedOrigins(a *v1alpha1.ZaentrumAddon) map[string]origin {
-	var all map[string]origin
-	if json.Unmarshal([]byte(a.Annotations[annotationRepositories]), &all) != nil || all == nil {
-		return map[string]origin{}
-	}
-	return all
-}
+type origin chart.Origin
 
 // originOf returns where the other versions of the addon's chart are listed.
 func originOf(a *v1alpha1.ZaentrumAddon) origin {
 	return cmp.Or(recordedOrigin(a, a.Spec.Chart.Ref), origin{Chart: a.Spec.Chart.Ref})
 }
 
-// recordedOrigin returns the origin of a reference, whose query may be hidden, or the zero value.
+// recordedOrigin returns the repository that lists the other versions of a reference, or the zero value.
 func recordedOrigin(a *v1alpha1.ZaentrumAddon, ref string) origin {
-	for known, from := range recordedOrigins(a) {
-		if v1alpha1.SameRef(known, ref) {
-			return from
-		}
+	if isOCI(ref) { // its tags are its versions
+		return origin{}
 	}
-	return origin{}
+	return origin(chart.OriginsOf(a).Of(ref))
 }
 
-// record notes that the archive at ref came from o.
+// record notes that the archive at ref came from o, so that an upgrade needs only a version and the repository's trust
+// rule applies.
 func (o origin) record(r *cluster.Resource, ref string) {
-	if o.Repo == "" || isOCI(ref) {
+	if o.Repo == "" {
 		return
 	}
-	all := recordedOrigins(&r.Addon)
-	maps.DeleteFunc(all, func(known string, _ origin) bool {
+	all := chart.Origins{}
+	maps.Copy(all, chart.OriginsOf(&r.Addon))
+	maps.DeleteFunc(all, func(known string, _ chart.Origin) bool {
 		return !v1alpha1.SameRef(known, r.Addon.Spec.Chart.Ref) &&
 			!slices.ContainsFunc(r.Addon.Status.History, func(i v1alpha1.Installation) bool { return v1alpha1.SameRef(i.Chart.Ref, known) })
 	})
-	all[ref] = o
+	all[ref] = chart.Origin(o)
 	encoded, _ := json.Marshal(all) // cannot fail
-	r.SetAnnotation(annotationRepositories, string(encoded))
+	r.SetAnnotation(chart.AnnotationOrigins, string(encoded))
 }
 
 func isOCI(ref string) bool { return strings.HasPrefix(ref, chart.SchemeOCI+"://") }

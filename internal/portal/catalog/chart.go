@@ -77,7 +77,7 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 	if err != nil {
 		return zero, err
 	}
-	archive, err := c.fetcher.Fetch(ctx, selected)
+	archive, err := c.fetcher.Fetch(chart.WithOrigins(ctx, chart.Origins{selected.Ref: {Repo: repo, Chart: ref}}), selected)
 	if err != nil {
 		return zero, err
 	}
@@ -91,6 +91,9 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 		return zero, fault.New(fault.Chart, "chart %s %s is not an addon: it lacks the annotation %s", name, selected.Version, v1alpha1.ChartAnnotationAddon)
 	}
 	summary.Name, summary.Version = name, selected.Version
+	if archive.Uncovered {
+		summary.Notes = append(summary.Notes, archive.TrustWarning())
+	}
 	if published.Truncated {
 		summary.Notes = append(summary.Notes, "the chart has too many tags to list; newer versions may be missing")
 	}

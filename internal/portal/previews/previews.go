@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/addons"
 	"zaentrum.io/zae/internal/portal/cluster"
@@ -48,7 +49,10 @@ func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Pre
 		ObjectMeta: metav1.ObjectMeta{Namespace: addon.Namespace, Name: addon.Name + "-" + suffix},
 		Spec: v1alpha1.PreviewSpec{
 			Addon: addon.Name, Proposed: addon.Spec,
-			Annotations: map[string]string{v1alpha1.AnnotationAdopt: addon.Annotations[v1alpha1.AnnotationAdopt]},
+			Annotations: map[string]string{
+				v1alpha1.AnnotationAdopt: addon.Annotations[v1alpha1.AnnotationAdopt],
+				chart.AnnotationOrigins:  addon.Annotations[chart.AnnotationOrigins],
+			},
 		},
 	}
 	if len(secrets) > 0 {

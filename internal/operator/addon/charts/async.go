@@ -35,6 +35,7 @@ type Async struct {
 
 type fetchKey struct {
 	src        v1alpha1.ChartSource
+	origin     chart.Origin
 	digestOnly bool
 }
 
@@ -57,10 +58,11 @@ func (f *Async) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.A
 }
 
 func (f *Async) get(ctx context.Context, key fetchKey, fetch func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)) (*chart.Archive, error) {
-	name := DisplayRef(key.src)
+	name, origins := DisplayRef(key.src), chart.OriginsIn(ctx)
+	key.origin = origins.Of(key.src.Ref)
 	archive, err := f.Do(ctx, key, name, func(background context.Context) (*chart.Archive, error) {
 		end := f.observe(ctx) // ctx only identifies the trace
-		archive, err := fetch(background, key.src)
+		archive, err := fetch(chart.WithOrigins(background, origins), key.src)
 		end(err)
 		return archive, err
 	})

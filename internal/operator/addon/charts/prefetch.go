@@ -7,6 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/operator"
 )
 
@@ -65,7 +66,7 @@ func (s *Prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedCha
 func (s *Prefetcher) fetchDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
 	src, err := new(URLs).Restore(ctx, s.Live, a, v1alpha1.ChartSource(*a.Status.LastAppliedChart))
 	if err == nil {
-		_, err = s.Charts.Fetch(ctx, src)
+		_, err = s.Charts.Fetch(chart.WithOrigins(ctx, chart.OriginsOf(a)), src)
 	}
 	return err
 }

@@ -1,0 +1,31 @@
+package install
+
+import (
+	"encoding/json"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/trust"
+)
+
+// checkTrustPolicy rejects a policy that would keep every new pod from starting, and warns about each catalog source
+// that it does not cover.
+func checkTrustPolicy(a *cmdutil.App, tree map[string]any) error {
+	if rules, _ := field(tree, "trust.rules").([]any); len(rules) == 0 {
+		return nil
+	}
+	encoded, _ := json.Marshal(tree["trust"]) // decoded from YAML, so it cannot fail
+	policy, err := trust.Parse(encoded)
+	if err != nil {
+		return fault.New(fault.Invalid, "trust: %s", err)
+	}
+	sources, _ := field(tree, "catalog.sources").([]any)
+	for _, item := range sources {
+		source, _ := item.(map[string]any)
+		if url, _ := source["url"].(string); policy.For(trust.Addons).Match(url) == nil {
+			a.Err.Printf("%s no trust rule covers the catalog source %v; add one that matches its URL\n", ui.Style(ui.Changed, "warning:"), source["name"])
+		}
+	}
+	return nil
+}
