@@ -1,6 +1,9 @@
 package manifest
 
-import "testing"
+import (
+	"encoding/json"
+	"testing"
+)
 
 func TestID_IsData(t *testing.T) {
 	for id, want := range map[ID]bool{
@@ -14,6 +17,26 @@ func TestID_IsData(t *testing.T) {
 	} {
 		if got := id.IsData(); got != want {
 			t.Errorf("%s (%s): got %t, want %t", id, id.APIVersion, got, want)
+		}
+	}
+}
+
+func TestObject_IsData(t *testing.T) {
+	for text, want := range map[string]bool{
+		`"v1", "kind": "PersistentVolumeClaim"`: true,
+		`"example.org/v1", "kind": "Bucket"`:    false,
+		`"example.org/v1", "kind": "Bucket", "metadata": {"annotations": {"templates.zaentrum.io/data": "true"}}`:               true,
+		`"apps/v1", "kind": "StatefulSet", "spec": {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain"}}`:         false,
+		`"apps/v1", "kind": "StatefulSet", "spec": {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}`:         true,
+		`"zaentrum.io/v1alpha1", "kind": "ZaentrumAddon"`:                                                                       true,
+		`"zaentrum.io/v1alpha1", "kind": "ZaentrumAddon", "metadata": {"annotations": {"zaentrum.io/keep-data": "true"}}`:       false,
+		`"kustomize.toolkit.fluxcd.io/v1", "kind": "Kustomization", "spec": {"prune": true}`:                                    true,
+		`"argoproj.io/v1alpha1", "kind": "Application"`:                                                                         false,
+		`"argoproj.io/v1alpha1", "kind": "Application", "metadata": {"finalizers": ["resources-finalizer.argocd.argoproj.io"]}`: true,
+	} {
+		var o Object
+		if err := json.Unmarshal([]byte(`{"apiVersion": `+text+`}`), &o.Tree); err != nil || o.IsData() != want {
+			t.Errorf("%s: got %t and the error %v, want %t", text, o.IsData(), err, want)
 		}
 	}
 }

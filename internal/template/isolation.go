@@ -3,7 +3,7 @@ package template
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/runtime/schema"
+	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/internal/manifest"
@@ -12,55 +12,53 @@ import (
 // Isolation decides which obsolete objects an instance keeps while other objects fail.
 type Isolation struct {
 	namespaces sets.Set[string] // of the failed objects; "" stands for the cluster
-	kinds      sets.Set[schema.GroupKind]
-	applied    sets.Set[manifest.ID] // without version and namespace
+	children   bool             // a child instance or Template has failed
+	family     Family
 }
 
-// NewIsolation returns the isolation of the failed objects among the desired ones.
-func NewIsolation(desired []manifest.ID, failed sets.Set[manifest.ID]) Isolation {
-	i := Isolation{sets.New[string](), sets.New[schema.GroupKind](), sets.New[manifest.ID]()}
+// NewIsolation returns the isolation of the failed objects of an instance.
+func NewIsolation(failed sets.Set[manifest.ID], family Family) Isolation {
+	i := Isolation{namespaces: sets.New[string](), family: family}
 	for id := range failed {
-		i.kinds.Insert(id.GVK().GroupKind())
-		i.namespaces.Insert(namespaceOf(id))
-	}
-	for _, id := range desired {
-		if len(failed) > 0 && !failed.Has(id) {
-			i.applied.Insert(inAnyNamespace(id))
-		}
+		i.children = i.children || id.GVK().Group == instanceKind.Group
+		i.namespaces.Insert(NamespaceOf(id))
 	}
 	return i
 }
 
-func namespaceOf(id manifest.ID) string {
+// NamespaceOf returns the namespace of an object, or the name of a Namespace.
+func NamespaceOf(id manifest.ID) string {
 	if id.GVK() == namespaceKind {
 		return id.Name
 	}
 	return id.Namespace
 }
 
-func inAnyNamespace(id manifest.ID) manifest.ID {
-	id.Namespace = ""
-	return id.Unversioned()
-}
+// IsBinding reports whether id is a RoleBinding or ClusterRoleBinding, whose removal no other failure may delay.
+func IsBinding(id manifest.ID) bool { return id.GVK().Group == rbacv1.GroupName && !isRole(id) }
 
-// Keeps reports whether a failed object may be the successor of an obsolete one, or may still use it. That is ruled out
-// only for an object without data in another namespace. If it has the kind of a failed object it may have been moved,
-// unless it is one of several copies and another copy is applied.
-func (i Isolation) Keeps(id manifest.ID) bool {
-	switch {
-	case len(i.namespaces) == 0:
+// Keeps reports whether a failed object may be the successor of an obsolete one, or may still use it.
+func (i Isolation) Keeps(o manifest.Object) bool {
+	if len(i.namespaces) == 0 {
 		return false
-	case id.IsData(), IsInstance(id), id.Namespace == "", i.namespaces.HasAny("", id.Namespace):
+	}
+	id := o.QualifiedID()
+	switch impact, err := i.family.Impact(o); {
+	case err != nil, len(impact.Data) > 0:
 		return true
+	case IsInstance(id):
+		return i.children
 	default:
-		return i.kinds.Has(id.GVK().GroupKind()) && !i.applied.Has(inAnyNamespace(id))
+		return !IsBinding(id) && (id.Namespace == "" || i.namespaces.HasAny("", id.Namespace))
 	}
 }
 
 // KeepsFields reports whether a partial object keeps its obsolete fields, which may refer to an object that is kept.
-func (i Isolation) KeepsFields(id manifest.ID) bool { return i.namespaces.HasAny("", namespaceOf(id)) }
+func (i Isolation) KeepsFields(id manifest.ID) bool {
+	return i.namespaces.HasAny("", NamespaceOf(id)) && !IsBinding(id)
+}
 
 // Prunable returns the obsolete objects that the instance does not keep.
 func (i Isolation) Prunable(obsolete manifest.Set) manifest.Set {
-	return slices.DeleteFunc(slices.Clone(obsolete), func(o manifest.Object) bool { return i.Keeps(o.QualifiedID()) })
+	return slices.DeleteFunc(slices.Clone(obsolete), i.Keeps)
 }

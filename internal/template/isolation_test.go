@@ -1,6 +1,7 @@
 package template
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -10,9 +11,12 @@ import (
 )
 
 func TestIsolation_Keeps(t *testing.T) {
-	id := func(text string) manifest.ID {
+	groups := map[string]string{
+		"TemplateInstance": "templates.zaentrum.io/", "RoleBinding": "rbac.authorization.k8s.io/", "ClusterRoleBinding": "rbac.authorization.k8s.io/",
+	}
+	object := func(text string) manifest.Object {
 		parts := strings.Split(text, "/")
-		return manifest.ID{APIVersion: "v1", Kind: parts[0], Namespace: parts[1], Name: parts[2]}
+		return decodeOne(t, fmt.Sprintf("{apiVersion: %sv1, kind: %s, metadata: {namespace: %q, name: %s}}", groups[parts[0]], parts[0], parts[1], parts[2]))
 	}
 	for _, c := range []struct {
 		failed, obsolete string
@@ -20,20 +24,23 @@ func TestIsolation_Keeps(t *testing.T) {
 	}{
 		{"Secret/a/new", "Secret/a/old", true},
 		{"Pod/a/user", "ConfigMap/a/used", true},
-		{"Secret/a/moved", "Secret/b/moved", true},
 		{"Namespace//a", "ConfigMap/a/x", true},
 		{"Node//x", "ConfigMap/b/x", true},
 		{"Secret/a/x", "Node//x", true},
 		{"Secret/a/x", "PersistentVolumeClaim/b/x", true},
+		{"TemplateInstance/a/new", "TemplateInstance/a/old", true},
+		{"Secret/a/x", "TemplateInstance/a/old", false},
 		{"Secret/a/copy", "Secret/b/copy", false},
 		{"Secret/a/x", "ConfigMap/b/x", false},
 		{"Namespace//a", "ConfigMap/b/x", false},
+		{"RoleBinding/a/new", "RoleBinding/a/old", false},
+		{"Node//x", "ClusterRoleBinding//x", false},
 	} {
-		isolation := NewIsolation([]manifest.ID{id(c.failed), id("Secret/c/copy")}, sets.New(id(c.failed)))
-		if got := isolation.Keeps(id(c.obsolete)); got != c.want {
+		failed := object(c.failed).QualifiedID()
+		if got := NewIsolation(sets.New(failed), Family{}).Keeps(object(c.obsolete)); got != c.want {
 			t.Errorf("%s failed: keeps %s = %t, want %t", c.failed, c.obsolete, got, c.want)
 		}
-		if NewIsolation(nil, nil).Keeps(id(c.obsolete)) {
+		if NewIsolation(nil, Family{}).Keeps(object(c.obsolete)) {
 			t.Errorf("%s is kept without a failure", c.obsolete)
 		}
 	}

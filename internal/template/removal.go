@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
@@ -18,11 +19,11 @@ func IsInstance(id manifest.ID) bool { return id.GVK().GroupKind() == instanceKi
 
 // Keeps reports whether an instance orphans one of its live objects instead of deleting it. Without a deletion policy,
 // it orphans only data that it adopted.
-func Keeps(instance metav1.Object, id manifest.ID, o metav1.Object) (bool, error) {
-	if HasDeletionPolicy(o) {
-		return Orphaned(o.GetAnnotations())
+func Keeps(instance metav1.Object, o manifest.Object) (bool, error) {
+	if u := o.Unstructured(); HasDeletionPolicy(u) {
+		return Orphaned(u.GetAnnotations())
 	}
-	return id.IsData() && Adopted(instance, o), nil
+	return o.IsData() && Adopted(instance, o.Unstructured()), nil
 }
 
 // Family predicts what removing an instance's objects does, including the teardown of its descendants.
@@ -78,7 +79,7 @@ func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete m
 		}
 	}
 	for _, o := range obsolete {
-		switch keep, err := Keeps(instance, o.ID(), o.Unstructured()); {
+		switch keep, err := Keeps(instance, o); {
 		case err != nil:
 			return Removal{}, &PolicyError{o.QualifiedID(), err}
 		case keep, kept.contains(o):
@@ -88,6 +89,18 @@ func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete m
 		}
 	}
 	return r, nil
+}
+
+// HandedOver returns the obsolete data that another instance renders, and the obsolete Namespaces and CRDs that hold it.
+// The IDs are unversioned.
+func HandedOver(obsolete manifest.Set, renderedElsewhere sets.Set[manifest.ID]) manifest.Set {
+	kept := holders{}
+	for id := range renderedElsewhere {
+		kept.add(id)
+	}
+	return slices.DeleteFunc(slices.Clone(obsolete), func(o manifest.Object) bool {
+		return !renderedElsewhere.Has(o.QualifiedID().Unversioned()) && !kept.contains(o)
+	})
 }
 
 // PolicyError reports an invalid deletion policy on a live object.
@@ -105,6 +118,8 @@ func isHolder(o manifest.Object) bool {
 	return o.ID().GVK() == namespaceKind || o.ID().GVK() == crdKind
 }
 
+func (h holders) add(id manifest.ID) { h[id.Namespace], h[id.GVK().GroupKind()] = true, true }
+
 func (h holders) contains(o manifest.Object) bool {
 	if len(h) == 0 || !isHolder(o) || HasDeletionPolicy(o.Unstructured()) {
 		return false
@@ -120,12 +135,8 @@ func (h holders) contains(o manifest.Object) bool {
 // addKept adds the holders of the data that an instance and its descendants keep. An orphaned instance keeps all.
 func (f Family) addKept(h holders, instance *templates.TemplateInstance, owned manifest.Set, orphaned bool, depth int) error {
 	for _, o := range owned {
-		id := o.QualifiedID()
-		if !id.IsData() {
-			continue
-		}
-		if keep, err := Keeps(instance, id, o.Unstructured()); orphaned || keep || err != nil {
-			h[id.Namespace], h[id.GVK().GroupKind()] = true, true
+		if keep, err := Keeps(instance, o); o.IsData() && (orphaned || keep || err != nil) {
+			h.add(o.QualifiedID())
 		}
 	}
 	for _, child := range f.childrenOf(instance, depth) {
@@ -161,7 +172,7 @@ type Impact struct {
 func (f Family) Impact(deletes ...manifest.Object) (Impact, error) {
 	impact := Impact{Objects: len(deletes) + f.Beneath(deletes)}
 	for _, o := range deletes {
-		if o.ID().IsData() {
+		if o.IsData() {
 			impact.Data = append(impact.Data, o)
 		} else if child := f.instance(o); child != nil {
 			data, err := f.TeardownData(child)

@@ -6,7 +6,6 @@ import (
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
 	"zaentrum.io/zae/internal/lazy"
@@ -29,14 +28,13 @@ func Replaceable(want, live manifest.Object, ignoreFields []string) bool {
 		}
 	}
 	switch {
-	case id.IsData():
+	case live.IsData():
 		return false
 	case id.GVK() == secretKind, id.GVK() == configMapKind:
 		ignoresKeys := slices.ContainsFunc(ignoreFields, func(path string) bool { return within(path, "data", "binaryData") })
 		return !ignoresKeys && !slices.ContainsFunc(live.Unstructured().GetManagedFields(), otherManagerOfKeys)
 	case clientgoscheme.Scheme.Recognizes(id.GVK()):
-		policy, _, _ := unstructured.NestedString(live.Tree, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
-		return policy != "Delete" // of a StatefulSet
+		return true
 	default:
 		return HasDeletionPolicy(want.Unstructured())
 	}

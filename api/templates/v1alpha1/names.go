@@ -16,6 +16,9 @@ const (
 	AnnotationAdopt = "templates.zaentrum.io/adopt"
 	// AnnotationAdopted is "true" on data that existed before the instance managed it. The controller sets it.
 	AnnotationAdopted = "templates.zaentrum.io/adopted"
+	// AnnotationFamily holds the namespace/name of the root of the instance that orphaned data. That root and its
+	// descendants may take the data over. The controller sets it.
+	AnnotationFamily = "templates.zaentrum.io/family"
 	// AnnotationDeletionPolicy is DeletionPolicyDelete or DeletionPolicyOrphan. The default is Orphan for adopted data,
 	// and Delete otherwise.
 	AnnotationDeletionPolicy = "templates.zaentrum.io/deletion-policy"
@@ -31,6 +34,8 @@ const (
 	OwnershipObject = "Object"
 	// OwnershipFields makes the instance own only the rendered fields of an existing object.
 	OwnershipFields = "Fields"
+	// AnnotationOverwrite is "true" on a rendered object with OwnershipFields to replace existing values.
+	AnnotationOverwrite = "templates.zaentrum.io/overwrite"
 	// PrefixFields starts the keys of the label and the annotation that record the fields which an instance owns. Their
 	// format is internal.
 	PrefixFields = "fields.templates.zaentrum.io/"

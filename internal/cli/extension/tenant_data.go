@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
@@ -23,7 +24,8 @@ func (r *release) tenantData(ctx context.Context) (data manifest.Set, _ error) {
 	for i := range items {
 		instances[i] = &items[i]
 	}
-	family := template.NewFamily(instances, func(i *templates.TemplateInstance) (manifest.Set, error) { return r.listData(ctx, i) })
+	listed := dataByOwner{}
+	family := template.NewFamily(instances, func(i *templates.TemplateInstance) (manifest.Set, error) { return r.listData(ctx, listed, i) })
 	for _, instance := range instances {
 		if helmrelease.ReleaseOf(instance) != r.Key {
 			continue
@@ -37,22 +39,32 @@ func (r *release) tenantData(ctx context.Context) (data manifest.Set, _ error) {
 	return data, nil
 }
 
-func (r *release) listData(ctx context.Context, instance *templates.TemplateInstance) (data manifest.Set, _ error) {
-	seen := map[manifest.ID]bool{}
-	for _, kind := range template.RenderedKinds(instance) {
-		id := manifest.ID{APIVersion: kind.APIVersion, Kind: kind.Kind}
-		if !id.IsData() || seen[id] {
+// dataByOwner holds the data that instances own, by kind and by the UID of the instance.
+type dataByOwner map[schema.GroupVersionKind]map[string]manifest.Set
+
+// listData lists each kind only once for all instances.
+func (r *release) listData(ctx context.Context, listed dataByOwner, instance *templates.TemplateInstance) (data manifest.Set, _ error) {
+	seen := map[schema.GroupVersionKind]bool{}
+	for _, rendered := range template.RenderedKinds(instance) {
+		kind := schema.FromAPIVersionAndKind(rendered.APIVersion, rendered.Kind)
+		if rendered.Partial || seen[kind] {
 			continue
 		}
-		seen[id] = true
-		var list unstructured.UnstructuredList
-		list.SetGroupVersionKind(id.GVK())
-		if err := r.Kube.List(ctx, &list, client.MatchingLabels{templates.LabelOwner: string(instance.UID)}); err != nil && !meta.IsNoMatchError(err) {
-			return nil, err
+		seen[kind] = true
+		if listed[kind] == nil {
+			var list unstructured.UnstructuredList
+			list.SetGroupVersionKind(kind)
+			if err := r.Kube.List(ctx, &list, client.HasLabels{templates.LabelOwner}); err != nil && !meta.IsNoMatchError(err) {
+				return nil, err
+			}
+			listed[kind] = map[string]manifest.Set{}
+			for _, u := range list.Items {
+				if o, owner := (manifest.Object{Tree: u.Object}), u.GetLabels()[templates.LabelOwner]; o.IsData() {
+					listed[kind][owner] = append(listed[kind][owner], o)
+				}
+			}
 		}
-		for _, u := range list.Items {
-			data = append(data, manifest.Object{Tree: u.Object})
-		}
+		data = append(data, listed[kind][string(instance.UID)]...)
 	}
 	return data, nil
 }

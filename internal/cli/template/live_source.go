@@ -115,7 +115,7 @@ func (s *liveSource) owned(ctx context.Context, instance *templates.TemplateInst
 
 // data returns the live objects of an instance that hold data.
 func (s *liveSource) data(ctx context.Context, instance *templates.TemplateInstance) (manifest.Set, error) {
-	return slices.DeleteFunc(sortedObjects(s.owned(ctx, instance)), func(o manifest.Object) bool { return !o.ID().IsData() }), s.err
+	return slices.DeleteFunc(sortedObjects(s.owned(ctx, instance)), func(o manifest.Object) bool { return !o.IsData() }), s.err
 }
 
 func (s *liveSource) listByOwner(ctx context.Context, key readKey) (map[types.UID]manifest.Set, error) {

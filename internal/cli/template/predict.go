@@ -124,7 +124,7 @@ func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateIn
 		return false, err
 	}
 	for _, o := range removal.Deletes {
-		if plan.Add(change(templates.ActionDelete, o, nil)); o.ID().IsData() {
+		if plan.Add(change(templates.ActionDelete, o, nil)); o.IsData() {
 			p.data = append(p.data, o)
 		}
 	}

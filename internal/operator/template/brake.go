@@ -27,6 +27,48 @@ func (p *pass) baseline(deletes manifest.Set) int {
 	}
 }
 
+// weigh returns the number of deletions that the brake counts for the objects. It leaves out whatever Kubernetes deletes
+// with a namespace, and a child that has nothing else.
+func (p *pass) weigh(ctx context.Context, objects manifest.Set) (n int) {
+	for _, o := range objects {
+		if p.inDeletedNamespace(ctx, o.QualifiedID()) {
+			continue
+		}
+		beneath, deleted := p.family.Beneath(manifest.Set{o}), 0
+		if template.IsInstance(o.ID()) {
+			for _, id := range p.renderedBy(o.Unstructured()).ids {
+				if p.inDeletedNamespace(ctx, id) {
+					deleted++
+				}
+			}
+		}
+		if deleted == 0 || deleted < beneath {
+			n += 1 + beneath - deleted
+		}
+	}
+	return n
+}
+
+// inDeletedNamespace reports whether an object's namespace is terminating or gone. It uses the cache of namespaces if an
+// instance reads them anyway, and otherwise one request per namespace and pass.
+func (p *pass) inDeletedNamespace(ctx context.Context, id manifest.ID) bool {
+	name := template.NamespaceOf(id)
+	deleted, known := p.deletedNamespaces[name]
+	if known || name == "" {
+		return deleted
+	}
+	if u := p.watches.cachedNamespace(name); u != nil {
+		deleted = u.GetDeletionTimestamp() != nil
+	} else {
+		deleted = p.namespaceDeleted(ctx, name)
+	}
+	if p.deletedNamespaces == nil {
+		p.deletedNamespaces = map[string]bool{}
+	}
+	p.deletedNamespaces[name] = deleted
+	return deleted
+}
+
 // digest identifies a set of deletions by UID, so that an old approval never covers recreated objects or new data.
 func digest(deletes manifest.Set, impact template.Impact) string {
 	var uids, nested []types.UID
@@ -59,7 +101,7 @@ func (p *pass) deleteCounted(ctx context.Context, objects manifest.Set) error {
 	}
 	before := p.brake()
 	count := func(objects manifest.Set) {
-		p.status.Brake = v1alpha1.BrakeStatus(before.Record(len(objects)+p.family.Beneath(objects), p.Now(), p.BrakeWindow))
+		p.status.Brake = v1alpha1.BrakeStatus(before.Record(p.weigh(ctx, objects), p.Now(), p.BrakeWindow))
 	}
 	count(objects)
 	if err := p.writeStatus(ctx); err != nil {

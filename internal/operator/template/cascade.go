@@ -21,7 +21,7 @@ import (
 // therefore owns one empty ControllerRevision, the cascade marker. An orphaning deletion leaves the marker without an
 // owner; any other deletes it.
 
-func mayHoldData(id manifest.ID) bool { return id.IsData() || template.IsInstance(id) }
+func mayHoldData(o manifest.Object) bool { return o.IsData() || template.IsInstance(o.ID()) }
 
 func (p *pass) cascadeMarker() *appsv1.ControllerRevision {
 	return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: p.instance.Namespace, Name: Name + "-" + string(p.instance.UID)}}
@@ -31,8 +31,8 @@ func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error 
 	if p.checkpoint.CascadeMarker {
 		return nil
 	}
-	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return s.owned && mayHoldData(s.id()) })
-	if !dataKind && !slices.ContainsFunc(p.ids, manifest.ID.IsData) { // a Secret is classified by its name
+	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return s.owned && (s.id().IsData() || s.kind == instanceKind) })
+	if !dataKind && (p.observed == nil || !slices.ContainsFunc(p.desired, mayHoldData) && !slices.ContainsFunc(p.observed.Owned, mayHoldData)) {
 		return nil
 	}
 	marker := p.cascadeMarker()

@@ -23,6 +23,9 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 			return because("WebhookUnavailable", err)
 		}
 	}
+	if err := p.handOver(ctx); err != nil {
+		return err
+	}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
 		return err
@@ -74,8 +77,8 @@ func (p *pass) countRendered() int { return len(p.ids) + len(p.partial.desired) 
 
 // removeObsolete prunes objects and releases fields, except for those that an unfinished apply could explain.
 func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, waiting []manifest.ID) (*v1alpha1.HeldPrune, *v1alpha1.PendingPrune, error) {
-	keepsHeldData := p.status.Brake.Engaged && len(p.failures) > 0 &&
-		slices.ContainsFunc(obsolete.Deletes, func(o manifest.Object) bool { return mayHoldData(o.ID()) })
+	isolation := p.isolation()
+	keepsHeldData := p.status.Brake.Engaged && slices.ContainsFunc(obsolete.Deletes, func(o manifest.Object) bool { return mayHoldData(o) && isolation.Keeps(o) })
 	if keepsHeldData { // pruning without that data would disengage the brake
 		return nil, nil, nil
 	}
@@ -95,8 +98,13 @@ func (p *pass) partlyApplied(ctx context.Context, scopes inventory, obsolete tem
 	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
 	p.status.Objects = p.countRendered() - len(p.failures) - len(missing)
 	prefix := fmt.Sprintf("applied %d of %s", p.status.Objects, countObjects(p.countRendered()))
-	if kept := len(obsolete.Deletes) - len(p.withoutKept(obsolete).Deletes); kept > 0 {
-		prefix += ", postponed pruning " + countObjects(kept)
+	isolation := p.isolation()
+	kept := slices.Concat(
+		slices.DeleteFunc(slices.Clone(obsolete.Deletes), func(o manifest.Object) bool { return !isolation.Keeps(o) }),
+		slices.DeleteFunc(slices.Clone(p.partial.obsolete), func(o manifest.Object) bool { return !isolation.KeepsFields(o.QualifiedID()) }),
+	)
+	if len(kept) > 0 {
+		prefix += fmt.Sprintf(", postponed pruning %s (%s)", countObjects(len(kept)), summarize(qualifiedIDs(kept)))
 	}
 	return cmp.Or(p.shrinkInventory(ctx, scopes), p.failuresError(prefix+"; "))
 }

@@ -121,7 +121,7 @@ func (p *pass) setFailures() {
 }
 
 func (p *pass) isolation() template.Isolation {
-	return template.NewIsolation(p.ids, sets.KeySet(p.failures))
+	return template.NewIsolation(sets.KeySet(p.failures), p.family)
 }
 
 // withoutKept drops the obsolete objects that the failures so far could explain.

@@ -59,7 +59,7 @@ func (p *pass) deferData(deletes manifest.Set) (due manifest.Set, _ *v1alpha1.Pe
 	next := p.GracePeriod
 	for _, o := range deletes {
 		uid := o.Unstructured().GetUID()
-		if delay := timers.remaining(uid, now, p.GracePeriod); dataOf[uid] != nil && delay > 0 {
+		if delay := timers.remaining(uid, now, p.GracePeriod); dataOf[uid] != nil && (delay > 0 || p.unsettled) {
 			waiting, next = append(waiting, dataOf[uid]...), min(next, delay)
 		} else {
 			due = append(due, o)
@@ -68,6 +68,6 @@ func (p *pass) deferData(deletes manifest.Set) (due manifest.Set, _ *v1alpha1.Pe
 	if len(waiting) == 0 {
 		return due, nil, nil
 	}
-	p.requeue(next)
+	p.requeue(min(max(next, coalesceDelay), p.MaxRetryDelay/4)) // no event reports that another instance renders the data
 	return due, &v1alpha1.PendingPrune{Data: *p.listData(waiting), DeleteAfter: metav1.NewTime(now.Add(next)).Rfc3339Copy()}, nil
 }

@@ -34,15 +34,15 @@ const (
 
 // ownerAnnotations describe an object that an instance owns as a whole.
 var ownerAnnotations = []string{
-	v1alpha1.AnnotationOwner, v1alpha1.AnnotationOwnership, v1alpha1.AnnotationAdopted, addonv1alpha1.AnnotationApplied,
-	annotationObject, annotationIgnore,
+	v1alpha1.AnnotationOwner, v1alpha1.AnnotationOwnership, v1alpha1.AnnotationAdopted, v1alpha1.AnnotationFamily,
+	addonv1alpha1.AnnotationApplied, annotationObject, annotationIgnore,
 }
 
-// ownership implements apply.Ownership. Only Release uses its fields.
+// ownership implements apply.Ownership.
 type ownership struct {
+	root      func() string // returns the key of the root of the instance's family
 	instance  metav1.Object
 	orphanAll bool
-	deleteAll bool
 	siblings  manifest.Set // the instance's other objects
 }
 
@@ -50,23 +50,27 @@ func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
 	return m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) && m.GetAnnotations()[annotationObject] == id.String()
 }
 
-func (ownership) Adopts(o apply.Owner, m metav1.Object) bool {
+func (w ownership) Adopts(o apply.Owner, m metav1.Object) bool {
 	key, annotations := o.Namespace+"/"+o.Name, m.GetAnnotations()
+	if family := annotations[v1alpha1.AnnotationFamily]; family != "" && m.GetLabels()[v1alpha1.LabelOwner] == "" && family == w.root() {
+		return true
+	}
 	return annotations[v1alpha1.AnnotationOwner] == key || annotations[v1alpha1.AnnotationAdopt] == key ||
 		m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) || template.FieldOwner(key).IsFormerOwner(annotations)
 }
 
 // Release removes the owner and strict labels if the object is to be orphaned. It keeps the annotations, so that an
 // instance with the same name can adopt the object again, unless the record of its fields now serves that purpose. Data
-// also loses its owner references to the instance's other objects, whose deletion would otherwise garbage collect it.
+// can also be adopted by the rest of the family, and loses its owner references to the instance's other objects, whose
+// deletion would otherwise garbage collect it.
 func (w ownership) Release(m metav1.Object) (bool, error) {
-	if w.deleteAll {
-		return false, nil
+	tree, err := runtime.DefaultUnstructuredConverter.ToUnstructured(m) // after a conflict, m has only metadata
+	if err != nil {
+		return false, err
 	}
-	var id manifest.ID
-	id.APIVersion, id.Kind = m.(runtime.Object).GetObjectKind().GroupVersionKind().ToAPIVersionAndKind()
+	o := manifest.Object{Tree: tree}
 	if !w.orphanAll { // the object may have changed since it was classified
-		if keep, err := template.Keeps(w.instance, id, m); !keep {
+		if keep, err := template.Keeps(w.instance, o); !keep {
 			return false, err
 		}
 	}
@@ -74,13 +78,16 @@ func (w ownership) Release(m metav1.Object) (bool, error) {
 	delete(set, v1alpha1.LabelOwner)
 	delete(set, labelStrict)
 	m.SetLabels(set)
-	if annotations := m.GetAnnotations(); template.FieldOwner(annotations[v1alpha1.AnnotationOwner]).IsFormerOwner(annotations) {
+	annotations := m.GetAnnotations()
+	if template.FieldOwner(annotations[v1alpha1.AnnotationOwner]).IsFormerOwner(annotations) {
 		for _, key := range ownerAnnotations {
 			delete(annotations, key)
 		}
-		m.SetAnnotations(annotations)
+	} else if o.IsData() {
+		annotations[v1alpha1.AnnotationFamily] = w.root()
 	}
-	if owners := m.GetOwnerReferences(); id.IsData() && len(owners) > 0 {
+	m.SetAnnotations(annotations)
+	if owners := m.GetOwnerReferences(); o.IsData() && len(owners) > 0 {
 		m.SetOwnerReferences(slices.DeleteFunc(owners, func(owner metav1.OwnerReference) bool {
 			return slices.ContainsFunc(w.siblings, func(o manifest.Object) bool { return o.Unstructured().GetUID() == owner.UID })
 		}))
@@ -98,8 +105,9 @@ func (p *pass) mark(o manifest.Object) {
 	annotations[annotationObject] = id.String()
 	delete(set, labelStrict) // these may have been copied from a source object
 	delete(annotations, v1alpha1.AnnotationAdopted)
+	delete(annotations, v1alpha1.AnnotationFamily)
 	delete(annotations, v1alpha1.AnnotationCheckpoint)
-	if mayHoldData(id) && !deletesExplicitly(o) { // garbage collection would bypass the brake and the grace period
+	if mayHoldData(o) && !deletesExplicitly(o) { // garbage collection would bypass the brake and the grace period
 		o.Unstructured().SetOwnerReferences(nil)
 	}
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {
@@ -122,7 +130,8 @@ func deletesExplicitly(o manifest.Object) bool {
 func (p *pass) markAdopted() {
 	adopted := map[manifest.ID]bool{}
 	for _, o := range p.observed.Owned {
-		if id, live := o.QualifiedID(), o.Unstructured(); id.IsData() {
+		if o.IsData() {
+			id, live := o.QualifiedID(), o.Unstructured()
 			adopted[id.Unversioned()] = !(ownership{}).Controls(p.owner, id, live) || template.Adopted(p.instance, live)
 		}
 	}

@@ -82,7 +82,8 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		message += "; waiting for " + summarize(missing) + " to exist"
 	}
 	brake := p.brake()
-	if brake.Baseline = p.baseline(removal.Deletes); brake.Holds(impact, p.Now()) {
+	brake.Baseline, impact.Objects = p.baseline(removal.Deletes), p.weigh(ctx, removal.Deletes)
+	if brake.Holds(impact, p.Now()) {
 		message += "; the deletions will need approval"
 	}
 	p.setPhase(v1alpha1.PhasePlanned, "Suspended", message)

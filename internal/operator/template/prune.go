@@ -16,18 +16,22 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-func (p *pass) obsolete() manifest.Set { return p.cluster.Obsolete(p.owner, p.ids, p.observed) }
+// obsolete returns the owned objects that are no longer rendered, sorted by stage.
+func (p *pass) obsolete() manifest.Set {
+	objects := p.cluster.Obsolete(p.owner, p.ids, p.observed)
+	slices.SortFunc(objects, func(a, b manifest.Object) int {
+		x, y := a.QualifiedID(), b.QualifiedID()
+		return cmp.Or(cmp.Compare(template.Stage(x), template.Stage(y)), manifest.CompareIDs(x, y))
+	})
+	return objects
+}
 
-// classify decides what happens to the obsolete objects, and sorts them by stage.
+// classify decides what happens to the obsolete objects.
 func (p *pass) classify(ctx context.Context) (template.Removal, error) {
 	objects := p.obsolete()
 	if len(objects) == 0 {
 		return template.Removal{}, nil
 	}
-	slices.SortFunc(objects, func(a, b manifest.Object) int {
-		x, y := a.QualifiedID(), b.QualifiedID()
-		return cmp.Or(cmp.Compare(template.Stage(x), template.Stage(y)), manifest.CompareIDs(x, y))
-	})
 	if err := p.loadFamily(ctx); err != nil {
 		return template.Removal{}, err
 	}
@@ -59,16 +63,13 @@ func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) 
 		return nil, err
 	}
 	for _, s := range sorted(ownedScopes(scopes)) {
-		if !s.id().IsData() && s.kind != secretKind { // a Secret is classified by its name
-			continue
-		}
 		items, err := p.listOwned(ctx, s, instance.UID, false)
 		if err != nil && !meta.IsNoMatchError(err) && !p.deletedWithNamespace(ctx, s, err) {
 			return nil, err
 		}
 		for _, u := range items {
 			o := manifest.Object{Tree: u.Object}
-			if id := o.QualifiedID(); id.IsData() && (ownership{}).Controls(apply.Owner{UID: instance.UID}, id, &u) {
+			if o.IsData() && (ownership{}).Controls(apply.Owner{UID: instance.UID}, o.QualifiedID(), &u) {
 				data = append(data, o)
 			}
 		}
@@ -78,8 +79,13 @@ func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) 
 
 func exceptKindsOf(objects manifest.Set, ids []manifest.ID) manifest.Set {
 	return slices.DeleteFunc(objects, func(o manifest.Object) bool {
-		return slices.ContainsFunc(ids, func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() })
+		sameKind := func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() }
+		return slices.ContainsFunc(ids, sameKind) && !template.IsBinding(o.ID())
 	})
+}
+
+func bindings(objects manifest.Set) manifest.Set {
+	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !template.IsBinding(o.ID()) })
 }
 
 // prune removes obsolete objects, unless the brake holds them. Data waits for its grace period.
@@ -89,12 +95,16 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 		return nil, nil, err
 	}
 	approved := len(r.Deletes) > 0 && p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest(r.Deletes, impact)
-	if p.status.Brake.Engaged = !approved && p.brake().Holds(impact, p.Now()); p.status.Brake.Engaged {
+	if p.status.Brake.Engaged = !approved && p.brake().Holds(template.Impact{Objects: p.weigh(ctx, r.Deletes), Data: impact.Data}, p.Now()); p.status.Brake.Engaged {
 		p.state.grace = graceTimers{}
+		if len(impact.Data) > 0 { // no event reports that another instance renders it
+			p.requeue(p.MaxRetryDelay)
+		}
 		return p.describeHeld(r.Deletes, impact), nil, nil
 	}
-	if err := p.orphan(ctx, r.Orphans); err != nil {
-		return nil, nil, err
+	orphanErr := p.orphan(ctx, r.Orphans)
+	if orphanErr != nil { // other deletions could cascade to the objects that were to be orphaned
+		r.Deletes = bindings(r.Deletes)
 	}
 	if approved { // the user has seen the data by name, and the approval also covers the deletions that led to the hold
 		p.status.Brake.Recent = nil
@@ -105,7 +115,7 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 			err = p.deleteCounted(ctx, due)
 		}
 	}
-	if err == nil && pending == nil {
+	if err = cmp.Or(orphanErr, err); err == nil && pending == nil {
 		p.status.Brake.Baseline = 0
 	}
 	return nil, pending, err
@@ -115,7 +125,7 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 // show that they hold data that was released before them.
 func (p *pass) orphan(ctx context.Context, objects manifest.Set) error {
 	objects = slices.Clone(objects)
-	slices.Reverse(objects) // Prune iterates backward
+	slices.Reverse(objects) // remove iterates backward
 	_, err := p.remove(ctx, objects, ownership{orphanAll: true, siblings: p.observed.Owned}, "Orphaned")
 	return err
 }
@@ -124,10 +134,18 @@ func (p *pass) delete(ctx context.Context, objects manifest.Set) ([]manifest.ID,
 	return p.remove(ctx, objects, ownership{instance: p.instance}, "Pruned")
 }
 
-func (p *pass) remove(ctx context.Context, objects manifest.Set, policy ownership, reason string) ([]manifest.ID, error) {
+// remove starts with the last object. After a failure, it continues only with bindings.
+func (p *pass) remove(ctx context.Context, objects manifest.Set, policy ownership, reason string) (ids []manifest.ID, err error) {
+	base := p.cluster.Ownership.(ownership)
+	policy.root = base.root
 	p.cluster.Ownership = policy
-	defer func() { p.cluster.Ownership = ownership{} }() // the cluster outlives the pass
-	ids, err := p.cluster.Prune(ctx, p.owner, nil, &apply.Observation{Owned: objects})
+	defer func() { p.cluster.Ownership = base }() // the cluster outlives the pass
+	for _, o := range slices.Backward(objects) {
+		if err == nil || template.IsBinding(o.ID()) {
+			removed, failure := p.cluster.Prune(ctx, p.owner, nil, &apply.Observation{Owned: manifest.Set{o}})
+			ids, err = append(ids, removed...), cmp.Or(err, failure)
+		}
+	}
 	p.announce(reason, strings.ToLower(reason)+" ", ids)
 	return ids, because("PruneFailed", err)
 }

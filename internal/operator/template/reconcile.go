@@ -49,6 +49,9 @@ type pass struct {
 	failures   map[manifest.ID]failure
 	family     template.Family
 	unwatched  bool // a kind was not served, so no event will report its objects
+	unsettled  bool // an instance that has not been reconciled yet may render the obsolete data
+
+	deletedNamespaces map[string]bool // see inDeletedNamespace
 }
 
 // Reconcile brings one instance's objects to their desired state, or removes them, and writes its status.
@@ -72,8 +75,13 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		failures: map[manifest.ID]failure{},
 	}
 	p.cluster.Isolate, p.cluster.ShowMessages = instance.Spec.IsolateFailures, !readsSecrets(instance)
+	key, parent := instance.Key(), instance.Parent() // the cluster outlives the pass
+	p.cluster.Ownership = ownership{root: func() string { return r.lineage(ctx, key, parent)[0] }}
 	p.restoreStatus()
-	defer func() { state.brake = p.status.Brake }()
+	defer func() {
+		state.brake = p.status.Brake
+		state.publish(instance.Generation, p.ids)
+	}()
 	step := p.sync
 	if instance.DeletionTimestamp != nil {
 		step = p.teardown

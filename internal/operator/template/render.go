@@ -129,7 +129,7 @@ func (p *pass) renderObjects(ctx context.Context) ([]byte, error) {
 
 // checkChildren refuses instances that would never be reconciled, be nested too deeply or form a cycle.
 func (p *pass) checkChildren(ctx context.Context) error {
-	lineage := sync.OnceValue(func() []string { return p.lineage(ctx) })
+	lineage := sync.OnceValue(func() []string { return p.lineage(ctx, p.instance.Key(), p.instance.Parent()) })
 	for _, id := range p.ids {
 		if id.GVK() != instanceKind {
 			continue
@@ -141,13 +141,13 @@ func (p *pass) checkChildren(ctx context.Context) error {
 	return nil
 }
 
-// lineage returns the keys of the instance and its ancestors, root first.
-func (p *pass) lineage(ctx context.Context) []string {
-	keys := []string{p.instance.Key()}
-	for key := p.instance.Parent(); key != "" && len(keys) <= v1alpha1.MaxDepth; {
+// lineage returns the keys of an instance and its ancestors, root first.
+func (r *reconciler) lineage(ctx context.Context, instanceKey, parentKey string) []string {
+	keys := []string{instanceKey}
+	for key := parentKey; key != "" && len(keys) <= v1alpha1.MaxDepth; {
 		keys = slices.Insert(keys, 0, key)
 		var parent v1alpha1.TemplateInstance
-		if p.client.Get(ctx, parseKey(key), &parent) != nil {
+		if r.client.Get(ctx, parseKey(key), &parent) != nil {
 			break
 		}
 		key = parent.Parent()

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"sync/atomic"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -27,6 +28,8 @@ type instanceState struct {
 	grace      graceTimers
 	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
 	failures   int
+
+	published atomic.Pointer[renderedIDs] // the only field that other instances read, apart from uid
 }
 
 // coalesceDelay turns a burst of events into one reconcile.
@@ -42,7 +45,7 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 		uid:        instance.UID,
 		patched:    map[manifest.ID]appliedFields{},
 		subscriber: r.watches.newSubscriber(func() { r.queue.AddAfter(reconcile.Request{NamespacedName: key}, coalesceDelay) }),
-		cluster:    &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner, Ownership: ownership{}},
+		cluster:    &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner},
 	}
 	r.states.Store(key, s)
 	return s

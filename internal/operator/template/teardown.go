@@ -40,6 +40,12 @@ func (p *pass) teardown(ctx context.Context) error {
 		if err := p.observe(ctx, scopes, p.listLive); err != nil {
 			return err
 		}
+		if err := p.handOver(ctx); err != nil {
+			return err
+		}
+		if p.unsettled {
+			return waitingError("waiting for other instances, which may render the same data, to be reconciled")
+		}
 		if len(p.observed.Owned) == 0 {
 			return p.finalize(ctx, keepData)
 		}
@@ -48,7 +54,7 @@ func (p *pass) teardown(ctx context.Context) error {
 			return err
 		}
 		if keepData {
-			removal = removal.Orphaning(func(o manifest.Object) bool { return mayHoldData(o.ID()) })
+			removal = removal.Orphaning(mayHoldData)
 		}
 		if len(removal.Orphans) > 0 {
 			if err := p.orphan(ctx, removal.Orphans); err != nil {

@@ -82,6 +82,16 @@ func (w *watches) count() int {
 	return len(w.scopes)
 }
 
+// cachedNamespace returns nil unless a running informer has the namespace.
+func (w *watches) cachedNamespace(name string) *unstructured.Unstructured {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if shared := w.scopes[scope{kind: namespaceKind}]; shared != nil && shared.cache.err.Load() == nil {
+		return shared.cache.objects.Get("", name)
+	}
+	return nil
+}
+
 // notify wakes the subscribers that a change affects, or all of them if both objects are nil.
 func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
 	e := &event{statusOnly: s.owned && before != nil && after != nil && statusOnly(before, after)}

@@ -1,0 +1,112 @@
+package template
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"zaentrum.io/zae/api/templates/v1alpha1"
+)
+
+func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
+	f, advance := newDataFixture(t)
+	stop := f.start()
+	f.template("child", `{{ range .parameters.names }}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: home, namespace: {{ . }} }, `+pvcSpec+`}
+{{ end }}`)
+	f.template("x", `{{ $teams := dict }}
+{{ range .parameters.names }}{{ $team := get .labels "$NS/team" }}{{ $_ := set $teams $team (append (get $teams $team | default list) .name) }}{{ end }}
+{{ range $team, $names := $teams }}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: {{ $team }} },
+  spec: {templateRef: {name: child}, parameters: [{name: names, value: {{ toJson $names }} }]}}
+{{ end }}`)
+	f.instance("x", selectNamespaces)
+	uids := map[string]any{}
+	awaitOwners := func(teams ...string) {
+		t.Helper()
+		for i, team := range teams {
+			pvc := fmt.Sprint(f.ns, "-", i, "/home")
+			f.awaitField(f.ns+"/"+team, pvcKind, pvc, "metadata", "annotations", v1alpha1.AnnotationOwner)
+			f.await(team, "Ready")
+			if uids[pvc] == nil {
+				uids[pvc] = f.field(pvcKind, pvc, "metadata", "uid")
+			}
+			f.equal([]any{f.field(pvcKind, pvc, "metadata", "uid"), f.field(pvcKind, pvc, "metadata", "deletionTimestamp")}, []any{uids[pvc], nil})
+		}
+	}
+	relabel := func(teams ...string) []string {
+		for i, team := range teams {
+			f.setTeam(fmt.Sprint(i), team)
+		}
+		return teams
+	}
+	awaitOwners(relabel("red", "red", "blue", "green")...)
+	awaitOwners(relabel("red", "blue", "blue", "green")...)
+
+	t.Log("two tenants swap namespaces while the controller is down")
+	stop()
+	teams := relabel("blue", "red", "blue", "green")
+	f.start()
+	awaitOwners(teams...)
+
+	t.Log("the teardown of a tenant that lost its last namespace hands it over too")
+	teams = relabel("blue", "red", "blue", "new")
+	f.await("new", "Failed", "already exists")
+	f.await("x", "will be deleted after")
+	advance(2 * time.Hour)
+	awaitOwners(teams...)
+	f.awaitGone(instanceKind, "green")
+}
+
+func TestHandover_OutsideTheFamilyOnlyOrphans(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.start()
+	f.template("x", pvcs)
+	f.template("other", pvcs)
+	f.instance("x", literal("a"))
+	f.await("x", "Ready")
+	f.instance("other", literal("a"))
+	f.await("other", "Failed", "already exists")
+	f.must(f.delete(instanceKind, "x"))
+	f.awaitGone(instanceKind, "x")
+	f.annotate(instanceKind, "other", "reconcile", "again")
+	f.await("other", "Failed", "already exists")
+	f.equal([]any{f.alive(pvcKind), f.owned(pvcKind)}, "[[a] []]")
+}
+
+func TestGrace_ClassifiesTheLiveObject(t *testing.T) {
+	f, advance := newDataFixture(t)
+	f.grant("", allVerbs, "statefulsets.apps")
+	f.start()
+	f.template("child", configMaps)
+	f.template("x", configMaps+childInstances+`{{ range .parameters.names }}
+---
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: {{ . }} }, spec: {selector: {matchLabels: {a: b}},
+  {{ if eq . "db" }}persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete},{{ end }}
+  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}, volumeClaimTemplates: [{metadata: {name: data}, `+pvcSpec+`}]}}
+{{ end }}`)
+	f.instance("x", literal("db", "web"))
+	f.await("db", "Ready")
+	f.await("web", "Ready")
+	f.await("x", "Ready")
+	for _, name := range []string{"db", "db-1"} {
+		f.annotate(configMapKind, name, "templates.zaentrum.io/data", "true")
+	}
+	f.idle()
+	f.instance("x", literal("new"))
+	held := f.await("x", "needs approval").HeldPrune
+	f.equal(held.Data.Objects, fmt.Sprintf("[ConfigMap/%s/db ConfigMap/%[1]s/db-1 StatefulSet/%[1]s/db]", f.ns))
+	f.instance("x", literal("db", "web", "new"))
+	f.await("x", "Ready")
+
+	statefulSetKind := appsv1.SchemeGroupVersion.WithKind("StatefulSet")
+	f.instance("x", literal("web", "new"))
+	f.equal(f.await("x", "Ready", "will be deleted after").PendingPrune.Data, *held.Data)
+	f.equal([]any{f.alive(statefulSetKind), f.owned(instanceKind)}, "[[db new web] [db new web]]")
+	advance(2 * time.Hour)
+	f.awaitAlive(statefulSetKind, "[new web]")
+}

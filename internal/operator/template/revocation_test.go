@@ -1,0 +1,98 @@
+package template
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// selectNamespaces is a parameter with the metadata of the active namespaces that have the label $NS/team.
+const selectNamespaces = `valueFrom: {objectFieldRef: {apiVersion: v1, kind: Namespace, jsonPath: ".items[*].metadata",
+  labelSelector: {matchExpressions: [{key: $NS/team, operator: Exists}]}, fieldSelector: status.phase=Active}}`
+
+// setTeam creates or relabels the namespace $NS-name. An empty team removes the label.
+func (f *fixture) setTeam(name, team string) {
+	f.Helper()
+	if team != "" {
+		team = "$NS/team: " + team
+	}
+	f.apply(fmt.Sprintf("{apiVersion: v1, kind: Namespace, metadata: {name: $NS-%s, labels: {%s}}}", name, team))
+}
+
+func (f *fixture) grantBindings() {
+	f.grant("", allVerbs+" bind", "rolebindings.rbac.authorization.k8s.io", "clusterrolebindings.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io")
+	f.grant("", readVerbs, "namespaces")
+}
+
+// teamAccess renders a ConfigMap and a RoleBinding, both named after the team, in each namespace.
+const teamAccess = `{{ range .parameters.names }}{{ $team := get .labels "$NS/team" }}
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: {{ $team }}, namespace: {{ .name }} },
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}, subjects: [{kind: Group, name: {{ $team }} }]}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ $team }}, namespace: {{ .name }} }}
+{{ end }}`
+
+func TestIsolation_NeverPostponesARevocation(t *testing.T) {
+	f := newFixture(t)
+	f.grantBindings()
+	f.setTeam("left", "blue")
+	f.setTeam("moved", "red")
+	f.apply(`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: green, namespace: $NS-moved}, roleRef: {kind: ClusterRole, name: view}}`)
+	f.start()
+	f.template("x", teamAccess)
+	f.instance("x", selectNamespaces, isolate)
+	f.await("x", "Ready", "4 objects")
+
+	f.setTeam("moved", "green")
+	f.await("x", "Failed", "green: already exists", "postponed pruning 1 object (ConfigMap/"+f.ns+"-moved/red)")
+	f.awaitGone(bindingKind, f.ns+"-moved/red")
+	f.setTeam("left", "")
+	f.awaitGone(bindingKind, f.ns+"-left/blue")
+	f.awaitGone(configMapKind, f.ns+"-left/blue")
+}
+
+func TestBrake_IgnoresTerminatingNamespaces(t *testing.T) {
+	for name, parent := range map[string]string{"objects": teamAccess, "children": `{{ range .parameters.names }}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: {{ .name }} },
+  spec: {templateRef: {name: child}, parameters: [{name: names, value: [{{ toJson (pick . "name" "labels") }}]}]}}
+{{ end }}`} {
+		t.Run(name, func(t *testing.T) {
+			f, _ := newDataFixture(t)
+			f.grantBindings()
+			f.start()
+			f.template("child", teamAccess)
+			f.template("x", parent)
+			f.instance("x", selectNamespaces, isolate)
+			previews := numbered("preview", 6)
+			for _, name := range append(previews, "env") {
+				f.setTeam(name, "devs")
+			}
+			f.eventually(7, func() any { return f.countInTeams("devs") })
+			f.idle()
+			for _, name := range previews {
+				f.must(f.delete(namespaceKind, f.ns+"-"+name))
+			}
+			f.eventually(1, func() any { return f.countInTeams("devs") })
+			f.setTeam("env", "")
+			f.awaitGone(bindingKind, f.ns+"-env/devs")
+			f.equal(f.await("x", "Ready", "0 objects").Brake.Engaged, false)
+		})
+	}
+}
+
+// countInTeams counts the ConfigMaps of that name in the namespaces of setTeam.
+func (f *fixture) countInTeams(name string) (n int) {
+	all := &corev1.ConfigMapList{}
+	f.must(f.admin.List(f.Context(), all, client.MatchingFields{"metadata.name": name}))
+	for _, u := range all.Items {
+		if strings.HasPrefix(u.GetNamespace(), f.ns+"-") {
+			n++
+		}
+	}
+	return n
+}
