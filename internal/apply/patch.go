@@ -2,6 +2,9 @@ package apply
 
 import (
 	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,11 +28,40 @@ func (c *Cluster) Patch(ctx context.Context, live, target manifest.Object, opts 
 	response.SetNamespace(s.id.Namespace)
 	response.SetName(s.id.Name)
 	// A separate field manager keeps an owner of the whole object from taking these fields for its own.
-	opts = append(opts, client.FieldOwner(c.FieldManager+"-fields"), client.FieldValidation(metav1.FieldValidationStrict))
+	manager := c.FieldManager + "-fields"
+	opts = append(opts, client.FieldOwner(manager), client.FieldValidation(metav1.FieldValidationStrict))
 	err = c.Client.Patch(ctx, response, client.RawPatch(types.MergePatchType, patch), opts...)
 	if apierrors.IsNotFound(err) {
 		return manifest.Object{}, nil, conflictError(s.id)
 	}
+	if err == nil && !slices.Contains(opts, client.PatchOption(client.DryRunAll)) {
+		err = c.disownContent(ctx, response, manager)
+	}
 	refusal, err := c.interpret(err, s, "patch")
 	return manifest.Object{Tree: response.Object}, refusal, err
+}
+
+// disownContent limits a manager's entry in managedFields to metadata. Changing one item of an atomic list or map takes
+// over all of it, which would make every later server-side apply of the object conflict.
+func (c *Cluster) disownContent(ctx context.Context, u *unstructured.Unstructured, manager string) error {
+	for i, e := range managedEntries(u) {
+		var fields map[string]json.RawMessage
+		if e.manager != manager || json.Unmarshal([]byte(e.fields), &fields) != nil {
+			continue
+		}
+		entry := fmt.Sprint("/metadata/managedFields/", i)
+		change := fmt.Sprintf(`{"op": "remove", "path": %q}`, entry)
+		if metadata := fields["f:metadata"]; metadata != nil {
+			change = fmt.Sprintf(`{"op": "replace", "path": "%s/fieldsV1", "value": {"f:metadata": %s}}`, entry, metadata)
+		}
+		if delete(fields, "f:metadata"); len(fields) > 0 {
+			patch := fmt.Appendf(nil, `[{"op": "test", "path": "%s/manager", "value": %q}, %s]`, entry, manager, change)
+			err := c.Client.Patch(ctx, u, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(manager))
+			if classify(err) == refused { // the entries have changed; the next patch tries again
+				return nil
+			}
+			return err
+		}
+	}
+	return nil
 }

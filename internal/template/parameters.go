@@ -51,7 +51,7 @@ func Resolve(ctx context.Context, src Source, t *templates.Template, instance *t
 	}
 	p := &Parameters{Values: make(map[string]any, len(declared)), redactor: redact.Redactor{Short: true}}
 	inherited := strings.Split(instance.Annotations[templates.AnnotationSensitiveParameters], ",")
-	r := resolver{src, instance.Namespace, p}
+	r := resolver{src, instance, p}
 	for _, param := range declared {
 		known := len(p.plain)
 		v, err := r.value(ctx, param)

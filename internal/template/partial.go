@@ -7,8 +7,6 @@ import (
 	"maps"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/ignore"
@@ -54,36 +52,13 @@ func checkOwnership(o manifest.Object) error {
 
 // FieldOwner is the namespace/name of an instance that owns fields of existing objects.
 //
-// Server-side apply cannot track them, because it replaces an atomic list such as imagePullSecrets as a whole. Instead,
-// an annotation on the object records the paths that the instance added, and a label with the same key finds the object.
+// Server-side apply cannot track them, because it replaces an atomic list such as imagePullSecrets as a whole, and removes
+// a field that it has overwritten. Instead, an annotation on the object holds a fieldRecord, and a label with the same key
+// finds the object.
 type FieldOwner string
-
-// fieldRecord is the value of that annotation. It holds no values, except for the names of list items.
-type fieldRecord struct {
-	Instance FieldOwner `json:"instance"`
-	// Object is the object's own ID, because controllers copy annotations to the objects that they create.
-	Object string   `json:"object"`
-	Fields []string `json:"fields,omitempty"`
-	Orphan bool     `json:"orphan,omitempty"`
-	// FormerOwner is true if the instance once owned the whole object. It replaces AnnotationOwner.
-	FormerOwner bool `json:"formerOwner,omitempty"`
-}
 
 // Key returns the key of the label and of the annotation.
 func (f FieldOwner) Key() string { return templates.PrefixFields + object.Hash(f)[:20] }
-
-// recordsOf returns the valid records of a live object.
-func recordsOf(live manifest.Object) map[FieldOwner]fieldRecord {
-	records := map[FieldOwner]fieldRecord{}
-	for key, text := range live.Unstructured().GetAnnotations() {
-		var r fieldRecord
-		if strings.HasPrefix(key, templates.PrefixFields) && json.Unmarshal([]byte(text), &r) == nil &&
-			key == r.Instance.Key() && r.Object == live.QualifiedID().String() {
-			records[r.Instance] = r
-		}
-	}
-	return records
-}
 
 // IsFormerOwner reports whether the instance owns fields of an object that it once owned as a whole.
 func (f FieldOwner) IsFormerOwner(annotations map[string]string) bool {
@@ -91,74 +66,128 @@ func (f FieldOwner) IsFormerOwner(annotations map[string]string) bool {
 	return json.Unmarshal([]byte(annotations[f.Key()]), &r) == nil && r.FormerOwner
 }
 
+// MergeOptions are the optional inputs of Merge.
+type MergeOptions struct {
+	Schemas *Schemas
+	// Ignored fields keep their live values once the instance has patched the object.
+	Ignored ignore.Fields
+	// KeepObsolete keeps the fields that are no longer rendered.
+	KeepObsolete bool
+	// LastRecord is the last known value of the instance's annotation, in case the object has lost it.
+	LastRecord string
+
+	stored map[string]any // by path, the rendered values that the API server changes
+}
+
 // Merged is a live object with the fields of an instance.
 type Merged struct {
 	manifest.Object
-	// Conflicts are the paths that have another value and that the instance does not own. If there are any, Object must
-	// not be written.
-	Conflicts []string
-	// Rival is an instance that owns one of the Conflicts, or "".
-	Rival FieldOwner
-	// Appended are the paths of the lists that gained an item.
-	Appended []string
+	// Removes is true if the instance no longer renders a field that it added.
+	Removes bool
+
+	record fieldRecord
 }
 
-// Describe explains the Conflicts of an instance.
-func (m Merged) Describe(instance FieldOwner) string {
-	text := fmt.Sprintf("%s: %s already has another value", m.QualifiedID(), fault.JoinFirst(m.Conflicts))
-	if m.Rival != "" {
-		return fmt.Sprintf("%s from instance %s", text, m.Rival)
+// ConflictError reports fields that have another value, which the instance must not change.
+type ConflictError struct {
+	ID    manifest.ID
+	Paths []string
+	// Rival is the instance that sets the value, or "" if Instance could be allowed to overwrite it.
+	Instance, Rival FieldOwner
+}
+
+func (e *ConflictError) Error() string {
+	text := fmt.Sprintf("%s: %s already has another value", e.ID, fault.JoinFirst(e.Paths))
+	if e.Rival != "" {
+		return fmt.Sprintf("%s from instance %s", text, e.Rival)
 	}
-	return fmt.Sprintf("%s; to overwrite it, annotate the object with %s=%s (the value is not restored later)", text, templates.AnnotationAdopt, instance)
+	return fmt.Sprintf(`%s; to overwrite it, render the object with %s: "true", or annotate it with %s=%s (the value is not restored later)`,
+		text, templates.AnnotationOverwrite, templates.AnnotationAdopt, e.Instance)
 }
 
-// Merge returns a copy of live with the fields of want. A field that already has the desired value stays with its owner.
-// One with another value is a conflict, unless the object allows the instance to adopt it. Fields that the instance added
-// earlier and want no longer sets are removed, unless keepObsolete is set.
-func (f FieldOwner) Merge(live, want manifest.Object, keepObsolete bool) Merged {
-	records, annotations := recordsOf(live), live.Unstructured().GetAnnotations()
-	formerOwner := records[f].FormerOwner || annotations[templates.AnnotationOwner] == string(f)
+// Merge returns a copy of live with the fields of want, and without those that the instance added and no longer renders.
+// A field with another value is a ConflictError, unless the instance owns it already or may overwrite it.
+func (f FieldOwner) Merge(live, want manifest.Object, o MergeOptions) (Merged, error) {
+	out, key := live.Clone(), f.Key()
+	marks := object.Child(out.Tree, "metadata", "annotations")
+	if marks[key] == nil && o.LastRecord != "" {
+		marks[key] = o.LastRecord
+	}
+	if marks[key] != nil {
+		want = withIgnored(want, live, o.Ignored)
+	}
+	before, rivals := f.records(out)
+	rendered := want.Unstructured().GetAnnotations()
+	orphan, _ := Orphaned(rendered) // validated by the renderer
+	after := fieldRecord{
+		Instance: f, Object: live.QualifiedID().String(), Paths: map[string]claim{}, Keys: map[string][]string{},
+		Orphan: orphan, FormerOwner: before.FormerOwner || marks[templates.AnnotationOwner] == string(f),
+	}
 	m := merger{
-		before: sets.New(records[f].Fields...), after: sets.New[string](), rivals: map[string]FieldOwner{},
-		adopt: annotations[templates.AnnotationAdopt] == string(f) || formerOwner,
+		MergeOptions: o, id: live.QualifiedID(), before: before, after: after, rivals: rivals,
+		overwrite: after.FormerOwner || marks[templates.AnnotationAdopt] == string(f) || rendered[templates.AnnotationOverwrite] == "true",
 	}
-	delete(records, f)
-	for other, r := range records {
-		for _, path := range r.Fields {
-			m.rivals[path] = other
-		}
+	if m.merge("", nil, out.Tree, fieldsOf(want)); m.err != nil {
+		return Merged{}, fmt.Errorf("%s: %w", m.id, m.err)
 	}
-	tree := live.Clone().Tree
-	m.merge("", tree, fieldsOf(want))
-	if keepObsolete {
-		m.after = m.after.Union(m.before)
+	if len(m.conflict.Paths) > 0 {
+		m.conflict.ID, m.conflict.Instance = m.id, f
+		return Merged{}, &m.conflict
 	}
-	removeFields("", tree, m.before.Difference(m.after))
-
-	orphan, _ := Orphaned(want.Unstructured().GetAnnotations())                                                     // validated by the renderer
-	record, _ := json.Marshal(fieldRecord{f, live.QualifiedID().String(), sets.List(m.after), orphan, formerOwner}) // cannot fail
-	object.Child(tree, "metadata", "labels")[f.Key()] = "true"
-	object.Child(tree, "metadata", "annotations")[f.Key()] = string(record)
-	m.result.Object = manifest.Object{Tree: tree}
-	return m.result
+	maps.DeleteFunc(before.Paths, func(path string, _ claim) bool { return after.claims(path) })
+	if o.KeepObsolete {
+		maps.Copy(after.Paths, before.Paths)
+		maps.Copy(after.Keys, before.Keys)
+		clear(before.Paths)
+	}
+	removes := before.removeAdded(out, rivals)
+	text, err := json.Marshal(after)
+	object.Child(out.Tree, "metadata", "labels")[key] = "true"
+	object.Child(out.Tree, "metadata", "annotations")[key] = string(text)
+	return Merged{out, removes, after}, err
 }
 
-// WithIgnored returns want with the live values of the ignored fields, once the instance has patched the object.
-func (f FieldOwner) WithIgnored(want, live manifest.Object, ignored ignore.Fields) manifest.Object {
-	if _, patched := live.Unstructured().GetAnnotations()[f.Key()]; !patched || len(ignored) == 0 {
+// AsStored returns options with which Merge uses the values that the API server stored for a merged object, such as a
+// list item with its defaults. Otherwise, the record would not match them. It returns false if there is no difference.
+func (o MergeOptions) AsStored(sent Merged, stored manifest.Object) (MergeOptions, bool) {
+	o.stored = map[string]any{}
+	sent.record.findChanged("", sent.Tree, stored.Tree, o.stored)
+	return o, len(o.stored) > 0
+}
+
+// withIgnored returns want with the live values of the ignored fields that it renders.
+func withIgnored(want, live manifest.Object, ignored ignore.Fields) manifest.Object {
+	if len(ignored) == 0 {
 		return want
 	}
-	want = want.Clone()
-	ignored.Preserve(want.Tree, live.Tree)
-	return want
+	out := want.Clone()
+	ignored.Preserve(out.Tree, live.Tree)
+	dropUnrendered(out.Tree, want.Tree)
+	return out
+}
+
+func dropUnrendered(node, rendered any) {
+	fields, renderedItems := object.Map(node), object.Items(rendered)
+	for key, field := range fields {
+		if value, ok := object.Map(rendered)[key]; ok {
+			dropUnrendered(field, value)
+		} else {
+			delete(fields, key)
+		}
+	}
+	for i, item := range object.Items(node) {
+		if name, named := item["name"].(string); named && i < len(renderedItems) && renderedItems[i]["name"] == name {
+			dropUnrendered(item, renderedItems[i])
+		}
+	}
 }
 
 // Release returns a copy of live without the instance's label and annotation. It also removes the fields that the
 // instance added, unless keep is set or they were rendered with the deletion policy Orphan.
 func (f FieldOwner) Release(live manifest.Object, keep bool) manifest.Object {
 	out := live.Clone()
-	if r := recordsOf(live)[f]; !keep && !r.Orphan {
-		removeFields("", out.Tree, sets.New(r.Fields...))
+	if r, rivals := f.records(live); !keep && !r.Orphan {
+		r.removeAdded(out, rivals)
 	}
 	metadata := object.Map(out.Tree["metadata"])
 	for _, field := range []string{"labels", "annotations"} {
@@ -168,6 +197,11 @@ func (f FieldOwner) Release(live manifest.Object, keep bool) manifest.Object {
 		}
 	}
 	return out
+}
+
+// Removes reports whether releasing an object removes a field.
+func (f FieldOwner) Removes(live manifest.Object) bool {
+	return len(f.Changed(live, f.Release(live, false))) > 0
 }
 
 // Changed returns the paths at which Merge or Release changed an object, apart from the instance's label and annotation.

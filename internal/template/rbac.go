@@ -34,6 +34,7 @@ type permissions struct {
 	verbs    map[grant]sets.Set[string]
 	plurals  map[schema.GroupKind]string // from CRDs
 	roles    sets.Set[manifest.ID]       // that are rendered
+	roleRefs map[manifest.ID]any         // of the bindings in the input, by unversioned ID
 	warnings sets.Set[string]
 }
 
@@ -41,7 +42,7 @@ type permissions struct {
 // Rules are cluster-wide, so that they also cover future tenants, except for Secrets whose namespace is fixed. The
 // controller is assumed to run in the namespace of the first instance.
 func RBAC(input manifest.Set, results []Result) (_ manifest.Set, warnings []string) {
-	p := permissions{map[grant]sets.Set[string]{}, map[schema.GroupKind]string{}, sets.New[manifest.ID](), sets.New[string]()}
+	p := permissions{map[grant]sets.Set[string]{}, map[schema.GroupKind]string{}, sets.New[manifest.ID](), map[manifest.ID]any{}, sets.New[string]()}
 	p.learn(input)
 	for _, r := range results {
 		p.learn(r.Objects)
@@ -77,6 +78,9 @@ func isRole(id manifest.ID) bool {
 
 func (p permissions) learn(objects manifest.Set) {
 	for _, o := range objects {
+		if ref := o.Tree["roleRef"]; ref != nil {
+			p.roleRefs[o.QualifiedID().Unversioned()] = ref
+		}
 		for kind := range definedKinds(o) {
 			p.plurals[kind.GroupKind()], _, _ = unstructured.NestedString(o.Tree, "spec", "names", "plural")
 		}
@@ -144,7 +148,12 @@ func (p permissions) addObject(o manifest.Object, namespace string) {
 		p.add(id.GVK(), "", "", "escalate")
 		p.warnings.Insert("the role allows writing a " + id.Kind + " with any permissions; to limit that, replace escalate and bind with those permissions")
 	}
-	if ref := object.Map(o.Tree["roleRef"]); ref != nil && id.GVK().Group == rbacv1.GroupName {
+	if !IsBinding(id) {
+		return
+	}
+	if ref := object.Map(p.roleRefs[id.Unversioned()]); ref == nil {
+		p.warnings.Insert("changing " + id.String() + " also needs permission to bind its role; add the binding to the input, or render its roleRef")
+	} else {
 		role := manifest.ID{APIVersion: id.APIVersion, Kind: toText(ref["kind"]), Name: toText(ref["name"])}
 		if role.Kind == "Role" {
 			role.Namespace = id.Namespace

@@ -8,10 +8,12 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
@@ -32,9 +34,9 @@ var errAbsent = errors.New("does not exist")
 
 // resolver reads the parameters of one instance.
 type resolver struct {
-	src       Source
-	namespace string
-	params    *Parameters // collects the values read from Secrets
+	src      Source
+	instance *templates.TemplateInstance
+	params   *Parameters // collects the values read from Secrets
 }
 
 func (r resolver) value(ctx context.Context, p templates.Parameter) (v any, err error) {
@@ -58,7 +60,7 @@ func (r resolver) value(ctx context.Context, p templates.Parameter) (v any, err 
 
 // key reads a key of a Secret or ConfigMap.
 func (r resolver) key(ctx context.Context, gvk schema.GroupVersionKind, ref *templates.KeyRef) (string, error) {
-	id := manifest.ID{APIVersion: "v1", Kind: gvk.Kind, Namespace: cmp.Or(ref.Namespace, r.namespace), Name: ref.Name}
+	id := manifest.ID{APIVersion: "v1", Kind: gvk.Kind, Namespace: cmp.Or(ref.Namespace, r.instance.Namespace), Name: ref.Name}
 	tree, err := r.get(ctx, id)
 	if err != nil {
 		return "", err
@@ -93,7 +95,7 @@ func (r resolver) field(ctx context.Context, ref *templates.ObjectFieldRef) (any
 	case err != nil:
 		return nil, err
 	case namespaced:
-		id.Namespace = cmp.Or(ref.Namespace, r.namespace)
+		id.Namespace = cmp.Or(ref.Namespace, r.instance.Namespace)
 	case ref.NamespaceSelector != nil || ref.Namespace != "":
 		return nil, fmt.Errorf("%s is cluster-scoped; remove namespace and namespaceSelector", ref.Kind)
 	}
@@ -145,7 +147,7 @@ func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *te
 	}
 	var all []*unstructured.Unstructured
 	for _, namespace := range namespaces {
-		found, err := r.src.List(ctx, gvk, namespace, selector)
+		found, err := r.selected(ctx, gvk, namespace, selector)
 		if err != nil {
 			return nil, fmt.Errorf("list %s: %w", gvk.Kind, err)
 		}
@@ -165,6 +167,31 @@ func (r resolver) list(ctx context.Context, gvk schema.GroupVersionKind, ref *te
 	return map[string]any{"apiVersion": ref.APIVersion, "kind": ref.Kind + "List", "items": items}, nil
 }
 
+// selected lists the objects that would match without the labels that the instance added to them. Otherwise, adding a
+// label to the objects that lack it would deselect them, and releasing it would select them again.
+func (r resolver) selected(ctx context.Context, gvk schema.GroupVersionKind, namespace string, selector labels.Selector) ([]*unstructured.Unstructured, error) {
+	found, err := r.src.List(ctx, gvk, namespace, selector)
+	patchesKind := func(k templates.RenderedKind) bool { return k.Partial && k.Kind == gvk.Kind }
+	if err != nil || selector.Empty() || !slices.ContainsFunc(RenderedKinds(r.instance), patchesKind) {
+		return found, err
+	}
+	owner := FieldOwner(r.instance.Key())
+	key := owner.Key()
+	patched, err := r.src.List(ctx, gvk, namespace, labels.SelectorFromSet(labels.Set{key: "true"}))
+	found = slices.DeleteFunc(slices.Clone(found), func(u *unstructured.Unstructured) bool { return u.GetLabels()[key] == "true" })
+	requirements, _ := selector.Requirements()
+	for _, u := range patched {
+		original, record := u, u.GetAnnotations()[key]
+		if slices.ContainsFunc(requirements, func(r labels.Requirement) bool { return strings.Contains(record, r.Key()) }) { // saves a copy
+			original = owner.Release(manifest.Object{Tree: u.Object}, false).Unstructured()
+		}
+		if selector.Matches(labels.Set(original.GetLabels())) {
+			found = append(found, u)
+		}
+	}
+	return found, err
+}
+
 // namespaces returns the namespaces to list, where "" means all.
 func (r resolver) namespaces(ctx context.Context, ref *templates.ObjectFieldRef) ([]string, error) {
 	if ref.NamespaceSelector == nil {
@@ -174,7 +201,7 @@ func (r resolver) namespaces(ctx context.Context, ref *templates.ObjectFieldRef)
 	if err != nil {
 		return nil, fmt.Errorf("invalid namespaceSelector: %w", err)
 	}
-	found, err := r.src.List(ctx, namespaceKind, "", selector)
+	found, err := r.selected(ctx, namespaceKind, "", selector)
 	if err != nil {
 		return nil, fmt.Errorf("list Namespace: %w", err)
 	}

@@ -44,7 +44,14 @@ func NewFamily(all []*templates.TemplateInstance, listData func(*templates.Templ
 }
 
 // Removal holds obsolete objects, grouped by what happens to them.
-type Removal struct{ Deletes, Orphans manifest.Set }
+type Removal struct {
+	Deletes, Orphans manifest.Set
+	// Releases are the partial objects that lose fields. The brake counts them like Deletes.
+	Releases manifest.Set
+}
+
+// Counted returns the objects that the brake counts.
+func (r Removal) Counted() manifest.Set { return slices.Concat(r.Deletes, r.Releases) }
 
 // OrphaningPartial orphans instead of deletes the objects that are still rendered as partial objects.
 func (r Removal) OrphaningPartial(partial manifest.Set) Removal {
@@ -57,7 +64,7 @@ func (r Removal) OrphaningPartial(partial manifest.Set) Removal {
 
 // Orphaning orphans instead of deletes the objects that match.
 func (r Removal) Orphaning(matches func(manifest.Object) bool) Removal {
-	out := Removal{Orphans: r.Orphans}
+	out := Removal{Orphans: r.Orphans, Releases: r.Releases}
 	for _, o := range r.Deletes {
 		if matches(o) {
 			out.Orphans = append(out.Orphans, o)

@@ -44,7 +44,7 @@ var installationGuides = []guide{
 		"size-":                      leaves("templateinstances", ".items[*].status.phase", "Ready Ready Ready"),
 		"template diff":              prints("ResourceQuota/acme-prod/tenant", "hard.pods"),
 		"delete -f templates.yaml":   deletes("resourcequota/tenant -n acme-prod"),
-		"apply -f role.yaml":         leaves("serviceaccount/default -n pulls", ".imagePullSecrets[0].name", "regcred"),
+		"apply -f recipe.yaml":       leaves("serviceaccount/default -n pulls", ".imagePullSecrets[0].name", "regcred"),
 	}},
 	{page: "docs/templates-reference.md"},
 	{page: "docs/argocd.md", setup: func(s *shell) {

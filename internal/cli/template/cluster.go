@@ -48,6 +48,7 @@ func (f *clusterFlags) command(args ...string) string {
 // cluster is a connection with the caller's credentials.
 type cluster struct {
 	clusterFlags // with the namespace resolved
+	config       *rest.Config
 	client       client.Client
 	namespaceSet bool // by --namespace
 }
@@ -57,7 +58,7 @@ func (f *clusterFlags) connect(a *cmdutil.App) (*cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &cluster{clusterFlags: clusterFlags{f.KubeFlags, cmp.Or(f.namespace, namespace)}, namespaceSet: f.namespace != ""}
+	c := &cluster{clusterFlags: clusterFlags{f.KubeFlags, cmp.Or(f.namespace, namespace)}, config: config, namespaceSet: f.namespace != ""}
 	if c.client, err = newClient(config); err != nil {
 		return nil, fault.New(fault.Usage, "cannot load the kubeconfig: %s", err).WithCause(err)
 	}

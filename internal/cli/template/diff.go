@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/spf13/cobra"
+	"k8s.io/client-go/discovery"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -72,7 +73,11 @@ func runDiff(ctx context.Context, a *cmdutil.App, r template.Renderer, o *diffOp
 	if err != nil {
 		return err
 	}
-	report, err := predict(ctx, r, &liveSource{client: c.client}, live, edited, a.Process.Now())
+	documents, err := discovery.NewDiscoveryClientForConfig(c.config)
+	if err != nil {
+		return clusterError(err)
+	}
+	report, err := predict(ctx, r, &liveSource{client: c.client, schemas: template.NewSchemas(documents.OpenAPIV3())}, live, edited, a.Process.Now())
 	if err != nil {
 		return err
 	}

@@ -22,6 +22,7 @@ import (
 // state, and the number of list requests does not grow with the number of tenants. It is not safe for concurrent use.
 type liveSource struct {
 	client  client.Client
+	schemas *template.Schemas
 	objects memo[readKey, *unstructured.Unstructured]
 	lists   memo[readKey, *template.Snapshot]
 	managed memo[readKey, map[types.UID]manifest.Set]

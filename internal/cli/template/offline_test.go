@@ -107,3 +107,15 @@ func FuzzBulkEncoder(f *testing.F) {
 		}
 	})
 }
+
+func TestRender_RBACOfAPartialBinding(t *testing.T) {
+	const binding = "apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: team, namespace: apps"
+	const input = `{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: a}, spec: {templateRef: {name: a}}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: a},
+  spec: {gotemplate: "{` + binding + `, annotations: {templates.zaentrum.io/ownership: Fields}}, subjects: [{kind: Group, name: support}]}"}}
+---
+`
+	run(t, input, "render --rbac -f -").expect(t, 0, "RoleBinding/apps/team also needs permission to bind its role")
+	run(t, input+"{"+binding+"}, roleRef: {kind: ClusterRole, name: admin}}", "render --rbac -f -").expect(t, 0, "resourceNames: - admin", "- bind")
+}

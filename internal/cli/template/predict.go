@@ -93,12 +93,13 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 	owned := p.source.owned(ctx, live)
 	_, partial := template.SplitPartial(after.Objects)
 	plan, obsolete, err := compare(owned, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
+	var releases manifest.Set
 	if err == nil {
-		err = p.planPartial(ctx, &plan, live, after, t.Spec.IgnoreFields)
+		releases, err = p.planPartial(ctx, &plan, live, after, t.Spec.IgnoreFields)
 	}
 	held := false
 	if err == nil {
-		held, err = p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial)
+		held, err = p.planRemoval(&plan, live, sortedObjects(owned), obsolete, partial, releases)
 	}
 	if err != nil {
 		p.report.add(instanceDiff{Instance: key, Error: err.Error(), AlreadyFailing: live.Status.Phase == templates.PhaseFailed})
@@ -113,7 +114,7 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 }
 
 // planRemoval adds the obsolete objects of an instance to its plan, and reports whether the brake would hold them.
-func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateInstance, owned, obsolete, partial manifest.Set) (held bool, _ error) {
+func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateInstance, owned, obsolete, partial, releases manifest.Set) (held bool, _ error) {
 	removal, err := p.family.Classify(live, owned, obsolete)
 	if err != nil {
 		return false, err
@@ -133,7 +134,8 @@ func (p *predictor) planRemoval(plan *templates.Plan, live *templates.TemplateIn
 	}
 	plan.Data = template.ListData(impact.Data, len(impact.Data))
 	brake := template.Brake(live.Status.Brake)
-	brake.Baseline = cmp.Or(brake.Baseline, p.family.Size(live, owned))
+	brake.Baseline = cmp.Or(brake.Baseline, p.family.Size(live, slices.Concat(owned, partial, releases)))
+	impact.Objects += len(releases)
 	return brake.Holds(impact, p.now), nil
 }
 
@@ -161,7 +163,7 @@ func (p *predictor) visitDeleted(ctx context.Context, plan templates.Plan) {
 		if c.Action == templates.ActionDelete && isInstance && p.live[key] != nil && p.enter(ctx, key) {
 			teardown, owned := instanceDiff{Instance: key}, sortedObjects(p.source.owned(ctx, p.live[key]))
 			p.planRelease(ctx, &teardown.Plan, p.live[key], nil)
-			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned, nil); err != nil {
+			if _, err := p.planRemoval(&teardown.Plan, p.live[key], owned, owned, nil, nil); err != nil {
 				teardown.Error = err.Error()
 			}
 			p.report.add(teardown)

@@ -14,8 +14,8 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// planPartial adds the changes to objects of which the instance owns only fields.
-func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, after template.Result, ignoreFields []string) error {
+// planPartial adds the changes to objects of which the instance owns only fields, and returns those that lose fields.
+func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, after template.Result, ignoreFields []string) (manifest.Set, error) {
 	owner := template.FieldOwner(after.Instance.Key())
 	ignored, _ := ignore.Parse(ignoreFields) // validated before the render
 	_, partial := template.SplitPartial(after.Objects)
@@ -26,9 +26,9 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, insta
 			continue
 		}
 		live := manifest.Object{Tree: u.Object}
-		merged := owner.Merge(live, owner.WithIgnored(want, live, ignored), false)
-		if len(merged.Conflicts) > 0 {
-			return errors.New(after.Parameters.Redact(merged.Describe(owner)))
+		merged, err := owner.Merge(live, want, template.MergeOptions{Schemas: p.source.schemas, Ignored: ignored})
+		if err != nil {
+			return nil, errors.New(after.Parameters.Redact(err.Error()))
 		}
 		fields := owner.Changed(live, merged.Object)
 		for i, field := range fields {
@@ -40,17 +40,18 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, insta
 			plan.Unchanged++
 		}
 	}
-	p.planRelease(ctx, plan, instance, after.Objects)
-	return nil
+	return p.planRelease(ctx, plan, instance, after.Objects), nil
 }
 
-// planRelease adds the objects that have fields of the instance and are no longer rendered.
-func (p *predictor) planRelease(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, rendered manifest.Set) {
+// planRelease adds the objects that have fields of the instance and are no longer rendered. It returns those that
+// lose fields.
+func (p *predictor) planRelease(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, rendered manifest.Set) (losing manifest.Set) {
 	seen := sets.New[manifest.ID]()
 	for _, o := range rendered {
 		seen.Insert(o.QualifiedID().Unversioned())
 	}
-	selector := labels.SelectorFromSet(labels.Set{template.FieldOwner(instance.Key()).Key(): "true"})
+	owner := template.FieldOwner(instance.Key())
+	selector := labels.SelectorFromSet(labels.Set{owner.Key(): "true"})
 	for _, kind := range template.RenderedKinds(instance) {
 		if !kind.Partial {
 			continue
@@ -59,8 +60,11 @@ func (p *predictor) planRelease(ctx context.Context, plan *templates.Plan, insta
 		for _, u := range marked {
 			if o := (manifest.Object{Tree: u.Object}); !seen.Has(o.QualifiedID().Unversioned()) {
 				seen.Insert(o.QualifiedID().Unversioned())
-				plan.Add(change(templates.ActionRelease, o, nil))
+				if plan.Add(change(templates.ActionRelease, o, nil)); owner.Removes(o) {
+					losing = append(losing, o)
+				}
 			}
 		}
 	}
+	return losing
 }

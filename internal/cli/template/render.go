@@ -47,7 +47,8 @@ hold the Templates and the objects that parameters read. If an instance fails, t
 printed and the exit status is 1.
 
 With --rbac, print the role that the controller needs instead. It covers what the instances and their
-children read and render with this input.`,
+children read and render with this input. Pruning still needs the previous permissions, so after an
+edit, add the role with kubectl auth reconcile, and replace it only once the instances are Ready.`,
 		Example: `  zae template render -f templates.yaml -f tenants.yaml --recursive
   zae template render -f templates.yaml -f tenants.yaml -o name
   zae template render -f templates.yaml -f tenants.yaml --rbac`,

@@ -106,7 +106,7 @@ func (f *fixture) awaitReady(n int) {
 
 // kubectlApply times the creation of copies of the objects in a namespace that the controller ignores.
 func (f *fixture) kubectlApply(objects []unstructured.Unstructured) time.Duration {
-	namespace, dir, config := clustertest.Namespace(f, f.admin), f.TempDir(), f.options.Config
+	namespace := clustertest.Namespace(f, f.admin)
 	var input bytes.Buffer
 	for _, u := range objects {
 		object.Normalize(manifest.Object{Tree: u.Object})
@@ -115,16 +115,22 @@ func (f *fixture) kubectlApply(objects []unstructured.Unstructured) time.Duratio
 		u.SetNamespace(namespace)
 		f.must(json.NewEncoder(&input).Encode(u.Object))
 	}
-	args := []string{"apply", "--server-side", "-f", "-", "--kubeconfig", os.DevNull, "--cache-dir", dir, "--server", config.Host}
+	start := time.Now()
+	f.kubectl(input.String(), "apply", "--server-side")
+	return time.Since(start)
+}
+
+// kubectl runs a command as an admin, with input as its file.
+func (f *fixture) kubectl(input string, args ...string) {
+	dir, config := f.TempDir(), f.options.Config
+	args = append(args, "-f", "-", "--kubeconfig", os.DevNull, "--cache-dir", dir, "--server", config.Host)
 	for flag, data := range map[string][]byte{"certificate-authority": config.CAData, "client-certificate": config.CertData, "client-key": config.KeyData} {
 		f.must(os.WriteFile(filepath.Join(dir, flag), data, 0o600))
 		args = append(args, "--"+flag, filepath.Join(dir, flag))
 	}
 	cmd := exec.Command(filepath.Join(os.Getenv("KUBEBUILDER_ASSETS"), "kubectl"), args...)
-	cmd.Stdin = &input
-	start := time.Now()
+	cmd.Stdin = strings.NewReader(input)
 	if output, err := cmd.CombinedOutput(); err != nil {
 		f.Fatalf("kubectl: %v\n%s", err, output)
 	}
-	return time.Since(start)
 }

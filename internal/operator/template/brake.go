@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -23,7 +24,7 @@ func (p *pass) baseline(deletes manifest.Set) int {
 	case p.status.Brake.Baseline > 0:
 		return p.status.Brake.Baseline
 	default:
-		return p.family.Size(p.instance, p.observed.Owned)
+		return p.family.Size(p.instance, slices.AppendSeq(slices.Concat(p.observed.Owned, p.partial.obsolete), maps.Values(p.partial.live)))
 	}
 }
 
@@ -70,12 +71,12 @@ func (p *pass) inDeletedNamespace(ctx context.Context, id manifest.ID) bool {
 }
 
 // digest identifies a set of deletions by UID, so that an old approval never covers recreated objects or new data.
-func digest(deletes manifest.Set, impact template.Impact) string {
+func digest(r template.Removal, impact template.Impact) string {
 	var uids, nested []types.UID
-	for _, o := range deletes {
+	for _, o := range r.Counted() {
 		uids = append(uids, o.Unstructured().GetUID())
 	}
-	if impact.Objects > len(deletes) {
+	if impact.Objects > len(r.Deletes) {
 		for _, o := range impact.Data {
 			nested = append(nested, o.Unstructured().GetUID())
 		}
@@ -84,18 +85,23 @@ func digest(deletes manifest.Set, impact template.Impact) string {
 	return object.Hash(append(uids, nested...))
 }
 
-func (p *pass) describeHeld(deletes manifest.Set, impact template.Impact) *v1alpha1.HeldPrune {
+func (p *pass) describeHeld(r template.Removal, impact template.Impact) *v1alpha1.HeldPrune {
 	held := &v1alpha1.HeldPrune{
-		Digest: digest(deletes, impact), Count: len(deletes), Nested: impact.Objects - len(deletes), Data: p.listData(impact.Data),
+		Digest: digest(r, impact), Count: len(r.Counted()), Nested: impact.Objects - len(r.Deletes), Data: p.listData(impact.Data),
 	}
-	for _, o := range first(deletes, maxListed) {
-		held.Objects = append(held.Objects, p.redact(o.QualifiedID().String()))
+	for i, o := range first(r.Counted(), maxListed) {
+		name := p.redact(o.QualifiedID().String())
+		if i >= len(r.Deletes) {
+			name = "fields of " + name
+		}
+		held.Objects = append(held.Objects, name)
 	}
 	return held
 }
 
 // deleteCounted stores the number of deletions before it makes them, so that a restart cannot reset the count.
-func (p *pass) deleteCounted(ctx context.Context, objects manifest.Set) error {
+func (p *pass) deleteCounted(ctx context.Context, r template.Removal) error {
+	objects := r.Counted()
 	if len(objects) == 0 {
 		return nil
 	}
@@ -108,7 +114,7 @@ func (p *pass) deleteCounted(ctx context.Context, objects manifest.Set) error {
 		count(nil)
 		return err
 	}
-	deleted, err := p.delete(ctx, objects)
+	deleted, err := p.deleteAndRelease(ctx, r)
 	if err != nil { // a deletion that keeps failing must not count on every retry
 		count(slices.DeleteFunc(objects, func(o manifest.Object) bool { return !slices.Contains(deleted, o.QualifiedID()) }))
 	}

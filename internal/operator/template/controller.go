@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"time"
 
+	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -104,6 +105,11 @@ func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait 
 	if r.watches, err = newWatches(ctx, mgr); err != nil {
 		return nil, err
 	}
+	documents, err := discovery.NewDiscoveryClientForConfig(mgr.GetConfig())
+	if err != nil {
+		return nil, err
+	}
+	r.schemas = template.NewSchemas(documents.OpenAPIV3())
 	r.charts = newSharedCharts(ctx, c.Renderer.Charts)
 	r.Renderer.Charts = r.charts
 	if c.Webhook != nil {

@@ -90,7 +90,9 @@ func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, wa
 	if err != nil || held != nil {
 		return held, nil, err
 	}
-	return nil, pending, p.release(ctx, p.releasable())
+	_, unchanged := p.releasable()
+	_, err = p.release(ctx, unchanged)
+	return nil, pending, err
 }
 
 // partlyApplied ends a pass with isolated failures.
@@ -143,7 +145,7 @@ func (p *pass) beforeApply(ctx context.Context, scopes inventory, changes *apply
 	if err := p.storeInventory(ctx, scopes); err != nil {
 		return err
 	}
-	p.status.Brake.Baseline = p.baseline(removal.Deletes)
+	p.status.Brake.Baseline = p.baseline(removal.Counted())
 	stored := p.instance.Status
 	large := p.countRendered()+len(scopes) > maxListed && !reflect.DeepEqual(stored.Kinds, p.status.Kinds)
 	replaces := len(changes.Creates) > 0 && stored.Brake.Baseline != p.status.Brake.Baseline

@@ -124,10 +124,11 @@ func (p *pass) isolation() template.Isolation {
 	return template.NewIsolation(sets.KeySet(p.failures), p.family)
 }
 
-// withoutKept drops the obsolete objects that the failures so far could explain.
+// withoutKept drops the obsolete objects that the failures so far could explain, and adds the releases.
 func (p *pass) withoutKept(r template.Removal) template.Removal {
 	isolation := p.isolation()
-	return template.Removal{Deletes: isolation.Prunable(r.Deletes), Orphans: isolation.Prunable(r.Orphans)}
+	releases, _ := p.releasable()
+	return template.Removal{Deletes: isolation.Prunable(r.Deletes), Orphans: isolation.Prunable(r.Orphans), Releases: releases}
 }
 
 // isolateScope handles a scope that cannot be listed. If the instance isolates failures and lacks the permission in one

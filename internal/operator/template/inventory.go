@@ -128,8 +128,10 @@ type lister func(context.Context, scope) ([]unstructured.Unstructured, error)
 // listCached lists the instance's objects from the cache and subscribes to their changes. The objects are shared with
 // the cache and must not be modified.
 func (p *pass) listCached(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
-	hasOutputs := slices.ContainsFunc(p.template.Spec.Outputs, func(o v1alpha1.Output) bool { return o.Kind == s.kind.Kind })
-	return p.listOwned(ctx, s, p.instance.UID, hasOutputs)
+	readsStatus := slices.ContainsFunc(p.template.Spec.Outputs, func(o v1alpha1.Output) bool {
+		return o.Kind == s.kind.Kind && !strings.HasPrefix(o.JSONPath, ".metadata.annotations.")
+	})
+	return p.listOwned(ctx, s, p.instance.UID, readsStatus)
 }
 
 func (p *pass) listOwned(ctx context.Context, s scope, owner types.UID, watchStatus bool) (out []unstructured.Unstructured, _ error) {

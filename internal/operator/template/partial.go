@@ -2,7 +2,7 @@ package template
 
 import (
 	"context"
-	"fmt"
+	"errors"
 	"maps"
 	"reflect"
 	"slices"
@@ -11,11 +11,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/apply/ignore"
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/lastwrite"
 	"zaentrum.io/zae/internal/manifest"
@@ -33,10 +36,19 @@ type partialObjects struct {
 
 // fieldPatch is a pending change to a partial object.
 type fieldPatch struct {
-	live, want, target manifest.Object
-	digest             string          // of the inputs, apart from live
-	result             manifest.Object // of the dry run
-	refusal            *apply.Refusal
+	live, want manifest.Object
+	options    template.MergeOptions
+	digest     string // of the inputs, apart from live
+	target     template.Merged
+	result     manifest.Object // of the dry run
+	refusal    *apply.Refusal
+	invalid    error // from merging
+}
+
+// fieldRecord is a copy of the instance's annotation on an object, which kubectl replace would remove.
+type fieldRecord struct {
+	uid  types.UID
+	text string
 }
 
 // appliedFields is the last patch of an object. It prevents a second one while the cache lags, and for values that the
@@ -83,13 +95,16 @@ func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
 			o := manifest.Object{Tree: u.Object}
 			if id := o.QualifiedID().Unversioned(); !seen.Has(id) {
 				seen.Insert(id)
-				p.partial.obsolete = append(p.partial.obsolete, o)
+				if !p.state.patched[o.QualifiedID()].AheadOf(u) { // otherwise it is already released
+					p.partial.obsolete = append(p.partial.obsolete, o)
+				}
 			}
 		}
 	}
 	slices.SortFunc(p.partial.obsolete, func(a, b manifest.Object) int { return manifest.CompareIDs(a.QualifiedID(), b.QualifiedID()) })
 	p.partial.missing = slices.DeleteFunc(ids, func(id manifest.ID) bool { return p.partial.live[id].Tree != nil })
-	maps.DeleteFunc(p.state.patched, func(id manifest.ID, _ appliedFields) bool { return p.partial.live[id].Tree == nil })
+	maps.DeleteFunc(p.state.patched, func(id manifest.ID, _ appliedFields) bool { return !seen.Has(id.Unversioned()) })
+	maps.DeleteFunc(p.state.records, func(id manifest.ID, _ fieldRecord) bool { return p.partial.live[id].Tree == nil })
 	return nil
 }
 
@@ -107,31 +122,30 @@ func (p *pass) dryRunPartial(ctx context.Context, changes *apply.Changeset) erro
 	group, groupCtx := errgroup.WithContext(ctx)
 	group.SetLimit(apply.DryRunConcurrency)
 	for _, patch := range patches {
-		group.Go(func() (err error) {
-			patch.result, patch.refusal, err = p.cluster.Patch(groupCtx, patch.live, patch.target, client.DryRunAll)
-			return err
-		})
+		group.Go(func() error { return p.dryRunPatch(groupCtx, patch) })
 	}
 	if err := group.Wait(); err != nil {
 		return err
 	}
 	for _, patch := range patches {
-		id := patch.live.QualifiedID()
-		if patch.refusal != nil {
+		switch id := patch.live.QualifiedID(); {
+		case patch.invalid != nil:
+			p.failures[id] = failure{id: id, reason: reasonApplyFailed, message: patch.invalid.Error()}
+			if _, conflict := errors.AsType[*template.ConflictError](patch.invalid); conflict {
+				p.failures[id] = failure{id: id, reason: reasonConflict, message: patch.invalid.Error()}
+			}
+		case patch.refusal != nil:
 			p.recordRefused(*patch.refusal)
-		} else if lists := p.fieldOwner().Merge(patch.result, patch.want, true).Appended; len(lists) > 0 { // every pass would add the item again
-			p.failures[id] = failure{id: id, reason: reasonApplyFailed, message: fmt.Sprintf(
-				"%s: the cluster changes an item of %s; render it as it is stored, including its defaults", id, lists[0])}
-		} else if len(apply.ChangedFields(patch.live.Tree, patch.result.Tree)) == 0 {
+		case len(apply.ChangedFields(patch.live.Tree, patch.result.Tree)) == 0:
 			p.state.patched[id] = appliedFields{lastwrite.Of(patch.live.Unstructured()), patch.digest}
-		} else {
+		default:
 			p.partial.patches = append(p.partial.patches, patch)
 		}
 	}
 	return nil
 }
 
-// newFieldPatch returns nil if the object is missing, up to date or in conflict.
+// newFieldPatch returns nil if the object is missing or up to date.
 func (p *pass) newFieldPatch(want manifest.Object, keepObsolete bool) *fieldPatch {
 	id := want.QualifiedID()
 	live, exists := p.partial.live[id]
@@ -139,16 +153,94 @@ func (p *pass) newFieldPatch(want manifest.Object, keepObsolete bool) *fieldPatc
 	if !exists || p.state.patched[id].covers(live.Unstructured(), digest) {
 		return nil
 	}
-	want = p.fieldOwner().WithIgnored(want, live, p.ignored)
-	merged := p.fieldOwner().Merge(live, want, keepObsolete)
-	if len(merged.Conflicts) > 0 {
-		p.failures[id] = failure{id: id, reason: reasonConflict, message: merged.Describe(p.fieldOwner())}
+	patch := &fieldPatch{live: live, want: want, digest: digest, options: template.MergeOptions{
+		Schemas: p.schemas, Ignored: p.ignored, KeepObsolete: keepObsolete, LastRecord: p.rememberRecord(live),
+	}}
+	if patch.merge(p.fieldOwner()); patch.invalid == nil && reflect.DeepEqual(patch.target.Tree, live.Tree) {
+		p.state.patched[id] = appliedFields{lastwrite.Of(live.Unstructured()), digest}
 		return nil
 	}
-	if reflect.DeepEqual(merged.Tree, live.Tree) {
-		return nil
+	return patch
+}
+
+func (f *fieldPatch) merge(owner template.FieldOwner) {
+	f.target, f.invalid = owner.Merge(f.live, f.want, f.options)
+}
+
+// rememberRecord returns the last record that an object had.
+func (p *pass) rememberRecord(live manifest.Object) string {
+	id, u := live.QualifiedID(), live.Unstructured()
+	if text := u.GetAnnotations()[p.fieldOwner().Key()]; text != "" || p.state.records[id].uid != u.GetUID() {
+		p.state.records[id] = fieldRecord{u.GetUID(), text}
 	}
-	return &fieldPatch{live: live, want: want, target: merged.Object, digest: digest}
+	return p.state.records[id].text
+}
+
+// dryRunPatch completes a patch with what only the API server knows: the other field managers, and how it stores values.
+// It runs concurrently and modifies only the patch.
+func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
+	owner := f.live.Unstructured().GetLabels()[v1alpha1.LabelOwner]
+	ownedByOther := owner != "" && owner != string(p.instance.UID)
+	if f.invalid == nil && (f.target.Removes || ownedByOther) {
+		if f.live, err = p.withManagedFields(ctx, f.live); err != nil {
+			return err
+		}
+		f.merge(p.fieldOwner())
+	}
+	for _, first := range []bool{true, false} {
+		if f.invalid != nil {
+			return nil
+		}
+		if f.result, f.refusal, err = p.cluster.Patch(ctx, f.live, f.target.Object, client.DryRunAll); err != nil || f.refusal != nil {
+			return err
+		}
+		stored, changed := f.options.AsStored(f.target, f.result)
+		if !first || !changed {
+			break
+		}
+		f.options = stored
+		f.merge(p.fieldOwner())
+	}
+	if ownedByOther {
+		return p.checkOwner(ctx, f)
+	}
+	return nil
+}
+
+// withManagedFields returns a cached object with its managedFields. It uses an empty dry run, which needs no permission to
+// get the object.
+func (p *pass) withManagedFields(ctx context.Context, live manifest.Object) (manifest.Object, error) {
+	if object.Map(live.Tree["metadata"])["managedFields"] != nil {
+		return live, nil
+	}
+	result, _, err := p.cluster.Patch(ctx, live, live, client.DryRunAll)
+	live = live.Clone()
+	live.Unstructured().SetManagedFields(result.Unstructured().GetManagedFields())
+	return live, err
+}
+
+// checkOwner reports a conflict if the instance that owns the whole object would revert the patch.
+func (p *pass) checkOwner(ctx context.Context, f *fieldPatch) (err error) {
+	var owner v1alpha1.TemplateInstance
+	var tmpl v1alpha1.Template
+	if err = p.client.Get(ctx, parseKey(f.live.Unstructured().GetAnnotations()[v1alpha1.AnnotationOwner]), &owner); err == nil {
+		_ = p.client.Get(ctx, owner.TemplateKey(), &tmpl) // without it, nothing is ignored
+	}
+	if err != nil || tmpl.Spec.Sync == v1alpha1.SyncOnce {
+		return nil //nolint:nilerr // no instance enforces the object
+	}
+	result := f.result
+	if ignored, _ := ignore.Parse(tmpl.Spec.IgnoreFields); len(ignored) > 0 {
+		enforced := f.target.Clone()
+		ignored.Copy(enforced.Tree, f.live.Tree)
+		if result, f.refusal, err = p.cluster.Patch(ctx, f.live, enforced, client.DryRunAll); err != nil {
+			return err
+		}
+	}
+	if taken := template.AppliedPaths(f.live, Name).Difference(template.AppliedPaths(result, Name)); len(taken) > 0 && f.refusal == nil {
+		f.invalid = &template.ConflictError{ID: f.live.QualifiedID(), Paths: sets.List(taken), Rival: template.FieldOwner(owner.Key())}
+	}
+	return nil
 }
 
 // applyPartial sends the patches and adds them to the report.
@@ -157,7 +249,7 @@ func (p *pass) applyPartial(ctx context.Context, report *apply.Report) error {
 		if err := p.checkFailures(); err != nil {
 			return err
 		}
-		written, refusal, err := p.cluster.Patch(ctx, patch.live, patch.target)
+		written, refusal, err := p.cluster.Patch(ctx, patch.live, patch.target.Object)
 		if err != nil {
 			return err
 		}
@@ -167,55 +259,9 @@ func (p *pass) applyPartial(ctx context.Context, report *apply.Report) error {
 		}
 		id := patch.live.QualifiedID()
 		p.partial.live[id], p.state.patched[id] = written, appliedFields{lastwrite.Of(written.Unstructured()), patch.digest}
+		p.rememberRecord(written)
 		report.Applied = append(report.Applied, id)
 	}
 	report.Live = slices.AppendSeq(report.Live, maps.Values(p.partial.live))
 	return nil
-}
-
-// releasable returns the obsolete partial objects that no failure could explain.
-func (p *pass) releasable() manifest.Set {
-	isolation := p.isolation()
-	return slices.DeleteFunc(slices.Clone(p.partial.obsolete), func(o manifest.Object) bool { return isolation.KeepsFields(o.QualifiedID()) })
-}
-
-// release removes the instance's fields from live objects. It keeps the fields of an object that it now owns as a whole.
-func (p *pass) release(ctx context.Context, objects manifest.Set) error {
-	var released []manifest.ID
-	defer func() { p.announce("Released", "released the fields of ", released) }()
-	var refused []apply.Refusal
-	for _, live := range objects {
-		id := live.QualifiedID()
-		_, refusal, err := p.cluster.Patch(ctx, live, p.fieldOwner().Release(live, slices.Contains(p.ids, id)))
-		switch {
-		case err != nil:
-			return because("PruneFailed", err)
-		case refusal != nil:
-			refused = append(refused, *refusal)
-		default:
-			released = append(released, id)
-		}
-	}
-	if len(refused) > 0 {
-		return because("PruneFailed", fmt.Errorf("failed to release fields: %s", summarize(refused)))
-	}
-	return nil
-}
-
-// listPartial returns the objects that have fields of the instance, from the API server.
-func (p *pass) listPartial(ctx context.Context, scopes inventory) (objects manifest.Set, _ error) {
-	seen := sets.New[manifest.ID]()
-	for _, s := range sorted(partialScopes(scopes)) {
-		items, err := p.listLive(ctx, s)
-		if err != nil && !meta.IsNoMatchError(err) {
-			return nil, err
-		}
-		for _, u := range items {
-			if o := (manifest.Object{Tree: u.Object}); !seen.Has(o.QualifiedID().Unversioned()) {
-				seen.Insert(o.QualifiedID().Unversioned())
-				objects = append(objects, o)
-			}
-		}
-	}
-	return objects, nil
 }

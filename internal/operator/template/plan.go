@@ -45,7 +45,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		}
 	}
 	owner := p.fieldOwner()
-	for _, live := range p.releasable() {
+	for _, live := range slices.Concat(p.releasable()) {
 		id := live.QualifiedID()
 		add(v1alpha1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(p.ids, id))), id)
 	}
@@ -82,7 +82,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		message += "; waiting for " + summarize(missing) + " to exist"
 	}
 	brake := p.brake()
-	brake.Baseline, impact.Objects = p.baseline(removal.Deletes), p.weigh(ctx, removal.Deletes)
+	brake.Baseline, impact.Objects = p.baseline(removal.Counted()), p.weigh(ctx, removal.Counted())
 	if brake.Holds(impact, p.Now()) {
 		message += "; the deletions will need approval"
 	}

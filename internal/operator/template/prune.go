@@ -94,13 +94,14 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 	if err != nil {
 		return nil, nil, err
 	}
-	approved := len(r.Deletes) > 0 && p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest(r.Deletes, impact)
-	if p.status.Brake.Engaged = !approved && p.brake().Holds(template.Impact{Objects: p.weigh(ctx, r.Deletes), Data: impact.Data}, p.Now()); p.status.Brake.Engaged {
+	counted := r.Counted()
+	approved := len(counted) > 0 && p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest(r, impact)
+	if p.status.Brake.Engaged = !approved && p.brake().Holds(template.Impact{Objects: p.weigh(ctx, counted), Data: impact.Data}, p.Now()); p.status.Brake.Engaged {
 		p.state.grace = graceTimers{}
 		if len(impact.Data) > 0 { // no event reports that another instance renders it
 			p.requeue(p.MaxRetryDelay)
 		}
-		return p.describeHeld(r.Deletes, impact), nil, nil
+		return p.describeHeld(r, impact), nil, nil
 	}
 	orphanErr := p.orphan(ctx, r.Orphans)
 	if orphanErr != nil { // other deletions could cascade to the objects that were to be orphaned
@@ -108,12 +109,9 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 	}
 	if approved { // the user has seen the data by name, and the approval also covers the deletions that led to the hold
 		p.status.Brake.Recent = nil
-		_, err = p.delete(ctx, r.Deletes)
-	} else {
-		var due manifest.Set
-		if due, pending, err = p.deferData(r.Deletes); err == nil {
-			err = p.deleteCounted(ctx, due)
-		}
+		_, err = p.deleteAndRelease(ctx, r)
+	} else if r.Deletes, pending, err = p.deferData(r.Deletes); err == nil {
+		err = p.deleteCounted(ctx, r)
 	}
 	if err = cmp.Or(orphanErr, err); err == nil && pending == nil {
 		p.status.Brake.Baseline = 0
@@ -128,6 +126,13 @@ func (p *pass) orphan(ctx context.Context, objects manifest.Set) error {
 	slices.Reverse(objects) // remove iterates backward
 	_, err := p.remove(ctx, objects, ownership{orphanAll: true, siblings: p.observed.Owned}, "Orphaned")
 	return err
+}
+
+// deleteAndRelease returns the objects for which it succeeded.
+func (p *pass) deleteAndRelease(ctx context.Context, r template.Removal) ([]manifest.ID, error) {
+	deleted, deleteErr := p.delete(ctx, r.Deletes)
+	released, releaseErr := p.release(ctx, r.Releases)
+	return append(deleted, released...), cmp.Or(deleteErr, releaseErr)
 }
 
 func (p *pass) delete(ctx context.Context, objects manifest.Set) ([]manifest.ID, error) {

@@ -29,9 +29,13 @@ func (f *fixture) applyRecipe(heading, cluster string) string {
 	_, text, _ := strings.Cut(f.file("../../../docs/templates.md"), "### "+heading+"\n")
 	_, text, _ = strings.Cut(text, "```yaml\n")
 	recipe, _, _ := strings.Cut(text, "```")
-	text = strings.NewReplacer("namespace: zaentrum", "namespace: $NS", "example.com/", "$NS.example.com/").Replace(recipe)
+	f.applyWithRole(strings.NewReplacer("namespace: zaentrum", "namespace: $NS", "example.com/", "$NS.example.com/").Replace(recipe), cluster)
+	return recipe
+}
 
-	input, err := template.DecodeFile(heading, []byte(strings.ReplaceAll(text+"---\n"+cluster, "$NS", f.ns)))
+// applyWithRole runs the documented steps for a new or edited recipe.
+func (f *fixture) applyWithRole(text, cluster string) {
+	input, err := template.DecodeFile("recipe", []byte(strings.ReplaceAll(text+"---\n"+cluster, "$NS", f.ns)))
 	f.must(err)
 	snapshot, err := template.NewSnapshot(input, f.ns)
 	f.must(err)
@@ -45,13 +49,26 @@ func (f *fixture) applyRecipe(heading, cluster string) string {
 	roles[0].Unstructured().SetName(f.ns + "-recipe")
 	role, err := json.Marshal(roles[0].Tree)
 	f.must(err)
-	f.apply(string(role))
+	f.kubectl(string(role), "auth", "reconcile")
 	// Stands in for role aggregation, which needs the controller manager.
 	f.apply(`{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: $NS-recipe},
   roleRef: {kind: ClusterRole, name: $NS-recipe}, subjects: [{kind: ServiceAccount, name: zae-templates, namespace: $NS}]}`)
 	f.apply(cluster)
 	f.apply(text)
-	return recipe
+}
+
+func TestRecipe_RegeneratedRoleStillPrunes(t *testing.T) {
+	f := newFixture(t)
+	f.start()
+	const recipe = `{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: x, namespace: $NS}, spec: {templateRef: {name: x}}}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: x, namespace: $NS}, spec: {gotemplate: "{%s, metadata: {name: a}}"}}
+`
+	f.applyWithRole(fmt.Sprintf(recipe, "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy"), "")
+	f.eventually("[a]", func() any { return f.owned(policyKind) })
+	f.applyWithRole(fmt.Sprintf(recipe, "apiVersion: v1, kind: ResourceQuota"), "")
+	f.awaitGone(policyKind, "a")
+	f.await("x", "Ready")
 }
 
 func TestRecipe_PullSecret(t *testing.T) {

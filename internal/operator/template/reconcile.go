@@ -25,6 +25,7 @@ type reconciler struct {
 	queue   queue
 	watches *watches
 	charts  *sharedCharts
+	schemas *template.Schemas
 	webhook *webhookServer // nil if disabled
 	states  sync.Map       // client.ObjectKey to *instanceState
 }

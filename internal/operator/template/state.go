@@ -24,6 +24,7 @@ type instanceState struct {
 	rendered   rendering
 	chart      fetchedChart // of rendered
 	patched    map[manifest.ID]appliedFields
+	records    map[manifest.ID]fieldRecord
 	drift      driftBackoff
 	grace      graceTimers
 	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
@@ -44,6 +45,7 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 	s := &instanceState{
 		uid:        instance.UID,
 		patched:    map[manifest.ID]appliedFields{},
+		records:    map[manifest.ID]fieldRecord{},
 		subscriber: r.watches.newSubscriber(func() { r.queue.AddAfter(reconcile.Request{NamespacedName: key}, coalesceDelay) }),
 		cluster:    &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: v1alpha1.LabelOwner},
 	}

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -29,15 +31,12 @@ func (p *pass) teardown(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	partial, err := p.listPartial(ctx, scopes)
-	if err != nil {
-		return err
-	}
-	if err := p.release(ctx, partial); err != nil { // first, because these fields may refer to the other objects
-		return err
-	}
+	p.cluster.Isolate = false // a missing permission or an unavailable webhook is not a refusal
+	partial, listErr := p.listPartial(ctx, scopes)
+	_, releaseErr := p.release(ctx, partial) // first, because these fields may refer to the other objects
+	releaseErr = cmp.Or(listErr, releaseErr) // reported last, so that it delays nothing else
 	for {
-		if err := p.observe(ctx, scopes, p.listLive); err != nil {
+		if err := p.observeForTeardown(ctx, scopes); err != nil {
 			return err
 		}
 		if err := p.handOver(ctx); err != nil {
@@ -47,6 +46,9 @@ func (p *pass) teardown(ctx context.Context) error {
 			return waitingError("waiting for other instances, which may render the same data, to be reconciled")
 		}
 		if len(p.observed.Owned) == 0 {
+			if releaseErr != nil {
+				return releaseErr
+			}
 			return p.finalize(ctx, keepData)
 		}
 		removal, err := p.classify(ctx)
@@ -74,6 +76,21 @@ func (p *pass) teardown(ctx context.Context) error {
 			return err
 		}
 	}
+}
+
+// observeForTeardown fails if a kind cannot be listed, because other deletions could cascade to unseen data. It still
+// deletes the bindings.
+func (p *pass) observeForTeardown(ctx context.Context, scopes inventory) error {
+	err := p.observe(ctx, scopes, p.listLive)
+	if err == nil {
+		return nil
+	}
+	scopes = scopes.Clone()
+	maps.DeleteFunc(scopes, func(s scope, _ sets.Empty) bool { return !template.IsBinding(s.id()) })
+	if p.observe(ctx, scopes, p.listLive) == nil {
+		_, _ = p.delete(ctx, p.obsolete()) // the first error is reported, and the pass is retried
+	}
+	return err
 }
 
 func (p *pass) finalize(ctx context.Context, orphaned bool) error {
