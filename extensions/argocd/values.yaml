@@ -4,12 +4,25 @@ controller:
   namespace: ""
 
 tenants:
+  # custom: the kind below, whose spec.accessControl lists the members.
+  # capsule: Capsule's Tenants and their owners. The other values here do not apply.
+  # namespaces: one tenant for each value of namespaceLabel.
+  source: custom
+  # The members of the source namespaces, by tenant, or "*" for all others. {tenant} stands for the tenant's name:
+  #   "*": {owners: {groups: ["{tenant}-admins"]}, viewers: {users: [auditor@example.org]}}
+  members: {}
   apiVersion: tenantoperator.stakater.com/v1beta3
   kind: Tenant
   resource: tenants
   namespaceLabel: stakater.com/tenant
 
-# The object whose spec.accessControl.privileged lists the privileged namespaces and groups.
+# With the sources capsule and namespaces: regular expressions for the namespaces that are never a destination, and the
+# groups that get every role.
+privileged:
+  namespaces: [^kube-, ^openshift, ^default$, ^capsule-system$]
+  groups: []
+
+# With the source custom: the object whose spec.accessControl.privileged has these lists.
 integrationConfig:
   apiVersion: tenantoperator.stakater.com/v1beta1
   kind: IntegrationConfig

@@ -33,6 +33,7 @@ configNamespace:
 
 # What happens to the Namespace and SecretEngineMount objects when a Tenant or this release is deleted.
 # Delete: they stay in Terminating until an administrator decides. Orphan: they are released unchanged.
+# With tenants.source=namespaces, it is always Orphan.
 dataDeletionPolicy: Delete
 
 eso:
@@ -46,6 +47,13 @@ capabilities:
 annotationPrefix: vault.stakater.com
 
 tenants:
+  # custom: the kind below, whose spec.accessControl lists the members.
+  # capsule: Capsule's Tenants and their owners. The other values here do not apply.
+  # namespaces: one tenant for each value of namespaceLabel.
+  source: custom
+  # The members of the source namespaces, by tenant, or "*" for all others. {tenant} stands for the tenant's name:
+  #   "*": {owners: {groups: ["{tenant}-admins"]}, viewers: {users: [auditor@example.org]}}
+  members: {}
   apiVersion: tenantoperator.stakater.com/v1beta3
   kind: Tenant
   resource: tenants

@@ -41,3 +41,20 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $kind }}
 {{ include "argocd.rbacMetadata" . }}
 {{- end }}
+
+{{/* The values under tenants, with those that the source implies, as JSON. */}}
+{{- define "argocd.tenants" }}
+{{- $tenants := merge (deepCopy .Values.tenants) (dict "source" "custom" "members" dict) }}
+{{- if eq $tenants.source "capsule" }}
+{{-   $tenants = merge (dict "apiVersion" "capsule.clastix.io/v1beta2" "kind" "Tenant" "resource" "tenants" "namespaceLabel" "capsule.clastix.io/tenant") $tenants }}
+{{- end }}
+{{- if and $tenants.members (ne $tenants.source "namespaces") }}{{ fail "tenants.members requires tenants.source=namespaces" }}{{ end }}
+{{- toJson $tenants }}
+{{- end }}
+
+{{/* The parameter of files/tenants.gotmpl, or nothing if the Tenants need no conversion. */}}
+{{- define "argocd.source" }}
+{{- $tenants := include "argocd.tenants" . | fromJson }}
+{{- if and (eq $tenants.source "custom") (hasPrefix "capsule.clastix.io/" $tenants.apiVersion) }}{{ $_ := set $tenants "source" "capsule" }}{{ end }}
+{{- if ne $tenants.source "custom" }}{{ pick $tenants "source" "namespaceLabel" "members" | toJson }}{{ end }}
+{{- end }}

@@ -1,3 +1,7 @@
+{{- $tenants := include "argocd.tenants" . | fromJson }}
+{{- $project := deepCopy .Values.project }}
+{{- /* A project that outlived its tenant would keep the last namespace as a destination. */}}
+{{- if eq $tenants.source "namespaces" }}{{ $_ := set $project "onDeletePurge" true }}{{ end }}
 {{- /* Access to any of these namespaces would let a tenant rewrite its own project. */}}
 {{- $reserved := list .Release.Namespace (include "argocd.controllerNamespace" .) .Values.integrationConfig.namespace }}
 {{- if not .Values.argocd.allowControlPlaneNamespace }}
@@ -16,23 +20,31 @@ spec:
       value:
         mode: {{ .Values.scaffolding.mode }}
         annotationPrefix: {{ quote .Values.annotationPrefix }}
-        namespaceLabel: {{ quote .Values.tenants.namespaceLabel }}
+        namespaceLabel: {{ quote $tenants.namespaceLabel }}
         reservedNamespaces: {{ uniq $reserved | toJson }}
         defaults:
-          {{- range $key, $value := .Values.project }}
+          {{- range $key, $value := $project }}
           {{ kebabcase $key }}: {{ toJson $value | quote }}
           {{- end }}
     - name: tenants
+      {{- if eq $tenants.source "namespaces" }}
+      value: []
+      {{- else }}
       valueFrom:
         objectFieldRef:
-          {{- pick .Values.tenants "apiVersion" "kind" | toYaml | nindent 10 }}
+          {{- pick $tenants "apiVersion" "kind" | toYaml | nindent 10 }}
           jsonPath: .items
+      {{- end }}
     - name: namespaces
       valueFrom:
         objectFieldRef: {apiVersion: v1, kind: Namespace, jsonPath: .items}
     # Never add a defaultValue: an empty privileged list would open privileged namespaces to tenants.
     - name: integrationConfig
+      {{- if ne $tenants.source "custom" }}
+      value: {accessControl: {privileged: {{ required "privileged is required" .Values.privileged | toJson }}}}
+      {{- else }}
       valueFrom:
         objectFieldRef:
           {{- omit .Values.integrationConfig "resource" | toYaml | nindent 10 }}
           jsonPath: .spec
+      {{- end }}

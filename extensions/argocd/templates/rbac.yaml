@@ -1,20 +1,25 @@
+{{- $tenants := include "argocd.tenants" . | fromJson -}}
 {{ include "argocd.grant" (dict "root" . "name" "read") }}
 rules:
-  - apiGroups: [{{ dir .Values.tenants.apiVersion | quote }}]
-    resources: [{{ quote .Values.tenants.resource }}]
+  {{- if ne $tenants.source "namespaces" }}
+  - apiGroups: [{{ dir $tenants.apiVersion | quote }}]
+    resources: [{{ quote $tenants.resource }}]
     verbs: [list, watch]
+  {{- end }}
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [list, watch]
   - apiGroups: [argoproj.io]
     resources: [appprojects]
     verbs: [list, watch]
+{{- if eq $tenants.source "custom" }}
 ---
 {{ include "argocd.grant" (dict "root" . "name" "config" "namespace" .Values.integrationConfig.namespace) }}
 rules:
   - apiGroups: [{{ dir .Values.integrationConfig.apiVersion | quote }}]
     resources: [{{ quote .Values.integrationConfig.resource }}]
     verbs: [list, watch]
+{{- end }}
 ---
 {{ include "argocd.grant" (dict "root" . "name" "write" "namespace" .Values.argocd.namespace) }}
 rules:

@@ -10,7 +10,13 @@ spec:
     - {name: namespaces, required: true}
     - {name: integrationConfig, required: true}
     - {name: config, required: true}
+    {{- with include "argocd.source" . }}
+    - {name: source, value: {{ . }}}
+    {{- end }}
+  outputs:
+    - {name: warning, apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, jsonPath: '.metadata.annotations.tenancy\.zaentrum\.io/warning'}
   gotemplate: |
+    {{- if include "argocd.source" . }}{{ .Files.Get "files/tenants.gotmpl" | nindent 4 }}{{ end }}
     {{- .Files.Get "files/parent.gotmpl" | nindent 4 }}
 ---
 apiVersion: templates.zaentrum.io/v1alpha1

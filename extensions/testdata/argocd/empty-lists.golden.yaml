@@ -3,6 +3,8 @@
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
+  annotations:
+    tenancy.zaentrum.io/warning: "the tenant has no members"
   name: zae-argocd-123
   namespace: zaentrum
 spec:

@@ -125,6 +125,8 @@ spec:
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
+  annotations:
+    tenancy.zaentrum.io/warning: "the tenant has no members"
   name: zae-vault-bank
   namespace: zaentrum
 spec:

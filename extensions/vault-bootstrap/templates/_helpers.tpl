@@ -44,3 +44,20 @@ annotations:
   jsonPath: '.status.conditions[?(@.type=="ReconcileFailed")].message'
 {{- end }}
 {{- end }}
+
+{{/* The values under tenants, with those that the source implies, as JSON. */}}
+{{- define "vault.tenants" }}
+{{- $tenants := merge (deepCopy .Values.tenants) (dict "source" "custom" "members" dict) }}
+{{- if eq $tenants.source "capsule" }}
+{{-   $tenants = merge (dict "apiVersion" "capsule.clastix.io/v1beta2" "kind" "Tenant" "resource" "tenants" "namespaceLabel" "capsule.clastix.io/tenant") $tenants }}
+{{- end }}
+{{- if and $tenants.members (ne $tenants.source "namespaces") }}{{ fail "tenants.members requires tenants.source=namespaces" }}{{ end }}
+{{- toJson $tenants }}
+{{- end }}
+
+{{/* The parameter of files/tenants.gotmpl, or nothing if the Tenants need no conversion. */}}
+{{- define "vault.source" }}
+{{- $tenants := include "vault.tenants" . | fromJson }}
+{{- if and (eq $tenants.source "custom") (hasPrefix "capsule.clastix.io/" $tenants.apiVersion) }}{{ $_ := set $tenants "source" "capsule" }}{{ end }}
+{{- if ne $tenants.source "custom" }}{{ pick $tenants "source" "namespaceLabel" "members" | toJson }}{{ end }}
+{{- end }}

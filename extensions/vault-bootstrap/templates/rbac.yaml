@@ -1,3 +1,4 @@
+{{- $tenants := include "vault.tenants" . | fromJson }}
 {{- $vaultResources := list "namespaces" "secretenginemounts" "authenginemounts" "policies" "kubernetesauthengineconfigs"
   "kubernetesauthengineroles" "jwtoidcauthengineconfigs" "jwtoidcauthengineroles" | toJson }}
 {{- $controller := dict "kind" "ServiceAccount" "name" .Values.controller.serviceAccount
@@ -8,9 +9,11 @@ metadata:
   name: zae-vault
   {{- include "vault.keep" . | nindent 2 }}
 rules:
-  - apiGroups: [{{ dir .Values.tenants.apiVersion | quote }}]
-    resources: [{{ .Values.tenants.resource | quote }}]
+  {{- if ne $tenants.source "namespaces" }}
+  - apiGroups: [{{ dir $tenants.apiVersion | quote }}]
+    resources: [{{ $tenants.resource | quote }}]
     verbs: [list, watch]
+  {{- end }}
   - apiGroups: [""]
     resources: [namespaces, serviceaccounts]
     verbs: [list, watch]

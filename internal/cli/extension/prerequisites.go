@@ -35,7 +35,8 @@ var groupFixes = map[string]string{
 	"templates.zaentrum.io":       enableTemplates,
 	"services.zaentrum.io":        "run zae install --set services.enabled=true",
 	"tenancy.zaentrum.io":         "run zae install --export=tenancy-crds | kubectl apply -f -",
-	"tenantoperator.stakater.com": "install Multi-Tenant Operator, or pass --zae-tenancy",
+	"tenantoperator.stakater.com": "install Multi-Tenant Operator, set tenants.source to capsule or namespaces, or pass --zae-tenancy",
+	"capsule.clastix.io":          "install Capsule",
 }
 
 // prerequisitesOf derives the prerequisites from the rendered objects, so that they reflect the release's values.
