@@ -18,6 +18,7 @@ const (
 func (s store) object() string {
 	return map[string]string{
 		kindPVC: "persistentvolumeclaims/", kindNamespace: "namespaces/", kindInstance: "templateinstances.templates.zaentrum.io/",
+		kindStatefulSet: "statefulsets.apps/", kindAnnotated: "configmaps/",
 	}[s.Kind] + s.Name
 }
 

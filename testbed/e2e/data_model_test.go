@@ -33,6 +33,8 @@ func TestDataModel(t *testing.T) {
 	services.add(r, 1, "search", newSearchSubject)
 	services.add(r, pick(0, 1), "gateway", newGatewaySubject)
 	templates.add(r, pick(2, 5), "stores", newInstanceSubject)
+	templates.add(r, pick(1, 2), "family", newFamilySubject)
+	templates.add(r, pick(1, 2), "cascade", newCascadeSubject)
 
 	var running sync.WaitGroup
 	for _, s := range systems {

@@ -22,6 +22,10 @@ const (
 	kindPVC       = "PersistentVolumeClaim"
 	kindNamespace = "Namespace"
 	kindInstance  = "TemplateInstance"
+
+	// Deleting one of these cascades to the PVCs that it owns.
+	kindStatefulSet = "StatefulSet"
+	kindAnnotated   = "ConfigMap"
 )
 
 // applyStoresTemplate applies the Template, and deletes its instances when the test ends.

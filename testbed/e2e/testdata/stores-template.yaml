@@ -4,9 +4,10 @@ metadata:
   name: zae-templates-stores
   labels: {templates.zaentrum.io/aggregate-to-controller: "true"}
 rules:
-  - {apiGroups: [""], resources: [namespaces, persistentvolumeclaims], verbs: [get, list, watch, create, patch, delete]}
+  - {apiGroups: [""], resources: [namespaces, persistentvolumeclaims, configmaps], verbs: [get, list, watch, create, patch, delete]}
+  - {apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch, create, patch, delete]}
 ---
-# Renders one object for each entry: a PVC, a Namespace, or a child instance with entries of its own.
+# Renders one object for each entry: a PVC, a Namespace, an owner of PVCs, or a child instance with entries of its own.
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: Template
 metadata: {name: stores}
@@ -22,7 +23,17 @@ spec:
     {{- if .ownerGone }}
       ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: gone, uid: 00000000-0000-0000-0000-000000000000}]
     {{- end }}
-    {{- if eq .kind "TemplateInstance" }}
+    {{- if eq .kind "ConfigMap" }}
+      annotations: {templates.zaentrum.io/data: "true"}
+    {{- end }}
+    {{- if eq .kind "StatefulSet" }}
+    apiVersion: apps/v1
+    spec:
+      replicas: 0
+      persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}
+      selector: {matchLabels: {app: {{ .name }} }}
+      template: {metadata: {labels: {app: {{ .name }} }}, spec: {containers: [{name: db, image: db}]}}
+    {{- else if eq .kind "TemplateInstance" }}
     apiVersion: templates.zaentrum.io/v1alpha1
     spec:
       templateRef: {name: stores}
