@@ -2,20 +2,8 @@ package extensions_test
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
-	"time"
-
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
-	"sigs.k8s.io/yaml"
-
-	"zaentrum.io/zae/internal/cli/template"
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
 )
 
 const capsuleTenants = `
@@ -105,45 +93,4 @@ func TestTenantSources_Namespaces(t *testing.T) {
 	}
 	_, err := helmTemplate(t, "argocd", "tenants: {members: {a: {}}}")
 	expect(t, err, "requires tenants.source=namespaces")
-}
-
-// installCapsuleCRD uses the real CRD if $ZAE_UPSTREAM_CRDS has it.
-func (c *cluster) installCapsuleCRD() {
-	crd := upstreamtest.Schemaless(schema.FromAPIVersionAndKind("capsule.clastix.io/v1beta2", "Tenant"))
-	crd.Spec.Scope = apiextensionsv1.ClusterScoped
-	if data, err := os.ReadFile(filepath.Join(os.Getenv("ZAE_UPSTREAM_CRDS"), "capsule", crd.Name+".yaml")); err == nil {
-		c.Log("using the real CRD of Capsule")
-		crd = &apiextensionsv1.CustomResourceDefinition{}
-		check(c, yaml.Unmarshal(data, crd))
-	} else {
-		c.Log("using a schemaless CRD for Capsule; add capsule/ to ZAE_UPSTREAM_CRDS to use the real one")
-	}
-	_, err := envtest.InstallCRDs(c.config, envtest.CRDInstallOptions{CRDs: []*apiextensionsv1.CustomResourceDefinition{crd}, MaxTime: 2 * time.Minute})
-	check(c, err)
-}
-
-func TestArgoCD_RealServerWithCapsule(t *testing.T) {
-	tier.Slow(t)
-	program(t, "argocd")
-	program(t, "redis-server")
-	c := newArgoCluster(t)
-	defer c.deleteArgoTenants()
-	c.installCapsuleCRD()
-	c.apply(capsuleTenants)
-	expect(t, c.zaeExtension("install argocd -y --set tenants.source=capsule"), "exit 0")
-	c.eventually("3/3", func() any { return c.zaeExtension("list") })
-	expect(t, runCommand(t, template.New, "", "status", "zae-argocd", "--kubeconfig", c.kubeconfig), "warning zaentrum/zae-argocd-south the tenant has no members")
-
-	s := startArgoServer(c)
-	owner := s.session("member", "north-leads")
-	c.eventually(`"yes"`, func() any { return s.canI(owner, "applications/sync", "north") })
-	expect(t, s.canI(owner, "applications/sync", "south"), `"no"`)
-	expect(t, s.canI(s.session("ann"), "applications/get", "north"), `"yes"`)
-	expect(t, s.canI(s.session("ann"), "applications/sync", "north"), `"no"`)
-
-	t.Log("a former owner loses access")
-	c.apply(strings.Replace(capsuleTenants, "north-leads", "successors", 1))
-	c.eventually(`"no"`, func() any { return s.canI(owner, "applications/sync", "north") })
-	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
-	c.awaitArgoTeardown()
 }

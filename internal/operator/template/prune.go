@@ -96,7 +96,11 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 	}
 	counted := r.Counted()
 	approved := len(counted) > 0 && p.instance.Annotations[v1alpha1.AnnotationApprovePrune] == digest(r, impact)
-	if p.status.Brake.Engaged = !approved && p.brake().Holds(template.Impact{Objects: p.weigh(ctx, counted), Data: impact.Data}, p.Now()); p.status.Brake.Engaged {
+	holds := func(count int) bool {
+		return p.brake().Holds(template.Impact{Objects: count, Data: impact.Data}, p.Now())
+	}
+	// weigh can send requests, so it runs only if the full count would be held.
+	if p.status.Brake.Engaged = !approved && holds(impact.Objects+len(r.Releases)) && holds(p.weigh(ctx, counted)); p.status.Brake.Engaged {
 		p.state.grace = graceTimers{}
 		if len(impact.Data) > 0 { // no event reports that another instance renders it
 			p.requeue(p.MaxRetryDelay)
