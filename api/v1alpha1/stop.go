@@ -16,10 +16,10 @@ const (
 	AnnotationRevision = "zaentrum.io/revision"
 )
 
-// ReasonStopped is the reason of ConditionReady while a service has stopped the addon.
+// ReasonStopped is the reason of ConditionReady while a copy, a backup or a restore has stopped the addon.
 const ReasonStopped = "Stopped"
 
-// Stopped reports whether a service has stopped the addon. Changes to its spec take effect afterwards.
+// Stopped reports whether a copy, a backup or a restore has stopped the addon. Changes to its spec take effect afterwards.
 func (a *ZaentrumAddon) Stopped() bool {
 	ready := meta.FindStatusCondition(a.Status.Conditions, ConditionReady)
 	return ready != nil && ready.Reason == ReasonStopped

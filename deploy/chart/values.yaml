@@ -70,6 +70,23 @@ apps:
   # How long a sign-in lasts. The default is 8h.
   sessionLifetime: ""
 
+# Backups of whole addons; see docs/addon-backups.md.
+addonBackups:
+  # A restic repository, such as s3:https://s3.example.org/BUCKET. Without one, nothing is backed up.
+  repository: ""
+  # A Secret in the addons' namespace with restic's variables: RESTIC_PASSWORD and the storage's credentials.
+  secretName: zae-backups
+  # A cron expression in UTC. Empty turns off scheduled backups.
+  schedule: 0 3 * * *
+  # In days (d), weeks (w) or months (m).
+  retention: 30d
+  # A backup fails, and the addon starts again, once it has been stopped for this long.
+  maxDowntime: 30m
+  # It needs restic 0.17 or later, and a shell.
+  resticImage: docker.io/restic/restic:0.18.1
+  # For external databases, which must not be newer. Others use the image of their server.
+  postgresImage: docker.io/library/postgres:18-alpine
+
 # The addon catalog and the check for updates.
 catalog:
   # Each source has a name and a url: an https:// Helm repository or an oci:// chart. Credentials come from registrySecret.

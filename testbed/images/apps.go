@@ -5,10 +5,7 @@ import (
 	"debug/elf"
 	"fmt"
 	"io"
-	"path/filepath"
 	"strings"
-
-	"zaentrum.io/zae/testbed"
 )
 
 // Miniflux returns an image of the release that testbed/miniflux pins, and its version.
@@ -25,24 +22,34 @@ func Miniflux(ctx context.Context, progress io.Writer) (image Image, version str
 	return image, version, err
 }
 
-// Rclone returns an image with rclone from conda-forge, and its version.
+const rcloneVersion = "1.73.3"
+
+// RcloneProgram returns the path of rclone from conda-forge.
+func RcloneProgram(ctx context.Context, progress io.Writer) (string, error) {
+	return condaProgram(ctx, progress, "rclone", rcloneVersion)
+}
+
+// Rclone returns an image with that program, and its version.
 func Rclone(ctx context.Context, progress io.Writer) (image Image, version string, err error) {
-	version = "1.73.3"
-	prefix, err := testbed.Cached(ctx, "rclone-"+version, progress, func(prefix string) error {
-		return testbed.CondaCreate(ctx, prefix, "rclone="+version)
-	})
+	binary, err := RcloneProgram(ctx, progress)
 	if err != nil {
 		return image, "", err
 	}
-	binary := filepath.Join(prefix, "bin", "rclone")
-	loader, err := interpreter(binary) // it uses no library, but is position-independent
-	if err != nil {
-		return image, "", err
-	}
-	if image, err = Program(binary); err == nil {
+	image.Config.User, image.Config.Entrypoint = nonRoot, []string{"/program"}
+	image, err = withProgram(image, "/program", binary)
+	return image, rcloneVersion, err
+}
+
+// withProgram adds a program that uses no library, but is position-independent and so needs the loader.
+func withProgram(image Image, path, binary string) (Image, error) {
+	loader, err := interpreter(binary)
+	if err == nil {
 		image, err = image.WithFile(loader, loader)
 	}
-	return image, version, err
+	if err != nil {
+		return image, err
+	}
+	return image.WithFile(path, binary)
 }
 
 // interpreter returns the path of a program's dynamic loader.

@@ -102,6 +102,17 @@ securityContext:
 {{- end }}
 {{- end }}
 
+{{/* The operator's flags for addon backups, as a YAML list. */}}
+{{- define "zae.backupArgs" -}}
+{{- with $b := .Values.addonBackups }}{{ if $b.repository }}
+{{- $flags := dict "repository" $b.repository "secret" $b.secretName "schedule" $b.schedule "retention" $b.retention "max-downtime" $b.maxDowntime
+  "restic-image" $b.resticImage "postgres-image" $b.postgresImage "image" (include "zae.image" $) "pull-secret" (join "," $.Values.imagePullSecrets) }}
+{{- range $flag, $value := $flags }}
+- {{ printf "--backup-%s=%s" $flag (toString ($value | default "")) | quote }}
+{{- end }}
+{{- else }}[]{{ end }}{{ end }}
+{{- end }}
+
 {{/* The flags that the operator and the API server need for isolated addons, as a YAML list. */}}
 {{- define "zae.appsArgs" -}}
 {{- with .Values.apps.domain }}

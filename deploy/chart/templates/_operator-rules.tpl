@@ -16,6 +16,19 @@
     resources: [zaentrumaddonpreviews/status]
     verbs: [patch]
   - apiGroups: [zaentrum.io]
+    resources: [zaentrumbackuptasks]
+    verbs: [get, list, watch, patch, delete]
+  - apiGroups: [zaentrum.io]
+    resources: [zaentrumbackuptasks/status]
+    verbs: [patch]
+  {{- if .Values.addonBackups.repository }}
+  - {apiGroups: [zaentrum.io], resources: [zaentrumbackuptasks, zaentrumaddons], verbs: [create]}
+  - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+  {{- if not .Values.services.apiReadOnly }}
+  - {apiGroups: [services.zaentrum.io], resources: [postgresclusters], verbs: [create]}
+  {{- end }}
+  {{- end }}
+  - apiGroups: [zaentrum.io]
     resources: [zaentrums]
     verbs: [list, watch]
   - apiGroups: [""]

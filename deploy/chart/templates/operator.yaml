@@ -27,6 +27,7 @@ subjects:
 ---
 {{- $args := list "serve-operator" "--watch-namespace=$(POD_NAMESPACE)" }}
 {{- $args = include "zae.appsArgs" . | fromYamlArray | concat $args }}
+{{- $args = include "zae.backupArgs" . | fromYamlArray | concat $args }}
 {{- $ports := dict "metrics" 8080 "probes" 8081 }}
 {{ include "zae.component" (dict "root" . "component" "operator" "namespace" $ns "container" "operator" "args" $args "ports" $ports) }}
 {{- end }}

@@ -27,6 +27,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	flags.StringVar(&compat, "compat", "", "compatibility `MODE`: platform writes plans in the format of the platform's own operator")
 	registerApps(flags, &c.Apps)
+	registerBackups(flags, &c.Backups)
 	cmdutil.RegisterAllowRules(flags, &c.AllowRules)
 	return func(ctx context.Context, o *operatorOptions) (err error) {
 		if c.PlatformCompat = compat == "platform"; compat != "" && !c.PlatformCompat {
@@ -34,6 +35,9 @@ func addonsController(flags *pflag.FlagSet) runController {
 		}
 		if err := checkApps(c.Apps); err != nil {
 			return err
+		}
+		if err := c.Backups.Check(); err != nil {
+			return fault.New(fault.Usage, "%s", err)
 		}
 		if inPodNetwork(o) {
 			c.Prober = &netpol.Prober{Dial: new(net.Dialer).DialContext, Namespace: o.app.Env("POD_NAMESPACE")}

@@ -55,7 +55,7 @@ func abnormalCondition(reason string) string {
 	switch reason {
 	case reasonReady, reasonNotApplied, v1alpha1.ReasonPlanPending:
 		return ""
-	case reasonProgressing, reasonCluster, v1alpha1.ReasonRegistry, v1alpha1.ReasonStopped:
+	case reasonProgressing, reasonCluster, v1alpha1.ReasonRegistry, v1alpha1.ReasonStopped, v1alpha1.ReasonWaitingForBackup:
 		return v1alpha1.ConditionReconciling
 	}
 	return v1alpha1.ConditionStalled

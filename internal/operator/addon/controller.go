@@ -35,6 +35,7 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/secretgc"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
+	"zaentrum.io/zae/internal/operator/backup"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
 )
@@ -57,6 +58,8 @@ type Options struct {
 	Apps values.Apps
 	// Prober checks whether their NetworkPolicies are enforced. It must be nil outside the pod network.
 	Prober *netpol.Prober
+	// Backups is optional.
+	Backups backup.Options
 
 	Workers       int           // concurrent reconciles per shard; default 8
 	Resync        time.Duration // longest time between reconciles of an addon; default 5m
@@ -145,6 +148,9 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if r.policies, err = netpol.New(mgr, s.Namespace); err != nil {
 		return nil, err
 	}
+	if r.backups, err = backup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, r.backupSources(c.Fetcher), c.Now); err != nil {
+		return nil, err
+	}
 	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, References: references}
 	registerMetrics(s, c.Telemetry)
 	waitPreviews, err := c.setupPreviews(ctx, r, pods)
@@ -158,7 +164,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		r.probes.running.Wait()
 	}
 	return wait, errors.Join(
-		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(resources.AddonByLabel)), pods),
+		r.register(c.newBuilder(mgr, "addon", c.Workers).WatchesRawSource(r.policies.Source(resources.AddonByLabel)).WatchesRawSource(r.backups.Source()), pods),
 		registerCollector(c.newBuilder(mgr, "values-secrets", 1), collector),
 		mgr.Add(&charts.Prefetcher{Cache: s.Cache, Live: s.Live, Charts: c.Fetcher, Elected: mgr.Elected(), Interval: c.Resync}),
 	)

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/backup"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -37,6 +38,13 @@ func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	}
 	if wait, ok := errors.AsType[*engine.Waiting](err); ok {
 		return &outcome{waiting: wait.Reason, retryAfter: wait.After}, nil
+	}
+	if hold, ok := errors.AsType[*backup.Hold](err); ok {
+		o, err := r.heldOutcome(ctx, a, hold.Reason, hold.Message)
+		if err == nil {
+			o.retryAfter = slowRetry // no event reports that a failed backup may be tried again
+		}
+		return o, err
 	}
 	var o *outcome
 	if e, ok := errors.AsType[*preconditionError](err); ok {

@@ -7,7 +7,7 @@ import (
 )
 
 // Permissions lists what the addon controller needs. The table in the docs is generated from it.
-func (addonController) Permissions() []operator.Permission {
+func (c addonController) Permissions() []operator.Permission {
 	const (
 		noList  = "none if the API server supports streaming lists (default since Kubernetes 1.34), otherwise the same as without watch"
 		noWatch = "no addon is reconciled; each reports the missing permission"
@@ -64,6 +64,16 @@ func (addonController) Permissions() []operator.Permission {
 	const noPreviews = "previews, diffs and dry runs are unavailable"
 	optional(group, "zaentrumaddonpreviews", "compute previews; delete expired ones", noPreviews, "list", "watch", "delete")
 	optional(group, "zaentrumaddonpreviews/status", "report preview results", noPreviews, "patch")
+	const tasks, noBackups = "zaentrumbackuptasks", "no backup or restore runs"
+	optional(group, tasks, "run backup tasks; delete expired ones", noBackups, "get", "list", "watch", "patch", "delete")
+	optional(group, tasks+"/status", "report their progress", noBackups, "patch")
+	if c.Backups.Repository != "" {
+		const only = "with a backup repository: "
+		optional(group, tasks, only+"start backups", "no scheduled backups, and changes of version wait", "create")
+		optional("", "pods/log", only+"read the progress and results of backup Jobs", noBackups, "get")
+		optional(group, "zaentrumaddons", only+"restore a missing addon", "that restore fails", "create")
+		optional(services.GroupVersion.Group, "postgresclusters", only+"restore a missing service, unless `services.apiReadOnly` is set", "create the service first", "create")
+	}
 	const networking, policies = "networking.k8s.io", "networkpolicies"
 	optional(networking, policies, "restrict the ingress of isolated addons and the egress of VPN pods", "these addons fail and are not applied", "get", "create", "update")
 	optional(networking, policies, "detect drift of policies", "drift is corrected only on resync, and unused policies remain", "list", "watch")

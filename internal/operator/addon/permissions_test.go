@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/backup"
 )
 
 var update = flag.Bool("update", false, "regenerate the permissions table in docs/permissions.md")
@@ -25,7 +26,7 @@ func TestPermissions_Documented(t *testing.T) {
 	type row struct{ verb, what, without string }
 	var order []row
 	resources := map[row][]string{}
-	for _, n := range operator.RequiredPermissions(addonController{}, true) {
+	for _, n := range operator.RequiredPermissions(addonController{Options{Backups: backup.Options{Repository: "s3:example"}}}, true) {
 		r := row{n.Verb, n.Purpose, n.Impact}
 		if resources[r] == nil {
 			order = append(order, r)

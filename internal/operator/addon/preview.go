@@ -56,7 +56,7 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 		e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
 		run := previewRun{&reconciler{
 			shard: r.shard, client: dryRun, live: r.live, charts: c.Fetcher, engine: &e, telemetry: r.telemetry, log: r.log,
-			apps: r.apps, now: r.now, shuttingDown: r.shuttingDown, states: map[types.NamespacedName]*addonState{},
+			apps: r.apps, backups: r.backups, now: r.now, shuttingDown: r.shuttingDown, states: map[types.NamespacedName]*addonState{},
 		}, recorder, current}
 		r.mu.Lock()
 		if state := r.states[key]; state != nil {
@@ -122,6 +122,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
 	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
+	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, o.plan.Chart.Digest)...)
 	r.listGenerated(a, o, known.Generated)
 
 	var proposed, deployed manifest.Set

@@ -30,6 +30,7 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
+	"zaentrum.io/zae/internal/operator/backup"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
@@ -43,6 +44,7 @@ type reconciler struct {
 	namespace *informer.Informer[*corev1.Namespace] // nil if cluster-wide
 	policies  *netpol.Policies
 	probes    *probeRunner
+	backups   *backup.Controller
 	apps      values.Apps
 	format    statuspatch.Format
 	charts    charts.Fetcher
@@ -268,6 +270,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 	o.markReviewed(a)
 	if !previewed.Blocked() {
 		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
+		o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed.Chart.Facts.Digest)...)
 	}
 	return o, nil
 }
@@ -279,18 +282,21 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	if err := ensurePolicy(ctx, request.Workloads); err != nil {
 		return nil, err
 	}
-	request.BeforeApply = func(ctx context.Context, desired manifest.Set) error {
-		if _, err := r.syncFinalizers(ctx, a, desired); err != nil {
-			return err
-		}
-		return ensurePolicy(ctx, desired)
-	}
 	request.Atomic = a.AtomicRequest()
 	pin, err := r.pinDigest(ctx, a)
 	if err != nil {
 		return nil, err
 	}
 	request.Chart.Digest = pin.digest
+	request.BeforeApply = func(ctx context.Context, desired manifest.Set) error {
+		if err := r.awaitBackup(ctx, a, pin.digest); err != nil {
+			return err
+		}
+		if _, err := r.syncFinalizers(ctx, a, desired); err != nil {
+			return err
+		}
+		return ensurePolicy(ctx, desired)
+	}
 	request.Stabilize = func(c *engine.Checked) manifest.Set {
 		return r.state(a).render.stabilize(a.Generation, c, r.now(), r.resync)
 	}

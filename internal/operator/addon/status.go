@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
+	"zaentrum.io/zae/internal/operator/backup"
 )
 
 // computeStatus returns the addon's next status, before redaction and size limits. It is pure, and the result shares
@@ -28,8 +29,8 @@ func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.Val
 	if o.waiting != "" {
 		s = *s.DeepCopy()
 		s.Message = o.waiting
-		if o.ready.reason == v1alpha1.ReasonStopped {
-			setStopped(&s, a, o, now)
+		if o.ready.reason != "" {
+			setHeld(&s, a, o, now)
 		}
 		return s
 	}
@@ -91,6 +92,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	}
 	status := computeStatus(a, o, secrets, metav1.NewTime(r.now()))
 	r.setNetworkCondition(&status, a)
+	status.Backups = r.backups.Summary(a)
 	status.History = trimHistory(a, status.History, maxRevisions)
 	if objects != nil {
 		trackSources(status.History, objects, o.applied != nil)
@@ -153,7 +155,7 @@ func summarizeSecrets(list []unstructured.Unstructured, addon string) []v1alpha1
 	var all []v1alpha1.ValuesSecret
 	for i := range list {
 		s := &list[i]
-		if s.GetDeletionTimestamp() != nil {
+		if s.GetDeletionTimestamp() != nil || backup.IsStopRequest(s) {
 			continue
 		}
 		data, _, _ := unstructured.NestedFieldNoCopy(s.Object, "data")

@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"maps"
 	"strconv"
@@ -42,7 +43,7 @@ type unchanged struct {
 	owned manifest.Set
 }
 
-// inputVersions maps the platform and each values object to its version.
+// inputVersions maps the platform and each values object to its version, and the addon to the state of its backups.
 type inputVersions map[types.UID]string
 
 // readVersions returns the versions of the addon's inputs, or nil if one of them is not cached.
@@ -54,6 +55,10 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	}
 	for i := range platforms.Items {
 		versions[platforms.Items[i].UID] = strconv.FormatInt(platforms.Items[i].Generation, 10)
+	}
+	if summary := r.backups.Summary(a); summary != nil {
+		text, _ := json.Marshal(summary) // plain data
+		versions[a.UID] = string(text)
 	}
 	objects, err := r.valuesObjects(ctx, a) // including those of earlier revisions, whose state the history reports
 	if err != nil {

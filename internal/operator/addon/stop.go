@@ -14,7 +14,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
@@ -31,9 +30,9 @@ type resumeState struct {
 	Bindings string `json:"bindings"`
 }
 
-// planAndApplyUnlessStopped is planAndApply, except while a service has stopped the addon. Afterwards it starts the
-// Deployments again. If a connection has changed meanwhile, it does so only once the new one is applied: a pod with the
-// old connection would write to a datastore that has already been copied.
+// planAndApplyUnlessStopped is planAndApply, except while a copy or a backup has stopped the addon. Afterwards it starts the
+// Deployments again. If a connection has changed or a restore has run meanwhile, it does so only once the spec is applied:
+// an old pod would write to a datastore that has already been copied, or to the data of another version.
 func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.ZaentrumAddon, known *redaction.Secrets) (*outcome, error) {
 	key := client.ObjectKeyFromObject(a)
 	secrets, err := resources.ValuesSecrets(ctx, r.client, key, client.UnsafeDisableDeepCopy)
@@ -65,7 +64,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 		return nil, err
 	}
 	if o.applied == nil {
-		o.appendMessage("the addon stays stopped until its new connection is applied")
+		o.appendMessage("the addon stays stopped until its spec is applied")
 		return o, nil
 	}
 	_, err = r.resume(ctx, a, func(resumeState) bool { return true })
@@ -120,16 +119,8 @@ func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, reques
 			return nil, fmt.Errorf("acknowledge the stop on Secret %s: %w", secret.Name, err)
 		}
 	}
-	observed, err := r.engine.Cluster.Observe(ctx, owner(a), nil)
-	if err != nil {
-		return nil, err
-	}
 	slices.Sort(requesters)
-	message := "stopped while " + strings.Join(requesters, " and ") + " copies its data; changes are applied afterwards"
-	return &outcome{
-		waiting: message, ready: condition{metav1.ConditionFalse, v1alpha1.ReasonStopped, message},
-		health: new(r.engine.Assess(owner(a), observed.Owned, health.Recorded{Components: a.Status.Components, Jobs: a.Status.Jobs})),
-	}, nil
+	return r.heldOutcome(ctx, a, v1alpha1.ReasonStopped, "stopped while "+strings.Join(requesters, " and ")+" copies its data; changes are applied afterwards")
 }
 
 // resume starts the stopped Deployments that may start, and reports whether others remain.
@@ -173,8 +164,8 @@ func (r *reconciler) editDeployments(ctx context.Context, a *v1alpha1.ZaentrumAd
 	return nil
 }
 
-// setStopped reports a stop in the status. It keeps observedGeneration and the plan, because the spec is not read.
-func setStopped(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) {
+// setHeld reports a heldOutcome in the status. It keeps observedGeneration and the plan, because the spec is not applied.
+func setHeld(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outcome, now metav1.Time) {
 	if !a.Spec.Suspend {
 		s.Phase = v1alpha1.PhaseInstalling
 	}

@@ -93,7 +93,7 @@ func TestStop_NeverResumesWithTheOldConnection(t *testing.T) {
 	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
 	h.edit(&corev1.Secret{}, stoppedSecret, fmt.Sprintf(`{"metadata":{"annotations":{%q:null,%q:"new"}},"stringData":{"database.url":"%s-new"}}`,
 		v1alpha1.AnnotationStop, v1alpha1.AnnotationRevision, canary))
-	h.waitMessage("example", v1alpha1.PhasePlanned, "stays stopped until its new connection is applied")
+	h.waitMessage("example", v1alpha1.PhasePlanned, "stays stopped until its spec is applied")
 	if got := h.replicas(); got != "0 0" {
 		t.Fatalf("the suspended addon has the replicas %s", got)
 	}

@@ -82,7 +82,7 @@ func (c *Collector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resul
 	var next time.Duration
 	for i := range list {
 		s := &list[i]
-		if s.GetDeletionTimestamp() != nil {
+		if s.GetDeletionTimestamp() != nil || s.GetAnnotations()[v1alpha1.AnnotationStop] != "" { // deleting it would start the addon
 			continue
 		}
 		after, err := c.collect(ctx, a, req, s)

@@ -1,0 +1,130 @@
+package nodetest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed/internal/tier"
+)
+
+// holdPolicy keeps a task in the phase that its label names, so that a fault hits even the shortest one.
+const holdPolicy = `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: hold}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [zaentrum.io], apiVersions: ["*"], operations: [UPDATE], resources: [zaentrumbackuptasks/status]}]
+  validations:
+    - expression: "oldObject.?status.?phase.orValue('') != oldObject.metadata.?labels.?hold.orValue('-') || object.status.phase == oldObject.status.phase"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: hold}
+spec: {policyName: hold, validationActions: [Deny]}
+`
+
+var (
+	backupPhases  = strings.Fields("Pending Preparing Precopying Stopping Saving Recording Pruning")
+	restorePhases = strings.Fields("Reading Planned Pending Preparing Precopying Stopping Saving Recording Provisioning Replacing Applying Starting")
+	phasesWithJob = strings.Fields("Reading Preparing Precopying Saving Recording Pruning Replacing")
+)
+
+func TestAddonBackup_SurvivesKilledController(t *testing.T) {
+	testFault(t, (*backupHarness).killOperator, slices.Concat(backupPhases, restorePhases))
+}
+
+func TestAddonBackup_SurvivesKilledJob(t *testing.T) {
+	testFault(t, (*backupHarness).killJob, phasesWithJob)
+}
+
+func TestAddonBackup_SurvivesKilledNode(t *testing.T) {
+	testFault(t, (*backupHarness).killNode, slices.Concat(backupPhases, restorePhases))
+}
+
+// testFault injects a fault in each of the phases of a backup and of a restore, on a node of its own.
+func testFault(t *testing.T, inject func(b *backupHarness, task string), phases []string) {
+	tier.Slow(t)
+	b := withBackups(newNode(t), t.TempDir())
+	b.addLedger()
+	b.apply(holdPolicy)
+	const restored, old = 3, 7
+	b.setEntries(restored)
+	id := b.runTask("action: Backup, addon: ledger", "").Backup.ID
+	for spec, all := range map[string][]string{"action: Backup": backupPhases, "action: Restore, confirmed: true, backup: '" + id + "'": restorePhases} {
+		remaining := slices.DeleteFunc(slices.Clone(all), func(p string) bool { return !slices.Contains(phases, p) })
+		for len(remaining) > 0 {
+			b.setEntries(old)
+			status, hit := b.runWithFaults(spec+", addon: ledger", remaining, inject)
+			if hit == 0 {
+				t.Fatalf("{%s} ended before the phase %s: %+v", spec, remaining[0], status)
+			}
+			want := old
+			if status.Phase == "Succeeded" && strings.Contains(spec, "Restore") {
+				want = restored
+			}
+			if got := b.entries(); got != want {
+				t.Fatalf("{%s} with faults in %v: the ledger has %d entries, want %d: %+v", spec, remaining[:hit], got, want, status)
+			}
+			t.Logf("{%s} with faults in %v: %s: %s", spec, remaining[:hit], status.Phase, status.Message)
+			remaining = remaining[hit:]
+		}
+	}
+	// Whatever was interrupted, the last backup that is listed is whole.
+	b.setEntries(old)
+	b.runTask("action: Backup, addon: ledger", "")
+	b.setEntries(1)
+	b.runTask("action: Restore, addon: ledger, confirmed: true", "")
+	if got := b.entries(); got != old {
+		t.Errorf("the ledger has %d entries, want %d", got, old)
+	}
+	b.runRestic("check", "--no-lock", "--read-data")
+}
+
+// runWithFaults injects a fault in each of the phases until the task has finished, and returns how many it has reached.
+func (b *backupHarness) runWithFaults(spec string, phases []string, inject func(*backupHarness, string)) (status taskStatus, hit int) {
+	task := b.startTask(spec, "hold: "+phases[0])
+	for ; hit < len(phases); hit++ {
+		if b.awaitTask(task, phases[hit]).Phase != phases[hit] {
+			break
+		}
+		inject(b, task)
+		b.eventually("the task is released", func() bool {
+			_, err := b.Kubectl(b.ctx, "", "label", "--overwrite", task, "hold="+append(phases[hit+1:len(phases):len(phases)], "none")[0])
+			return err == nil
+		})
+	}
+	return b.awaitTask(task, "Succeeded"), hit
+}
+
+// killContainers sends SIGKILL to the running containers of the pods with a label, and reports whether there were any.
+func (b *backupHarness) killContainers(selector string) (killed bool) {
+	const path = "jsonpath={.items[*].status.containerStatuses[*].containerID} {.items[*].status.initContainerStatuses[*].containerID}"
+	for id := range strings.FieldsSeq(b.kubectl("get", "pods", "-l", selector, "-o", path)) {
+		killed = killContainer(strings.TrimPrefix(id, "containerd://")) || killed
+	}
+	return killed
+}
+
+func (b *backupHarness) killOperator(string) {
+	const selector = "app.kubernetes.io/name=zae-operator"
+	b.eventually("the operator has a process to kill", func() bool { return b.killContainers(selector) })
+	// A new pod has no restart backoff, and without the Lease it does not wait for its expiry.
+	b.kubectl("delete", "pods", "-l", selector, "--wait=false")
+	b.kubectl("delete", "lease", "zae-operator", "--ignore-not-found")
+}
+
+// killJob kills the phase's Job. The storage is down meanwhile, so that the Job cannot finish first.
+func (b *backupHarness) killJob(task string) {
+	b.stopS3()
+	defer b.startS3Server()
+	selector := fmt.Sprintf("zaentrum.io/backup-task=%.8s", b.get(task, ".metadata.uid"))
+	b.eventually("the Job has a process to kill", func() bool { return b.killContainers(selector) })
+}
+
+func (b *backupHarness) killNode(string) {
+	b.must(b.Node.Kill())
+	b.must(b.Node.Boot(b.ctx))
+	b.startS3Server()
+}

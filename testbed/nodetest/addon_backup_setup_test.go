@@ -1,0 +1,215 @@
+package nodetest
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/testbed/images"
+)
+
+const (
+	resticPassword = "c4n4ry-restic-password"
+	ledgerToken    = "c4n4ry-ledger-token"
+	// s3Address is in the node's network, where the server runs outside the cluster.
+	s3Address  = "10.200.0.2:9000"
+	repository = "s3:http://" + s3Address + "/backups"
+)
+
+// backupHarness is a node of its own, with a restic repository in a directory that can outlive it.
+type backupHarness struct {
+	*harness
+	storage, restic string
+	stopS3          func()
+}
+
+// withBackups installs zae with services, the applications and a repository, as a new cluster's admin would.
+func withBackups(h *harness, storage string, values ...string) *backupHarness {
+	h.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Hour)
+	h.ctx = ctx
+	h.Cleanup(cancel)
+	b := &backupHarness{harness: h, storage: storage, stopS3: func() {}}
+	services, err := h.PushCloudNativePG(h.ctx)
+	h.must(err)
+	apps, err := h.PushApplications(h.ctx)
+	h.must(err)
+	image, restic, err := images.Restic(h.ctx, os.Stderr)
+	h.must(err)
+	_, err = h.PushImage(h.ctx, "restic/restic:"+images.ResticVersion, image)
+	h.must(err)
+	b.restic = restic
+	b.startS3Server()
+	h.Cleanup(func() { b.dumpTasks(); b.stopS3() })
+	h.install(slices.Concat(services, apps, []string{"--set", strings.Join(append(values, "addonBackups.repository="+repository), ",")})...)
+	h.kubectl("create", "secret", "generic", "zae-backups", "--from-literal=RESTIC_PASSWORD="+resticPassword,
+		"--from-literal=AWS_ACCESS_KEY_ID="+s3AccessKey, "--from-literal=AWS_SECRET_ACCESS_KEY="+s3SecretKey)
+	h.kubectl("label", "namespace", h.Namespace, "pod-security.kubernetes.io/enforce=restricted")
+	return b
+}
+
+// startS3Server runs rclone's S3 server on the storage directory.
+func (b *backupHarness) startS3Server() {
+	b.Helper()
+	b.stopS3()
+	rclone, err := images.RcloneProgram(b.ctx, os.Stderr)
+	b.must(err)
+	cmd := exec.CommandContext(b.ctx, b.Node.Enter, rclone, "serve", "s3", b.storage, "--config=", "--quiet", "--etag-hash=",
+		"--addr", s3Address, "--auth-key", s3AccessKey+","+s3SecretKey)
+	b.must(cmd.Start())
+	b.stopS3 = func() {
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+	}
+	b.eventually("the S3 server listens", func() bool {
+		_, _, err := b.send(http.MethodGet, "http://"+s3Address, "")
+		return err == nil
+	})
+}
+
+func (b *backupHarness) resticCommand(args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(b.ctx, b.Node.Enter, append([]string{b.restic, "--no-cache"}, args...)...)
+	cmd.Env = append(os.Environ(), "RESTIC_REPOSITORY="+repository, "RESTIC_PASSWORD="+resticPassword,
+		"AWS_ACCESS_KEY_ID="+s3AccessKey, "AWS_SECRET_ACCESS_KEY="+s3SecretKey)
+	cmd.Stderr = b.Output()
+	return cmd
+}
+
+// runRestic runs restic as an admin would, without zae.
+func (b *backupHarness) runRestic(args ...string) string {
+	b.Helper()
+	out, err := b.resticCommand(args...).Output()
+	b.must(err)
+	return string(out)
+}
+
+// pushLedger pushes the chart in testdata, with edits as in PushFS.
+func (b *backupHarness) pushLedger(edits ...string) string {
+	b.Helper()
+	_, version, err := images.Postgres(b.ctx, nil)
+	b.must(err)
+	ref, err := b.PushFS(b.ctx, "ledger", os.DirFS("testdata/ledger"), append(edits, "POSTGRES", b.Image("cloudnative-pg/postgresql:"+version))...)
+	b.must(err)
+	return ref
+}
+
+func (b *backupHarness) addLedger() {
+	b.Helper()
+	token := filepath.Join(b.TempDir(), "token")
+	b.must(os.WriteFile(token, []byte(ledgerToken), 0o600))
+	b.run(0, "addon add "+b.pushLedger()+" --version 1.0.0 --set-secret-file token="+token+" --create-services --yes --wait --timeout 15m")
+}
+
+// ledgerPod waits until the ledger runs, and returns its pod.
+func (b *backupHarness) ledgerPod() (pod string) {
+	b.Helper()
+	b.eventually("the ledger runs", func() bool {
+		out, _ := b.Kubectl(b.ctx, "", "get", "pod", "-l", "app=ledger", "--no-headers")
+		f := strings.Fields(out)
+		if strings.Count(strings.TrimSpace(out), "\n") > 0 || len(f) < 3 || f[1] != "1/1" || f[2] != "Running" {
+			return false
+		}
+		pod = f[0]
+		return b.get("zaddon/ledger", ".status.phase") == "Ready"
+	})
+	return pod
+}
+
+// setEntries makes the ledger hold n rows and n files.
+func (b *backupHarness) setEntries(n int) {
+	b.Helper()
+	b.exec(b.ledgerPod(), fmt.Sprintf(`psql -qc 'TRUNCATE entries; INSERT INTO entries (n) SELECT generate_series(1, %d)' "$DATABASE" &&
+		rm -f /data/entries/* && for n in $(seq %[1]d); do echo $n >/data/entries/$n; done && sync`, n))
+}
+
+// entries returns the number of rows, and fails unless the files agree with them, both now and when the pod started.
+func (b *backupHarness) entries() (rows int) {
+	b.Helper()
+	pod := b.ledgerPod()
+	var files int
+	log := b.kubectl("logs", pod)
+	if _, err := fmt.Sscanf(log[max(strings.Index(log, "rows="), 0):], "rows=%d files=%d", &rows, &files); err != nil || rows != files {
+		b.Fatalf("the ledger started on a mixture: %s", log)
+	}
+	inRows := strings.Fields(b.exec(pod, `psql -Atc 'SELECT n FROM entries ORDER BY n' "$DATABASE"`))
+	if inFiles := strings.Fields(b.exec(pod, "find /data/entries -type f -exec cat {} + | sort -n")); !slices.Equal(inRows, inFiles) {
+		b.Fatalf("the rows are %v, and the files %v", inRows, inFiles)
+	}
+	return len(inRows)
+}
+
+type taskStatus struct {
+	Phase, Message, Reason string
+	DowntimeSeconds        int
+	Backup                 struct{ ID string }
+}
+
+// startTask creates a ZaentrumBackupTask as a user of kubectl would.
+func (b *backupHarness) startTask(spec string, labels ...string) string {
+	b.Helper()
+	name, err := b.Kubectl(b.ctx, "{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumBackupTask, metadata: {generateName: test-, labels: {"+strings.Join(labels, ",")+"}}, spec: {"+spec+"}}",
+		"create", "-o", "name", "-f", "-")
+	b.must(err)
+	_, name, _ = strings.Cut(strings.TrimSpace(name), "/")
+	return "zaentrumbackuptasks/" + name
+}
+
+// awaitTask waits until a task is in a phase or has finished.
+func (b *backupHarness) awaitTask(task, phase string) (status taskStatus) {
+	b.Helper()
+	for deadline := time.Now().Add(20 * time.Minute); time.Now().Before(deadline); time.Sleep(50 * time.Millisecond) {
+		text, err := b.Reader.JSONPath(b.ctx, b.Namespace, task, ".status")
+		if err == nil && json.Unmarshal([]byte(text), &status) == nil && slices.Contains([]string{phase, "Succeeded", "Failed"}, status.Phase) {
+			return status
+		}
+	}
+	b.Fatalf("%s did not reach the phase %s: %+v", task, phase, status)
+	return status
+}
+
+// runTask runs a task, and checks its reason, which is empty on success.
+func (b *backupHarness) runTask(spec, reason string) taskStatus {
+	b.Helper()
+	start := time.Now()
+	status := b.awaitTask(b.startTask(spec), "Succeeded")
+	if status.Reason != reason {
+		b.Fatalf("task {%s}: got %+v, want the reason %q", spec, status, reason)
+	}
+	b.Logf("%.0f s: {%s}: %s", time.Since(start).Seconds(), spec, status.Message)
+	return status
+}
+
+// checkNoSecrets searches what zae and its Jobs have written.
+func (b *backupHarness) checkNoSecrets(secrets ...string) {
+	b.Helper()
+	output := b.kubectl("get", "zaentrumbackuptasks,zaddon,events,jobs,pods", "-o", "yaml") + b.kubectl("logs", "deploy/zae-operator") + b.kubectl("logs", "deploy/zae-api")
+	for _, secret := range append(secrets, resticPassword, s3SecretKey, ledgerToken) {
+		if strings.Contains(output, secret) {
+			b.Errorf("the secret %s appears in a status, an event, a Job or a log", secret)
+		}
+	}
+}
+
+func (b *backupHarness) dumpTasks() {
+	if !b.Failed() {
+		return
+	}
+	for _, args := range []string{"get zaentrumbackuptasks,zaddon,postgresclusters -o wide", "logs -l zaentrum.io/backup-task --all-containers --prefix --ignore-errors --tail 10"} {
+		out, err := b.Kubectl(context.Background(), "", strings.Fields(args)...)
+		b.Logf("kubectl %s: %v\n%s", args, err, out[max(0, len(out)-8000):])
+	}
+	if os.Getenv("ZAE_HOLD") != "" {
+		b.Logf("HOLD %s", b.Node.Enter)
+		fmt.Println("HOLD", b.Node.Enter)
+		for _, err := os.Stat("/tmp/lead-release"); err != nil; _, err = os.Stat("/tmp/lead-release") {
+			time.Sleep(time.Second)
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package nodetest
+
+import (
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+)
+
+// TestAddonBackup_Benchmark reports how long 1 GiB in 10,000 files takes through zae and with restic alone. It asserts only
+// that the data returns.
+func TestAddonBackup_Benchmark(t *testing.T) {
+	if os.Getenv("BENCH") == "" {
+		t.Skip("a benchmark: run make test-node RUN=AddonBackup_Benchmark BENCH=1")
+	}
+	b := withBackups(newNode(t), t.TempDir())
+	b.run(0, "addon add webdav --yes --wait")
+	volume := func() string { return filepath.Join(b.Node.Dir, "volumes", b.get("pvc/webdav", ".spec.volumeName")) }
+	const files = 10000
+	random, data := rand.NewChaCha8([32]byte{}), make([]byte, 1<<30/files)
+	for i := range files {
+		dir := filepath.Join(volume(), strconv.Itoa(i%100))
+		_, _ = random.Read(data) // never fails
+		b.must(os.MkdirAll(dir, 0o755))
+		b.must(os.WriteFile(filepath.Join(dir, strconv.Itoa(i)), data, 0o644))
+	}
+	measure := func(work func()) float64 {
+		start := time.Now()
+		work()
+		return time.Since(start).Seconds()
+	}
+	alone := []string{"--repo", repository + "-alone", "--quiet"}
+	b.runRestic(append(alone, "init")...)
+	resticBackup := measure(func() { b.runRestic(append(alone, "backup", volume())...) })
+	resticRestore := measure(func() { b.runRestic(append(alone, "restore", "latest", "--verify", "--target", t.TempDir())...) })
+
+	b.runRestic("init")
+	pod := measure(func() { b.runTask("action: List", "") })
+	backup := measure(func() { b.runTask("action: Backup, addon: webdav", "") })
+	b.waitPhase("webdav", "Ready")
+	second := b.runTask("action: Backup, addon: webdav", "")
+	b.waitPhase("webdav", "Ready")
+	b.run(0, "addon remove webdav --yes")
+	b.eventually("the PVC is deleted", func() bool { return b.get("pvc/webdav", ".metadata.name") == "" })
+	restore := measure(func() { b.runTask("action: Restore, addon: webdav, confirmed: true", "") })
+	if restored, _ := filepath.Glob(filepath.Join(volume(), "*", "*")); len(restored) != files {
+		t.Errorf("%d files were restored, want %d: %s", len(restored), files, strings.Join(restored[:min(len(restored), 5)], " "))
+	}
+	t.Logf("backup: %.1f s, restic alone %.1f s (%.2fx); restore: %.1f s, restic alone %.1f s (%.2fx); a task with one Job: %.1f s; stopped for the second backup: %d s",
+		backup, resticBackup, backup/resticBackup, restore, resticRestore, restore/resticRestore, pod, second.DowntimeSeconds)
+}

@@ -1,0 +1,228 @@
+package nodetest
+
+import (
+	"crypto/rand"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed/node"
+)
+
+// TestAddonBackup_Drill loses a cluster with three addons, and restores them on a new one.
+func TestAddonBackup_Drill(t *testing.T) {
+	storage := t.TempDir()
+	b := withBackups(newNode(t), storage)
+	b.run(0, "addon add miniflux --set admin.username=auditor --create-services --yes --wait --timeout 15m")
+	b.run(0, "addon add webdav --role user --yes --wait")
+	b.addLedger()
+	b.signInToMiniflux("auditor")
+	photo := rand.Text()
+	if status, body, err := b.requestURL(http.MethodPut, b.AddonURL("webdav")+"/photo%20%C3%A9.jpg", photo); status != http.StatusCreated {
+		t.Fatalf("PUT: %d %s %v", status, body, err)
+	}
+	b.setEntries(20)
+	b.exec(b.ledgerPod(), "cd /data && mkdir -m 700 private empty && echo x >private/key && chmod 400 private/key && ln -s private/key link && chmod 500 private")
+	const describeFiles = `cd /data && find . -mindepth 1 -exec stat -c '%N %a %u:%g %F' {} + | sort && find . -type f -exec sha256sum {} + | sort`
+	describe := func(b *backupHarness) string {
+		return strings.Join([]string{
+			b.exec(b.ledgerPod(), describeFiles), b.exec(b.ledgerPod(), `echo "$KEY $TOKEN"`), b.get("secret/miniflux", ".data.ADMIN_PASSWORD"),
+			b.psql("miniflux", "select id, username, is_admin, password from users order by 1"), b.get("zaddon/webdav", ".spec"), b.get("zaddon/miniflux", ".spec"),
+			b.get("pvc/ledger", ".spec.storageClassName} {.spec.resources"), b.psql("ledger", "select datcollate, encoding from pg_database where datname = 'app'"),
+		}, "\n")
+	}
+	before := describe(b)
+	for _, name := range []string{"miniflux", "webdav", "ledger"} {
+		t.Log(b.run(0, "addon backup "+name))
+	}
+	b.checkReadableWithoutZae()
+	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
+	b.stopS3()
+	b.must(b.Node.Stop())
+
+	n, err := startNode(t.Context(), node.Options{})
+	b.must(err)
+	t.Cleanup(func() { b.must(n.Stop()) })
+	r, err := onNode(t.Context(), n, "zaentrum")
+	b.dumped = true
+	b = withBackups(wrap(t, r, err), storage)
+	// The new registry has the applications, but not this chart.
+	t.Log(b.run(1, "addon restore ledger --yes", "its chart", "restic dump"))
+	if b.get("pvc/ledger", ".metadata.name")+b.get("postgresclusters/ledger", ".metadata.name") != "" {
+		t.Error("a restore that lacks its chart created objects")
+	}
+	archive := filepath.Join(t.TempDir(), "chart.tgz")
+	b.must(os.WriteFile(archive, []byte(b.runRestic("dump", "--tag", "addon=ledger,part=record", "latest", "/chart.tgz")), 0o600))
+	b.zae(0, "addon", "push", archive, "oci://"+b.Registry+"/charts")
+
+	t.Log(b.run(0, "addon backups", "miniflux", "postgres/miniflux", "pvc/webdav"))
+	t.Log(b.run(0, "addon restore --all --yes"))
+	if after := describe(b); after != before {
+		t.Errorf("before the loss:\n%s\nafter the restore:\n%s", before, after)
+	}
+	if got := b.entries(); got != 20 {
+		t.Errorf("the ledger has %d entries, want 20", got)
+	}
+	if status, body, err := b.requestURL(http.MethodGet, b.AddonURL("webdav")+"/photo%20%C3%A9.jpg", ""); body != photo {
+		t.Errorf("GET: %d %s %v", status, body, err)
+	}
+	b.signInToMiniflux("auditor")
+	if got := b.psql("miniflux", "select count(*) from users"); got != "1" {
+		t.Errorf("Miniflux has %s users, so the restored one did not sign in", got)
+	}
+	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
+}
+
+func (b *backupHarness) signInToMiniflux(user string) {
+	b.Helper()
+	client := *b.HTTP
+	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	token, err := b.Node.Identity.Token(user, "zae")
+	b.must(err)
+	req, err := http.NewRequestWithContext(b.ctx, http.MethodGet, b.AddonURL("miniflux"), nil)
+	b.must(err)
+	req.Header.Set("Authorization", "Bearer "+token)
+	resp, err := client.Do(req)
+	b.must(err)
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusFound {
+		b.Fatalf("%s cannot sign in to Miniflux: %s", user, resp.Status)
+	}
+}
+
+// checkReadableWithoutZae runs the commands in docs/addon-backups.md.
+func (b *backupHarness) checkReadableWithoutZae() {
+	b.Helper()
+	id := "backup=" + b.get("zaddon/ledger", ".status.backups.last.id")
+	restore := exec.CommandContext(b.ctx, "pg_restore", "--file", "-")
+	restore.Stdin = strings.NewReader(b.runRestic("dump", "--tag", id+",part=postgres/ledger", "latest", "/ledger.dump"))
+	if sql, err := restore.Output(); !strings.Contains(string(sql), "20\tkept") {
+		b.Errorf("pg_restore printed %s: %v", sql, err)
+	}
+	dir := b.TempDir()
+	b.runRestic("restore", "--tag", id+",part=pvc/ledger", "latest:/data/ledger", "--target", dir)
+	if data, err := os.ReadFile(filepath.Join(dir, "entries", "20")); string(data) != "20\n" {
+		b.Errorf("the restored file has %q: %v", data, err)
+	}
+	if record := b.runRestic("dump", "--tag", id+",part=record", "latest", "/record.json"); !strings.Contains(record, base64.StdEncoding.EncodeToString([]byte(ledgerToken))) {
+		b.Errorf("the record lacks the secret input: %s", record)
+	}
+}
+
+func TestAddonBackup_OneCluster(t *testing.T) {
+	b := withBackups(newNode(t), t.TempDir())
+	b.addLedger()
+	for _, c := range []struct {
+		name string
+		run  func(*backupHarness)
+	}{
+		{"rows and files agree", (*backupHarness).testConsistency},
+		{"rollback with data", (*backupHarness).testRollbackWithData},
+		{"failures are named", (*backupHarness).testFailures},
+		{"failed restore is undone", (*backupHarness).testUndo},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			sub, h := *b, *b.harness
+			h.T, sub.harness = t, &h
+			c.run(&sub)
+			b.stopS3 = sub.stopS3
+		})
+	}
+	b.checkNoSecrets()
+}
+
+func (b *backupHarness) testConsistency() {
+	b.exec(b.ledgerPod(), "touch /data/write")
+	status := b.runTask("action: Backup, addon: ledger", "")
+	b.Logf("the addon was stopped for %d s", status.DowntimeSeconds)
+	pod := b.ledgerPod()
+	var atBackup int
+	_, err := fmt.Sscanf(b.kubectl("logs", pod), "rows=%d", &atBackup)
+	b.must(err)
+	b.eventually("the ledger has written more", func() bool { return b.exec(pod, fmt.Sprintf("ls /data/entries/%d || :", atBackup+3)) != "" })
+
+	b.Log(b.run(0, "addon restore ledger --yes", "pvc/ledger", "postgres/ledger"))
+	pod = b.ledgerPod()
+	if want := fmt.Sprintf("rows=%d files=%[1]d", atBackup); atBackup == 0 || !strings.Contains(b.kubectl("logs", pod), want) {
+		b.Errorf("the restored ledger started with %s, want %s", b.kubectl("logs", pod), want)
+	}
+	b.exec(pod, "rm /data/write; sleep 2")
+	b.entries()
+}
+
+func (b *backupHarness) testRollbackWithData() {
+	b.setEntries(3)
+	b.pushLedger("version: 1.0.0", "version: 1.1.0", "migration: CREATE TABLE IF NOT EXISTS entries (n int PRIMARY KEY, tag text DEFAULT 'kept')",
+		"migration: ALTER TABLE entries DROP COLUMN tag; SELECT 1/0")
+	b.Log(b.run(1, "addon upgrade ledger --version 1.1.0 --atomic --yes", "backs up the addon first", "rolled back", "zae addon rollback ledger --with-data"))
+	const columns = "select string_agg(column_name, ',' order by column_name) from information_schema.columns where table_name = 'entries'"
+	if got := b.psql("ledger", columns); got != "n" {
+		b.Fatalf("after the failed migration, the columns are %q", got)
+	}
+	b.Log(b.run(0, "addon rollback ledger --with-data --yes"))
+	if got := b.psql("ledger", "select count(*) from entries where tag = 'kept'"); got != "3" || b.entries() != 3 {
+		b.Errorf("%s rows have their column back, want 3", got)
+	}
+}
+
+func (b *backupHarness) testFailures() {
+	b.setEntries(4)
+	const backup = "action: Backup, addon: ledger"
+	withSecret := func(key, value, original, reason string) {
+		set := func(value string) {
+			b.kubectl("patch", "secret", "zae-backups", "-p", fmt.Sprintf(`{"stringData": {%q: %q}}`, key, value))
+		}
+		set(value)
+		defer set(original)
+		b.runTask(backup, reason)
+	}
+	withSecret("RESTIC_PASSWORD", "another", resticPassword, "WrongPassword")
+	withSecret("AWS_SECRET_ACCESS_KEY", "another", s3SecretKey, "WrongCredentials")
+	b.runTask("action: Restore, addon: ledger, backup: '00000000'", "NotFound")
+
+	b.exec(b.ledgerPod(), "echo x >/data/unreadable && chmod 0 /data/unreadable")
+	b.runTask(backup, "UnreadableFile")
+	b.exec(b.ledgerPod(), "rm /data/unreadable")
+
+	// A change of version waits for the repository, until an admin skips the backup.
+	b.stopS3()
+	b.pushLedger("version: 1.0.0", "version: 1.2.0")
+	b.Log(b.run(1, "addon upgrade ledger --version 1.2.0 --yes --wait", "unreachable", "--skip"))
+	if got := b.get("zaddon/ledger", ".status.lastAppliedChart.version"); got != "1.0.0" {
+		b.Errorf("%s was deployed without a backup", got)
+	}
+	b.run(0, "addon backup ledger --skip")
+	b.eventually("1.2.0 is deployed", func() bool { return b.get("zaddon/ledger", ".status.lastAppliedChart.version") == "1.2.0" })
+	b.startS3Server()
+
+	var listed struct{ Backups []struct{ ID string } }
+	b.must(json.Unmarshal([]byte(b.get(b.finishedTask("action: List"), ".status")), &listed))
+	if got := strings.Count(b.runRestic("snapshots", "--tag", "part=record", "--json"), `"short_id"`); got != len(listed.Backups) || b.entries() != 4 {
+		b.Errorf("%d backups are listed, and the repository has %d records", len(listed.Backups), got)
+	}
+}
+
+func (b *backupHarness) finishedTask(spec string) string {
+	task := b.startTask(spec)
+	b.awaitTask(task, "Succeeded")
+	return task
+}
+
+// testUndo restores a dump that the database rejects, after the files have been replaced.
+func (b *backupHarness) testUndo() {
+	b.setEntries(5)
+	b.psql("ledger", "create extension pg_buffercache") // only a superuser can create it again
+	id := b.runTask("action: Backup, addon: ledger", "").Backup.ID
+	b.psql("ledger", "drop extension pg_buffercache")
+	b.setEntries(6)
+	b.runTask("action: Restore, addon: ledger, confirmed: true, backup: '"+id+"'", "DatabaseFailed")
+	if got := b.entries(); got != 6 {
+		b.Errorf("the ledger has %d entries after the failed restore, want the previous 6", got)
+	}
+}
