@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"strings"
 	"syscall"
 	"time"
 
@@ -62,6 +63,23 @@ func GuardedDialer(deny func(netip.Addr) (string, bool)) Dialer {
 		return nil
 	}}
 	return d.DialContext
+}
+
+// InNamespace returns a dialer that finds the Services of a namespace by their short names, as that namespace's pods do.
+// It returns nil if d is nil.
+func (d Dialer) InNamespace(namespace string) Dialer {
+	if d == nil {
+		return nil
+	}
+	return func(ctx context.Context, network, address string) (net.Conn, error) {
+		if host, port, err := net.SplitHostPort(address); err == nil && !strings.ContainsAny(host, ".:") {
+			conn, err := d(ctx, network, net.JoinHostPort(host+"."+namespace+".svc", port))
+			if e, ok := errors.AsType[*net.DNSError](err); !ok || !e.IsNotFound {
+				return conn, err
+			}
+		}
+		return d(ctx, network, address)
+	}
 }
 
 // Ping connects with the credentials of c. It returns nil or an *Error.

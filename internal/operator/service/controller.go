@@ -31,6 +31,7 @@ import (
 	"zaentrum.io/zae/internal/helmrelease"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/service/capabilities"
+	"zaentrum.io/zae/internal/operator/service/monitor"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/telemetry"
@@ -79,7 +80,7 @@ type reconciler struct {
 	dynamic      dynamic.Interface // needs no discovery, so a missing CRD is an ordinary NotFound
 	installer    *capability.Manager
 	tracker      *scope.Tracker
-	monitor      *monitor
+	monitor      *monitor.Monitor
 	capabilities *capabilities.Reconciler
 	metrics      *telemetry.Services
 	admission    sync.Mutex // serializes license checks
@@ -99,7 +100,7 @@ func (*reconciler) CacheOptions() cache.Options { return cache.Options{DefaultTr
 func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(), err error) {
 	mgr := s.Manager
 	r.shard, r.tracker = s, scope.NewTracker()
-	r.monitor = newMonitor(ctx, r.Dial, r.tracker.Queue.Add)
+	r.monitor = monitor.New(ctx, r.Dial, r.tracker.Queue.Add)
 	context.AfterFunc(ctx, r.tracker.Queue.ShutDown)
 	if err := r.setupClients(mgr); err != nil {
 		return nil, err
@@ -129,7 +130,7 @@ func (r *reconciler) Setup(ctx context.Context, s *operator.Shard) (wait func(),
 	}
 	wait = func() {
 		waitForWatches()
-		r.monitor.running.Wait()
+		r.monitor.Wait()
 	}
 	return wait, errors.Join(r.watch(ctx), mgr.Add(r.installer), mgr.Add(c))
 }

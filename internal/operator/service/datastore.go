@@ -23,6 +23,7 @@ type reader interface {
 	Get(ctx context.Context, name string, into client.Object) error
 	ListPods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error)
 	RequireSecret(ctx context.Context, name string, keys ...string) (scope.SecretData, error)
+	ContainerEnv(ctx context.Context, container *corev1.Container) (map[string]string, error)
 }
 
 // reasonPasswordUnavailable means that zae cannot read the credentials of an adopted datastore.

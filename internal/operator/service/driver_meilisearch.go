@@ -91,7 +91,7 @@ func adoptedMeilisearch(ctx context.Context, r reader, d *datastore, name string
 	if len(service.Spec.Ports) == 0 || len(containers) == 0 {
 		return c, pending.Blocked("AdoptTargetNotFound", "%s has no Service and StatefulSet named %s", d, name)
 	}
-	env, err := containerEnv(ctx, r, &containers[0])
+	env, err := r.ContainerEnv(ctx, &containers[0])
 	if err != nil {
 		return c, err
 	}

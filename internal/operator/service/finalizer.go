@@ -95,7 +95,7 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 // cleanUp deletes the datastore before releasing its operator, which must still run the datastore's finalizers.
 func (p *pass) cleanUp(ctx context.Context) error {
 	p.SetCondition(services.ConditionDeleting, true, reasonCleaningUp, "cleaning up; see the Ready condition for progress")
-	p.monitor.forget(p.Key)
+	p.monitor.Forget(p.Key)
 	if p.Service.Kind == services.KindGateway {
 		if _, err := p.keepGatewayKey(ctx); err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 			return err

@@ -60,7 +60,7 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 	u := newObject(services.Kind(k.Kind))
 	if err := r.live.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: k.Name}, u); err != nil {
 		if apierrors.IsNotFound(err) {
-			r.monitor.forget(k)
+			r.monitor.Forget(k)
 		}
 		return 0, client.IgnoreNotFound(err)
 	}
@@ -69,7 +69,7 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 		return 0, err
 	}
 	p := &pass{reconciler: r, driver: drivers[s.Kind], Scope: &scope.Scope{
-		Config: r.shard.Manager.GetConfig(), Live: r.live, Dynamic: r.dynamic, Dial: r.Dial, Tracker: r.tracker, Marks: r.marks, Now: r.Now,
+		Config: r.shard.Manager.GetConfig(), Live: r.live, Dynamic: r.dynamic, Dial: r.Dial.InNamespace(k.Namespace), Tracker: r.tracker, Marks: r.marks, Now: r.Now,
 		Record: r.recordEvent, Key: k, Service: s, Saved: *s.Status.DeepCopy(),
 	}}
 	if s.DeletionTimestamp == nil {

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"zaentrum.io/zae/internal/testutil/s3test"
 )
 
@@ -104,6 +106,15 @@ var restoreTests = map[string]func(*fixture){
 		f.update(ref, "restore: null", "NewerArchive")
 		f.checkExists(false, "Cluster/saved")
 		f.acceptLoss(ref, "NewerArchive")
+	},
+	"finds an endpoint and a server by their names in the service's namespace": func(f *fixture) {
+		f.hosts.Store("minio."+f.namespace+".svc", f.s3.Listener.Addr().String())
+		f.provision("postgres/short", "backup: {destination: 's3://bucket/path', endpoint: 'http://minio:9000', secretName: their-s3}")
+		f.startPostgres("legacy")
+		f.createExternalSecret()
+		f.setURI("postgres://app:" + canary + "@legacy/app")
+		f.provision(db, verified)
+		f.eventually("connected", true, func() any { return meta.IsStatusConditionTrue(f.service(db).Status.Conditions, "Connected") })
 	},
 	"refuses a Secret that would be misread": func(f *fixture) {
 		f.patch("Secret/their-s3", `stringData: {AWS_ACCESS_KEY_ID: '"id"'}`)

@@ -1,4 +1,4 @@
-package service
+package scope
 
 import (
 	"context"
@@ -9,11 +9,11 @@ import (
 	"zaentrum.io/zae/internal/operator/service/pending"
 )
 
-// containerEnv resolves the variables that a container takes from its spec, ConfigMaps and Secrets, as the kubelet does.
-func containerEnv(ctx context.Context, r reader, container *corev1.Container) (map[string]string, error) {
+// ContainerEnv resolves the variables that a container takes from its spec, ConfigMaps and Secrets, as the kubelet does.
+func (p *Scope) ContainerEnv(ctx context.Context, container *corev1.Container) (map[string]string, error) {
 	env := map[string]string{}
 	for _, from := range container.EnvFrom {
-		data, err := envSource(ctx, r, from)
+		data, err := p.envSource(ctx, from)
 		if err != nil {
 			return nil, err
 		}
@@ -35,7 +35,7 @@ func containerEnv(ctx context.Context, r reader, container *corev1.Container) (m
 		default:
 			continue
 		}
-		data, err := envSource(ctx, r, from)
+		data, err := p.envSource(ctx, from)
 		if err != nil {
 			return nil, err
 		}
@@ -44,13 +44,13 @@ func containerEnv(ctx context.Context, r reader, container *corev1.Container) (m
 	return env, nil
 }
 
-func envSource(ctx context.Context, r reader, from corev1.EnvFromSource) (map[string]string, error) {
+func (p *Scope) envSource(ctx context.Context, from corev1.EnvFromSource) (map[string]string, error) {
 	if from.ConfigMapRef != nil {
 		var configMap corev1.ConfigMap
-		err := r.Get(ctx, from.ConfigMapRef.Name, &configMap)
+		err := p.Get(ctx, from.ConfigMapRef.Name, &configMap)
 		return configMap.Data, err
 	}
-	data, err := r.RequireSecret(ctx, from.SecretRef.Name)
+	data, err := p.RequireSecret(ctx, from.SecretRef.Name)
 	if err != nil && ptr.Deref(from.SecretRef.Optional, false) && pending.Classify(err).Reason == pending.ReasonSecretNotFound {
 		err = nil
 	}
