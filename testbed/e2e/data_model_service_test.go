@@ -55,6 +55,10 @@ type databaseSubject struct {
 	deleting bool
 	// datastore is the Cluster that holds the data, if there is one.
 	datastore string
+	// original is the Cluster that a revert returned to. Until datastore, which the migration created, is gone, both exist.
+	original string
+	// lost is true if the user has deleted datastore and zae has yet to report that.
+	lost bool
 	// sameServer is true if the external URI names datastore.
 	sameServer bool
 	// switched is true once the pending migration may have published the new connection.
@@ -71,6 +75,17 @@ func newDatabaseSubject(a *actor) subject { return &databaseSubject{actor: a} }
 func (s *databaseSubject) cluster() string { return clusterResource + "/" + s.datastore }
 func (s *databaseSubject) migrating() bool { return s.datastore != "" && s.datastore != s.spec.managed }
 
+// affected returns the Clusters that fate applies to.
+func (s *databaseSubject) affected() (clusters []string) {
+	if s.datastore != "" {
+		clusters = append(clusters, s.cluster())
+	}
+	if s.deleting && s.original != "" {
+		clusters = append(clusters, clusterResource+"/"+s.original)
+	}
+	return clusters
+}
+
 func (s *databaseSubject) fate() fate {
 	switch {
 	case s.deleting && s.spec.abandon:
@@ -85,7 +100,7 @@ func (s *databaseSubject) fate() fate {
 		return held
 	case s.deleting:
 		return deleted
-	case !s.spec.skipVerify, s.sameServer, len(s.stuckPods) > 0, s.consumer != "" && !s.consumerValues.healthy():
+	case !s.spec.skipVerify, s.sameServer, len(s.stuckPods) > 0 && s.original == "", s.consumer != "" && !s.consumerValues.healthy():
 		return held
 	}
 	return deleted
@@ -93,8 +108,8 @@ func (s *databaseSubject) fate() fate {
 
 // decide records the effect of a change to the model. It runs before the cluster is changed.
 func (s *databaseSubject) decide() {
-	if s.fate() == deleted && s.datastore != "" {
-		s.allow(s.cluster())
+	if s.fate() == deleted {
+		s.allow(s.affected()...)
 	}
 	if s.migrating() && s.spec.skipVerify && !s.spec.protected && !s.sameServer {
 		s.switched = true
@@ -145,9 +160,40 @@ func (s *databaseSubject) operations(bool) []operation {
 		when(!s.deleting, operation{"kubectl delete", 4, s.kubectlDelete}),
 		when(s.deleting, s.edit("abandon", 2, func() { s.spec.abandon = true })),
 		when(!s.deleting && s.migrating() && !s.spec.skipVerify, s.edit("set skipVerify", 4, func() { s.spec.skipVerify = true })),
-		// Reverting from a managed datastore would be a migration that deletes it.
-		when(!s.deleting && s.migrating() && !s.switched && s.spec.external != "", s.edit("revert", 3, func() { s.spec.managed, s.spec.external = s.datastore, "" })),
+		when(!s.deleting && s.migrating() && !s.switched, s.edit("revert", 5, s.revert)),
+		when(stable && s.datastore != "" && len(s.stuckPods) == 0, operation{"delete the Cluster by hand", 3, s.loseCluster}),
 	)
+}
+
+// revert cancels a migration. If that has created a Cluster, the revert is a migration from it to the original.
+func (s *databaseSubject) revert() {
+	created := s.spec.managed
+	s.spec.managed, s.spec.external = s.datastore, ""
+	if created != "" && intact(s.get(clusterResource+"/"+created)) {
+		s.note("  Cluster %s is no longer needed", created)
+		s.original, s.datastore, s.switched = s.datastore, created, true
+		s.protect(s.cluster())
+	}
+}
+
+func (s *databaseSubject) loseCluster() {
+	s.lost = true
+	s.allow(s.cluster())
+	s.delete(s.cluster(), s.cascade())
+}
+
+// acceptLoss checks that an empty Cluster replaces a lost one only on request.
+func (s *databaseSubject) acceptLoss() {
+	var id string
+	s.await(postgresObject(s.service), "reports the loss", func(o *unstructured.Unstructured) bool {
+		if intact(s.get(s.cluster())) {
+			s.fail("data loss: %s was replaced by an empty one, although nobody asked for that", s.cluster())
+		}
+		_, id, _ = strings.Cut(fieldOf(o, "status.message"), "--accept-data-loss ")
+		return id != ""
+	})
+	s.lost = false
+	s.zae("service update postgres/%s --accept-data-loss %s --yes", s.service, id)
 }
 
 func (s *databaseSubject) create() {
@@ -264,6 +310,9 @@ func (s *databaseSubject) settle() {
 	if s.service == "" {
 		return
 	}
+	if s.lost {
+		s.acceptLoss()
+	}
 	service, fate := postgresObject(s.service), s.fate()
 	switch {
 	case fate == held:
@@ -283,12 +332,12 @@ func (s *databaseSubject) settle() {
 	if fate == held {
 		return
 	}
-	if s.datastore != "" && fate == deleted {
-		s.awaitDeleted(s.cluster())
-	} else if s.datastore != "" && fate == handedOver {
-		s.leave(s.cluster())
+	if fate == deleted {
+		s.awaitDeleted(s.affected()...)
+	} else if fate == handedOver {
+		s.leave(s.affected()...)
 	}
-	s.datastore, s.switched = s.spec.managed, false
+	s.datastore, s.original, s.switched = s.spec.managed, "", false
 	if s.service != "" && s.datastore != "" {
 		s.protect(s.cluster())
 	}
