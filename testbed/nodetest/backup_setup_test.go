@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"sync"
 	"testing"
 	"time"
 
@@ -24,11 +25,31 @@ const (
 	s3SecretKey = "c4n4ry-secret-key"
 )
 
-// needBarmanCloud returns the directory with the plugin's static binary, manager, and its Helm chart, chart.
-func needBarmanCloud(t *testing.T) string {
+var barmanCloudOnce, s3Once sync.Once
+
+// newBackupHarness is newHarness with S3 and the real Barman Cloud plugin. The directory plugin-barman-cloud must have the
+// plugin's static binary, manager, and its Helm chart, chart.
+func newBackupHarness(t *testing.T) *harness {
 	needNode(t)
 	tier.Slow(t)
-	return filepath.Dir(tier.Program(t, "plugin-barman-cloud/manager"))
+	plugin := filepath.Dir(tier.Program(t, "plugin-barman-cloud/manager"))
+	h := newHarness(t)
+	barmanCloudOnce.Do(func() { h.pushBarmanCloud(plugin) })
+	h.needS3()
+	return h
+}
+
+// needS3 waits for the S3 server that all tests share. They must not modify its Secret s3.
+func (h *harness) needS3() {
+	s3Once.Do(h.startS3)
+	h.kubectl("wait", "pod/s3", "--for=condition=Ready", "--timeout=4m")
+}
+
+func (h *harness) waitBackedUp(service, reason string) {
+	h.Helper()
+	h.eventually(service+" reports "+reason, func() bool {
+		return h.get("postgresclusters/"+service, `.status.conditions[?(@.type=="BackedUp")].reason`) == reason
+	})
 }
 
 // pushBarmanCloud replaces the stand-in for the plugin with the real one. cert-manager remains a stand-in, so the test

@@ -18,12 +18,10 @@ const (
 
 // TestBackup runs the real CloudNativePG, Barman Cloud plugin, PostgreSQL and S3 server.
 func TestBackup(t *testing.T) {
-	plugin := needBarmanCloud(t)
-	h := newHarness(t)
-	h.own("postgresclusters/books", "postgresclusters/earlier", "postgresclusters/late", "pod/s3", "svc/s3", "secret/s3", "secret/s3-server")
+	h := newBackupHarness(t)
+	h.own("postgresclusters/books", "postgresclusters/earlier", "postgresclusters/late", "secret/books-s3")
 	defer h.dumpDatabases()
-	h.pushBarmanCloud(plugin)
-	h.startS3()
+	h.apply(`{apiVersion: v1, kind: Secret, metadata: {name: books-s3}, data: ` + h.kubectl("get", "secret/s3", "-o", "jsonpath={.data}") + `}`)
 	var output strings.Builder
 	run := func(exit int, args string, want ...string) string {
 		h.Helper()
@@ -40,29 +38,22 @@ func TestBackup(t *testing.T) {
 		return h.psql(service, `SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`)
 	}
 	setSecretKey := func(key string) {
-		h.kubectl("patch", "secret/s3", "-p", fmt.Sprintf(`{"stringData": {"AWS_SECRET_ACCESS_KEY": %q}}`, key))
-	}
-	waitBackedUp := func(service, reason string) {
-		h.Helper()
-		h.eventually(service+" reports "+reason, func() bool {
-			return h.get("postgresclusters/"+service, `.status.conditions[?(@.type=="BackedUp")].reason`) == reason
-		})
+		h.kubectl("patch", "secret/books-s3", "-p", fmt.Sprintf(`{"stringData": {"AWS_SECRET_ACCESS_KEY": %q}}`, key))
 	}
 
 	// Enable backups on a running database, at first with a wrong key.
 	run(0, "service create postgres/books --yes --wait --timeout 5m")
-	h.kubectl("wait", "pod/s3", "--for=condition=Ready", "--timeout=1m")
 	h.queryService("books", "books", "CREATE TABLE entries (n int PRIMARY KEY, payload text)")
 	insert("books", 1, 1000)
 	setSecretKey("c4n4ry-wrong")
-	run(0, "service update postgres/books --yes --wait --timeout 4m"+backupFlags+"s3", "install Capability/plugin-barman-cloud", "restarts PostgreSQL")
+	run(0, "service update postgres/books --yes --wait --timeout 4m"+backupFlags+"books-s3", "restarts PostgreSQL")
 	h.eventually("the status has the cause", func() bool {
 		return strings.Contains(h.get("postgresclusters/books", `.status.conditions[?(@.type=="BackedUp")].message`), "rejected the credentials")
 	})
 	run(1, "service backup postgres/books --wait --timeout 2m", "rejected the credentials")
 	run(0, "service delete postgres/books --dry-run", "no backup of Cluster/books")
 	setSecretKey(s3SecretKey)
-	waitBackedUp("books", "BackupSucceeded")
+	h.waitBackedUp("books", "BackupSucceeded")
 
 	insert("books", 1001, 2000)
 	run(0, "service backup postgres/books --wait --timeout 2m", "has completed")
@@ -89,7 +80,7 @@ func TestBackup(t *testing.T) {
 			h.Errorf("%s has %s, want %s", service, got, want)
 		}
 	}
-	waitBackedUp("books", "BackupSucceeded")
+	h.waitBackedUp("books", "BackupSucceeded")
 	if archive := h.get("postgresclusters/books", ".status.backup.archive"); archive == oldArchive {
 		h.Errorf("the new service writes to the old archive %s", archive)
 	}
