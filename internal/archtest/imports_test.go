@@ -25,7 +25,7 @@ var layers = [][]string{
 	{"internal/engine", "internal/capability", "internal/template", "internal/connection"},
 	{"internal/worker", "internal/helmrelease", "extensions", "deploy"},
 	{"internal/chart", "internal/render", "internal/apply", "internal/lenient", "internal/informer", "internal/fence", "internal/client", "internal/session", "internal/store", "internal/image", "internal/pgarchive"},
-	{"internal/apitype", "internal/trust"},
+	{"internal/apitype", "internal/trust", "internal/compare"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/manifest", "internal/trace", "internal/lazy", "internal/async", "internal/lastwrite", "internal/atomicfile", "api"},
 	{"internal/display"},
@@ -44,7 +44,7 @@ var exempt = []string{
 // pure lists the packages that do no I/O.
 var pure = []string{
 	"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan",
-	"internal/fault", "internal/manifest", "internal/redact", "internal/display", "api",
+	"internal/compare", "internal/fault", "internal/manifest", "internal/redact", "internal/display", "api",
 }
 
 // impure lists the imports that pure packages must not have.

@@ -113,6 +113,13 @@ type Checked struct {
 	// Findings come from the guardrails. Notices are informational and never block.
 	Findings []guard.Finding
 	Notices  []guard.Finding
+
+	// For Version.
+	rendered    manifest.Set // Objects, before a plan adjusts them to the cluster
+	spec        map[string]any
+	generated   map[string]string
+	otherTag    string
+	unsupported bool
 }
 
 // Blocked reports whether a values error or a guardrail prevents applying.
@@ -231,7 +238,11 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	out.Warnings = slices.Concat(signatureWarnings(r.Chart, archive, c.Facts.Version), result.Warnings, result.Leaks, result.Notes, versionWarnings)
 	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
 	if len(out.ValuesErrors) == 0 {
-		out.Objects = result.Objects
+		out.Objects, out.rendered = result.Objects, result.Objects
+	}
+	out.spec, out.generated, out.unsupported = r.Spec, generated, len(versionWarnings) > 0
+	if chart.IsOtherVersion(r.Chart, c.Facts.Version) {
+		out.otherTag = r.Chart.Version
 	}
 	slices.Sort(out.ValuesErrors)
 	out.ValuesErrors = slices.Compact(out.ValuesErrors)

@@ -356,7 +356,7 @@ func TestAgainst_ComparesScenarios(t *testing.T) {
 		},
 		"another chart": {
 			map[string]string{"Chart.yaml": strings.Replace(tinyChart(""), "name: tiny", "name: other", 1)}, nil,
-			"warning version-not-raised --against names a different chart: other",
+			"warning version-not-raised the previous version is a different chart: other",
 		},
 		"required in a group": {
 			map[string]string{"values.schema.json": group("")},

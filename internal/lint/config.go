@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zaentrum.io/zae/internal/compare"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
@@ -50,12 +51,9 @@ func (l *linter) applyIgnores() {
 	}
 }
 
-// upgradeRules are checked only with --against.
-var upgradeRules = []string{"input-removed", "version-not-raised", "input-newly-required", "immutable-field", "claim-deleted"}
-
 // fullyChecked reports whether this run would have found any violation of the rule.
 func (l *linter) fullyChecked(rule string) bool {
-	if slices.Contains(upgradeRules, rule) && l.previous == nil {
+	if slices.Contains(compare.Held, rule) && l.previous == nil {
 		return false
 	}
 	return l.rendered && l.omitted+l.omittedFiles+l.overruns == 0 && l.probedAll

@@ -353,7 +353,7 @@ func TestFixes_CoverEveryRule(t *testing.T) {
 		}
 	}
 	var shown strings.Builder
-	for _, name := range []string{"faulty.txt", "against.txt", "back.txt"} {
+	for _, name := range []string{"faulty.txt", "against.txt", "back.txt", "held.txt", "example-upgrade.txt"} {
 		text, err := os.ReadFile("testdata/" + name)
 		if err != nil {
 			t.Fatal(err)

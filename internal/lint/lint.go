@@ -93,6 +93,8 @@ type linter struct {
 	scaled   bool // the render limit was lowered because the chart is expensive to render
 	keyCost  int  // cost in renders of generating one private key; 0 unless the default limit applies
 
+	previousChart *worker.Chart
+
 	scenarios    []explore.Scenario
 	baseline     int      // the first scenario that renders
 	rendered     bool     // some scenario renders
@@ -145,7 +147,7 @@ func (l *linter) run(ctx context.Context) error {
 		if l.previous, err = l.loadPrevious(ctx); err != nil {
 			return err
 		}
-		l.compareInputs(l.checker)
+		l.compareCharts()
 	}
 	base, err := l.checkScenarios(ctx)
 	if err == nil && base != nil && l.overruns < maxOverruns {

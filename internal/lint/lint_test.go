@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/compare"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/lint"
@@ -36,9 +37,7 @@ func TestCheck_ExamplesAreClean(t *testing.T) {
 		}
 	}
 	before := sourceOf(t, examples+"example/1.2.0").Archive
-	if got := lines(check(t, pool, sourceOf(t, examples+"example/1.3.0"), lint.Options{Against: before})); got != "" {
-		t.Errorf("against the previous version:\n%s", got)
-	}
+	golden(t, "example-upgrade.txt", lines(check(t, pool, sourceOf(t, examples+"example/1.3.0"), lint.Options{Against: before})))
 }
 
 // faulty returns the example charts that violate a rule.
@@ -100,10 +99,43 @@ func TestAgainst_Examples(t *testing.T) {
 	}
 }
 
+func TestAgainst_ReportsHeldChanges(t *testing.T) {
+	t.Parallel()
+	const schema = `{"properties": {"key": {"type": "string", "x-zaentrum-generate": "random-hex-32"}, "url": {"type": "string", "writeOnly": true}, "level": {"type": "string"}}}`
+	const objects = `apiVersion: v1
+kind: Secret
+metadata: {name: more}
+stringData: {KEY: {{ .Values.key | quote }}, URL: {{ .Values.url | default "" | quote }}, LEVEL: {{ .Values.level | quote }}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: more}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: more}}
+  template:
+    metadata: {labels: {app: more}}
+    spec:
+      automountServiceAccountToken: false
+      containers: [{name: app, image: "example.org/acme/app:1", volumeMounts: [{name: data, mountPath: /data}]}]
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+`
+	before := map[string]string{"Chart.yaml": tinyChart(""), "values.schema.json": schema, "values.yaml": "level: info\n", "templates/more.yaml": objects}
+	edits := strings.NewReplacer("key", "cipher", `, "writeOnly": true`, "", "level: info", "level: debug", "replicas: 1", "replicas: 0", "Token: false", "Token: true",
+		"acme", "other", "/data}", "/srv}", "zaentrum.io/primary: tiny", "zaentrum.io/primary: more\n  zaentrum.io/access: Public", "\nversion:", "\ndeprecated: true\nversion:")
+	after := map[string]string{}
+	for name, text := range before {
+		after[name] = edits.Replace(text)
+	}
+	rep := check(t, newPool(t), lint.Source{Archive: withFiles(t, "tiny", after)}, lint.Options{Against: withFiles(t, "tiny", before), MaxRenders: 1})
+	rep.Findings = slices.DeleteFunc(rep.Findings, func(f report.Finding) bool { return !slices.Contains(compare.Held, f.Rule) })
+	golden(t, "held.txt", lines(rep))
+}
+
 func TestRules_HaveExamples(t *testing.T) {
 	t.Parallel()
 	var shown []byte
-	for _, name := range []string{"faulty.txt", "against.txt", "back.txt", "helm-charts.txt"} {
+	for _, name := range []string{"faulty.txt", "against.txt", "back.txt", "held.txt", "example-upgrade.txt", "helm-charts.txt"} {
 		text, err := os.ReadFile(filepath.Join("testdata", name))
 		if err != nil {
 			t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/compare"
 	"zaentrum.io/zae/internal/lint/explore"
 )
 
@@ -21,7 +22,7 @@ func (l *linter) minimize(ctx context.Context, keep int) error {
 	for i := 0; i < len(l.findings.list); i++ { //nolint:intrange // minimizing can append findings
 		e := l.findings.list[i]
 		smallest, ok := l.space.Smallest(l.scenarios, e.scenarios)
-		if !ok || slices.Contains(upgradeRules, e.Rule) {
+		if !ok || slices.Contains(compare.Held, e.Rule) {
 			continue
 		}
 		l.minimizing = e.Rule

@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // checkReferences reports broken references between objects.
@@ -141,3 +142,8 @@ var imageName = lazy.Regexp(`^(?:(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0
 	`(?:@(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128}))?$`)
 
 var imagePath = lazy.Regexp(`^spec\.template\.spec\.(?:initContainers|containers)\[[0-9]+\]\.image$`)
+
+func fieldValue(o manifest.Object, path string) any {
+	v, _ := values.Get(o.Tree, strings.Split(path, "."))
+	return v
+}

@@ -192,3 +192,11 @@ func (l *linter) orderOnly() bool {
 	return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Rule == "not-deterministic" && e.Object == "" && e.Line > 0 }) &&
 		!slices.ContainsFunc(l.findings.list, func(e *entry) bool { return e.Rule == "random-function" || e.Rule == "reads-clock" })
 }
+
+// schemaOrChart returns the schema's file name, or Chart.yaml if there is no schema.
+func (l *linter) schemaOrChart() string {
+	if l.Text[source.SchemaFile] == "" {
+		return source.ChartFile
+	}
+	return source.SchemaFile
+}

@@ -40,6 +40,8 @@ type Chart struct {
 	SchemaWarnings []inputs.Warning
 	// KubeVersion is the constraint in Chart.yaml.
 	KubeVersion string
+	// Deprecated is the field of Chart.yaml.
+	Deprecated bool
 	// Legacy is the chart as Job.Legacy reads it, if that differs.
 	Legacy *Chart
 }
@@ -131,6 +133,7 @@ func (l *loaded) describe() *Chart {
 	c := l.chart
 	out := &Chart{Facts: truncateMetadata(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
 	out.KubeVersion = display.Truncate(c.Helm().Metadata.KubeVersion, maxText)
+	out.Deprecated = c.Helm().Metadata.Deprecated
 	out.ValuesOutline = values.Outline(l.defaults())
 	out.CRDs = out.CRDs[:min(len(out.CRDs), maxListed)]
 	if len(l.schemaText) <= inputs.MaxSchemaBytes {

@@ -113,6 +113,7 @@ func (v *View) Print(p *ui.Printer) {
 	v.printHead(p)
 	v.PrintObjects(p)
 	v.printRoute(p)
+	v.printComparison(p)
 	v.printNotices(p)
 	v.printInputs(p)
 	n := v.counts()

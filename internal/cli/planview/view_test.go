@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -34,6 +35,23 @@ func TestRefusal(t *testing.T) {
 		err := New(&tc.doc, nil, nil).Refusal()
 		if (err != nil) != tc.refused || err != nil && fault.CodeOf(err) != fault.PlanBlocked {
 			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
+func TestPrint_Comparison(t *testing.T) {
+	t.Parallel()
+	tag := v1alpha1.Difference{ID: "image-tag", Harmless: true, Message: "a new tag"}
+	field := v1alpha1.Difference{ID: "field-changed", Message: "a field"}
+	for want, c := range map[string]v1alpha1.Comparison{
+		`Harmless changes\W+image-tag\n`:                               {Harmless: true, Differences: []v1alpha1.Difference{tag, tag}},
+		`Changes to review\W+field-changed: a field\n\s*plan:`:         {Differences: []v1alpha1.Difference{field, tag}, Omitted: 9},
+		`Changes to review(\W+field-changed: a field){5}\W+and 4 more`: {Differences: slices.Repeat([]v1alpha1.Difference{field}, 7), Omitted: 2},
+	} {
+		var out bytes.Buffer
+		New(&apitype.AddonChart{Plan: &v1alpha1.Plan{Comparison: &c}}, nil, nil).Print(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)})
+		if !regexp.MustCompile(want).Match(out.Bytes()) {
+			t.Errorf("got\n%s\nwant %s", &out, want)
 		}
 	}
 }

@@ -1,5 +1,7 @@
 package rules
 
+const needsReview = "If the change is intended, mention it in the release notes: automatic updates wait for an admin."
+
 // Rules returns the lint rules in report order. IDs are permanent and never collide with a guardrail's.
 func Rules() []Rule {
 	return []Rule{
@@ -316,6 +318,71 @@ func Rules() []Rule {
 			ID: "claim-deleted", Title: "upgrades keep existing PVCs", Severity: Warning,
 			Why: "A PVC that is no longer rendered is deleted. Depending on the storage class, so is its data.",
 			Fix: "Keep the PVC and its name.",
+		},
+		{
+			ID: "mount-changed", Title: "upgrades mount PVCs in the same place", Severity: Warning,
+			Why: "The application starts without its data, and may write where nothing is kept.",
+			Fix: "Keep the PVC's mountPath and subPath.",
+		},
+		{
+			ID: "generated-value-dropped", Title: "upgrades keep generated values", Severity: Warning,
+			Why: "A generated value is stored under the input's path. Data that the old value encrypts becomes unreadable.",
+			Fix: "Keep the input's path, and keep rendering its value.",
+		},
+		{
+			ID: "image-repository-changed", Title: "upgrades keep image repositories", Severity: Info,
+			Why: "The image may come from another publisher, and it receives the addon's secrets.",
+			Fix: needsReview,
+		},
+		{
+			ID: "replicas-changed", Title: "upgrades keep the number of replicas", Severity: Info,
+			Why: "Without replicas the addon stops, and additional ones may not be able to share its data.",
+			Fix: needsReview,
+		},
+		{
+			ID: "primary-changed", Title: "upgrades keep the primary Service", Severity: Info,
+			Why: "The addon's requests go to another Service.",
+			Fix: needsReview,
+		},
+		{
+			ID: "access-changed", Title: "upgrades keep the suggested mode and access", Severity: Info,
+			Why: "An installed addon keeps its route, which may not suit the new version.",
+			Fix: needsReview,
+		},
+		{
+			ID: "chart-deprecated", Title: "the chart is not newly deprecated", Severity: Info,
+			Why: "The admin should know that the chart is no longer maintained.",
+			Fix: needsReview,
+		},
+		{
+			ID: "input-changed", Title: "upgrades keep how inputs are handled", Severity: Info,
+			Why: "A value may stop being secret, or come from another source.",
+			Fix: needsReview,
+		},
+		{
+			ID: "object-removed", Title: "upgrades keep existing objects", Severity: Info,
+			Why: "Something may still depend on the object.",
+			Fix: needsReview,
+		},
+		{
+			ID: "object-added", Title: "upgrades add no objects", Severity: Info,
+			Why: "The admin has not reviewed the object.",
+			Fix: needsReview,
+		},
+		{
+			ID: "new-warning", Title: "upgrades add no guardrail warnings", Severity: Info,
+			Why: "The admin has accepted only the warnings of the deployed version.",
+			Fix: needsReview,
+		},
+		{
+			ID: "default-changed", Title: "upgrades keep the defaults in use", Severity: Info,
+			Why: "Every addon that does not set the input changes its behavior.",
+			Fix: needsReview,
+		},
+		{
+			ID: "field-changed", Title: "upgrades change only fields that are known to be harmless", Severity: Info,
+			Why: "zae cannot tell what the change does.",
+			Fix: needsReview,
 		},
 
 		// .zaelint.yaml.

@@ -3,7 +3,6 @@ package addon
 import (
 	"context"
 	"slices"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,10 +22,6 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/operator/preview"
 )
-
-// deployedRenderTimeout limits the render of the deployed chart, so that a slow registry cannot block a preview that
-// replaces that chart.
-const deployedRenderTimeout = 8 * time.Second
 
 // previewRun plans one preview on a throwaway reconciler, which shares no state with the real one and cannot write.
 type previewRun struct {
@@ -132,33 +127,21 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 			o.addWarning(v1alpha1.DiffWarningPrefix + "all new values, because the chart does not render with placeholder secrets")
 		}
 	}
-	if a.Status.LastAppliedChart != nil && len(changes.Removed)+len(changes.Modified)+len(changes.Images) > 0 {
-		if deployed = r.renderDeployed(ctx, platform, known); deployed == nil {
+	needsOldValues := a.Status.LastAppliedChart != nil && len(changes.Removed)+len(changes.Modified)+len(changes.Images) > 0
+	var checked *engine.Checked
+	if needsOldValues || changesChart(a, previewed) {
+		checked = r.checkDeployed(ctx, r.current, request, r.recorder, known)
+	}
+	if changesChart(a, previewed) {
+		o.addComparison(checked, previewed)
+	}
+	if needsOldValues {
+		if checked != nil {
+			deployed = r.recorder.PublicRender(ctx, checked, owner(a))
+		}
+		if deployed == nil {
 			o.addWarning(v1alpha1.DiffWarningPrefix + "old values, because the deployed revision cannot be rendered with placeholder secrets")
 		}
 	}
 	return o, preview.Diff(previewed, slices.Concat(proposed, deployed), known.FoundIn), nil
-}
-
-// renderDeployed renders the deployed revision with placeholder secrets, or returns nil if that fails. Values that the
-// revision derives from secrets are added to known, because the plan lists the revision's object names and images.
-func (r previewRun) renderDeployed(ctx context.Context, platform *v1alpha1.Zaentrum, known *redaction.Secrets) manifest.Set {
-	ctx, cancel := context.WithTimeout(ctx, deployedRenderTimeout)
-	defer cancel()
-	a := r.current.DeepCopy()
-	r.loadDeployedValues(ctx, a)
-	if history := a.Status.History; len(history) > 0 && !history[0].ValuesLeftOut {
-		a.Spec.Values, a.Spec.ValuesFrom = history[0].Values, history[0].ValuesFrom
-	}
-	a.Spec.Chart, a.Spec.Route = v1alpha1.ChartSource(*a.Status.LastAppliedChart), a.DeployedRoute()
-	request, err := r.buildRequest(ctx, a, platform, known)
-	if err != nil {
-		return nil
-	}
-	request.OnTaint = known.AddDerived
-	checked, err := (&engine.Engine{Fetch: r.charts, Worker: r.recorder}).Check(ctx, request)
-	if err != nil {
-		return nil
-	}
-	return r.recorder.PublicRender(ctx, checked, owner(a))
 }

@@ -169,7 +169,7 @@ func (r *reconciler) planAndApply(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	}
 	var o *outcome
 	if a.Spec.Suspend {
-		o, err = r.preview(ctx, a, request)
+		o, err = r.preview(ctx, a, request, known)
 	} else {
 		o, err = r.converge(ctx, a, request, known)
 	}
@@ -261,13 +261,16 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 }
 
 // preview plans a suspended addon.
-func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request) (*outcome, error) {
+func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, error) {
 	previewed, err := r.engine.Preview(ctx, request, owner(a))
 	if err != nil {
 		return nil, err
 	}
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
+	if changesChart(a, previewed) {
+		o.addComparison(r.checkDeployed(ctx, a, request, r.engine.Worker, known), previewed)
+	}
 	if !previewed.Blocked() {
 		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
 		o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed.Chart.Facts.Digest)...)

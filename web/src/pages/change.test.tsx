@@ -277,6 +277,18 @@ describe('plan', () => {
     expect(alert.textContent).toContain('look at it again')
   })
 
+  it('lists only the differences that need review', async () => {
+    const object = { kind: 'Deployment', name: 'example' }
+    const differences = [
+      { id: 'mount-changed', object, message: 'PVC data moves from /data to <b>/srv</b>' },
+      { id: 'image-tag', harmless: true, object, message: 'the tag changes' },
+    ]
+    planned({ ...clean, comparison: { harmless: false, differences, omitted: 3 } })
+    visit(instance, { page: 'plan', name: 'example' })
+    const list = await screen.findByRole('list', { name: 'changes to review' })
+    expect(list.textContent).toBe('PVC data moves from /data to <b>/srv</b> mount-changed')
+  })
+
   it('confirms deletions, defaulting to Cancel', async () => {
     const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
     planned({ ...clean, changes: { removed: data }, deletesData: data })

@@ -30,6 +30,7 @@ export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: Objec
     <div className="stack wide">
       <Blockers doc={doc} plan={plan} />
       <DeletedData plan={plan} />
+      <ChangesToReview plan={plan} />
       <Warnings warnings={doc.planSummary?.warnings ?? []} />
       <ChartCard doc={doc} plan={plan} />
       {children}
@@ -44,6 +45,27 @@ function DeletedData({ plan }: { plan: Plan }) {
   return (
     <Notice kind="bad" title="This plan deletes data once the new revision is healthy">
       <ObjectList label="data to delete" objects={plan.deletesData} />
+    </Notice>
+  )
+}
+
+/** Lists the differences from the deployed version that are not known to be harmless. */
+function ChangesToReview({ plan }: { plan: Plan }) {
+  const all = plan.comparison?.differences ?? []
+  const held = all.filter((d) => !d.harmless)
+  if (held.length === 0) return null
+  // Held differences come first, so after a harmless one only harmless ones are omitted.
+  const omitted = held.length === all.length ? plan.comparison?.omitted : 0
+  return (
+    <Notice kind="warn" title="Changes to review">
+      <ul className="list-plain small" aria-label="changes to review">
+        {held.map((d, i) => (
+          <li key={i}>
+            {sanitize(d.message)} <span className="faint">{sanitize(d.id)}</span>
+          </li>
+        ))}
+        {omitted ? <li>… and {omitted} more</li> : null}
+      </ul>
     </Notice>
   )
 }

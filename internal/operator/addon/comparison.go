@@ -1,0 +1,85 @@
+package addon
+
+import (
+	"context"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/compare"
+	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/operator/addon/redaction"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+)
+
+// deployedRenderTimeout limits the render of the deployed chart, so that a slow registry cannot block a plan that
+// replaces that chart.
+const deployedRenderTimeout = 8 * time.Second
+
+// changesChart reports whether a plan replaces the deployed chart.
+func changesChart(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) bool {
+	deployed := a.Status.LastAppliedChart
+	return deployed != nil && !deployed.SameArchive(*chartAt(a, p.Chart.Facts.Digest))
+}
+
+// addComparison compares the planned chart with the deployed one, which is nil if it could not be loaded.
+func (o *outcome) addComparison(deployed *engine.Checked, p *engine.Previewed) {
+	o.plan.Comparison = compare.Plan(deployed.Version(), p.Version())
+	if p.Blocked() {
+		o.plan.Comparison.Harmless = false
+	}
+	if deployed == nil {
+		o.unchanged = nil // try again on the next reconcile
+	}
+}
+
+// checkDeployed renders the deployed revision of a, or returns nil if that fails. It writes nothing. Values that the
+// revision derives from secrets are added to known, because the plan lists the revision's object names and images.
+//
+// Live objects cannot stand in for the result: they also have server defaults and the changes of admission webhooks.
+func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, w engine.Worker, known *redaction.Secrets) *engine.Checked {
+	ctx, cancel := context.WithTimeout(ctx, deployedRenderTimeout)
+	defer cancel()
+	a = a.DeepCopy()
+	r.loadDeployedValues(ctx, a)
+	if history := a.Status.History; len(history) > 0 && !history[0].ValuesLeftOut {
+		a.Spec.Values, a.Spec.ValuesFrom = history[0].Values, history[0].ValuesFrom
+	}
+	a.Spec.Chart = v1alpha1.ChartSource(*a.Status.LastAppliedChart)
+	from, err := r.resolveValuesFrom(ctx, a, known)
+	if err != nil {
+		return nil
+	}
+	if request.Chart, err = r.chartSource(ctx, a); err != nil {
+		return nil
+	}
+	if request.Spec, err = plainValues(a); err != nil {
+		return nil
+	}
+	request.From, request.FromErrors, request.Route = from.from, from.problems, a.DeployedRoute()
+	request.Legacy = func(digest string) bool { return isLegacy(a, digest) }
+	request.Generated = r.storedGenerated(a)
+	request.OnTaint = known.AddDerived
+	checked, err := (&engine.Engine{Fetch: r.charts, Worker: w, AllowRules: r.engine.AllowRules, ServerVersion: r.engine.ServerVersion}).Check(ctx, request)
+	if err != nil {
+		return nil
+	}
+	return checked
+}
+
+// storedGenerated returns a generator that only reads the stored values.
+func (r *reconciler) storedGenerated(a *v1alpha1.ZaentrumAddon) engine.Generator {
+	return func(ctx context.Context, wanted []inputs.Input) (map[string]string, error) {
+		secret, err := r.generatedSecret(ctx, a)
+		if secret == nil {
+			return nil, err
+		}
+		stored := map[string]string{}
+		for _, in := range wanted {
+			if value, ok := resources.DataValue(secret, in.Path); ok {
+				stored[in.Path] = value
+			}
+		}
+		return stored, nil
+	}
+}
