@@ -496,6 +496,10 @@ components:
           description: The target if it is not an addon, such as services/postgres/main
             or capabilities/cert-manager.
           type: string
+        rollbackTo:
+          description: The revision that the write restores, or plans to restore if
+            it leaves the addon suspended.
+          type: integer
         status:
           type: integer
         subject:
@@ -566,10 +570,18 @@ components:
         last:
           $ref: '#/components/schemas/AutoUpdateResult'
           description: The most recent outcome.
+        minAgeSeconds:
+          description: How long a version must have been available, at most 90 days.
+            The time starts when the server first plans the version's archive.
+          type: integer
         range:
           description: The semver range of the versions to install, such as ^1.2,
             ~1.2.3 or *.
           type: string
+        review:
+          $ref: '#/components/schemas/AutoUpdateResult'
+          description: The newest version that waits for review. An older version
+            may have been installed since.
         skipped:
           description: Why the addon is currently skipped.
           type: string
@@ -589,6 +601,10 @@ components:
       additionalProperties: false
       description: AutoUpdatePolicy is the body of PUT /api/portal/addon-charts/{name}/auto-update.
       properties:
+        minAgeSeconds:
+          description: How long a version must have been available, at most 90 days.
+            The time starts when the server first plans the version's archive.
+          type: integer
         range:
           description: The semver range of the versions to install, such as ^1.2,
             ~1.2.3 or *.
@@ -608,13 +624,17 @@ components:
     AutoUpdateResult:
       description: AutoUpdateResult is the outcome of an automatic update to one version.
       properties:
+        difference:
+          description: The ID of the plan's most serious difference, if that is why
+            the version was held.
+          type: string
         message:
           type: string
         outcome:
           type: string
         reason:
           description: 'Why the version was held: DeletesData, NeedsInput, NewWarning,
-            Untrusted, Refused, Irreversible or Reverted.'
+            Untrusted, Differs, Refused, Irreversible or Reverted.'
           type: string
         time:
           format: date-time
@@ -1120,6 +1140,10 @@ components:
     Component:
       description: Component is one applied Deployment.
       properties:
+        crashes:
+          description: Crashes is how often a crash-looping container has exited.
+            It is reported only while a rollout has no ready pod.
+          type: integer
         desired:
           type: integer
         failing:
@@ -1616,6 +1640,10 @@ components:
           description: A number that increases with each revision and never changes.
             Omitted if the operator does not record it.
           type: integer
+        rollbackTo:
+          description: The revision that this one restored, if it was deployed by
+            a rollback.
+          type: integer
         secretRefs:
           additionalProperties:
             $ref: '#/components/schemas/SecretRef'
@@ -1958,6 +1986,10 @@ components:
       description: OutdatedAddon is an installed addon with either an update or an
         error.
       properties:
+        choice:
+          $ref: '#/components/schemas/VersionChoice'
+          description: The versions that a bulk upgrade chooses from. Omitted by servers
+            that do not compare versions.
         deployedVersion:
           type: string
         error:
@@ -2051,6 +2083,12 @@ components:
           description: A chart repository. If set, chart is the name of a chart in
             this repository, and defaults to the name of the current chart.
           type: string
+        rollbackTo:
+          description: Marks the patch as a rollback to this revision; getRollback
+            sets it. The patch must have the revision's digest and suspend the addon.
+            Installing the plan removes the digest, unless the revision had one in
+            its spec.
+          type: integer
         route:
           $ref: '#/components/schemas/Route'
           description: Replaces the route.
@@ -2246,6 +2284,10 @@ components:
           $ref: '#/components/schemas/ChartSignature'
           description: Signature is the result of verifying the archive. It is omitted
             unless a rule of the trust policy covers the chart.
+        stale:
+          description: Stale is true if the registry could not be queried and a cached
+            archive was used.
+          type: boolean
         version:
           type: string
       type: object
@@ -3947,6 +3989,26 @@ components:
       required:
       - kind
       - name
+      type: object
+    VersionChoice:
+      description: VersionChoice is the choice of version that automatic updates and
+        bulk upgrades share.
+      properties:
+        candidates:
+          description: The versions in the addon's range that are old enough and not
+            held, newest first. The first one with a harmless plan may be installed
+            without review.
+          items:
+            type: string
+          type: array
+        held:
+          description: The newest version in the range, if it is held for review.
+          type: string
+        outOfRange:
+          description: The latest version, if it is outside the range.
+          type: string
+      required:
+      - candidates
       type: object
     Workload:
       description: Workload is a Deployment or Job with its distinct images and container

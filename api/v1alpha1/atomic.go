@@ -45,6 +45,8 @@ type AtomicRequest struct {
 	// Revision is the revision to restore, or 0 to remove the addon.
 	Revision int64       `json:"revision,omitempty"`
 	Deadline metav1.Time `json:"deadline"`
+	// TimeoutSeconds is the requested timeout. It is 0 in the requests of earlier releases.
+	TimeoutSeconds int64 `json:"timeoutSeconds,omitempty"`
 	// VolumeClaims are the PVCs that the addon had before the install. A rollback never deletes them.
 	VolumeClaims []string `json:"volumeClaims,omitempty"`
 	// ChangesRoute is true if the install changes the route. Route is then the previous one, which may be nil.

@@ -188,6 +188,10 @@ type PlanChart struct {
 	// +optional
 	Requested *AppliedChart `json:"requested,omitempty"`
 
+	// Stale is true if the registry could not be queried and a cached archive was used.
+	// +optional
+	Stale bool `json:"stale,omitempty"`
+
 	// Signature is the result of verifying the archive. It is omitted unless a rule of the trust policy covers the chart.
 	// +optional
 	Signature *ChartSignature `json:"signature,omitempty"`

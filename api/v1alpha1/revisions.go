@@ -18,6 +18,9 @@ const (
 	// AnnotationChangedBy on a ZaentrumAddon names the user who wrote a generation through the API, as
 	// <generation>:<user>.
 	AnnotationChangedBy = "zaentrum.io/changed-by"
+	// AnnotationRollback on a ZaentrumAddon marks a generation as a rollback, as <generation>:<revision>. Only the API
+	// server writes it.
+	AnnotationRollback = "zaentrum.io/rollback"
 	// LabelRevisionValues set to "true" marks a ConfigMap that holds the values of a revision, under RevisionValuesKey.
 	LabelRevisionValues = "zaentrum.io/revision-values"
 	// RevisionValuesKey is the binaryData key with one part of the gzipped JSON of a revision's values.
@@ -25,12 +28,21 @@ const (
 )
 
 // ChangedBy returns the user who wrote the current generation through the API, or "".
-func (a *ZaentrumAddon) ChangedBy() string {
-	generation, user, _ := strings.Cut(a.Annotations[AnnotationChangedBy], ":")
+func (a *ZaentrumAddon) ChangedBy() string { return a.generationAnnotation(AnnotationChangedBy) }
+
+// RollbackTo returns the revision that the current generation restores, or 0 if it is not a rollback.
+func (a *ZaentrumAddon) RollbackTo() int64 {
+	revision, _ := strconv.ParseInt(a.generationAnnotation(AnnotationRollback), 10, 32)
+	return max(revision, 0)
+}
+
+// generationAnnotation returns the value of a <generation>:<value> annotation, or "" if it is for another generation.
+func (a *ZaentrumAddon) generationAnnotation(key string) string {
+	generation, value, _ := strings.Cut(a.Annotations[key], ":")
 	if generation != strconv.FormatInt(a.Generation, 10) {
 		return ""
 	}
-	return user
+	return value
 }
 
 // SameArchive reports whether two charts have the same reference and digest, and the same version unless the reference

@@ -360,6 +360,10 @@ type Installation struct {
 	// +optional
 	ChangedBy string `json:"changedBy,omitempty"`
 
+	// RollbackTo is the revision that this one restored, if it was deployed by a rollback.
+	// +optional
+	RollbackTo int64 `json:"rollbackTo,omitempty"`
+
 	// InstalledAt is when the revision was first applied.
 	InstalledAt metav1.Time `json:"installedAt"`
 
@@ -433,6 +437,10 @@ type Component struct {
 	// RollingOut is true if Reason only reports a step of a normal rollout, such as the number of updated pods.
 	// +optional
 	RollingOut bool `json:"rollingOut,omitempty"`
+
+	// Crashes is how often a crash-looping container has exited. It is reported only while a rollout has no ready pod.
+	// +optional
+	Crashes int32 `json:"crashes,omitempty"`
 
 	// RestartedAt is the time of the last restart request that was applied.
 	// +optional

@@ -484,6 +484,10 @@ spec:
                         required:
                         - verified
                         type: object
+                      stale:
+                        description: Stale is true if the registry could not be queried
+                          and a cached archive was used.
+                        type: boolean
                       version:
                         type: string
                     type: object

@@ -371,6 +371,12 @@ spec:
                 items:
                   description: Component is one applied Deployment.
                   properties:
+                    crashes:
+                      description: Crashes is how often a crash-looping container
+                        has exited. It is reported only while a rollout has no ready
+                        pod.
+                      format: int32
+                      type: integer
                     desired:
                       format: int32
                       type: integer
@@ -524,6 +530,11 @@ spec:
                     revision:
                       description: Revision numbers the revisions from 1. It never
                         changes and is not reused.
+                      format: int64
+                      type: integer
+                    rollbackTo:
+                      description: RollbackTo is the revision that this one restored,
+                        if it was deployed by a rollback.
                       format: int64
                       type: integer
                     sources:
@@ -843,6 +854,10 @@ spec:
                         required:
                         - verified
                         type: object
+                      stale:
+                        description: Stale is true if the registry could not be queried
+                          and a cached archive was used.
+                        type: boolean
                       version:
                         type: string
                     type: object

@@ -99,6 +99,9 @@ type PatchRequest struct {
 	ClearSecrets []string             `json:"clearSecrets,omitempty"`
 	// Replaces the plain values with those of this revision. It cannot be combined with values.
 	ValuesRevision int64 `json:"valuesRevision,omitempty"`
+	// Marks the patch as a rollback to this revision; getRollback sets it. The patch must have the revision's digest and
+	// suspend the addon. Installing the plan removes the digest, unless the revision had one in its spec.
+	RollbackTo int64 `json:"rollbackTo,omitempty"`
 	// Replaces all valuesFrom entries, including the secret inputs. secretValues, secretRefs and clearSecrets apply to the
 	// result.
 	ValuesFrom *[]v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`

@@ -55,6 +55,8 @@ type AuditChanges struct {
 	After  *AuditState `json:"after,omitempty"`
 	// The sorted paths of the inputs or spec fields that were added, removed or changed.
 	Changed []string `json:"changed,omitempty"`
+	// The revision that the write restores, or plans to restore if it leaves the addon suspended.
+	RollbackTo int64 `json:"rollbackTo,omitempty"`
 	// Why the server acted, for a write that it made by itself.
 	Note string `json:"note,omitempty"`
 }

@@ -64,6 +64,8 @@ type Install struct {
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	// The user who installed the revision, or the field manager of a change that was not made through the API.
 	ChangedBy string `json:"changedBy,omitempty"`
+	// The revision that this one restored, if it was deployed by a rollback.
+	RollbackTo int64 `json:"rollbackTo,omitempty"`
 	// What differs from the next older revision in the list, without any value.
 	Changes []string `json:"changes,omitempty"`
 	// Whether this is the newest revision that matches the addon's spec.

@@ -58,6 +58,8 @@ const (
 	FeatureAtomic = "atomic"
 	// FeatureRestore is ValuesFrom, ValuesRevision and KeepSuspended in PatchRequest.
 	FeatureRestore = "restore"
+	// FeatureRollback is RollbackTo in PatchRequest.
+	FeatureRollback = "rollback"
 )
 
 // Supports reports whether the server that sent the document has a feature.

@@ -1,6 +1,11 @@
 package apitype
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 // PathUpdates is the endpoint that checks the registries for newer chart versions.
 const PathUpdates = "/api/portal/addon-updates"
@@ -44,10 +49,23 @@ type OutdatedAddon struct {
 	Update          *Update `json:"update,omitempty"`
 	// What changed in the update's version.
 	ReleaseNotes []ReleaseNote `json:"releaseNotes,omitempty"`
+	// The versions that a bulk upgrade chooses from. Omitted by servers that do not compare versions.
+	Choice *VersionChoice `json:"choice,omitempty"`
 	// Why a bulk upgrade must skip the addon: it is suspended, has a pending change or is managed by another tool.
 	Skip string `json:"skip,omitempty"`
 	// Why the chart's versions cannot be listed.
 	Error string `json:"error,omitempty"`
+}
+
+// VersionChoice is the choice of version that automatic updates and bulk upgrades share.
+type VersionChoice struct {
+	// The versions in the addon's range that are old enough and not held, newest first. The first one with a harmless
+	// plan may be installed without review.
+	Candidates []string `json:"candidates"`
+	// The newest version in the range, if it is held for review.
+	Held string `json:"held,omitempty"`
+	// The latest version, if it is outside the range.
+	OutOfRange string `json:"outOfRange,omitempty"`
 }
 
 // AutoUpdatePolicy is the body of PUT /api/portal/addon-charts/{name}/auto-update.
@@ -57,8 +75,19 @@ type AutoUpdatePolicy struct {
 	// When an update may start, as "[DAYS] HH:MM-HH:MM [ZONE]", such as "Sat,Sun 02:00-05:00 Europe/Zurich". The defaults
 	// are every day and UTC. Without a window, an update may start at any time.
 	Window string `json:"window,omitempty"`
+	// How long a version must have been available, at most 90 days. The time starts when the server first plans the
+	// version's archive.
+	MinAgeSeconds int64 `json:"minAgeSeconds,omitempty"`
 	// How long the addon may take to become healthy before it is rolled back, at most one day. Defaults to 300.
 	TimeoutSeconds int64 `json:"timeoutSeconds,omitempty"`
+}
+
+// MaxMinAgeSeconds limits AutoUpdatePolicy.MinAgeSeconds.
+const MaxMinAgeSeconds = 90 * 24 * 60 * 60
+
+// MinAge formats the minimum age as a duration, such as 72h.
+func (p AutoUpdatePolicy) MinAge() string {
+	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace((time.Duration(p.MinAgeSeconds) * time.Second).String())
 }
 
 // AutoUpdate is the policy and the status of an addon's automatic updates.
@@ -68,16 +97,20 @@ type AutoUpdate struct {
 	Skipped string `json:"skipped,omitempty"`
 	// The most recent outcome.
 	Last *AutoUpdateResult `json:"last,omitempty"`
+	// The newest version that waits for review. An older version may have been installed since.
+	Review *AutoUpdateResult `json:"review,omitempty"`
 }
 
 // AutoUpdateResult is the outcome of an automatic update to one version.
 type AutoUpdateResult struct {
 	Version string            `json:"version"`
 	Outcome AutoUpdateOutcome `json:"outcome"`
-	// Why the version was held: DeletesData, NeedsInput, NewWarning, Untrusted, Refused, Irreversible or Reverted.
-	Reason  string      `json:"reason,omitempty"`
-	Message string      `json:"message,omitempty"`
-	Time    metav1.Time `json:"time"`
+	// Why the version was held: DeletesData, NeedsInput, NewWarning, Untrusted, Differs, Refused, Irreversible or Reverted.
+	Reason string `json:"reason,omitempty"`
+	// The ID of the plan's most serious difference, if that is why the version was held.
+	Difference string      `json:"difference,omitempty"`
+	Message    string      `json:"message,omitempty"`
+	Time       metav1.Time `json:"time"`
 }
 
 // AutoUpdateOutcome is Started, Installed, Held, RolledBack, Failed or Interrupted.
@@ -102,6 +135,8 @@ const (
 	HeldNeedsInput  = "NeedsInput"
 	HeldNewWarning  = "NewWarning"
 	HeldUntrusted   = "Untrusted"
+	// HeldDiffers means that the plan has another difference that is not known to be harmless.
+	HeldDiffers = "Differs"
 	// HeldRefused means that the plan is refused or cannot be computed.
 	HeldRefused = "Refused"
 	// HeldIrreversible means that a failed update could not be rolled back.

@@ -104,31 +104,38 @@ func (c *Catalog) Select(version string) (v1alpha1.ChartSource, error) {
 	return c.index[exact], nil
 }
 
-// Newest returns the newest version in a range that is newer than the version than, or "". Without a range, it selects a
-// prerelease only if than is one.
-func (c *Catalog) Newest(versionRange, than string) string {
+// Upgrades returns the versions in a range that are newer than the version than, newest first. Without a range, it
+// returns prereleases only if than is one and there is no newer stable version.
+func (c *Catalog) Upgrades(versionRange, than string) (versions []string) {
 	current, err := semver.NewVersion(than)
 	if err != nil {
-		return ""
+		return nil
 	}
-	accepts := func(v *semver.Version) bool { return v.Prerelease() == "" || current.Prerelease() != "" }
-	if versionRange != "" {
-		constraint, err := semver.NewConstraint(versionRange)
-		if err != nil {
-			return ""
-		}
-		accepts = constraint.Check
+	constraint, err := semver.NewConstraint(cmp.Or(versionRange, "*"))
+	if err != nil {
+		return nil
 	}
+	var newer []string
 	for _, text := range c.Versions {
 		v, err := semver.NewVersion(text)
 		if err != nil || !v.GreaterThan(current) {
 			break
 		}
-		if accepts(v) {
-			return text
+		if newer = append(newer, text); constraint.Check(v) {
+			versions = append(versions, text)
 		}
 	}
-	return ""
+	if len(versions) == 0 && versionRange == "" && current.Prerelease() != "" {
+		return newer
+	}
+	return versions
+}
+
+// SameMinor reports whether two semantic versions have the same major and minor version.
+func SameMinor(a, b string) bool {
+	first, err := semver.NewVersion(a)
+	second, secondErr := semver.NewVersion(b)
+	return err == nil && secondErr == nil && first.Major() == second.Major() && first.Minor() == second.Minor()
 }
 
 // Latest returns the latest stable version or, if there is none, the latest prerelease.

@@ -141,22 +141,23 @@ func TestRepository_UsesCredentials(t *testing.T) {
 	wantFault(t, err, fault.ChartMissing, "access denied")
 }
 
-func TestCatalog_Newest(t *testing.T) {
+func TestCatalog_Upgrades(t *testing.T) {
 	t.Parallel()
 	c := &Catalog{Versions: sortVersions([]string{"1.0.0", "1.2.0", "1.10.0", "v2.0.0", "2.1.0-rc.1"})}
 	for _, tc := range []struct{ versionRange, than, want string }{
-		{"", "1.0.0", "v2.0.0"},
+		{"", "1.0.0", "v2.0.0 1.10.0 1.2.0"},
+		{"", "2.0.0-rc.1", "v2.0.0"},
 		{"", "2.0.0", ""},
 		{"", "2.1.0-beta", "2.1.0-rc.1"},
 		{"", "latest", ""},
-		{"^1", "1.0.0", "1.10.0"},
+		{"^1", "1.0.0", "1.10.0 1.2.0"},
 		{"1.2", "1.0.0", "1.2.0"},
 		{"~1.2", "1.10.0", ""},
 		{"*", "2.0.0", ""},
 		{">=2.0.0-0", "2.0.0", "2.1.0-rc.1"},
 	} {
-		if got := c.Newest(tc.versionRange, tc.than); got != tc.want {
-			t.Errorf("Newest(%q, %q) = %q, want %q", tc.versionRange, tc.than, got, tc.want)
+		if got := strings.Join(c.Upgrades(tc.versionRange, tc.than), " "); got != tc.want {
+			t.Errorf("Upgrades(%q, %q) = %q, want %q", tc.versionRange, tc.than, got, tc.want)
 		}
 	}
 }

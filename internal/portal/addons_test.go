@@ -298,7 +298,7 @@ func TestGet_OmitsSecretValues(t *testing.T) {
 			"a.first": {Name: "zaentrum-addon-example-a", Key: "values.yaml"}, "z.last": {Name: "zaentrum-addon-example-a", Key: "k"},
 		},
 		Registered: true, RegistrationError: "did not answer", RegistrationState: apitype.RegistrationPending,
-		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore},
+		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback},
 		DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", PlanDigest: apitype.PlanDigest(a.Status.Plan), PlanSummary: &plan.Summary{},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {

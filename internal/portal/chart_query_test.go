@@ -63,7 +63,7 @@ func TestRollback_RestoresHiddenQuery(t *testing.T) {
 	b.patchExample(rollback.Patch)
 	b.setStatus("example", planURL)
 	b.postExample("install")
-	b.wantSpec(v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: v1alpha1.HideQuery(firstURL), Digest: digestA}})
+	b.wantSpec(v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: v1alpha1.HideQuery(firstURL)}})
 
 	// The next rollback returns to the second URL, whose full form has left the spec.
 	b.setStatus("example", deployURL(v1alpha1.PhaseReady))

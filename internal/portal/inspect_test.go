@@ -19,7 +19,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/chart"
 )
 
 func TestResource_Export(t *testing.T) {
@@ -195,7 +194,7 @@ func TestCheck_ReportsComponents(t *testing.T) {
 		}}
 	})
 	b.wantCheck("registry bad.example:5000", apitype.CheckFailed, "for two")
-	b.setStatus("one", func(a *v1alpha1.ZaentrumAddon) { running(a); a.Status.Message += " (down; " + chart.StaleMarker + ")" })
+	b.setStatus("one", func(a *v1alpha1.ZaentrumAddon) { running(a); a.Status.Plan.Chart.Stale = true })
 	b.wantCheck("registry good.example", apitype.CheckFailed, "for one")
 
 	// Without permission to read the Lease, only the operator check is unknown.

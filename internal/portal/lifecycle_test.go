@@ -153,6 +153,41 @@ func TestRollback_PatchRestoresRevision(t *testing.T) {
 	}
 }
 
+func TestRollback_IsRecordedAndLeavesTheRevisionsSpec(t *testing.T) {
+	t.Parallel()
+	for name, digest := range map[string]string{"unpinned": "", "pinned by an admin": digestA} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b := newFixture(t)
+			spec := b.installExample()
+			b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.History[0].DigestPinned = digest != "" })
+			b.patchExample(`{"version":"1.3.0","suspend":false}`)
+			b.setStatus("example", deployed)
+			for _, body := range []string{`{"rollbackTo":1,"suspend":true}`, `{"rollbackTo":1,"digest":"` + digestA + `"}`, `{"rollbackTo":7,"suspend":true}`} {
+				b.expectRejected(http.MethodPatch, chartPath("example"), body, 400, "invalid")
+			}
+			var rollback apitype.Rollback
+			b.expect(http.MethodGet, chartPath("example")+"/rollback", nil, http.StatusOK, &rollback)
+			b.patchExample(rollback.Patch)
+			b.setStatus("example", planned)
+			b.postExample("install")
+			spec.Chart.Digest = digest
+			b.wantSpec(spec)
+			if got := b.addon("example").RollbackTo(); got != 1 {
+				t.Errorf("the installed generation restores revision %d, want 1", got)
+			}
+			b.patchExample(`{"values":{"later":1}}`)
+			var log apitype.Audit
+			b.expect(http.MethodGet, apitype.PathAudit, nil, http.StatusOK, &log)
+			for i, want := range []string{"stays at version", "rolled back to revision 1; ", "planned a rollback to revision 1; "} {
+				if got := log.Entries[i].Summary; !strings.HasPrefix(got, want) {
+					t.Errorf("audit entry %d is %q, want %q", i, got, want)
+				}
+			}
+		})
+	}
+}
+
 func TestRemoval_NamesPVCs(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)

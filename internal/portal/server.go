@@ -17,8 +17,10 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/portal/addons"
+	"zaentrum.io/zae/internal/portal/atomicinstall"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/autoupdate"
 	"zaentrum.io/zae/internal/portal/catalog"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/idempotency"
@@ -147,9 +149,12 @@ func (s *Server) Run(ctx context.Context) error {
 	defer cancel() // also stops the goroutines if registration fails
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Run(ctx) })
-	group.Go(func() { s.addons.RunAtomic(ctx, watch, s.audit) })
-	preview := &previews.Handlers{Cluster: s.cluster, Addons: s.addons}
-	group.Go(func() { s.addons.RunUpdates(ctx, watch, preview.Create, s.audit, s.metrics) })
+	atomicInstalls := &atomicinstall.Controller{Addons: s.addons, Audit: s.audit}
+	group.Go(func() { atomicInstalls.Run(ctx, watch) })
+	updates := &autoupdate.Controller{
+		Addons: s.addons, Previews: &previews.Handlers{Cluster: s.cluster, Addons: s.addons}, Audit: s.audit, Metrics: s.metrics,
+	}
+	group.Go(func() { updates.Run(ctx, watch) })
 	return s.registration.Run(ctx, watch)
 }
 

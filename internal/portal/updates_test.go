@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -61,6 +62,7 @@ func digestOfVersion(version string) string { return fmt.Sprintf("sha256:%064x",
 
 func (u *updateFixture) publish(version string, plan v1alpha1.Plan) {
 	plan.Chart.Version, plan.Chart.Digest = version, digestOfVersion(version)
+	plan.Comparison = cmp.Or(plan.Comparison, &v1alpha1.Comparison{Harmless: true})
 	u.plans.Store(version, plan)
 	u.charts.PushArchive("example", version, []byte("no chart is read"))
 }
@@ -137,6 +139,17 @@ func (u *updateFixture) waitChart(version, digest string) {
 			u.skew.Add(int64(500 * time.Millisecond))
 		}
 		return fmt.Errorf("got %+v, %v", a.Spec.Chart, a.Annotations)
+	})
+}
+
+// waitPlanned waits until the result of planning a version is stored.
+func (u *updateFixture) waitPlanned(version string) {
+	u.t.Helper()
+	u.eventually("version "+version+" is planned", func() error {
+		if status := u.addon("example").Annotations[v1alpha1.AnnotationAutoUpdateStatus]; !strings.Contains(status, `"`+version+`"`) {
+			return fmt.Errorf("got %s", status)
+		}
+		return nil
 	})
 }
 
@@ -250,6 +263,106 @@ func TestAutoUpdate_TwoReplicasActOnce(t *testing.T) {
 	}
 }
 
+var movesMount = v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{{ID: "mount-changed", Message: "the mount moves"}}}}
+
+func (u *updateFixture) wantChoice(want apitype.VersionChoice) {
+	u.t.Helper()
+	var updates apitype.Updates
+	u.expect(http.MethodGet, apitype.PathUpdates, nil, http.StatusOK, &updates)
+	if got := updates.Addons[0].Choice; fmt.Sprint(got) != fmt.Sprint(&want) {
+		u.t.Errorf("the choice is %+v, want %+v", got, want)
+	}
+}
+
+func TestAutoUpdate_FallsBackBelowHeldVersion(t *testing.T) {
+	t.Parallel()
+	u := newUpdateFixture(t, 100*time.Millisecond)
+	u.publish("1.2.1", v1alpha1.Plan{})
+	u.publish("1.2.2", v1alpha1.Plan{})
+	u.publish("1.3.0", movesMount)
+	u.publish("2.0.0", v1alpha1.Plan{})
+	u.optIn(`{"range":"^1"}`)
+	u.run()
+	u.waitChart("1.2.2", digestOfVersion("1.2.2"))
+	u.apply(v1alpha1.PhaseReady)
+	u.waitChart("1.2.2", "")
+	u.apply(v1alpha1.PhaseReady)
+	u.waitUpdate("1.3.0 NeedsReview it is not known to be harmless: the mount moves")
+	u.wantChoice(apitype.VersionChoice{Held: "1.3.0", OutOfRange: "2.0.0"})
+	if auto := u.getExample().AutoUpdate; auto.Last.Version != "1.2.2" || auto.Review.Reason != apitype.HeldDiffers || auto.Review.Difference != "mount-changed" {
+		t.Errorf("the last outcome is %+v, and the review %+v", auto.Last, auto.Review)
+	}
+
+	// The patches before one that failed are not tried.
+	u.postExample("suspend")
+	u.publish("1.2.3", v1alpha1.Plan{})
+	u.publish("1.2.4", v1alpha1.Plan{})
+	u.postExample("resume")
+	u.apply(v1alpha1.PhaseReady)
+	u.waitChart("1.2.4", digestOfVersion("1.2.4"))
+	u.apply(v1alpha1.PhaseDegraded)
+	for _, digest := range []string{digestOfVersion("1.2.2"), ""} {
+		u.waitChart("1.2.2", digest)
+		u.apply(v1alpha1.PhaseReady)
+	}
+	u.waitChecks()
+	u.wantChoice(apitype.VersionChoice{Held: "1.3.0", OutOfRange: "2.0.0"})
+	u.wantOutcomes([]*fixture{u.fixture}, "Held", "Started", "Installed", "Started", "RolledBack")
+}
+
+func TestAutoUpdate_MinimumAge(t *testing.T) {
+	t.Parallel()
+	u := newUpdateFixture(t, 100*time.Millisecond)
+	u.publish("1.2.1", v1alpha1.Plan{})
+	u.publish("1.2.2", v1alpha1.Plan{})
+	u.optIn(`{"range":"^1","minAgeSeconds":7200}`)
+	u.run()
+	u.waitUpdate("1.2.2 Scheduled after the minimum age of 2h")
+	u.waitPlanned("1.2.1")
+	u.wantChoice(apitype.VersionChoice{})
+
+	// Neither a younger version nor a republished one delays a version that is old enough.
+	u.skew.Add(int64(time.Hour))
+	u.publish("1.2.3", v1alpha1.Plan{})
+	u.waitPlanned("1.2.3")
+	u.plans.Store("1.2.2", v1alpha1.Plan{Chart: v1alpha1.PlanChart{Digest: digestA}, Comparison: &v1alpha1.Comparison{Harmless: true}})
+	u.skew.Add(int64(time.Hour + time.Second))
+	u.waitChart("1.2.1", digestOfVersion("1.2.1"))
+}
+
+func TestAutoUpdate_ReportsInterruptedUpdateUntilHealthy(t *testing.T) {
+	t.Parallel()
+	u := newUpdateFixture(t, time.Hour)
+	u.publish("1.3.0", v1alpha1.Plan{})
+	u.optIn(`{"range":"^1"}`)
+	u.run()
+	u.waitChart("1.3.0", digestOfVersion("1.3.0"))
+	u.patchExample(`{"values":{"a":1}}`)
+	u.apply(v1alpha1.PhaseInstalling)
+	u.waitUpdate("1.3.0 NeedsReview the addon was changed during the update")
+	u.waitChart("1.3.0", "")
+	u.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.History[0].Ready = true })
+	u.waitUpdate("none")
+}
+
+// Earlier releases stored a hold only as the last outcome.
+func TestAutoUpdate_KeepsHoldOfEarlierRelease(t *testing.T) {
+	t.Parallel()
+	u := newUpdateFixture(t, 100*time.Millisecond)
+	u.publish("1.3.0", v1alpha1.Plan{})
+	a := u.addon("example")
+	a.Annotations = map[string]string{
+		v1alpha1.AnnotationAutoUpdate:       `{"range":"^1"}`,
+		v1alpha1.AnnotationAutoUpdateStatus: `{"last":{"version":"1.3.0","outcome":"Held","reason":"NewWarning","message":"it adds a warning","time":"2026-01-01T00:00:00Z"},"generation":1}`,
+	}
+	u.must(u.cluster.Update(t.Context(), a))
+	u.run()
+	u.waitUpdate("1.3.0 NeedsReview it adds a warning")
+	u.wantIdle()
+	u.optIn(`{"range":"^1"}`)
+	u.waitChart("1.3.0", digestOfVersion("1.3.0"))
+}
+
 func TestAutoUpdate_SkipsAndWaits(t *testing.T) {
 	t.Parallel()
 	closed := time.Now().UTC().Add(6*time.Hour).Format("15:04") + "-" + time.Now().UTC().Add(7*time.Hour).Format("15:04")
@@ -293,6 +406,9 @@ func TestAutoUpdate_SkipsAndWaits(t *testing.T) {
 			u.publish("1.3.0", v1alpha1.Plan{})
 			u.run()
 			u.waitUpdate("1.3.0 " + tc.want)
+			if !strings.HasPrefix(tc.want, "Available") {
+				u.waitPlanned("1.3.0")
+			}
 			u.wantIdle()
 			if a := u.addon("example"); a.Generation != generation {
 				t.Errorf("the spec changed to %+v", a.Spec)
@@ -325,7 +441,7 @@ func TestAutoUpdate_LateSignatureThenInterruption(t *testing.T) {
 func TestAutoUpdate_Policy(t *testing.T) {
 	t.Parallel()
 	u := newUpdateFixture(t, time.Hour)
-	for _, body := range []string{`{}`, `{"range":"newest"}`, `{"range":"*","window":"at night"}`, `{"range":"*","timeoutSeconds":-1}`} {
+	for _, body := range []string{`{}`, `{"range":"newest"}`, `{"range":"*","window":"at night"}`, `{"range":"*","timeoutSeconds":-1}`, `{"range":"*","minAgeSeconds":-1}`} {
 		u.expectRejected(http.MethodPut, autoUpdatePath, body, http.StatusBadRequest, "invalid")
 	}
 	u.createAddon("link", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "https://charts.example.org/link.tgz"}})

@@ -14,24 +14,25 @@ import (
 // verdict is the health of a Deployment with its effect on the addon.
 type verdict struct {
 	Rollout
-	state State
+	state   State
+	crashes int32 // see v1alpha1.Component
 }
 
 // rollingOut reports a step of a normal rollout.
 func rollingOut(step string) verdict {
-	return verdict{Rollout{Reason: step, RollingOut: true}, Installing}
+	return verdict{Rollout: Rollout{Reason: step, RollingOut: true}, state: Installing}
 }
 
 func installing(reason string, failing bool) verdict {
-	return verdict{Rollout{Reason: reason, Failing: failing}, Installing}
+	return verdict{Rollout: Rollout{Reason: reason, Failing: failing}, state: Installing}
 }
 
 func degraded(reason string) verdict {
-	return verdict{Rollout{Reason: reason, Failing: true}, Degraded}
+	return verdict{Rollout: Rollout{Reason: reason, Failing: true}, state: Degraded}
 }
 
 func stalled(reason string) verdict {
-	return verdict{Rollout{Reason: reason, Failing: true, Stalled: true}, Degraded}
+	return verdict{Rollout: Rollout{Reason: reason, Failing: true, Stalled: true}, state: Degraded}
 }
 
 // assess returns Degraded during a rollout only for a permanent problem or after the progress deadline, because
@@ -77,7 +78,11 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	case evicted != "":
 		return installing(withReplacement(evicted, worst), true)
 	case worst.severity > starting:
-		return installing(worst.text, worst.severity > unboundVolume)
+		v := installing(worst.text, worst.severity > unboundVolume)
+		if worst.severity == crashLooping && r.ready == 0 {
+			v.crashes = mostCrashes(filter(pods, isActive))
+		}
+		return v
 	}
 	return rollingOut(progress) // normal startup steps are omitted, since each would cost a status write
 }

@@ -59,7 +59,7 @@ func Assess(live manifest.Set, pods []*corev1.Pod, recorded Recorded, now time.T
 		v := r.assess(pods, live, recorded.reason(id.Name), grace)
 		h.Components = append(h.Components, v1alpha1.Component{
 			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: v.Reason,
-			Failing: v.Failing, RollingOut: v.RollingOut, RestartedAt: restartedAt(o),
+			Failing: v.Failing, RollingOut: v.RollingOut, Crashes: v.crashes, RestartedAt: restartedAt(o),
 		})
 		h.worsen(v.state, id.String()+": "+v.Reason)
 	}

@@ -191,6 +191,22 @@ func diagnoseCrash(p *corev1.Pod, c *corev1.ContainerStatus, last *corev1.Contai
 	return transient(crashLooping, crashLoopPrefix+container+" "+describeExit(last)+crashLoopSuffix+logsCommand(p, c.Name))
 }
 
+// mostCrashes returns the highest number of exits among the containers that are not ready.
+func mostCrashes(pods []*corev1.Pod) (most int32) {
+	for _, p := range pods {
+		for _, c := range containerStatuses(p) {
+			switch {
+			case c.Ready:
+			case c.State.Running != nil:
+				most = max(most, c.RestartCount)
+			default:
+				most = max(most, c.RestartCount+1)
+			}
+		}
+	}
+	return most
+}
+
 const (
 	crashLoopPrefix = "CrashLoopBackOff: "
 	crashLoopSuffix = " repeatedly: run "

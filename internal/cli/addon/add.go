@@ -128,6 +128,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err == nil {
 		warnExisting(a, before)
 		err = ch.start(ctx, before)
+		before = ch.before
 	}
 	if err != nil {
 		return ch.noteCancelled(err)

@@ -40,6 +40,10 @@ type changeFlags struct {
 	output         cmdutil.Format
 	// bulk is set by zae addon upgrade --all, which prints one document for all addons.
 	bulk bool
+	// harmlessOnly limits --yes to a plan that is known to be harmless.
+	harmlessOnly bool
+	// skipAtomicWait is set by the commands that need not wait for an undecided atomic install.
+	skipAtomicWait bool
 }
 
 func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {

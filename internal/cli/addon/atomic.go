@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -25,6 +26,35 @@ const (
 	// logsLead is how long before the deadline a failing container's logs are read. The rollback deletes its pod.
 	logsLead = 3 * time.Second
 )
+
+// awaitAtomic waits until an atomic install or automatic update is decided, and updates ch.before. Any write would end its
+// automatic rollback, and this admin may not know about it.
+func (ch *change) awaitAtomic(ctx context.Context) error {
+	if ch.before == nil || !atomicUndecided(ch.before) || ch.flags.dryRun || ch.flags.skipAtomicWait {
+		return nil
+	}
+	hint := "to roll back now: zae addon rollback " + ch.name + "; to end the install without a rollback: zae addon suspend " + ch.name
+	ch.a.Err.Printf("waiting for the atomic install of %s, because a change would end its automatic rollback\n%s\n", ch.name, hint)
+	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
+		ch.before = &got.Doc
+		return !atomicUndecided(ch.before), nil
+	})
+	if errors.Is(err, watch.ErrTimeout) {
+		return fault.New(fault.Conflict, "the atomic install of %s is still undecided; %s", ch.name, valueflags.NothingSent).WithHint("%s", hint)
+	}
+	if status := ch.before.Atomic; err == nil && status != nil && status.State == v1alpha1.AtomicRolledBack {
+		ch.a.Err.Printf("note: %s was rolled back to %s because it %s\n", ch.name, beforeText(ch.before), status.Reason)
+	}
+	return err
+}
+
+// atomicUndecided reports whether the server has yet to write the outcome of an atomic install or automatic update.
+func atomicUndecided(doc *apitype.AddonChart) bool {
+	if auto := doc.AutoUpdate; auto != nil && auto.Last != nil && auto.Last.Outcome == apitype.AutoUpdateStarted {
+		return true
+	}
+	return doc.Atomic != nil && (doc.Atomic.State == v1alpha1.AtomicPending || doc.Atomic.State == v1alpha1.AtomicRollingBack)
+}
 
 // prepareAtomic decides whether the server can restore the deployed revision. If it cannot, the CLI has to.
 func (ch *change) prepareAtomic(ctx context.Context) error {
@@ -65,9 +95,16 @@ func (ch *change) warnNotAtomic(doc *apitype.AddonChart) {
 // followAtomic reports the progress of an install that the server decides. Interrupting it changes nothing.
 func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 	f := &atomicFollower{ch: ch, installed: installed, start: ch.a.Process.Now(), view: ch.newProgress()}
-	err := watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack, func(got *client.Response[apitype.AddonChart]) (bool, error) {
-		return f.observe(ctx, &got.Doc)
-	})
+	follow := func() error {
+		return watch.Addon(ctx, ch.a, ch.c, ch.name, 2*ch.flags.timeout+verdictSlack, func(got *client.Response[apitype.AddonChart]) (bool, error) {
+			return f.observe(ctx, &got.Doc)
+		})
+	}
+	err := follow()
+	// The server postpones the deadline while the operator waits for a backup or a service.
+	for errors.Is(err, watch.ErrTimeout) && f.status.State == v1alpha1.AtomicPending && f.status.Deadline.After(ch.a.Process.Now()) {
+		err = follow()
+	}
 	f.view.End()
 	if err == nil && f.status.State == v1alpha1.AtomicSucceeded {
 		registered := f.last.RegistrationState == apitype.RegistrationSucceeded

@@ -23,7 +23,10 @@ import (
 func (ch *change) prepareFallback(ctx context.Context) error {
 	before := ch.before
 	if !before.Suspended && before.PlanCurrent() && before.Phase != v1alpha1.PhaseFailed {
-		ch.deployed = &apitype.Install{Chart: *before.LastAppliedChart, Values: before.Values, SecretRefs: before.SecretRefs, ValuesFrom: before.ValuesFrom}
+		ch.deployed = &apitype.Install{
+			Revision: cmp.Or(ch.deployed, &apitype.Install{}).Revision,
+			Chart:    *before.LastAppliedChart, Values: before.Values, SecretRefs: before.SecretRefs, ValuesFrom: before.ValuesFrom,
+		}
 	}
 	if deployed := ch.deployedRevision(ctx); deployed == nil || deployed.ValuesLeftOut {
 		return fault.New(fault.Invalid, "cannot use --atomic: the deployed values of %s are not recorded; %s", ch.name, valueflags.NothingSent).
@@ -73,6 +76,9 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		flags: changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},
 	}
 	patch := revisionPatch(back.before, *ch.deployed)
+	if now.Doc.Supports(apitype.FeatureRollback) {
+		patch.RollbackTo, patch.Digest = ch.deployed.Revision, &ch.deployed.Chart.Digest
+	}
 	if route := ch.before.Deployed(); !route.Equal(now.Doc.Route) {
 		patch.Route, patch.ClearRoute = route, route == nil
 	}

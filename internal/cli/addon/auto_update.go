@@ -21,6 +21,7 @@ type autoUpdateOptions struct {
 	flags   *pflag.FlagSet
 	policy  apitype.AutoUpdatePolicy
 	timeout time.Duration
+	minAge  time.Duration
 	off     bool
 	output  cmdutil.Format
 }
@@ -30,9 +31,9 @@ func newAutoUpdate(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "auto-update NAME",
 		Short: "show or set an addon's automatic updates",
-		Long: `Let the server install the newest version in a range by itself, if the plan deletes no data, needs no
-input, adds no warning and satisfies the trust policy. A version that does not become healthy is
-rolled back and not tried again. Any other version waits for review; see zae addon outdated.
+		Long: `Let the server install the newest version in a range by itself, if every difference from the deployed
+version is known to be harmless. A version that does not become healthy is rolled back and not tried
+again. Any other version waits for review, and the next older one is tried; see zae addon outdated.
 
 Flags that you omit keep their values. Without flags, zae shows the policy and the last outcome.`,
 		Example: `  zae addon auto-update example --range ^1.2
@@ -44,6 +45,7 @@ Flags that you omit keep their values. Without flags, zae shows the policy and t
 	o.flags = cmd.Flags()
 	o.flags.StringVar(&o.policy.Range, "range", "", "`RANGE` of versions to install, such as ^1.2, ~1.2.3 or *")
 	o.flags.StringVar(&o.policy.Window, "window", "", "start updates only in this `WINDOW`: [DAYS] HH:MM-HH:MM [ZONE], by default in UTC; '' for any time")
+	o.flags.DurationVar(&o.minAge, "min-age", 0, "install a version only after it has been available for this `DURATION`, such as 72h")
 	o.flags.DurationVar(&o.timeout, "health-timeout", atomicTimeout, "roll back unless the addon is healthy within this `DURATION`")
 	o.flags.BoolVar(&o.off, "off", false, "turn off automatic updates")
 	o.flags.BoolP("yes", "y", false, "")
@@ -53,15 +55,17 @@ Flags that you omit keep their values. Without flags, zae shows the policy and t
 }
 
 func (o *autoUpdateOptions) setsPolicy() bool {
-	return o.flags.Changed("range") || o.flags.Changed("window") || o.flags.Changed("health-timeout")
+	return o.flags.Changed("range") || o.flags.Changed("window") || o.flags.Changed("min-age") || o.flags.Changed("health-timeout")
 }
 
 func (o *autoUpdateOptions) check() error {
 	switch {
 	case o.off && o.setsPolicy():
-		return fault.New(fault.Usage, "--off cannot be combined with --range, --window or --health-timeout")
+		return fault.New(fault.Usage, "--off cannot be combined with --range, --window, --min-age or --health-timeout")
 	case o.timeout <= 0 || o.timeout > apitype.MaxAtomicSeconds*time.Second:
 		return fault.New(fault.Usage, "--health-timeout must be greater than zero and at most 24h")
+	case o.minAge < 0 || o.minAge > apitype.MaxMinAgeSeconds*time.Second:
+		return fault.New(fault.Usage, "--min-age must be between 0 and 2160h (90 days)")
 	case o.flags.Changed("range"):
 		return cmdutil.UsageError(chart.CheckRange(o.policy.Range))
 	}
@@ -79,6 +83,9 @@ func (o *autoUpdateOptions) merged(current *apitype.AutoUpdate) (*apitype.AutoUp
 	}
 	if o.flags.Changed("window") {
 		policy.Window = o.policy.Window
+	}
+	if o.flags.Changed("min-age") {
+		policy.MinAgeSeconds = int64(math.Ceil(o.minAge.Seconds()))
 	}
 	if o.flags.Changed("health-timeout") {
 		policy.TimeoutSeconds = int64(math.Ceil(o.timeout.Seconds()))

@@ -474,6 +474,9 @@ func newChangeToExisting(ctx context.Context, a *cmdutil.App, name string, flags
 // start bases the change on the addon's current state, which is nil for a new addon.
 func (ch *change) start(ctx context.Context, before *apitype.AddonChart) error {
 	ch.before = before
+	if err := ch.awaitAtomic(ctx); err != nil {
+		return err
+	}
 	ch.values.DefaultsUnknown = len(ch.values.FromFlags) > 0 && ch.c.IsPlatform(ctx)
 	switch {
 	case ch.flags.dryRun:

@@ -29,6 +29,7 @@ add.`,
 }
 
 func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags) error {
+	o.skipAtomicWait = true // an addon with a pending plan has none
 	ch, err := newChangeToExisting(ctx, a, name, o, &valueflags.Flags{})
 	if err != nil {
 		return err

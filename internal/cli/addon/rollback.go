@@ -63,6 +63,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	case o.list:
 		return addonview.ListHistory(ctx, a, name, o.output, true)
 	}
+	o.skipAtomicWait = true // a rollback needs no other rollback
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
 	if err != nil {
 		return err
@@ -93,11 +94,10 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	return ch.run(ctx, ch.sendRollback(ctx, patch, target.Chart.Digest, ch.before.Chart.Digest != ""))
 }
 
-// sendRollback writes a rollback to the archive that digest identifies. Unless keepPin is set, the digest is pinned
-// only if the version no longer resolves to it, because a leftover pin would block a later version change made by
-// applying a manifest.
+// sendRollback writes a rollback to the archive that digest identifies. The server removes that digest when the plan is
+// installed. An older server does not, so there it is pinned only with keepPin or if the version no longer resolves to it.
 func (ch *change) sendRollback(ctx context.Context, patch apitype.PatchRequest, digest string, keepPin bool) error {
-	if keepPin || digest == "" {
+	if patch.RollbackTo != 0 || keepPin || digest == "" {
 		return ch.patch(ctx, patch)
 	}
 	patch.Digest = new("")

@@ -45,9 +45,10 @@ anonymously.
 
 Pass the current --version to pull it again. If nothing changed, no update is sent.
 
-With --all instead of NAME, zae upgrades each addon in zae addon outdated to its latest version, one
-plan at a time, and continues after a failure. It skips addons that are suspended or managed by
-another tool. With --yes, it installs no plan that deletes data or is waiting for review.`,
+With --all instead of NAME, zae upgrades each addon in zae addon outdated, one plan at a time, and
+continues after a failure. It keeps to the range and minimum age of an addon's automatic updates, and
+skips addons that are suspended or managed by another tool. With --yes, it installs the newest
+version whose changes are known to be harmless.`,
 		Example: `  zae addon upgrade example --version 1.3.0 --wait
   zae addon upgrade example --version ^1.2 --reset-values --values values.yaml --dry-run
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
@@ -68,7 +69,7 @@ another tool. With --yes, it installs no plan that deletes data or is waiting fo
 		},
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&all, "all", false, "upgrade every outdated addon to its latest version")
+	flags.BoolVar(&all, "all", false, "upgrade every outdated addon")
 	cmdutil.RegisterLoopback(flags, &o.loopback)
 	o.registerSpec(flags)
 	o.register(flags, true)

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
@@ -42,7 +44,7 @@ func checkAllArgs(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// runUpgradeAll upgrades each outdated addon to its latest version. Only an interrupt or a lack of permission stops it.
+// runUpgradeAll upgrades each outdated addon within its range. Only an interrupt or a lack of permission stops it.
 func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flags changeFlags) error {
 	if err := flags.check(); err != nil {
 		return err
@@ -55,6 +57,10 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 		return err
 	}
 	flags.bulk = true
+	uncompared := func(addon apitype.OutdatedAddon) bool { return addon.Update != nil && addon.Choice == nil }
+	if flags.yes && slices.ContainsFunc(got.Doc.Addons, uncompared) {
+		a.Err.Printf("%s this server does not compare versions, so --yes installs every plan that deletes no data\n", ui.Style(ui.Changed, "warning:"))
+	}
 	results := []bulkResult{}
 	var failed, done []string
 	for _, addon := range got.Doc.Addons {
@@ -91,22 +97,33 @@ func runUpgradeAll(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, flag
 // upgradeOutdated upgrades one addon unless it must be skipped. The error is that of a failed upgrade.
 func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAddon, flags changeFlags) (bulkResult, error) {
 	result := bulkResult{Name: addon.Name, From: addon.DeployedVersion, Result: resultSkipped}
-	update := addon.Update
-	if update != nil {
-		result.To = update.Latest
+	if addon.Update != nil {
+		result.To = addon.Update.Version
 	}
 	switch {
 	case addon.Skip != "":
 		result.Message = addon.Skip
 		return result, nil
-	case addon.Error != "" || update == nil:
+	case addon.Error != "" || addon.Update == nil:
 		result.Result, result.Message = resultFailed, addon.Error
 		return result, nil
-	case flags.yes && !flags.dryRun && update.State == apitype.UpdateNeedsReview && update.Version == update.Latest:
-		result.Message = "waiting for review: " + update.Message
+	}
+	flags.harmlessOnly = flags.yes && addon.Choice != nil
+	chosen, err := chooseUpgrade(ctx, a, addon, flags)
+	if choice := addon.Choice; choice != nil && choice.OutOfRange != "" {
+		chosen.notes = append(chosen.notes, choice.OutOfRange+" is outside the range; to install it: "+upgradeCommand(addon.Name, choice.OutOfRange))
+	}
+	result.Message = strings.Join(chosen.notes, "; ")
+	if err == nil && chosen.version == "" {
+		if chosen.blocked {
+			result.Result = resultFailed
+		}
 		return result, nil
 	}
-	err := runUpgrade(ctx, a, addon.Name, &upgradeOptions{changeFlags: flags, chart: chartFlags{version: update.Latest}})
+	if err == nil {
+		result.To = chosen.version
+		err = runUpgrade(ctx, a, addon.Name, &upgradeOptions{changeFlags: flags, chart: chartFlags{version: chosen.version}})
+	}
 	switch {
 	case fault.CodeOf(err) == fault.Declined:
 		result.Message = "declined"
@@ -124,13 +141,86 @@ func upgradeOutdated(ctx context.Context, a *cmdutil.App, addon apitype.Outdated
 	return result, err
 }
 
-// checkBulkPlan keeps a blanket --yes from deleting data.
+// upgradeChoice is the version that zae addon upgrade --all plans for an addon.
+type upgradeChoice struct {
+	version string // empty if there is none
+	// notes name the newer versions that are not chosen.
+	notes []string
+	// blocked is true if the newest candidate is refused, lacks an input or deletes data, rather than merely differs.
+	blocked bool
+}
+
+// chooseUpgrade picks from the server's candidates. With --yes, it previews them until one is harmless. Otherwise the admin
+// reviews the newest version, even if it is held.
+func chooseUpgrade(ctx context.Context, a *cmdutil.App, addon apitype.OutdatedAddon, flags changeFlags) (chosen upgradeChoice, _ error) {
+	update, choice := addon.Update, addon.Choice
+	if choice == nil { // an older server
+		choice = &apitype.VersionChoice{Candidates: []string{update.Version}}
+		if update.State == apitype.UpdateNeedsReview {
+			choice = &apitype.VersionChoice{Held: update.Version}
+		}
+	}
+	switch {
+	case choice.Held != "" && !flags.yes:
+		return upgradeChoice{version: choice.Held}, nil
+	case choice.Held != "":
+		chosen.notes = []string{heldNote(choice.Held, update.Message)}
+	case !slices.Contains(choice.Candidates, update.Version) && update.Version != choice.OutOfRange:
+		chosen.notes = []string{update.Version + " is " + addonview.DescribeUpdate(update)}
+	}
+	for i, version := range choice.Candidates {
+		hold, err := previewHold(ctx, a, addon.Name, version, flags)
+		if err != nil || hold == nil {
+			chosen.version = version
+			return chosen, err
+		}
+		if i == 0 {
+			chosen.notes = append(chosen.notes, heldNote(version, hold.String()))
+			chosen.blocked = slices.Contains([]string{apitype.HeldRefused, apitype.HeldNeedsInput, apitype.HeldDeletesData}, hold.Reason)
+		}
+	}
+	return chosen, nil
+}
+
+// previewHold returns why --yes must not install a version, or nil.
+func previewHold(ctx context.Context, a *cmdutil.App, name, version string, flags changeFlags) (*apitype.Hold, error) {
+	if !flags.harmlessOnly {
+		return nil, nil
+	}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := (&change{name: name, flags: flags}).withPreviewTimeout(ctx)
+	defer cancel()
+	got, err := c.Preview(ctx, apitype.PreviewRequest{Name: name, Patch: &apitype.PatchRequest{Version: &version}})
+	if code := fault.CodeOf(err); code == fault.Chart || code == fault.Invalid {
+		return &apitype.Hold{Reason: apitype.HeldRefused, Detail: fault.From(err).Message}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return got.Doc.Addon.Hold(), nil
+}
+
+func heldNote(version, why string) string { return version + " is waiting for review: " + why }
+
+func upgradeCommand(name, version string) string {
+	return ui.CommandLine("zae addon upgrade", name, "--version", version)
+}
+
+// checkBulkPlan keeps a blanket --yes from installing a plan that needs review. The plan may differ from its preview.
 func (ch *change) checkBulkPlan(doc *apitype.AddonChart) error {
-	if !ch.flags.bulk || !ch.flags.yes || len(doc.Plan.DeletesData) == 0 {
+	var refusal *fault.Fault
+	switch hold := doc.Hold(); {
+	case ch.flags.harmlessOnly && hold != nil:
+		refusal = fault.New(fault.PlanBlocked, "the plan for %s needs review: %s", ch.name, hold)
+	case ch.flags.bulk && ch.flags.yes && len(doc.Plan.DeletesData) > 0:
+		refusal = fault.New(fault.PlanBlocked, "the plan for %s deletes data, which --all --yes does not confirm", ch.name)
+	default:
 		return nil
 	}
-	return fault.New(fault.PlanBlocked, "the plan for %s deletes data, which --all --yes does not confirm", ch.name).
-		WithHint("to review it: %s", ui.CommandLine("zae addon upgrade", ch.name, "--version", doc.DesiredVersion))
+	return refusal.WithHint("to review it: %s", upgradeCommand(ch.name, doc.DesiredVersion))
 }
 
 func printBulkResults(p *ui.Printer, results []bulkResult) {

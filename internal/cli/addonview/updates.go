@@ -64,7 +64,7 @@ func printOutdated(a *cmdutil.App, addons []apitype.OutdatedAddon) {
 	t.Header("NAME", "DEPLOYED", "LATEST", "NOTE")
 	for _, addon := range addons {
 		u := addon.Update
-		note := strings.Join(ui.NonEmpty(updateStates[u.State], u.Message), ": ")
+		note := DescribeUpdate(u)
 		switch {
 		case note == "":
 			note = addon.Skip
@@ -89,6 +89,11 @@ var updateStates = map[apitype.UpdateState]string{
 	apitype.UpdateScheduled: "scheduled", apitype.UpdateInstalling: "installing", apitype.UpdateNeedsReview: "waiting for review",
 }
 
+// DescribeUpdate returns what happens to an update, or "" if it is merely available.
+func DescribeUpdate(u *apitype.Update) string {
+	return strings.Join(ui.NonEmpty(updateStates[u.State], u.Message), ": ")
+}
+
 // updateText is the cell of the UPDATE column.
 func updateText(u *apitype.Update) ui.Styled {
 	switch {
@@ -111,11 +116,21 @@ var outcomes = map[apitype.AutoUpdateOutcome]string{
 // AddAutoUpdateRows adds an addon's policy for automatic updates, and their last outcome, to a table of details.
 func AddAutoUpdateRows(t *ui.Table, auto *apitype.AutoUpdate) {
 	policy := strings.Join(ui.NonEmpty(auto.Range, auto.Window), ", in the window ")
+	if auto.MinAgeSeconds > 0 {
+		policy += ", after a minimum age of " + auto.MinAge()
+	}
 	if auto.Skipped != "" {
 		policy = strings.Join(ui.NonEmpty(policy, "skipped: "+auto.Skipped), "; ")
 	}
 	t.Row("auto-update", policy)
 	if last := auto.Last; last != nil {
-		t.Row("last update", strings.Join(ui.NonEmpty(last.Version+" "+outcomes[last.Outcome], last.Message), ": "))
+		t.Row("last update", describeOutcome(last))
 	}
+	if review := auto.Review; review != nil && (auto.Last == nil || auto.Last.Version != review.Version) {
+		t.Row("held update", describeOutcome(review))
+	}
+}
+
+func describeOutcome(r *apitype.AutoUpdateResult) string {
+	return strings.Join(ui.NonEmpty(r.Version+" "+outcomes[r.Outcome], r.Message), ": ")
 }

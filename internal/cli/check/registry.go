@@ -79,7 +79,8 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) erro
 			WithHint("check the zae-operator logs"))
 	case err != nil:
 		fail(err)
-	case got.Doc.Plan == nil || strings.Contains(got.Doc.Message, chart.StaleMarker):
+	case got.Doc.Plan == nil || got.Doc.Plan.Chart.Stale,
+		strings.Contains(got.Doc.Message, chart.StaleMarker): // older servers report it only in the message
 		fail(fault.New(fault.Registry, "%s", got.Doc.Message))
 	default:
 		pulled := got.Doc.Plan.Chart

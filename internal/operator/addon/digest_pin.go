@@ -62,6 +62,9 @@ func (r *reconciler) pinDigest(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 	if a.Spec.Chart.Digest != "" || planned == "" {
 		return digestPin{digest: a.Spec.Chart.Digest}, nil
 	}
+	if deployed := a.Status.LastAppliedChart; a.RollbackTo() != 0 && deployed != nil && deployed.Digest != planned {
+		return digestPin{digest: planned}, nil // a rollback is planned by digest, and must work without its tag or registry
+	}
 	current, err := r.resolveChart(ctx, a)
 	if err != nil {
 		return digestPin{}, err
@@ -109,6 +112,7 @@ func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
 	if pin.holdsBack() {
 		o.addWarning(pin.republished.message(a))
 	} else if pin.resolved.stale != "" {
+		o.plan.Chart.Stale = true
 		o.appendMessage(strings.ReplaceAll(pin.resolved.stale, pin.resolved.digest, pin.digest))
 	}
 }

@@ -29,7 +29,7 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 		slices.Equal(history[0].ValuesFrom, a.Spec.ValuesFrom) && history[0].HasValues(a.Spec.Values)
 	if !unchanged && !isDeployed(history, a.Generation, o.applied) {
 		revision := v1alpha1.Installation{
-			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation,
+			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation, RollbackTo: a.RollbackTo(),
 			ChangedBy: display.Fit(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
 		}
 		if !isLegacy(a, o.applied.Digest) {

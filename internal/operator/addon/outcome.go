@@ -81,6 +81,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 		o = blockedOutcome(a, p)
 	}
 	o.plan, o.health, o.keptClaims = p.Plan, &p.Health, p.KeptClaims
+	o.plan.Chart.Stale = p.Stale != ""
 	o.setOwned(a, p.Observed.Owned)
 	if lost := terminatingData(p); lost != "" {
 		o.plan.Warnings = append(o.plan.Warnings, lost)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -19,9 +20,9 @@ import (
 
 const defaultAtomicTimeout = 5 * time.Minute
 
-// newAtomicRequest returns the request to store with the install of a's plan. It fails unless the deployed revision can
+// NewAtomicRequest returns the request to store with the install of a's plan. It fails unless the deployed revision can
 // be restored.
-func (s *Service) newAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, o apitype.AtomicOptions) (*v1alpha1.AtomicRequest, error) {
+func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon, o apitype.AtomicOptions) (*v1alpha1.AtomicRequest, error) {
 	if o.TimeoutSeconds < 0 || o.TimeoutSeconds > apitype.MaxAtomicSeconds {
 		return nil, httpx.Invalid("atomic.timeoutSeconds must be between 1 and %d", apitype.MaxAtomicSeconds)
 	}
@@ -34,7 +35,8 @@ func (s *Service) newAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	}
 	request := &v1alpha1.AtomicRequest{
 		State: v1alpha1.AtomicPending, UID: a.UID, Generation: a.Generation + 1, Current: a.Generation + 1,
-		Deadline: metav1.NewTime(s.Now().Add(timeout)), User: audit.From(ctx).User(), Note: undoObstacle(a),
+		Deadline: metav1.NewTime(s.Now().Add(timeout)), TimeoutSeconds: int64(timeout.Seconds()),
+		User: audit.From(ctx).User(), Note: undoObstacle(a),
 	}
 	if a.Status.LastAppliedChart == nil {
 		return request, nil
@@ -72,32 +74,38 @@ func undoObstacle(a *v1alpha1.ZaentrumAddon) string {
 	return ""
 }
 
-// loadDeployedValues calls loadValues for the deployed revision, if there is one.
+// loadDeployedValues calls LoadValues for the deployed revision, if there is one.
 func (s *Service) loadDeployedValues(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
 	if len(a.Status.History) == 0 {
 		return nil
 	}
-	return s.loadValues(ctx, a, &a.Status.History[0])
+	return s.LoadValues(ctx, a, &a.Status.History[0])
 }
 
-func setAtomicRequest(r *cluster.Resource, request *v1alpha1.AtomicRequest) {
+// SetAtomicRequest stores a request in the addon's annotation.
+func SetAtomicRequest(r *cluster.Resource, request *v1alpha1.AtomicRequest) {
 	encoded, _ := json.Marshal(request) // cannot fail
 	r.SetAnnotation(v1alpha1.AnnotationAtomic, string(encoded))
 }
 
-// carryAtomicRequest extends the addon's atomic request to the next generation if that only removes the digest, as a
-// client does after a rollback to a republished version. Every other change ends the request.
+// carryAtomicRequest extends the addon's atomic request to the next generation if that only removes the digest, as an
+// older client does after a rollback to a republished version. Every other change ends the request.
 func carryAtomicRequest(r *cluster.Resource, next v1alpha1.ZaentrumAddonSpec) {
 	request, spec := r.Addon.AtomicRequest(), r.Addon.Spec
 	if request == nil || spec.Chart.Digest == "" {
 		return
 	}
 	spec.Chart.Digest = ""
-	if spec.Chart == next.Chart && spec.Suspend == next.Suspend && slices.Equal(spec.ValuesFrom, next.ValuesFrom) && spec.Route.Equal(next.Route) &&
-		v1alpha1.ValuesDigest(spec.Values) == v1alpha1.ValuesDigest(next.Values) {
+	if spec.Chart == next.Chart && spec.Suspend == next.Suspend && sameInputs(spec, next) {
 		request.Current++
-		setAtomicRequest(r, request)
+		SetAtomicRequest(r, request)
 	}
+}
+
+// WaitsForBackup reports whether the operator delays a change of chart version until a backup has succeeded.
+func WaitsForBackup(a *v1alpha1.ZaentrumAddon) bool {
+	ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
+	return ready != nil && (ready.Reason == v1alpha1.ReasonWaitingForBackup || ready.Reason == v1alpha1.ReasonBackupFailed)
 }
 
 func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
@@ -110,12 +118,12 @@ func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
 	}
 	return &apitype.AtomicStatus{
 		State: request.State, Generation: request.Generation, Revision: request.Revision, Deadline: request.Deadline,
-		Reason: failureOf(request), Note: request.Note,
+		Reason: FailureOf(request), Note: request.Note,
 	}
 }
 
-// failureOf returns why an install failed. After a rollback it omits the advice to read the logs of the deleted pods.
-func failureOf(request *v1alpha1.AtomicRequest) string {
+// FailureOf returns why an install failed. After a rollback it omits the advice to read the logs of the deleted pods.
+func FailureOf(request *v1alpha1.AtomicRequest) string {
 	if !request.IsRollback() {
 		return request.Reason
 	}

@@ -3,6 +3,7 @@ package addons
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -13,72 +14,119 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
+// UpdateUser is the author of automatic updates in the history and the audit log.
+const UpdateUser = "system:auto-update"
+
 const (
 	noteUpdatesOff = "automatic updates are turned off on this server"
 	maxWindow      = 128
 )
 
-// updateStatus is the content of v1alpha1.AnnotationAutoUpdateStatus.
-type updateStatus struct {
+// UpdateStatus is the content of v1alpha1.AnnotationAutoUpdateStatus.
+type UpdateStatus struct {
 	Last *apitype.AutoUpdateResult `json:"last,omitempty"`
-	// Generation is the generation that a held version was planned for, or that a started update wrote.
+	// Generation is the generation that a started update wrote.
 	Generation int64 `json:"generation,omitempty"`
 	// Unpin is true if the spec has a digest only so that the operator applies the archive that was planned.
 	Unpin bool `json:"unpin,omitempty"`
 	// Tried lists the versions that were started, newest last. None of them is started again.
 	Tried []string `json:"tried,omitempty"`
+	// Planned lists the newer versions that were planned and are not installed.
+	Planned []Candidate `json:"planned,omitempty"`
 }
 
-func updateStatusOf(a *v1alpha1.ZaentrumAddon) (status updateStatus) {
+// UpdateStatusOf decodes the status of the addon's automatic updates. An invalid status is treated as empty.
+func UpdateStatusOf(a *v1alpha1.ZaentrumAddon) (status UpdateStatus) {
 	if text := a.Annotations[v1alpha1.AnnotationAutoUpdateStatus]; text == "" || json.Unmarshal([]byte(text), &status) != nil {
-		return updateStatus{}
+		return UpdateStatus{}
+	}
+	// Earlier releases record a review only as the last outcome, with the generation that it was planned for.
+	if last := status.Last; needsReview(last) && status.Find(last.Version).Review == nil {
+		status.Planned = append(status.Planned, Candidate{Version: last.Version, Generation: status.Generation, PlannedAt: last.Time.Time, Review: last})
 	}
 	return status
 }
 
-func (s updateStatus) store(r *cluster.Resource) {
+// Store writes the status to the addon's annotation. A last outcome that no longer needs review is dropped.
+func (s UpdateStatus) Store(r *cluster.Resource) {
+	if needsReview(s.Last) && s.Find(s.Last.Version).Review == nil {
+		s.Last = nil
+	}
 	encoded, _ := json.Marshal(s) // cannot fail
 	r.SetAnnotation(v1alpha1.AnnotationAutoUpdateStatus, string(encoded))
 }
 
-func (s updateStatus) is(outcome apitype.AutoUpdateOutcome) bool {
-	return s.Last != nil && s.Last.Outcome == outcome
+// Started reports whether an update has been started and has no outcome yet.
+func (s UpdateStatus) Started() bool {
+	return s.Last != nil && s.Last.Outcome == apitype.AutoUpdateStarted
+}
+
+// Find returns what is recorded about a version. Only Version is set if it was not planned.
+func (s UpdateStatus) Find(version string) Candidate {
+	if i := slices.IndexFunc(s.Planned, func(c Candidate) bool { return c.Version == version }); i >= 0 {
+		return s.Planned[i]
+	}
+	return Candidate{Version: version}
 }
 
 func needsReview(last *apitype.AutoUpdateResult) bool {
 	return last != nil && (last.Outcome == apitype.AutoUpdateHeld || last.Outcome == apitype.AutoUpdateRolledBack)
 }
 
-// autoUpdateOf returns the policy and status of the addon's automatic updates, or nil if they are off.
-func autoUpdateOf(a *v1alpha1.ZaentrumAddon) *apitype.AutoUpdate {
+// AutoUpdateOf returns the policy and status of the addon's automatic updates, or nil if they are off.
+func AutoUpdateOf(a *v1alpha1.ZaentrumAddon) *apitype.AutoUpdate {
 	text := a.Annotations[v1alpha1.AnnotationAutoUpdate]
 	if text == "" {
 		return nil
 	}
-	auto := &apitype.AutoUpdate{Last: updateStatusOf(a).Last}
+	status := UpdateStatusOf(a)
+	auto := &apitype.AutoUpdate{Last: status.Last}
 	if httpx.DecodeStrict([]byte(text), &auto.AutoUpdatePolicy) != nil || checkPolicy(auto.AutoUpdatePolicy) != nil {
 		return &apitype.AutoUpdate{Skipped: "the annotation " + v1alpha1.AnnotationAutoUpdate + " is invalid"}
 	}
-	// An admin may have installed the version since. Right after a rollback, the status still has the failed version.
-	_, deployed, _ := deployedOrigin(a)
-	if needsReview(auto.Last) && !chart.IsNewer(auto.Last.Version, deployed) && !isRollingBack(a) {
+	// An admin may have installed a held version since.
+	current := currentVersion(a)
+	if needsReview(auto.Last) && !chart.IsNewer(auto.Last.Version, current) {
 		auto.Last = nil
 	}
-	if auto.Last == nil || auto.Last.Outcome != apitype.AutoUpdateStarted {
-		auto.Skipped = autoUpdateObstacle(a)
+	for _, c := range status.Planned {
+		if c.Review != nil && chart.IsNewer(c.Version, current) {
+			auto.Review, current = c.Review, c.Version
+		}
+	}
+	if auto.Review == nil && leftUnhealthy(a, status.Last) {
+		auto.Review = status.Last
+	}
+	if !status.Started() {
+		auto.Skipped = AutoUpdateObstacle(a)
 	}
 	return auto
 }
 
-func isRollingBack(a *v1alpha1.ZaentrumAddon) bool {
-	request := a.AtomicRequest()
-	return request.IsRollback() && request.User == updateUser
+// leftUnhealthy reports whether an update was not rolled back, and its version has not become healthy since.
+func leftUnhealthy(a *v1alpha1.ZaentrumAddon, last *apitype.AutoUpdateResult) bool {
+	if last == nil || (last.Outcome != apitype.AutoUpdateFailed && last.Outcome != apitype.AutoUpdateInterrupted) {
+		return false
+	}
+	wasHealthy := func(r v1alpha1.Installation) bool { return r.Ready && sameVersion(versionOf(r), last.Version) }
+	return sameVersion(currentVersion(a), last.Version) && !slices.ContainsFunc(a.Status.History, wasHealthy)
 }
 
-// autoUpdateObstacle explains why automatic updates skip the addon, or returns "". An unhealthy addon is skipped because
+// releaseUpdatePin removes the digest of a started update from next if that spec interrupts the update. The digest would
+// otherwise look like an admin's.
+func releaseUpdatePin(a *v1alpha1.ZaentrumAddon, next *v1alpha1.ZaentrumAddonSpec) {
+	status := UpdateStatusOf(a)
+	interrupts := next.Suspend || !sameInputs(a.Spec, *next)
+	if status.Started() && status.Unpin && status.Generation == a.Generation && interrupts && next.Chart == a.Spec.Chart {
+		next.Chart.Digest = ""
+	}
+}
+
+// AutoUpdateObstacle explains why automatic updates skip the addon, or returns "". An unhealthy addon is skipped because
 // there would be nothing to roll back to.
-func autoUpdateObstacle(a *v1alpha1.ZaentrumAddon) string {
+func AutoUpdateObstacle(a *v1alpha1.ZaentrumAddon) string {
 	_, deployed, listable := deployedOrigin(a)
+	healthy := a.Status.ObservedGeneration >= a.Generation && a.Status.Phase == v1alpha1.PhaseReady && v1alpha1.JobsFinished(a.Status.Jobs)
 	switch obstacle := upgradeObstacle(a); {
 	case a.Status.LastAppliedChart == nil:
 		return "the addon is not installed"
@@ -90,7 +138,7 @@ func autoUpdateObstacle(a *v1alpha1.ZaentrumAddon) string {
 		return noteOneVersion
 	case !chart.IsNewer(deployed, "0.0.0-0"):
 		return "the deployed version is not a semantic version"
-	case a.Undecodable() || progressOf(a, "") != healthy || len(a.Status.History) == 0:
+	case a.Undecodable() || !healthy || len(a.Status.History) == 0:
 		return "the addon is not Ready"
 	}
 	return ""
@@ -102,6 +150,8 @@ func checkPolicy(p apitype.AutoUpdatePolicy) error {
 		return httpx.Invalid("range is required").WithHint("use a range such as ^1.2, ~1.2.3 or *")
 	case p.TimeoutSeconds < 0 || p.TimeoutSeconds > apitype.MaxAtomicSeconds:
 		return httpx.Invalid("timeoutSeconds must be between 1 and %d", apitype.MaxAtomicSeconds)
+	case p.MinAgeSeconds < 0 || p.MinAgeSeconds > apitype.MaxMinAgeSeconds:
+		return httpx.Invalid("minAgeSeconds must be between 0 and %d", apitype.MaxMinAgeSeconds)
 	case len(p.Window) > maxWindow:
 		return httpx.Invalid("invalid window: it is longer than %d characters", maxWindow)
 	}
@@ -118,9 +168,16 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 	if s.UpdateInterval == 0 {
 		return apitype.WriteAnswer{}, httpx.Invalid(noteUpdatesOff).WithHint("an admin can turn them on with the value catalog.updateInterval")
 	}
-	audit.From(c.WriteCtx).SetNote(strings.TrimSuffix("range "+in.Range+"; window "+in.Window, "; window "))
+	note := "range " + in.Range
+	if in.Window != "" {
+		note += "; window " + in.Window
+	}
+	if in.MinAgeSeconds > 0 {
+		note += "; minimum age " + in.MinAge()
+	}
+	audit.From(c.WriteCtx).SetNote(note)
 	policy, _ := json.Marshal(in) // cannot fail
-	return s.write(c, mutation{
+	return s.write(c.WriteCtx, mutation{
 		name: c.Name,
 		validate: func(a *v1alpha1.ZaentrumAddon) error {
 			if from := originOf(a); from.Repo == "" && !isOCI(from.Chart) {
@@ -130,9 +187,11 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 		},
 		annotate: func(r *cluster.Resource) {
 			r.SetAnnotation(v1alpha1.AnnotationAutoUpdate, string(policy))
-			if status := updateStatusOf(&r.Addon); status.is(apitype.AutoUpdateHeld) {
-				status.Generation = 0 // plan it again
-				status.store(r)
+			if status := UpdateStatusOf(&r.Addon); len(status.Planned) > 0 {
+				for i := range status.Planned {
+					status.Planned[i].Generation = 0 // plan it again
+				}
+				status.Store(r)
 			}
 		},
 	})
@@ -141,7 +200,7 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 // DisableAutoUpdate serves DELETE /api/portal/addon-charts/{name}/auto-update. The status stays, so that a started update
 // is finished and a failed version is not tried again.
 func (s *Service) DisableAutoUpdate(c *httpx.Call, _ httpx.Empty) (apitype.WriteAnswer, error) {
-	return s.write(c, mutation{
+	return s.write(c.WriteCtx, mutation{
 		name:     c.Name,
 		annotate: func(r *cluster.Resource) { r.SetAnnotation(v1alpha1.AnnotationAutoUpdate, "") },
 	})

@@ -162,5 +162,6 @@ func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
 // registryFailed reports whether the last pull failed, even if the operator fell back to a cached chart.
 func registryFailed(a *v1alpha1.ZaentrumAddon) bool {
 	c := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionPlanned)
-	return c != nil && c.Reason == v1alpha1.ReasonRegistry || strings.Contains(a.Status.Message, chart.StaleMarker)
+	stale := a.Status.Plan != nil && a.Status.Plan.Chart.Stale
+	return stale || (c != nil && c.Reason == v1alpha1.ReasonRegistry)
 }

@@ -17,15 +17,15 @@ import (
 
 // Create serves POST /api/portal/addon-charts.
 func (s *Service) Create(c *httpx.Call, in apitype.CreateRequest) (apitype.WriteAnswer, error) {
-	m, err := s.createMutation(c, in)
+	m, err := s.createMutation(c.WriteCtx, in)
 	if err != nil {
 		return apitype.WriteAnswer{}, err
 	}
-	return s.write(c, m)
+	return s.write(c.WriteCtx, m)
 }
 
 // createMutation validates a create request and resolves its version. It writes nothing.
-func (s *Service) createMutation(c *httpx.Call, in apitype.CreateRequest) (mutation, error) {
+func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) (mutation, error) {
 	var zero mutation
 	if in.Chart == "" {
 		return zero, httpx.Invalid("chart is required").WithHint("pass an oci:// reference, the https:// URL of an archive, or a chart name with repo")
@@ -34,7 +34,7 @@ func (s *Service) createMutation(c *httpx.Call, in apitype.CreateRequest) (mutat
 		return zero, err
 	}
 	from := origin{Repo: in.Repo, Chart: in.Chart}
-	source, err := s.resolve(c.WriteCtx, from, in.Version, in.Digest)
+	source, err := s.resolve(ctx, from, in.Version, in.Digest)
 	if err != nil {
 		return zero, err
 	}
@@ -53,7 +53,7 @@ func (s *Service) createMutation(c *httpx.Call, in apitype.CreateRequest) (mutat
 	if in.Generation != nil && *in.Generation < 0 {
 		return zero, httpx.Invalid("generation must not be negative").WithHint("send the generation you last read, or 0 for a new addon")
 	}
-	audit.From(c.WriteCtx).SetAddon(name)
+	audit.From(ctx).SetAddon(name)
 	tree, err := checkValues(in.Values)
 	if err != nil {
 		return zero, err
@@ -62,7 +62,7 @@ func (s *Service) createMutation(c *httpx.Call, in apitype.CreateRequest) (mutat
 	if err != nil {
 		return zero, err
 	}
-	if err := s.checkNameFree(c.Ctx, name); err != nil {
+	if err := s.checkNameFree(ctx, name); err != nil {
 		return zero, err
 	}
 	return mutation{

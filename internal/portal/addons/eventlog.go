@@ -58,8 +58,8 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 	return out, nil
 }
 
-// recordEvent records a Kubernetes event for an addon. A failure is only logged.
-func (s *Service) recordEvent(ctx context.Context, a *v1alpha1.ZaentrumAddon, eventType, action, reason, note string) {
+// RecordEvent records a Kubernetes event for an addon. A failure is only logged.
+func (s *Service) RecordEvent(ctx context.Context, a *v1alpha1.ZaentrumAddon, eventType, action, reason, note string) {
 	event := &eventsv1.Event{
 		ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, GenerateName: a.Name + "-"},
 		EventTime:  metav1.NewMicroTime(s.Now()), ReportingController: apiName, ReportingInstance: apiName,

@@ -42,8 +42,8 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
-		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore}, Replanning: replanning(a),
-		AutoUpdate: autoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
+		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback}, Replanning: replanning(a),
+		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
 		Route: a.Spec.Route, DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
 	}
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential

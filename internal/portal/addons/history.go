@@ -3,6 +3,7 @@ package addons
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -33,7 +34,7 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 	history := r.Addon.Status.History
 	for i := range history {
 		// Values that cannot be read are reported as left out. Only restoring them is an error.
-		_ = s.loadValues(c.Ctx, &r.Addon, &history[i])
+		_ = s.LoadValues(c.Ctx, &r.Addon, &history[i])
 	}
 	desired := slices.IndexFunc(history, func(revision v1alpha1.Installation) bool { return len(differences(&r.Addon, revision)) == 0 })
 	room := maxHistoryValuesBytes
@@ -45,6 +46,9 @@ func (s *Service) History(c *httpx.Call, _ httpx.Empty) (apitype.History, error)
 		item.Desired = i == desired
 		if i+1 < len(history) {
 			item.Changes = describeChanges(c.Name, &history[i+1], &revision)
+		}
+		if revision.RollbackTo != 0 {
+			item.Changes = slices.Insert(item.Changes, 0, fmt.Sprintf("rolled back to revision %d", revision.RollbackTo))
 		}
 		if revision.Values != nil {
 			if room -= len(revision.Values.Raw); room < 0 {
@@ -61,13 +65,13 @@ func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, e
 	return apitype.Install{
 		Revision: revision.Revision, Chart: revision.Chart, Values: tree, ValuesLeftOut: revision.ValuesLeftOut,
 		SecretRefs: cluster.SecretRefs(revision.ValuesFrom), InstalledAt: revision.InstalledAt, Ready: revision.Ready,
-		ChartVersion: revision.ChartVersion, ValuesFrom: revision.ValuesFrom, ChangedBy: revision.ChangedBy,
+		ChartVersion: revision.ChartVersion, ValuesFrom: revision.ValuesFrom, ChangedBy: revision.ChangedBy, RollbackTo: revision.RollbackTo,
 	}, err
 }
 
-// loadValues fills in the values that the status leaves out of a revision, from the spec or from the revision's
+// LoadValues fills in the values that the status leaves out of a revision, from the spec or from the revision's
 // ConfigMaps. They stay left out if they were not recorded or no longer exist.
-func (s *Service) loadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, revision *v1alpha1.Installation) error {
+func (s *Service) LoadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, revision *v1alpha1.Installation) error {
 	if !revision.ValuesLeftOut || len(revision.ValuesConfigMaps) == 0 {
 		return nil
 	}

@@ -28,7 +28,7 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 	}
 	var seen int64 // the generation at the first attempt
 	var atomic *v1alpha1.AtomicRequest
-	return s.write(c, mutation{
+	return s.write(c.WriteCtx, mutation{
 		name: c.Name,
 		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
 			if seen != 0 && addon.Generation != seen {
@@ -46,13 +46,13 @@ func (s *Service) Install(c *httpx.Call, in apitype.InstallRequest) (apitype.Wri
 			if err := checkInstallable(addon); err != nil || in.Atomic == nil {
 				return err
 			}
-			atomic, err = s.newAtomicRequest(c.WriteCtx, addon, *in.Atomic)
+			atomic, err = s.NewAtomicRequest(c.WriteCtx, addon, *in.Atomic)
 			return err
 		},
 		change: setSuspend(false),
 		annotate: func(r *cluster.Resource) {
 			if atomic != nil {
-				setAtomicRequest(r, atomic)
+				SetAtomicRequest(r, atomic)
 			}
 		},
 	})

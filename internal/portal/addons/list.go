@@ -50,8 +50,9 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 			RegistrationError: failures[a.Name].Message, Components: nonNil(a.Status.Components),
 			ChangedAt:       changedAt(a),
 			DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
-			Update: s.updateOf(a), AutoUpdate: autoUpdateOf(a),
+			AutoUpdate: AutoUpdateOf(a),
 		}
+		item.Update, _ = s.updateOf(a)
 		switch item.Phase {
 		case v1alpha1.PhasePlanFailed, v1alpha1.PhaseDegraded, v1alpha1.PhaseFailed:
 			item.Message = a.Status.Message

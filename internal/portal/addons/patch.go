@@ -25,15 +25,15 @@ func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAn
 		return zero, httpx.Invalid("the patch is empty").
 			WithHint("set chart, repo, version, digest, values, valuesFrom, secretValues, secretRefs, clearSecrets, route, clearRoute, adopt or suspend")
 	}
-	m, err := s.patchMutation(c, c.Name, in)
+	m, err := s.patchMutation(c.WriteCtx, c.Name, in)
 	if err != nil {
 		return zero, err
 	}
-	return s.write(c, m)
+	return s.write(c.WriteCtx, m)
 }
 
 // patchMutation validates a patch. Its version is resolved once the addon has been read.
-func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequest) (mutation, error) {
+func (s *Service) patchMutation(ctx context.Context, name string, in apitype.PatchRequest) (mutation, error) {
 	var zero mutation
 	adopt := ptr.Deref(in.Adopt, "")
 	if err := cmp.Or(checkPrecondition(in.Generation), checkAdopt(adopt)); err != nil {
@@ -54,9 +54,12 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 	var staySuspended bool
 	var from origin
 	return mutation{
-		name: name, generation: in.Generation, secrets: secrets,
+		name: name, generation: in.Generation, secrets: secrets, rollbackTo: in.RollbackTo,
 		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
 			if err := checkRestore(addon, in); err != nil {
+				return err
+			}
+			if err := checkRollback(addon, in); err != nil {
 				return err
 			}
 			if err := s.checkRoute(addon, in.Route); err != nil {
@@ -64,12 +67,12 @@ func (s *Service) patchMutation(c *httpx.Call, name string, in apitype.PatchRequ
 			}
 			staySuspended = in.KeepSuspended && keepSuspended(addon)
 			if in.ValuesRevision != 0 {
-				if tree, err = s.revisionValues(c.WriteCtx, addon, in.ValuesRevision); err != nil {
+				if tree, err = s.revisionValues(ctx, addon, in.ValuesRevision); err != nil {
 					return err
 				}
 			}
 			var exact apitype.PatchRequest
-			if exact, from, err = s.resolvePatch(c.WriteCtx, addon, in); err != nil {
+			if exact, from, err = s.resolvePatch(ctx, addon, in); err != nil {
 				return err
 			}
 			if source, err = patchedSource(addon.Spec.Chart, exact); err != nil || in.Values == nil {
@@ -118,11 +121,11 @@ func checkRestore(a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) error {
 
 // revisionValues returns the plain values of a revision.
 func (s *Service) revisionValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, number int64) (*runtime.RawExtension, error) {
-	revision, err := rollbackTarget(a, number)
+	revision, err := RollbackTarget(a, number)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.loadValues(ctx, a, &revision); err != nil {
+	if err := s.LoadValues(ctx, a, &revision); err != nil {
 		return nil, err
 	}
 	if revision.ValuesLeftOut {

@@ -2,6 +2,7 @@ package addons
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -12,12 +13,12 @@ import (
 
 // Propose validates a change like the real write, and returns the resulting addon without storing it. It also returns
 // the request's secret inputs. The addon's spec expects them in a preview Secret whose name ends in suffix.
-func (s *Service) Propose(c *httpx.Call, in apitype.PreviewRequest, suffix string) (*v1alpha1.ZaentrumAddon, map[string]string, error) {
-	m, err := s.proposedMutation(c, in)
+func (s *Service) Propose(ctx context.Context, in apitype.PreviewRequest, suffix string) (*v1alpha1.ZaentrumAddon, map[string]string, error) {
+	m, err := s.proposedMutation(ctx, in)
 	if err != nil {
 		return nil, nil, err
 	}
-	r, _, err := s.prepare(c.WriteCtx, m, "", v1alpha1.PreviewSecretPrefix(m.name)+suffix)
+	r, _, err := s.prepare(ctx, m, "", v1alpha1.PreviewSecretPrefix(m.name)+suffix)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -27,7 +28,7 @@ func (s *Service) Propose(c *httpx.Call, in apitype.PreviewRequest, suffix strin
 	return &r.Addon, m.secrets.set, r.Decode()
 }
 
-func (s *Service) proposedMutation(c *httpx.Call, in apitype.PreviewRequest) (mutation, error) {
+func (s *Service) proposedMutation(ctx context.Context, in apitype.PreviewRequest) (mutation, error) {
 	if len(slices.DeleteFunc([]bool{in.Create != nil, in.Patch != nil, in.Spec != nil}, func(set bool) bool { return !set })) != 1 {
 		return mutation{}, httpx.Invalid("set exactly one of create, patch and spec")
 	}
@@ -35,7 +36,7 @@ func (s *Service) proposedMutation(c *httpx.Call, in apitype.PreviewRequest) (mu
 		if in.Create.Name = cmp.Or(in.Create.Name, in.Name); in.Name != "" && in.Name != in.Create.Name {
 			return mutation{}, httpx.Invalid("name and create.name differ")
 		}
-		return s.createMutation(c, *in.Create)
+		return s.createMutation(ctx, *in.Create)
 	}
 	if in.Name == "" {
 		return mutation{}, httpx.Invalid("name is required with patch and spec")
@@ -44,7 +45,7 @@ func (s *Service) proposedMutation(c *httpx.Call, in apitype.PreviewRequest) (mu
 		return mutation{}, err
 	}
 	if in.Patch != nil {
-		return s.patchMutation(c, in.Name, *in.Patch)
+		return s.patchMutation(ctx, in.Name, *in.Patch)
 	}
 	return s.specMutation(in.Name, *in.Spec)
 }

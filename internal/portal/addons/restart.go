@@ -46,7 +46,7 @@ type restart struct {
 // requestRestart stores the request in annotations, so that the spec and its generation stay the same.
 func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.RestartAnswer, error) {
 	out := apitype.RestartAnswer{Name: c.Name}
-	_, err := s.write(c, mutation{
+	_, err := s.write(c.WriteCtx, mutation{
 		name: c.Name,
 		validate: func(a *v1alpha1.ZaentrumAddon) (err error) {
 			if err := checkApplying(a); err != nil {

@@ -1,15 +1,20 @@
 package addons
 
 import (
+	"context"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"math"
 	"slices"
 	"strconv"
 
+	"k8s.io/utils/ptr"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -32,21 +37,22 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 		return out, err
 	}
 	a := &r.Addon
-	target, err := rollbackTarget(a, number)
+	target, err := RollbackTarget(a, number)
 	if err != nil {
 		return out, err
 	}
-	if err := s.loadValues(c.Ctx, a, &target); err != nil {
+	if err := s.LoadValues(c.Ctx, a, &target); err != nil {
 		return out, err
 	}
 	if out.Target, err = apiInstall(c.Name, target); err != nil {
 		return out, err
 	}
-	spec, notes := restoredSpec(a, target)
+	spec, notes := RestoredSpec(a, target)
 	out.Notes = nonNil(notes)
 	out.Unchanged = len(differences(a, v1alpha1.Installation{Chart: target.Chart, Values: spec.Values, ValuesFrom: spec.ValuesFrom})) == 0
 	out.Patch = apitype.PatchRequest{
 		Chart: &spec.Chart.Ref, Version: &spec.Chart.Version, Digest: &spec.Chart.Digest, Suspend: new(true), Generation: &a.Generation,
+		RollbackTo: target.Revision,
 	}
 	switch encoded, _ := json.Marshal(out.Target.Values); {
 	case target.ValuesLeftOut:
@@ -59,8 +65,59 @@ func (s *Service) Rollback(c *httpx.Call, _ httpx.Empty) (apitype.Rollback, erro
 	return out, nil
 }
 
-// rollbackTarget returns the revision with this number or, for 0, the latest healthy one that differs from the spec.
-func rollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installation, error) {
+// checkRollback validates a patch that is marked as a rollback.
+func checkRollback(a *v1alpha1.ZaentrumAddon, in apitype.PatchRequest) error {
+	if in.RollbackTo == 0 {
+		return nil
+	}
+	revision, err := RollbackTarget(a, in.RollbackTo)
+	if err != nil {
+		return err
+	}
+	if !ptr.Deref(in.Suspend, false) || ptr.Deref(in.Digest, "") != revision.Chart.Digest {
+		return httpx.Invalid("rollbackTo requires suspend and the digest of revision %d", in.RollbackTo).WithHint("send the patch that getRollback returns")
+	}
+	return nil
+}
+
+// continueRollback returns the revision of the addon's planned rollback if the spec next continues it, or 0. A planned
+// rollback may be given the inputs that it lacks. When it is installed, the digest is removed from next unless the
+// revision had one: the operator stays on the archive that it planned, and a leftover digest would block a version
+// change that is made by editing the resource.
+func continueRollback(a *v1alpha1.ZaentrumAddon, next *v1alpha1.ZaentrumAddonSpec) int64 {
+	number := a.RollbackTo()
+	if number == 0 || !a.Spec.Suspend || next.Chart != a.Spec.Chart {
+		return 0
+	}
+	if next.Suspend {
+		return number
+	}
+	if !sameInputs(a.Spec, *next) { // a client is reverting the plan
+		return 0
+	}
+	if revision, err := RollbackTarget(a, number); err == nil && !revision.DigestPinned && checkInstallable(a) == nil {
+		next.Chart.Digest = ""
+	}
+	return number
+}
+
+// sameInputs reports whether two specs have the same values, valuesFrom and route.
+func sameInputs(a, b v1alpha1.ZaentrumAddonSpec) bool {
+	return slices.Equal(a.ValuesFrom, b.ValuesFrom) && a.Route.Equal(b.Route) && v1alpha1.ValuesDigest(a.Values) == v1alpha1.ValuesDigest(b.Values)
+}
+
+// recordRollback marks a new generation as a rollback for the history and the audit log, unless revision is 0.
+func recordRollback(ctx context.Context, r *cluster.Resource, generation, revision int64) {
+	value := ""
+	if revision != 0 {
+		value = fmt.Sprintf("%d:%d", generation, revision)
+	}
+	r.SetAnnotation(v1alpha1.AnnotationRollback, value)
+	audit.From(ctx).SetRollback(revision)
+}
+
+// RollbackTarget returns the revision with this number or, for 0, the latest healthy one that differs from the spec.
+func RollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installation, error) {
 	var available []string
 	for _, revision := range a.Status.History {
 		if number == 0 && revision.Ready && len(differences(a, revision)) > 0 || number != 0 && revision.Revision == number {
@@ -78,9 +135,9 @@ func rollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installat
 	return v1alpha1.Installation{}, f
 }
 
-// restoredSpec returns the spec that comes closest to a revision, pinned to its archive, and a note for each part of the
+// RestoredSpec returns the spec that comes closest to a revision, pinned to its archive, and a note for each part of the
 // revision that it does not restore. The revision's values must be loaded.
-func restoredSpec(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (spec v1alpha1.ZaentrumAddonSpec, notes []string) {
+func RestoredSpec(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation) (spec v1alpha1.ZaentrumAddonSpec, notes []string) {
 	spec = *a.Spec.DeepCopy()
 	spec.Chart = v1alpha1.ChartSource(revision.Chart)
 	if !revision.ValuesLeftOut {

@@ -1,4 +1,5 @@
-// Package addons implements the endpoints that list, inspect and change chart addons.
+// Package addons implements the endpoints that list, inspect and change chart addons. The controllers in
+// atomicinstall and autoupdate write through it too.
 package addons
 
 import (
@@ -16,7 +17,7 @@ type Service struct {
 	Cluster      *cluster.Client
 	Store        store.Store
 	VersionCache *VersionCache
-	// UpdateInterval is how often RunUpdates checks for newer versions. Zero turns off automatic updates.
+	// UpdateInterval is how often the update controller checks for newer versions. Zero turns off automatic updates.
 	UpdateInterval time.Duration
 	// Apps is where isolated addons are served.
 	Apps values.Apps

@@ -138,5 +138,5 @@ func (s *Service) act(c *httpx.Call, in apitype.InstallRequest, m mutation) (api
 		return apitype.WriteAnswer{}, httpx.Invalid("atomic applies only to an install")
 	}
 	m.name, m.generation = c.Name, in.Generation
-	return s.write(c, m)
+	return s.write(c.WriteCtx, m)
 }

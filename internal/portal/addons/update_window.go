@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -91,4 +92,10 @@ func (w window) contains(t time.Time) bool {
 		return w.days[today] && w.start <= minute && minute < w.end
 	}
 	return (w.days[today] && minute >= w.start) || (w.days[(today+6)%7] && minute < w.end)
+}
+
+// WindowOpen reports whether a policy allows an update to start at t.
+func WindowOpen(policy apitype.AutoUpdatePolicy, t time.Time) bool {
+	w, err := parseWindow(policy.Window)
+	return err == nil && w.contains(t)
 }

@@ -73,8 +73,8 @@ func deployedOrigin(a *v1alpha1.ZaentrumAddon) (from origin, version string, ok 
 	return origin{Chart: deployed.Ref}, a.DeployedVersion(), true
 }
 
-// checkVersions lists the versions of each deployed chart whose last check is at least maxAge old.
-func (s *Service) checkVersions(ctx context.Context, all []*v1alpha1.ZaentrumAddon, maxAge time.Duration) {
+// CheckVersions lists the versions of each deployed chart whose last check is at least maxAge old.
+func (s *Service) CheckVersions(ctx context.Context, all []*v1alpha1.ZaentrumAddon, maxAge time.Duration) {
 	origins := map[origin]bool{}
 	for _, a := range all {
 		if from, _, ok := deployedOrigin(a); ok {
@@ -99,44 +99,19 @@ func (s *Service) checkOrigin(ctx context.Context, from origin) versionCheck {
 	return check
 }
 
-// updateOf returns the addon's update as of the last check, or nil. It sends no requests.
-func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) *apitype.Update {
-	from, deployed, ok := deployedOrigin(a)
-	if !ok {
-		return nil
+// Published returns the versions of the deployed chart as of the last check, or nil if that check failed.
+func (s *Service) Published(a *v1alpha1.ZaentrumAddon) *chart.Catalog {
+	from, _, _ := deployedOrigin(a)
+	if check := s.published.get(from); check.err == nil {
+		return check.catalog
 	}
-	published := cmp.Or(s.published.get(from).catalog, &chart.Catalog{})
-	update := apitype.Update{Version: published.Newest("", deployed), State: apitype.UpdateAvailable}
-	update.Latest = update.Version
-	if auto := autoUpdateOf(a); auto != nil {
-		update.Version, update.State, update.Message = s.describeAutoUpdate(auto, published.Newest(auto.Range, deployed), update.Latest)
-	}
-	if update.Version == "" {
-		return nil
-	}
-	if update.Latest == "" || chart.IsNewer(update.Version, update.Latest) {
-		update.Latest = update.Version
-	}
-	return &update
+	return nil
 }
 
-// describeAutoUpdate returns what automatic updates do next. candidate is the newest version in their range.
-func (s *Service) describeAutoUpdate(auto *apitype.AutoUpdate, candidate, latest string) (version string, _ apitype.UpdateState, message string) {
-	switch last := auto.Last; {
-	case last != nil && last.Outcome == apitype.AutoUpdateStarted:
-		return last.Version, apitype.UpdateInstalling, ""
-	case needsReview(last) && !chart.IsNewer(candidate, last.Version):
-		return last.Version, apitype.UpdateNeedsReview, last.Message
-	case auto.Skipped != "":
-		return cmp.Or(candidate, latest), apitype.UpdateAvailable, auto.Skipped
-	case candidate == "":
-		return latest, apitype.UpdateAvailable, "outside the automatic range " + auto.Range
-	case s.UpdateInterval == 0:
-		return candidate, apitype.UpdateAvailable, noteUpdatesOff
-	case auto.Window != "":
-		return candidate, apitype.UpdateScheduled, "in the window " + auto.Window
-	}
-	return candidate, apitype.UpdateScheduled, ""
+// Recheck lists the versions of the deployed chart again.
+func (s *Service) Recheck(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	from, _, _ := deployedOrigin(a)
+	return s.checkOrigin(ctx, from).err
 }
 
 // Updates serves GET /api/portal/addon-updates.
@@ -146,19 +121,20 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 	if err != nil {
 		return out, err
 	}
-	s.checkVersions(c.WriteCtx, all, 0) // finish even if the client disconnects, since the results are kept
+	s.CheckVersions(c.WriteCtx, all, 0) // finish even if the client disconnects, since the results are kept
 	ctx, cancel := context.WithTimeout(c.Ctx, releaseNotesTimeout)
 	defer cancel()
 	items := make([]apitype.OutdatedAddon, len(all))
 	var downloads errgroup.Group
 	downloads.SetLimit(2) // each unpacks an archive in memory
 	for i, a := range all {
-		from, deployed, ok := deployedOrigin(a)
+		from, _, ok := deployedOrigin(a)
 		if !ok {
 			continue
 		}
 		item, check := &items[i], s.published.get(from)
-		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: cmp.Or(versionBeforeUpdate(a), deployed), Update: s.updateOf(a), Skip: upgradeObstacle(a)}
+		*item = apitype.OutdatedAddon{Name: a.Name, DeployedVersion: currentVersion(a), Skip: upgradeObstacle(a)}
+		item.Update, item.Choice = s.updateOf(a)
 		switch {
 		case check.err != nil:
 			item.Error = check.err.Error()
@@ -178,14 +154,15 @@ func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error)
 	return out, nil
 }
 
-// versionBeforeUpdate returns the version that an undecided automatic update would roll back to, or "" if there is no
-// such update.
-func versionBeforeUpdate(a *v1alpha1.ZaentrumAddon) string {
-	if !a.AtomicPending() || !updateStatusOf(a).is(apitype.AutoUpdateStarted) {
-		return ""
+// currentVersion returns the version that updates start from. While an automatic update is undecided or being rolled
+// back, that is the previous version.
+func currentVersion(a *v1alpha1.ZaentrumAddon) string {
+	_, deployed, _ := deployedOrigin(a)
+	if request := a.AtomicRequest(); (request.IsPending() || request.IsRollback()) && request.User == UpdateUser {
+		revision, _ := RollbackTarget(a, request.Revision) // empty if it has left the history
+		return cmp.Or(versionOf(revision), deployed)
 	}
-	revision, _ := rollbackTarget(a, a.AtomicRequest().Revision) // empty if it has left the history
-	return versionOf(revision)
+	return deployed
 }
 
 // versionOf returns a revision's version as its registry lists it. A tag need not match the version in Chart.yaml.
@@ -194,6 +171,12 @@ func versionOf(revision v1alpha1.Installation) string {
 		return revision.Chart.Version
 	}
 	return revision.ChartVersion
+}
+
+// IsUnverified reports whether the trust policy rejects a chart. In enforce mode, its preview has no plan to report that.
+func (l *VersionCache) IsUnverified(ctx context.Context, source v1alpha1.ChartSource) bool {
+	archive, err := l.fetcher.Fetch(ctx, source)
+	return err == nil && archive.Signature != nil && !archive.Signature.Verified
 }
 
 // upgradeObstacle explains why only a command that names the addon may upgrade it, or returns "".

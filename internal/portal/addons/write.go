@@ -39,6 +39,8 @@ type mutation struct {
 	annotate func(*cluster.Resource)
 	// stamp optionally sets annotations that depend on the generation that the write results in.
 	stamp func(r *cluster.Resource, generation int64)
+	// rollbackTo is the revision that the change restores, or 0.
+	rollbackTo int64
 	// user is recorded as the author of the change. It defaults to the caller.
 	user string
 }
@@ -69,9 +71,8 @@ func checkGeneration(a *v1alpha1.ZaentrumAddon, generation *int64) error {
 
 // write validates a mutation, dry-runs it, creates its Secret and updates the addon. A failure at any step leaves
 // existing inputs intact, and the operator deletes the unreferenced Secret.
-func (s *Service) write(c *httpx.Call, m mutation) (apitype.WriteAnswer, error) {
+func (s *Service) write(ctx context.Context, m mutation) (apitype.WriteAnswer, error) {
 	var zero apitype.WriteAnswer
-	ctx := c.WriteCtx
 	keyed := idempotency.From(ctx)
 	audit.From(ctx).SetAddon(m.name)
 	earlier, generation, err := keyed.EarlierWrite(ctx, s.Cluster, m.name)
@@ -206,9 +207,15 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 	if m.annotate != nil {
 		m.annotate(r)
 	}
+	rollbackTo := m.rollbackTo
+	if rollbackTo == 0 {
+		rollbackTo = continueRollback(&r.Addon, &spec)
+		releaseUpdatePin(&r.Addon, &spec)
+	}
 	generation := r.Addon.Generation
 	if changed, err = r.SetSpec(spec); changed {
 		generation++
+		recordRollback(ctx, r, generation, rollbackTo)
 		r.SetTrace(ctx)
 		idempotency.From(ctx).Annotate(r)
 		r.SetAnnotation(v1alpha1.AnnotationChangedBy, fmt.Sprintf("%d:%s", generation, cmp.Or(m.user, audit.From(ctx).User())))

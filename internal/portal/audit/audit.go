@@ -185,6 +185,9 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 	if c := n.changes; len(c.Changed) > 0 {
 		attrs = append(attrs, slog.Any("changed", c.Changed))
 	}
+	if c := n.changes; c.RollbackTo != 0 {
+		attrs = append(attrs, slog.Int64("rollbackTo", c.RollbackTo))
+	}
 	if c := n.changes; c.Note != "" {
 		attrs = append(attrs, slog.String("note", c.Note))
 	}
@@ -214,6 +217,9 @@ func (n *Entry) SetWorkloads(names []string) { n.changes.Workloads = truncatePat
 
 // SetNote records why the server made a write by itself. The note must not contain a value.
 func (n *Entry) SetNote(note string) { n.changes.Note = note }
+
+// SetRollback records the revision that the write restores, or 0.
+func (n *Entry) SetRollback(revision int64) { n.changes.RollbackTo = revision }
 
 // SetDryRun marks the request as a dry run.
 func (n *Entry) SetDryRun() { n.dryRun = true }

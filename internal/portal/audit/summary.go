@@ -2,6 +2,8 @@ package audit
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -24,6 +26,13 @@ func spellOut(verb string) string {
 // summarize describes the effect of a write in one line.
 func summarize(c apitype.AuditChanges) string {
 	parts := stateChanges(c.Before, c.After)
+	if c.RollbackTo != 0 && c.After != nil {
+		verb := "rolled back"
+		if c.After.Suspended {
+			verb = "planned a rollback"
+		}
+		parts = slices.Insert(parts, 0, fmt.Sprintf("%s to revision %d", verb, c.RollbackTo))
+	}
 	if before := cmp.Or(c.Before, &apitype.AuditState{}); c.After != nil && c.After.Chart != nil && !before.Route.Equal(c.After.Route) {
 		parts = append(parts, "route: "+apitype.DescribeRoute(c.After.Route))
 	}

@@ -36,13 +36,23 @@ type Handlers struct {
 
 // Create serves POST /api/portal/addon-previews.
 func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Preview, error) {
+	return h.plan(c.Ctx, c.WriteCtx, c.Caller, in)
+}
+
+// Plan plans a change for a controller.
+func (h *Handlers) Plan(ctx context.Context, caller string, in apitype.PreviewRequest) (apitype.Preview, error) {
+	return h.plan(ctx, ctx, caller, in)
+}
+
+// plan creates the preview with writeCtx, and waits for its result until ctx is done.
+func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype.PreviewRequest) (apitype.Preview, error) {
 	var zero apitype.Preview
 	suffix := idempotency.NewSuffix()
-	addon, secrets, err := h.Addons.Propose(c, in, suffix)
+	addon, secrets, err := h.Addons.Propose(writeCtx, in, suffix)
 	if err != nil {
 		return zero, err
 	}
-	if err := h.checkLimit(c.Ctx); err != nil {
+	if err := h.checkLimit(ctx); err != nil {
 		return zero, err
 	}
 	p := &v1alpha1.ZaentrumAddonPreview{
@@ -58,18 +68,18 @@ func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Pre
 	if len(secrets) > 0 {
 		p.Spec.Secret = v1alpha1.PreviewSecretPrefix(addon.Name) + suffix
 	}
-	if err := h.Cluster.API.Create(c.WriteCtx, p, cluster.FieldManager); err != nil {
+	if err := h.Cluster.API.Create(writeCtx, p, cluster.FieldManager); err != nil {
 		return zero, clusterFault(err, "create previews")
 	}
-	defer h.delete(c.Ctx, p)
-	h.Cluster.Log.InfoContext(c.Ctx, "preview requested",
-		telemetry.KeyAddon, addon.Name, "chart", cluster.RedactRef(addon.Spec.Chart.Ref), "caller", strings.ReplaceAll(c.Caller, "\n", " "))
+	defer h.delete(ctx, p)
+	h.Cluster.Log.InfoContext(ctx, "preview requested",
+		telemetry.KeyAddon, addon.Name, "chart", cluster.RedactRef(addon.Spec.Chart.Ref), "caller", strings.ReplaceAll(caller, "\n", " "))
 	if len(secrets) > 0 {
-		if err := h.Cluster.API.Create(c.WriteCtx, newSecret(p, secrets), cluster.FieldManager); err != nil {
+		if err := h.Cluster.API.Create(writeCtx, newSecret(p, secrets), cluster.FieldManager); err != nil {
 			return zero, cluster.Fault(err, "create the preview's Secret")
 		}
 	}
-	result, err := h.wait(c.Ctx, p)
+	result, err := h.wait(ctx, p)
 	if err != nil {
 		return zero, err
 	}

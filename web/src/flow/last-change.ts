@@ -46,6 +46,7 @@ const verbs = new Set([
 ])
 
 function describeWrite(e: AuditEntry, all: AuditEntry[]): string {
+  if (e.rollbackTo) return `${e.after?.suspended ? 'planned: rollback' : 'rolled back'} to revision ${e.rollbackTo}`
   switch (e.verb) {
     case 'createAddonChart':
     case 'addAddon':

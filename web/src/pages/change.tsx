@@ -206,6 +206,11 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
         <Notice kind="warn" title={`${name} is suspended. Applying a plan resumes it.`} />
       ) : null}
       {stored?.pending && stored.keepSuspended ? <Notice kind="warn" title={`An admin suspended ${name}. Applying a plan resumes it.`} /> : null}
+      {draft && !draft.rollback && stored?.atomic?.state === 'Pending' ? (
+        <Notice kind="warn" title={`An atomic install of ${name} is in progress`}>
+          <p>Applying a change now ends its automatic rollback, even if the new version fails. Wait for its outcome first.</p>
+        </Notice>
+      ) : null}
       {draft?.rollback?.notes.length ? (
         <Notice kind="warn" title="This revision cannot be fully restored">
           <p>{draft.rollback.notes.join('; ')}</p>

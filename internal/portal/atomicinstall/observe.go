@@ -1,0 +1,139 @@
+package atomicinstall
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/addons"
+)
+
+// minCrashes is how often a container must have exited before its crash loop ends an install. With the kubelet's
+// backoff, that takes about half a minute.
+const minCrashes = 4
+
+// progress is the state of an addon during an atomic install.
+type progress int
+
+const (
+	rollingOut   progress = iota // the install may still succeed or fail
+	stopped                      // a service has stopped the addon
+	backingUp                    // the operator delays the change until a backup has finished
+	crashing                     // a component has no ready pod and keeps crashing, although it waits for nothing
+	broken                       // the addon is Failed or Degraded
+	registering                  // the addon is healthy, and its manifest has not been fetched yet
+	unregistered                 // the addon is healthy, and its manifest is invalid or cannot be fetched
+	healthy
+)
+
+func progressOf(a *v1alpha1.ZaentrumAddon, registration apitype.RegistrationState) progress {
+	status := a.Status
+	retrying := meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionReconciling) // such as a registry outage
+	switch {
+	case a.Stopped():
+		return stopped
+	case addons.WaitsForBackup(a):
+		return backingUp
+	case status.ObservedGeneration < a.Generation:
+		return rollingOut
+	case status.Phase == v1alpha1.PhaseDegraded, status.Phase == v1alpha1.PhaseFailed && !retrying:
+		return broken
+	case status.Phase != v1alpha1.PhaseReady || !v1alpha1.JobsFinished(status.Jobs):
+		return rollingOut
+	case registration == apitype.RegistrationPending:
+		return registering
+	case registration == apitype.RegistrationFailed:
+		return unregistered
+	}
+	return healthy
+}
+
+// observation is an addon's progress and how long it has lasted.
+type observation struct {
+	progress progress
+	lasted   time.Duration
+	// message explains why the addon is not healthy, and manifestError why its registration failed.
+	message, manifestError string
+}
+
+// observer is what a replica remembers about the rollout of one request. Losing it only delays the verdict.
+type observer struct {
+	progress progress
+	since    time.Time
+	// lastFailure is the last problem of a component. A crashing container is briefly ready after each restart.
+	lastFailure string
+	// excused counts each component's crashes up to the last time that a Job or another component was unfinished.
+	excused map[string]int32
+}
+
+func (o *observer) observe(a *v1alpha1.ZaentrumAddon, registration apitype.RegistrationState, now time.Time) observation {
+	seen := observation{progress: progressOf(a, registration)}
+	if a.Status.ObservedGeneration >= a.Generation {
+		seen.message = o.explain(a, seen.progress)
+		if crash := o.crashLoop(a); crash != "" && seen.progress == rollingOut {
+			seen.progress, seen.message = crashing, crash
+		}
+	}
+	if seen.progress != o.progress || o.since.IsZero() {
+		o.progress, o.since = seen.progress, now
+	}
+	seen.lasted = now.Sub(o.since)
+	return seen
+}
+
+// crashLoop describes a component that was started after all Jobs and other components had finished, and crashed again.
+// It returns "" if there is none. A container may crash until its migration has run, and then stay in backoff for minutes.
+func (o *observer) crashLoop(a *v1alpha1.ZaentrumAddon) string {
+	components := a.Status.Components
+	starting := slices.ContainsFunc(components, func(c v1alpha1.Component) bool { return c.Reason != "" && c.Crashes == 0 })
+	// A replica that begins to observe now cannot know what an earlier crash waited for.
+	unknown := o.excused == nil && len(components)+len(a.Status.Jobs) > 1
+	if unknown || starting || !v1alpha1.JobsFinished(a.Status.Jobs) {
+		o.excused = map[string]int32{}
+		for _, c := range components {
+			o.excused[c.Name] = c.Crashes
+		}
+	}
+	for _, c := range components {
+		if c.Crashes >= max(minCrashes, o.excused[c.Name]+2) { // the first crash may be of a container that was already running
+			return describe(c)
+		}
+	}
+	return ""
+}
+
+// explain returns why the addon is not healthy. During a normal rollout step, it adds the last problem of a component.
+func (o *observer) explain(a *v1alpha1.ZaentrumAddon, p progress) string {
+	var first v1alpha1.Component // the one that the Ready condition reports
+	for _, c := range slices.Backward(a.Status.Components) {
+		if c.Failing {
+			o.lastFailure = describe(c)
+		}
+		if c.Reason != "" {
+			first = c
+		}
+	}
+	if p != rollingOut || first.Failing || o.lastFailure == "" {
+		return unhealthyReason(a)
+	}
+	return unhealthyReason(a) + "; last failure: " + o.lastFailure
+}
+
+func describe(c v1alpha1.Component) string { return c.Kind + "/" + c.Name + ": " + c.Reason }
+
+// unhealthyReason explains why an addon is not healthy. It avoids the status message, which also lists pending deletions
+// that the rollback cancels.
+func unhealthyReason(a *v1alpha1.ZaentrumAddon) string {
+	for _, job := range a.Status.Jobs {
+		if a.Status.Phase == v1alpha1.PhaseReady && !v1alpha1.JobsFinished([]v1alpha1.JobRun{job}) {
+			return "Job " + job.Name + " has not finished"
+		}
+	}
+	if ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady); ready != nil {
+		return ready.Message
+	}
+	return a.Status.Message
+}
