@@ -10,14 +10,19 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 // publishRelease pushes a version of the chart journal, which serves the files of a PVC.
 func (h *harness) publishRelease(version, values string) {
 	h.Helper()
-	// The version is in the pod template, so that each release rolls the pod.
-	template := strings.Replace(atomicTemplate, "metadata: {labels: {app: {{ $name }} }}", "metadata: {labels: {app: {{ $name }}, release: {{ .Chart.Version }} }}", 1)
+	// The version is in the pod template, so that each release rolls the pod. Release 1.2.0 crashes without any other change.
+	template := strings.NewReplacer(
+		"metadata: {labels: {app: {{ $name }} }}", "metadata: {labels: {app: {{ $name }}, release: {{ .Chart.Version }} }}",
+		"command: [sh, -ec]", "command: [sh, -ec]\n          env: [{name: APP_VERSION, value: {{ .Chart.Version }} }]",
+		"mkdir -p", "if env | grep -q VERSION=1.2.0; then exit 1; fi; mkdir -p",
+	).Replace(atomicTemplate)
 	_, err := h.PushFS(h.ctx, "journal", fstest.MapFS{
 		"Chart.yaml": {Data: fmt.Appendf(nil, `apiVersion: v2
 name: journal
@@ -31,8 +36,8 @@ annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: journal, artifacth
 	h.must(err)
 }
 
-// waitOutcome waits for the outcome of the journal's automatic update to a version.
-func (h *harness) waitOutcome(version, outcome string) {
+// waitOutcome waits for the outcome of an addon's automatic update to a version.
+func (h *harness) waitOutcome(name, version, outcome string) {
 	h.Helper()
 	var doc struct {
 		AutoUpdate struct {
@@ -41,7 +46,7 @@ func (h *harness) waitOutcome(version, outcome string) {
 	}
 	last := &doc.AutoUpdate.Last
 	h.eventually("version "+version+" has an outcome", func() bool {
-		_, body, _ := h.request(http.MethodGet, "/api/portal/addon-charts/journal", "")
+		_, body, _ := h.request(http.MethodGet, "/api/portal/addon-charts/"+name, "")
 		return json.Unmarshal([]byte(body), &doc) == nil && last.Version == version && last.Outcome != "Started"
 	})
 	if h.Logf("%+v", *last); last.Outcome != outcome {
@@ -74,16 +79,16 @@ func TestAutoUpdate_ThreeReleasesWithTwoReplicas(t *testing.T) {
 	h.run(0, "addon auto-update journal --range ^1 --health-timeout 90s")
 
 	h.publishRelease("1.1.0", "{fault: none, claim: first}")
-	h.waitOutcome("1.1.0", "Installed")
+	h.waitOutcome("journal", "1.1.0", "Installed")
 	h.wantJournal("1.1.0")
 
-	h.publishRelease("1.2.0", "{fault: crash, claim: first}")
-	h.waitOutcome("1.2.0", "RolledBack")
+	h.publishRelease("1.2.0", "{fault: none, claim: first}")
+	h.waitOutcome("journal", "1.2.0", "RolledBack")
 	h.wantJournal("1.1.0")
 	t.Log(h.run(0, "addon list", "1.2.0 (waiting for review)"))
 
 	h.publishRelease("1.3.0", "{fault: none, claim: second}")
-	h.waitOutcome("1.3.0", "Held")
+	h.waitOutcome("journal", "1.3.0", "Held")
 	t.Log(h.run(0, "addon outdated", "waiting for review: it deletes data: PersistentVolumeClaim/journal-first", "Release 1.3.0"))
 	h.run(0, "addon upgrade --all --yes", "skipped")
 	h.wantJournal("1.1.0")
@@ -116,6 +121,53 @@ func TestAutoUpdate_ThreeReleasesWithTwoReplicas(t *testing.T) {
 	t.Log(h.run(0, "addon upgrade journal --version 1.3.0 --dry-run", "Release 1.3.0", "PersistentVolumeClaim/journal-first"))
 	t.Log(h.run(0, "addon upgrade journal --version 1.3.0 --yes --wait"))
 	h.run(0, "addon outdated", "no updates found")
+}
+
+func TestAutoUpdate_WebDAV(t *testing.T) {
+	tier.Slow(t)
+	h := newNode(t)
+	apps, err := h.PushApplications(h.ctx)
+	h.must(err)
+	rclone, version, err := images.Rclone(h.ctx, nil)
+	h.must(err)
+	miniflux, _, err := images.Miniflux(h.ctx, nil) // it exits without a database
+	h.must(err)
+	_, err = h.PushImage(h.ctx, "rclone/rclone:"+version+"-next", rclone)
+	h.must(err)
+	_, err = h.PushImage(h.ctx, "rclone/rclone:"+version+"-broken", miniflux)
+	h.must(err)
+	publish := func(chartVersion, tag string, edits ...string) {
+		t.Helper()
+		_, err := h.PushApplication(h.ctx, "webdav", append(edits, "version: 1.0.0", "version: "+chartVersion, version, version+tag)...)
+		h.must(err)
+	}
+	h.install(append(apps, "--set", "catalog.updateInterval=2s")...)
+	h.run(0, "addon add webdav --yes --wait")
+	const content = "written before the updates"
+	file, token := h.AddonURL("webdav")+"/note.txt", "Bearer "+h.Token
+	if status, body, err := h.send(http.MethodPut, file, content, "Authorization", token); status != http.StatusCreated {
+		t.Fatalf("PUT %s: %d %s %v", file, status, body, err)
+	}
+	wantFile := func() {
+		t.Helper()
+		h.eventually("the next image serves the file", func() bool {
+			status, body, _ := h.send(http.MethodGet, file, "", "Authorization", token)
+			return status == http.StatusOK && body == content && strings.HasSuffix(h.get("deploy/webdav", "..containers[0].image"), "-next")
+		})
+	}
+
+	publish("1.0.1", "-next")
+	publish("1.1.0", "-next", "mountPath: /data", "mountPath: /srv")
+	h.run(0, "addon auto-update webdav --range ^1 --health-timeout 1h")
+	h.waitOutcome("webdav", "1.0.1", "Installed")
+	wantFile()
+	t.Log(h.run(0, "addon outdated", "webdav 1.0.1 1.1.0 waiting for review: it is not known to be harmless", "/data", "/srv"))
+
+	// The Deployment uses Recreate, so this is an outage. It must end long before the timeout.
+	publish("1.0.2", "-broken")
+	h.waitOutcome("webdav", "1.0.2", "RolledBack")
+	wantFile()
+	t.Log(h.run(0, "addon events webdav", "it was rolled back because it kept crashing"))
 }
 
 // installReplicatedAPI installs zae with two API replicas and a database from the shared installation.
