@@ -107,6 +107,19 @@ groups:
         annotations:
           summary: the backup of postgres/{{ $labels.name }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }} late
           description: The last successful backup is older than the schedule allows. Run zae service backups postgres/{{ $labels.name }}.
+      - alert: ZaeAddonBackupFailed
+        expr: max by (namespace, name) (zae_addon_backup_failed) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: the backup of addon {{ $labels.name }} in {{ $labels.namespace }} has failed
+          description: Run zae addon status {{ $labels.name }} for the cause. A change of its chart version waits until a backup succeeds or is skipped.
+      - alert: ZaeAddonBackupOverdue
+        expr: max by (namespace, name) (time() - zae_addon_backup_due_timestamp_seconds) > 3600
+        labels: {severity: warning}
+        annotations:
+          summary: the backup of addon {{ $labels.name }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }} late
+          description: The last complete backup is older than the schedule allows. Run zae addon backup {{ $labels.name }}.
       - alert: ZaeAutoUpdateFailed
         expr: sum by (namespace, outcome) (increase(zae_portal_auto_updates_total{outcome=~"RolledBack|Failed|Interrupted"}[1h])) > 0
         labels: {severity: warning}

@@ -218,6 +218,10 @@ type AddonChart struct {
 	HasSetup bool `json:"hasSetup,omitempty"`
 	// Set if other pods can connect to an isolated addon, because the cluster does not enforce its NetworkPolicy.
 	NetworkWarning string `json:"networkWarning,omitempty"`
+	// Omitted unless the installation has a backup repository.
+	Backups *v1alpha1.AddonBackups `json:"backups,omitempty"`
+	// WaitingForBackup or BackupFailed while a change of chart version waits for a backup. The message has the details.
+	BackupWait string `json:"backupWait,omitempty"`
 }
 
 // EventStreamType is the media type of event streams.
@@ -358,6 +362,8 @@ type Addon struct {
 	URL string `json:"url,omitempty"`
 	// Whether the registered manifest has a setup checklist.
 	HasSetup bool `json:"hasSetup,omitempty"`
+	// Omitted unless the installation has a backup repository.
+	Backups *v1alpha1.AddonBackups `json:"backups,omitempty"`
 }
 
 // AddonListChart is the chart of an entry in the addon list.

@@ -57,7 +57,7 @@ type AuditChanges struct {
 	Changed []string `json:"changed,omitempty"`
 	// The revision that the write restores, or plans to restore if it leaves the addon suspended.
 	RollbackTo int64 `json:"rollbackTo,omitempty"`
-	// Why the server acted, for a write that it made by itself.
+	// Why the server acted, for a write that it made by itself, or the backup task that the write affects.
 	Note string `json:"note,omitempty"`
 }
 

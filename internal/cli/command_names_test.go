@@ -89,6 +89,7 @@ var completions = map[string]string{
 	"addon adopt ": "notes", "addon auto-update ": "notes", "addon diff ": "notes", "addon discard ": "notes", "addon events ": "notes",
 	"addon export ": "notes", "addon history ": "notes", "addon install ": "notes", "addon resume ": "notes", "addon rollback ": "notes",
 	"addon suspend ": "notes", "addon upgrade ": "notes", "addon update ": "notes", "addon values ": "notes",
+	"addon backup ": "notes", "addon backups ": "notes", "addon restore ": "notes",
 	"addon logs ": "notes", "addon restart ": "notes", "addon rerun ": "notes",
 	"addon logs notes ": "web migrate", "addon restart notes ": "web", "addon rerun notes ": "migrate",
 	"addon status ": "notes echo", "addon open ": "notes echo", "addon remove ": "notes echo", "audit ": "notes echo postgres/main", "addon refresh ": "echo",

@@ -645,7 +645,7 @@ func (p *fakePortal) roll(addon *fakeAddon) {
 	addon.ObservedGeneration = addon.Generation
 	addon.Phase, addon.Message, addon.Components, addon.Jobs = f.Phase, f.Message, f.Components, f.Jobs
 	addon.Registered, addon.RegistrationError = f.Registered, f.RegistrationError
-	addon.URL, addon.NetworkWarning = f.URL, f.NetworkWarning
+	addon.URL, addon.NetworkWarning, addon.BackupWait = f.URL, f.NetworkWarning, f.BackupWait
 	if addon.Plan != nil {
 		addon.DeployedRoute = addon.Plan.Route
 	}

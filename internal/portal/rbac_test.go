@@ -230,6 +230,7 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	})
 	b.expect("PATCH", chartPath("example"), `{"suspend":true}`, 202, &out)
 	b.do("POST", apitype.PathPreviews, `{"name":"example","patch":{}}`)
+	b.useBackupTasks()
 	var deleted apitype.DeleteAnswer
 	b.expect("DELETE", chartPath("example")+"?keepValues=true", nil, 200, &deleted)
 	b.eventually("all permissions are used", func() error {

@@ -33,6 +33,10 @@ var (
 	addonPhases        = prometheus.NewDesc("zae_addons", "Addons, by phase.", []string{"phase"}, nil)
 	violations         = prometheus.NewDesc("zae_plan_violations", "Violations in current plans, by rule. Rejections by the API server have rule=cluster.", []string{"rule"}, nil)
 	valuesErrors       = prometheus.NewDesc("zae_plan_values_errors", "Values errors in current plans.", nil, nil)
+
+	addonBackupLastSuccess = prometheus.NewDesc("zae_addon_backup_last_success_timestamp_seconds", "The time of the addon's last complete backup, or 0 if there is none.", []string{"namespace", "name"}, nil)
+	addonBackupDue         = prometheus.NewDesc("zae_addon_backup_due_timestamp_seconds", "The first scheduled time that no complete backup has followed.", []string{"namespace", "name"}, nil)
+	addonBackupFailed      = prometheus.NewDesc("zae_addon_backup_failed", "1 if a backup has failed since the last complete one, otherwise 0.", []string{"namespace", "name"}, nil)
 )
 
 // Addons supplies the addon metrics of one shard (a watched namespace, or the whole cluster). It is read on each
@@ -59,7 +63,9 @@ type addons struct {
 }
 
 func (a *addons) Describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{leading, missingPermissions, addonPhase, addonPhases, violations, valuesErrors} {
+	for _, d := range []*prometheus.Desc{
+		leading, missingPermissions, addonPhase, addonPhases, violations, valuesErrors, addonBackupLastSuccess, addonBackupDue, addonBackupFailed,
+	} {
 		ch <- d
 	}
 }
@@ -87,10 +93,31 @@ func (a *addons) Collect(ch chan<- prometheus.Metric) {
 		for i := range list {
 			phase := sum.add(&list[i])
 			ch <- sample(addonPhase, prometheus.GaugeValue, 1, list[i].Namespace, list[i].Name, string(phase))
+			collectAddonBackups(ch, &list[i])
 		}
 	}
 	if read {
 		sum.collect(ch)
+	}
+}
+
+// collectAddonBackups reports nothing if the installation has no backup repository.
+func collectAddonBackups(ch chan<- prometheus.Metric, addon *v1alpha1.ZaentrumAddon) {
+	backups := addon.Status.Backups
+	if backups == nil {
+		return
+	}
+	var last, failed float64
+	if backups.Last != nil {
+		last = float64(backups.Last.Time.Unix())
+	}
+	if backups.FailedAt != nil {
+		failed = 1
+	}
+	ch <- sample(addonBackupLastSuccess, prometheus.GaugeValue, last, addon.Namespace, addon.Name)
+	ch <- sample(addonBackupFailed, prometheus.GaugeValue, failed, addon.Namespace, addon.Name)
+	if backups.DueAt != nil {
+		ch <- sample(addonBackupDue, prometheus.GaugeValue, float64(backups.DueAt.Unix()), addon.Namespace, addon.Name)
 	}
 }
 

@@ -130,7 +130,8 @@ func TestMonitoring_MatchesMetrics(t *testing.T) {
 		}
 		for _, name := range names {
 			// The services controller does not run here; TestBackup_Lifecycle checks its metrics against the alerts.
-			if named[name] = true; !measured[name] && !strings.HasPrefix(name, "zae_service_") {
+			// There is no backup repository either; TestAddons_BackupMetrics checks those metrics.
+			if named[name] = true; !measured[name] && !strings.HasPrefix(name, "zae_service_") && !strings.HasPrefix(name, "zae_addon_backup_") {
 				t.Errorf("%s uses %s, which is not exported", where, name)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/cli/addonbackup"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/address"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -18,12 +19,12 @@ const defaultTimeout = 10 * time.Minute
 
 // Commands returns the subcommands of zae addon that need a server.
 func Commands(a *cmdutil.App) []*cobra.Command {
-	return []*cobra.Command{
+	return append(addonbackup.Commands(a, waitRestored),
 		newAdd(a), newAdopt(a), newInstall(a), newUpgrade(a), newValues(a), newRollback(a), newRemove(a),
 		newDiscard(a), newSuspend(a), newResume(a), newAutoUpdate(a), address.NewRefresh(a), diff.New(a, &proposal{}),
 		addonview.NewEvents(a), addonview.NewExport(a), addonview.NewHistory(a), addonview.NewList(a), addonview.NewOpen(a), addonview.NewStatus(a),
 		addonview.NewOutdated(a), addonview.NewSearch(a), addonview.NewShow(a),
-	}
+	)
 }
 
 // changeFlags are shared by the commands that change an addon.

@@ -145,7 +145,7 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 	case v1alpha1.AtomicPending, v1alpha1.AtomicSucceeded:
 		f.view.Update(doc, f.installed)
 		f.printLogs(ctx, doc)
-		return f.status.State == v1alpha1.AtomicSucceeded, nil
+		return f.status.State == v1alpha1.AtomicSucceeded, backupFailure(doc)
 	case v1alpha1.AtomicFailed:
 		return true, nil
 	case v1alpha1.AtomicRemoving:
@@ -156,6 +156,7 @@ func (f *atomicFollower) observe(ctx context.Context, doc *apitype.AddonChart) (
 	}
 	if wasPending {
 		f.announce("rolling back to " + cmp.Or(doc.Chart.Version, "the previous chart"))
+		ch.noteDataKept(doc, ch.planned.DesiredVersion, ch.before.DeployedVersion, f.status.Revision)
 	}
 	f.view.Update(doc, doc.Generation)
 	return f.rolledBack(doc), nil
@@ -229,6 +230,9 @@ func (f *atomicFollower) failure(err error) error {
 		err = fault.New(fault.NotReady, "the server has not finished the atomic install of %s", ch.name)
 	}
 	ch.emitEnd(ui.EndInstalled, "")
+	if f.last != nil && backupFailure(f.last) != nil {
+		return err
+	}
 	if undecided {
 		return fault.From(err).WithHint("the server continues the install and undoes it if it fails; "+check, ch.name)
 	}

@@ -71,6 +71,7 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		return watch.ConflictError(ch.name, now.Doc.Generation, ch.generation)
 	}
 	ch.a.Err.Printf("%s did not become Ready; rolling back to %s\n", ch.name, cmp.Or(ch.deployed.Chart.Version, "the previous chart"))
+	ch.noteDataKept(&now.Doc, ch.planned.DesiredVersion, ch.before.DeployedVersion, ch.deployed.Revision)
 	back := &change{
 		a: ch.a, c: ch.c, name: ch.name, before: &now.Doc, values: &valueflags.Values{},
 		flags: changeFlags{yes: true, timeout: ch.flags.timeout, output: ch.flags.output},

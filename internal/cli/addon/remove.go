@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -86,6 +87,9 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		return err
 	}
 	warnManaged(a, before, reapplyRecreates)
+	if before != nil && before.Backups != nil {
+		a.Err.Printf("last backup of %s: %s\n", name, addonview.LastBackupText(a, before.Backups))
+	}
 	if o.dryRun {
 		if before == nil {
 			return fault.New(fault.NotFound, "addon %s not found", name).WithHint("see: zae addon list")

@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -18,6 +19,7 @@ import (
 type rollbackOptions struct {
 	changeFlags
 	list         bool
+	withData     bool
 	to, revision int
 }
 
@@ -31,10 +33,14 @@ func newRollback(a *cmdutil.App) *cobra.Command {
 zae names anything that it cannot restore, shows the plan and installs it when you confirm. The
 addon's data is not rolled back, and a PVC that has grown keeps its size.
 
+--with-data instead restores the backup from before the last upgrade, or the newest backup of
+--revision: chart, values and data together, like zae addon restore.
+
 The operator keeps the last 10 revisions: list them with zae addon history and select one with
 --revision. --to instead takes a position in --list, where 1 is always the newest.`,
 		Example: `  zae addon rollback example
   zae addon rollback example --dry-run
+  zae addon rollback example --with-data
   zae addon rollback example --revision 3 --yes --wait`,
 		Args: cmdutil.AddonArg,
 	}
@@ -45,12 +51,16 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 		if cmd.Flags().Changed("revision") && (o.revision < 1 || o.to != 0 || o.list) {
 			return fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with --to or --list")
 		}
+		if o.withData {
+			return rollBackWithData(cmd.Context(), cmd, a, args[0], &o)
+		}
 		return runRollback(cmd.Context(), a, args[0], &o)
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&o.list, "list", false, "list revisions")
 	flags.IntVar(&o.to, "to", 0, "roll back to position `NUMBER`, as shown by --list")
 	flags.IntVar(&o.revision, "revision", 0, "roll back to revision `NUMBER`, as shown by zae addon history")
+	flags.BoolVar(&o.withData, "with-data", false, "also roll back the data, by restoring a backup")
 	o.register(flags, true)
 	o.registerModes(flags)
 	return cmd
@@ -87,6 +97,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 		a.Err.Printf("note: this discards the pending change (%s), which is not in the history\n", pending.Summary)
 	}
 	ch.printNotes(rollback)
+	ch.noteDataKept(ch.before, ch.before.DeployedVersion, cmp.Or(target.ChartVersion, target.Chart.Version), target.Revision)
 	a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(target))
 	if o.dryRun {
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})

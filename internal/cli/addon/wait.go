@@ -104,8 +104,8 @@ func (f *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 		return false, watch.ConflictError(f.ch.name, doc.Generation, f.ch.generation)
 	}
 	f.view.Update(doc, f.ch.generation)
-	if doc.ObservedGeneration < f.ch.generation {
-		return false, nil // the status predates the install
+	if doc.ObservedGeneration < f.ch.generation || doc.BackupWait != "" {
+		return false, backupFailure(doc) // the status predates the install
 	}
 	if doc.LastAppliedChart != nil {
 		f.version = doc.LastAppliedChart.Version
@@ -133,6 +133,9 @@ func (f *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 func (f *readyWaiter) state() string {
 	if f.last == nil {
 		return "its status could not be read"
+	}
+	if f.last.BackupWait != "" {
+		return f.last.Message
 	}
 	var parts []string
 	for _, c := range watch.Unready(f.last.Components) {

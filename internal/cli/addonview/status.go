@@ -95,6 +95,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	if doc.AutoUpdate != nil {
 		AddAutoUpdateRows(&t, doc.AutoUpdate)
 	}
+	addBackupRows(a, &t, doc)
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
 	planview.AddRouteRows(&t, doc.DeployedRoute)
@@ -151,6 +152,8 @@ func chartText(c apitype.Chart) string {
 
 func planText(doc *apitype.AddonChart) string {
 	switch {
+	case doc.BackupWait != "":
+		return fmt.Sprintf("waiting for a backup, generation %d", doc.Generation)
 	case !doc.PlanCurrent():
 		return fmt.Sprintf("in progress, generation %d", doc.Generation)
 	case doc.Plan == nil:

@@ -140,6 +140,9 @@ func addonMark(doc *apitype.AddonChart, generation int64) ui.Role {
 }
 
 func addonText(doc *apitype.AddonChart, generation int64) string {
+	if doc.BackupWait != "" {
+		return doc.Message
+	}
 	if doc.ObservedGeneration < generation {
 		return "accepted, waiting for the operator"
 	}

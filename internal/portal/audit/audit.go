@@ -94,7 +94,7 @@ func (a *Logger) newEntry(r *http.Request, from auth.Caller, verb string) *Entry
 		Verb: verb, Outcome: store.AuditBegun, Trace: trace.From(r.Context()).ID(),
 	}}
 	switch name := r.PathValue("name"); {
-	case !httpx.ValidName(name):
+	case !httpx.ValidName(name), strings.HasPrefix(r.URL.Path, apitype.PathBackupTasks):
 	case strings.HasPrefix(r.URL.Path, apitype.PathServices):
 		n.changes.Resource = "services/" + httpx.Sanitize(r.PathValue("kind")) + "/" + name
 	case strings.HasPrefix(r.URL.Path, apitype.PathCapabilities):
@@ -215,7 +215,7 @@ func (n *Entry) SetAddon(addon string) { n.row.Addon = addon }
 // SetWorkloads records which components or Jobs the request is for.
 func (n *Entry) SetWorkloads(names []string) { n.changes.Workloads = truncatePaths(names) }
 
-// SetNote records why the server made a write by itself. The note must not contain a value.
+// SetNote records why the server made a write by itself, or which backup task a write affects. The note must not contain a value.
 func (n *Entry) SetNote(note string) { n.changes.Note = note }
 
 // SetRollback records the revision that the write restores, or 0.

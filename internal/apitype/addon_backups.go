@@ -1,0 +1,51 @@
+package apitype
+
+import (
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// Paths of the endpoints that back up and restore addons.
+const (
+	PathAddonBackups = "/api/portal/addon-backups"
+	PathBackupTasks  = PathAddonBackups + "/tasks"
+)
+
+// AddonBackupRequest is the body of POST /api/portal/addon-backups/backup.
+type AddonBackupRequest struct {
+	Addon string `json:"addon"`
+	// Keeps the addon running, so its files and rows may not agree.
+	Live bool `json:"live,omitempty"`
+}
+
+// AddonSelector is the body of POST /api/portal/addon-backups/list and skip.
+type AddonSelector struct {
+	// Required for skip. Without it, list covers all addons.
+	Addon string `json:"addon,omitempty"`
+}
+
+// RestoreRequest is the body of POST /api/portal/addon-backups/restore. At most one field selects the backup. The default
+// is the newest one that was not taken before a restore.
+type RestoreRequest struct {
+	// The addon need not be installed.
+	Addon string `json:"addon"`
+	// Selects the backup with this ID.
+	Backup string `json:"backup,omitempty"`
+	// Selects the backup from before the addon's last upgrade.
+	BeforeUpgrade bool `json:"beforeUpgrade,omitempty"`
+	// Selects the newest backup of this revision.
+	Revision int64 `json:"revision,omitempty"`
+}
+
+// BackupTask is a backup, restore, list or skip that the operator carries out.
+type BackupTask struct {
+	Name string `json:"name"`
+	// Whether the task is being canceled. It is deleted once the addon has been started again.
+	Deleting bool                      `json:"deleting,omitempty"`
+	Spec     v1alpha1.BackupTaskSpec   `json:"spec"`
+	Status   v1alpha1.BackupTaskStatus `json:"status"`
+}
+
+// BackupGrace is how long after its scheduled time a backup may complete without being overdue.
+const BackupGrace = time.Hour

@@ -1,0 +1,52 @@
+package addon
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonbackup"
+	"zaentrum.io/zae/internal/cli/addonview"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// waitRestored is an addonbackup.WaitReadyFunc.
+func waitRestored(ctx context.Context, a *cmdutil.App, c *client.Client, name string, generation int64, f addonbackup.Flags) error {
+	ch := &change{a: a, c: c, name: name, generation: generation, flags: changeFlags{timeout: f.Timeout, output: f.Output}}
+	return ch.waitReady(ctx)
+}
+
+// backupFailure returns an error if a change of chart version cannot proceed because its backup has failed.
+func backupFailure(doc *apitype.AddonChart) error {
+	if doc.BackupWait != v1alpha1.ReasonBackupFailed {
+		return nil
+	}
+	return fault.New(fault.NotReady, "the change to %s is not applied: %s", doc.Name, doc.Message).
+		WithHint("to retry the backup: zae addon backup %[1]s; to proceed without one: zae addon backup %[1]s --skip", doc.Name)
+}
+
+// rollBackWithData restores the backup from before the last upgrade, or that of the selected revision. The backup also
+// holds the chart and the values, so this replaces the ordinary rollback.
+func rollBackWithData(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, name string, o *rollbackOptions) error {
+	if flag := cmdutil.FirstFlagExcept(cmd, []string{"with-data", "revision", "yes", "wait", "timeout", "dry-run"}); flag != "" {
+		return fault.New(fault.Usage, "--%s and --with-data are mutually exclusive", flag)
+	}
+	if !o.timeoutFlag.Changed {
+		o.timeout = addonbackup.DefaultTimeout
+	}
+	return addonbackup.Restore(ctx, a, &addonbackup.RestoreOptions{
+		Flags: addonbackup.Flags{Timeout: o.timeout, Output: o.output}, Yes: o.yes, DryRun: o.dryRun, WaitReady: waitRestored,
+		Request: apitype.RestoreRequest{Addon: name, Revision: int64(o.revision), BeforeUpgrade: o.revision == 0},
+	})
+}
+
+// noteDataKept reports that a rollback from one chart version to another leaves the data as it is.
+func (ch *change) noteDataKept(doc *apitype.AddonChart, from, to string, revision int64) {
+	if from != to && from != "" && to != "" {
+		ch.a.Err.Printf("note: the data is not rolled back%s\n", addonview.WithDataHint(doc, revision))
+	}
+}

@@ -1,0 +1,218 @@
+package addonbackup
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// WaitReadyFunc waits until a generation of an addon is Ready, as --wait does.
+type WaitReadyFunc func(ctx context.Context, a *cmdutil.App, c *client.Client, name string, generation int64, f Flags) error
+
+// RestoreOptions configures Restore.
+type RestoreOptions struct {
+	Flags
+	Request     apitype.RestoreRequest
+	Yes, DryRun bool
+	WaitReady   WaitReadyFunc
+}
+
+func newRestore(a *cmdutil.App, waitReady WaitReadyFunc) *cobra.Command {
+	o, all := RestoreOptions{WaitReady: waitReady}, false
+	cmd := &cobra.Command{
+		Use:   "restore NAME",
+		Short: "restore an addon from a backup",
+		Long: `Restore an addon's chart, values, secrets, PVCs and PostgreSQL databases together, and wait until it
+is Ready. The addon need not be installed. The default is its newest backup that was not taken
+before a restore.
+
+zae first shows the plan. If that replaces data, you must type the addon's name to confirm, and the
+current state is backed up first.
+
+--all restores every addon that has a backup and is not installed, for example on a new cluster. It
+asks once, and continues after a failure.`,
+		Example: `  zae addon restore example
+  zae addon restore example --backup 4f2a91c0 --dry-run
+  zae addon restore --all --yes`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case cmd.Flags().Changed("backup") && o.Request.Backup == "":
+				return fault.New(fault.Usage, "--backup must not be empty").WithHint("to list IDs: zae addon backups")
+			case !all:
+				return cmdutil.AddonArg(cmd, args)
+			case len(args) > 0 || o.Request.Backup != "":
+				return fault.New(fault.Usage, "--all cannot be combined with NAME or --backup")
+			}
+			return nil
+		},
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
+			if all {
+				return restoreAll(ctx, a, &o)
+			}
+			o.Request.Addon = args[0]
+			return Restore(ctx, a, &o)
+		}),
+	}
+	flags := cmd.Flags()
+	flags.BoolVar(&all, "all", false, "restore every addon that has a backup and is not installed")
+	flags.StringVar(&o.Request.Backup, "backup", "", "restore the backup with this `ID`, as shown by zae addon backups")
+	flags.BoolVarP(&o.Yes, "yes", "y", false, "skip the confirmation prompt")
+	flags.BoolVar(&o.DryRun, "dry-run", false, "show what would happen without changing anything")
+	o.register(flags, DefaultTimeout)
+	addCancel(a, cmd, &o.Flags)
+	return cmd
+}
+
+// restorer carries out the restores of one command.
+type restorer struct {
+	*taskRunner
+	o *RestoreOptions
+}
+
+func newRestorer(ctx context.Context, a *cmdutil.App, o *RestoreOptions) (*restorer, error) {
+	if err := a.RequireConfirmable(o.Yes || o.DryRun); err != nil {
+		return nil, err
+	}
+	runner, err := o.connect(ctx, a)
+	return &restorer{runner, o}, err
+}
+
+// Restore plans the restore of one addon, asks for confirmation and waits until the addon is Ready.
+func Restore(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
+	r, err := newRestorer(ctx, a, o)
+	if err != nil {
+		return err
+	}
+	name := o.Request.Addon
+	task, err := send(ctx, r.taskRunner, r.c.PlanRestore, o.Request)
+	if err != nil {
+		return err
+	}
+	defer r.discard(ctx, task)
+	if err := r.showPlan(ctx, task); err != nil {
+		return err
+	}
+	if o.DryRun {
+		defer a.Err.Printf("dry run: nothing was restored\n")
+	} else {
+		if err := r.ask(ctx, name, "Restore "+name+"?", losesData(task)); err != nil {
+			return err
+		}
+		if err := r.confirm(ctx, task); err != nil {
+			return err
+		}
+		if err := r.finish(ctx, task); err != nil {
+			return err
+		}
+	}
+	return a.Print(o.Output, task, []string{name}, func() {})
+}
+
+func losesData(task *apitype.BackupTask) bool {
+	return len(task.Status.Plan.Replaces)+len(task.Status.Plan.Deletes) > 0
+}
+
+// showPlan waits for the plan and prints it. If it succeeds, the task has a plan and can be confirmed.
+func (r *restorer) showPlan(ctx context.Context, task *apitype.BackupTask) error {
+	err := r.wait(ctx, task)
+	if task.Status.Plan != nil {
+		r.printPlan(task.Status.Plan)
+	} else if err == nil {
+		err = fault.New(fault.NoPlan, "the %s has no plan", describe(task))
+	}
+	r.printWarnings(task.Status.Warnings)
+	if err == nil && r.a.Out.Err() != nil {
+		return fault.New(fault.Internal, "cannot print the plan; nothing was restored").WithCause(r.a.Out.Err())
+	}
+	return err
+}
+
+func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
+	p, backup := r.a.Out, &plan.Backup
+	if r.Output != cmdutil.FormatTable {
+		p = r.a.Err
+	}
+	server, _ := r.a.Instance() // connect has checked it
+	p.Printf("restoring %s on %s from backup %s (%s, %s):\n", ui.Style(ui.Strong, backup.Addon), server.String(), backup.ID,
+		backup.Time.UTC().Format(time.RFC3339), causeText(backup))
+	t := ui.Table{Indent: "  "}
+	for _, data := range plan.Replaces {
+		t.Row(ui.Style(ui.Bad, "replaces"), data)
+	}
+	for _, data := range plan.Deletes {
+		t.Row(ui.Style(ui.Bad, "deletes"), data)
+	}
+	for _, data := range plan.Creates {
+		t.Row("creates", data)
+	}
+	switch plan.DeployedVersion {
+	case "":
+		t.Row("installs", "version "+backup.Version+" with its values and secrets")
+	case backup.Version:
+		t.Row("restores", "the values and secrets of version "+backup.Version)
+	default:
+		t.Row("restores", "version "+backup.Version+" with its values and secrets, in place of "+plan.DeployedVersion)
+	}
+	t.Field("left out", strings.Join(backup.LeftOut, ", "))
+	for _, need := range plan.Needs {
+		t.Row(ui.Style(ui.Bad, "needs"), need)
+	}
+	t.Print(p)
+	if len(plan.Needs) == 0 && len(plan.Replaces)+len(plan.Deletes) > 0 {
+		p.Printf("changes to this data since the backup are lost; the current state is backed up first\n")
+	}
+}
+
+// ask asks for confirmation unless --yes is set. If data is lost, the user must type word.
+func (r *restorer) ask(ctx context.Context, word, question string, losesData bool) (err error) {
+	switch {
+	case r.o.Yes:
+	case losesData:
+		err = r.a.ConfirmDataLoss(ctx, word)
+	default:
+		err = r.a.Confirm(ctx, question)
+	}
+	if err != nil {
+		r.a.Err.Printf("nothing was restored\n")
+	}
+	return err
+}
+
+func (r *restorer) confirm(ctx context.Context, task *apitype.BackupTask) error {
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	_, err := send(ctx, r.taskRunner, r.c.ConfirmRestore, task.Name)
+	if cmdutil.MayHaveApplied(err) {
+		return fault.From(err).WithHint("the restore may have started; to cancel it: zae addon restore --cancel %s", task.Name)
+	}
+	task.Spec.Confirmed = err == nil
+	return err
+}
+
+// finish waits for a confirmed restore, and then until the addon is Ready.
+func (r *restorer) finish(ctx context.Context, task *apitype.BackupTask) error {
+	name, restored, shown := task.Spec.Addon, task.Status.Plan.Backup.ID, task.Status.Warnings
+	err := r.wait(ctx, task)
+	r.printWarnings(slices.DeleteFunc(slices.Clone(task.Status.Warnings), func(w string) bool { return slices.Contains(shown, w) }))
+	if err != nil {
+		return err
+	}
+	if r.Output == cmdutil.FormatTable {
+		r.a.Out.Printf("%s was restored from backup %s\n", name, restored)
+	}
+	if replaced := task.Status.Backup; replaced != nil {
+		r.a.Err.Printf("to return to the replaced state: zae addon restore %s --backup %s\n", name, replaced.ID)
+	}
+	return r.o.WaitReady(ctx, r.a, r.c, name, task.Status.Generation, r.Flags)
+}

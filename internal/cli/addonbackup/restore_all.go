@@ -1,0 +1,146 @@
+package addonbackup
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// bulkRestore is what zae addon restore --all did with one addon.
+type bulkRestore struct {
+	Name   string `json:"name"`
+	Backup string `json:"backup"`
+	// Result is restored, planned (by a dry run), skipped or failed.
+	Result  string              `json:"result"`
+	Message string              `json:"message,omitempty"`
+	Task    *apitype.BackupTask `json:"task,omitempty"`
+}
+
+const (
+	resultRestored = "restored"
+	resultPlanned  = "planned"
+	resultSkipped  = "skipped"
+	resultFailed   = "failed"
+)
+
+// restoreAll confirms all restores before it waits for the first, so that they continue if the command is interrupted.
+func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
+	r, err := newRestorer(ctx, a, o)
+	if err != nil {
+		return err
+	}
+	all, err := r.candidates(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		for _, addon := range all {
+			r.discard(ctx, addon.Task)
+		}
+	}()
+	r.forEachPlanned(ctx, all, func(addon *bulkRestore) (err error) {
+		addon.Task, err = send(ctx, r.taskRunner, r.c.PlanRestore, apitype.RestoreRequest{Addon: addon.Name, Backup: addon.Backup})
+		return err
+	})
+	r.forEachPlanned(ctx, all, func(addon *bulkRestore) error { return r.showPlan(ctx, addon.Task) })
+	if planned := withResult(all, resultPlanned); len(planned) > 0 && !o.DryRun && ctx.Err() == nil {
+		dataLoss := slices.ContainsFunc(planned, func(addon *bulkRestore) bool { return losesData(addon.Task) })
+		if err := r.ask(ctx, "all", "Restore "+display.Count(len(planned), "addon")+"?", dataLoss); err != nil {
+			return err
+		}
+		r.forEachPlanned(ctx, all, func(addon *bulkRestore) error { return r.confirm(ctx, addon.Task) })
+		r.forEachPlanned(ctx, all, func(addon *bulkRestore) error {
+			addon.Result = resultRestored
+			return r.finish(ctx, addon.Task)
+		})
+	}
+	if ctx.Err() == nil {
+		return r.printResults(all)
+	}
+	for _, addon := range all {
+		if task := addon.Task; task != nil && task.Spec.Confirmed && !task.Status.Phase.Finished() {
+			a.Err.Printf("%s\n", continueHint(task))
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// candidates returns each addon in the repository with its newest backup that was not taken before a restore.
+func (r *restorer) candidates(ctx context.Context) ([]*bulkRestore, error) {
+	backups, err := r.list(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	existing, err := r.c.List(ctx)
+	if err != nil {
+		return nil, err
+	}
+	seen, installed := map[string]bool{}, map[string]bool{}
+	for _, addon := range existing.Doc.Addons {
+		installed[addon.Name] = addon.Chart == nil || addon.Chart.LastApplied != nil
+	}
+	var all []*bulkRestore
+	for _, backup := range backups {
+		if backup.Cause == v1alpha1.CauseRestore || seen[backup.Addon] {
+			continue
+		}
+		seen[backup.Addon] = true
+		addon := &bulkRestore{Name: backup.Addon, Backup: backup.ID, Result: resultPlanned}
+		if installed[addon.Name] {
+			addon.Result, addon.Message = resultSkipped, "it is installed"
+			r.a.Err.Printf("skipping %s: it is installed\n", addon.Name)
+		}
+		all = append(all, addon)
+	}
+	if len(all) == 0 {
+		return nil, fault.New(fault.NotFound, "the repository has no backups to restore").WithHint("check addonBackups.repository")
+	}
+	return all, nil
+}
+
+// forEachPlanned runs a step for each addon that is still planned, and records its failure. It stops at an interrupt.
+func (r *restorer) forEachPlanned(ctx context.Context, all []*bulkRestore, step func(*bulkRestore) error) {
+	for _, addon := range withResult(all, resultPlanned) {
+		if ctx.Err() != nil {
+			return
+		}
+		if err := step(addon); err != nil && ctx.Err() == nil {
+			f := fault.From(err)
+			addon.Result, addon.Message = resultFailed, f.Message
+			r.a.Err.Printf("%s %s\n", ui.Style(ui.Bad, "error:"), strings.Join(ui.NonEmpty(f.Message, f.Hint), "; "))
+		}
+	}
+}
+
+func withResult(all []*bulkRestore, result string) []*bulkRestore {
+	return slices.DeleteFunc(slices.Clone(all), func(addon *bulkRestore) bool { return addon.Result != result })
+}
+
+func (r *restorer) printResults(all []*bulkRestore) error {
+	name := func(addon *bulkRestore) string { return addon.Name }
+	done := slices.Concat(withResult(all, resultRestored), withResult(all, resultPlanned))
+	err := r.a.Print(r.Output, map[string]any{"addons": all}, cmdutil.Names(done, name), func() {
+		r.a.Out.Printf("\n")
+		var t ui.Table
+		t.Header("NAME", "BACKUP", "RESULT", "MESSAGE")
+		for _, addon := range all {
+			t.Row(addon.Name, addon.Backup, addon.Result, ui.OrDash(addon.Message))
+		}
+		t.Print(r.a.Out)
+	})
+	if r.o.DryRun {
+		r.a.Err.Printf("dry run: nothing was restored\n")
+	}
+	failed := cmdutil.Names(withResult(all, resultFailed), name)
+	if err != nil || len(failed) == 0 {
+		return err
+	}
+	return fault.New(fault.NotReady, "%s failed: %s", display.Count(len(failed), "restore"), fault.JoinFirst(failed))
+}

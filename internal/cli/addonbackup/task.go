@@ -1,0 +1,213 @@
+// Package addonbackup implements zae addon backup, backups and restore.
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// DefaultTimeout limits the wait for a backup or restore, which takes as long as its data needs.
+const DefaultTimeout = time.Hour
+
+// Commands returns the subcommands of zae addon for backups.
+func Commands(a *cmdutil.App, waitReady WaitReadyFunc) []*cobra.Command {
+	return []*cobra.Command{newBackup(a), newList(a), newRestore(a, waitReady)}
+}
+
+// Flags are shared by the commands that wait for a task.
+type Flags struct {
+	Timeout time.Duration
+	Output  cmdutil.Format
+}
+
+func (f *Flags) register(flags *pflag.FlagSet, timeout time.Duration) {
+	flags.DurationVar(&f.Timeout, "timeout", timeout, "maximum `DURATION` of each wait, such as 90s")
+	f.Output.Register(flags)
+}
+
+// taskRunner follows tasks for one command.
+type taskRunner struct {
+	Flags
+	a *cmdutil.App
+	c *client.Client
+}
+
+func (f *Flags) connect(ctx context.Context, a *cmdutil.App) (*taskRunner, error) {
+	if err := cmdutil.CheckTimeout(f.Timeout); err != nil {
+		return nil, err
+	}
+	c, err := a.Connect(ctx)
+	return &taskRunner{Flags: *f, a: a, c: c}, err
+}
+
+// send makes a request that an interrupt does not cut short, so that its outcome is known.
+func send[T any](ctx context.Context, r *taskRunner, request func(context.Context, T) (*apitype.BackupTask, error), arg T) (*apitype.BackupTask, error) {
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
+	ctx, cancel := r.a.WriteContext(ctx)
+	defer cancel()
+	return request(ctx, arg)
+}
+
+// poll updates task and prints its progress until done returns true.
+func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done func() bool) error {
+	name, subject, shown := task.Name, cmp.Or(task.Spec.Addon, "repository"), ""
+	view := watch.Progress{Printer: r.a.Err, Now: r.a.Process.Now}
+	defer r.a.Err.StatusLine("")
+	get := func(ctx context.Context) (*apitype.BackupTask, error) {
+		latest, err := r.c.BackupTask(ctx, name)
+		if err != nil {
+			r.a.Err.StatusLine("") // Poll reports the outage
+		}
+		return latest, err
+	}
+	err := watch.Poll(ctx, r.a, r.Timeout, get, func(latest *apitype.BackupTask) (bool, error) {
+		if *task = *latest; done() {
+			return true, nil
+		}
+		switch text := progressText(task); {
+		case r.a.Err.Live:
+			r.a.Err.StatusLine(subject + ": " + text)
+		case text != shown:
+			view.Line(subject, text)
+			shown = text
+		}
+		return false, nil
+	})
+	if errors.Is(err, watch.ErrTimeout) {
+		return fault.New(fault.NotReady, "the %s has not finished after %s: %s", describe(task), r.Timeout, progressText(task))
+	}
+	return err
+}
+
+func progressText(task *apitype.BackupTask) string {
+	return cmp.Or(task.Status.Message, string(task.Status.Phase), "waiting for the operator")
+}
+
+// describe returns a noun phrase for a task, such as "backup of example".
+func describe(task *apitype.BackupTask) string {
+	switch task.Spec.Action {
+	case v1alpha1.ActionList:
+		return "listing of backups"
+	case v1alpha1.ActionSkip:
+		return "request to skip the backup of " + task.Spec.Addon
+	}
+	return strings.ToLower(string(task.Spec.Action)) + " of " + task.Spec.Addon
+}
+
+// isReadOnly reports whether a task changes nothing. Such a task is deleted when the command exits.
+func isReadOnly(task *apitype.BackupTask) bool {
+	return task.Spec.Action == v1alpha1.ActionList || (task.Spec.Action == v1alpha1.ActionRestore && !task.Spec.Confirmed)
+}
+
+// wait updates task until it has finished or needs confirmation. It returns an error if the task has failed.
+func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
+	err := r.poll(ctx, task, func() bool {
+		return task.Status.Phase.Finished() || (task.Status.Phase == v1alpha1.BackupPlanned && !task.Spec.Confirmed)
+	})
+	switch {
+	case fault.CodeOf(err) == fault.NotFound:
+		return fault.New(fault.Refused, "the %s was canceled", describe(task))
+	case err != nil && !isReadOnly(task):
+		return fault.From(err).WithHint("%s", continueHint(task))
+	case err != nil:
+		return err
+	case task.Status.Phase == v1alpha1.BackupFailed:
+		return failure(task)
+	}
+	return nil
+}
+
+func continueHint(task *apitype.BackupTask) string {
+	command := "backup"
+	if task.Spec.Action == v1alpha1.ActionRestore {
+		command = "restore"
+	}
+	return "the " + describe(task) + " continues; to cancel it: zae addon " + command + " --cancel " + task.Name
+}
+
+func failure(task *apitype.BackupTask) error {
+	status := &task.Status
+	f := fault.New(fault.Refused, "the %s failed (%s): %s", describe(task), status.Reason, cmp.Or(status.Error, status.Message))
+	switch status.Reason {
+	case v1alpha1.BackupNotConfigured:
+		f.Code, f.Hint = fault.Unavailable, "set a repository with zae install --set addonBackups.repository=URL; see docs/addon-backups.md"
+	case v1alpha1.BackupNotFound:
+		f.Code = fault.NotFound
+	}
+	return f
+}
+
+// discard deletes a task that changes nothing, even after an interrupt. If that fails, the task expires.
+func (r *taskRunner) discard(ctx context.Context, task *apitype.BackupTask) {
+	if task != nil && isReadOnly(task) {
+		ctx, cancel := r.a.WriteContext(ctx)
+		defer cancel()
+		_, _ = r.c.DeleteBackupTask(ctx, task.Name)
+	}
+}
+
+func (r *taskRunner) printWarnings(warnings []string) {
+	for _, warning := range warnings {
+		r.a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), warning)
+	}
+}
+
+// addCancel adds --cancel, which replaces the command's arguments and action.
+func addCancel(a *cmdutil.App, cmd *cobra.Command, f *Flags) {
+	name := cmd.Flags().String("cancel", "", "cancel the running `TASK`, as shown by zae addon status")
+	checkArgs, run := cmd.Args, cmd.RunE
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		switch {
+		case !cmd.Flags().Changed("cancel"):
+			return checkArgs(cmd, args)
+		case len(args) > 0 || cmdutil.FirstFlagExcept(cmd, []string{"cancel", "timeout"}) != "":
+			return fault.New(fault.Usage, "--cancel cannot be combined with NAME, or with flags other than --timeout and --output")
+		case cmdutil.CheckName(*name) != nil:
+			return fault.New(fault.Usage, "invalid task name").WithHint("zae addon status NAME shows the running task")
+		}
+		return nil
+	}
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if *name == "" {
+			return run(cmd, args)
+		}
+		return runCancel(cmd.Context(), a, *name, f)
+	}
+}
+
+func runCancel(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
+	r, err := f.connect(ctx, a)
+	if err != nil {
+		return err
+	}
+	task, err := send(ctx, r, r.c.CancelBackupTask, name)
+	if err != nil {
+		return err
+	}
+	if err := r.poll(ctx, task, func() bool { return false }); fault.CodeOf(err) != fault.NotFound {
+		return fault.From(err).WithHint("the cancellation continues; to check: zae addon status %s", task.Spec.Addon)
+	}
+	return a.Print(f.Output, task, []string{name}, func() {
+		if task.Status.Phase == v1alpha1.BackupSucceeded {
+			a.Out.Printf("the %s completed before it could be canceled\n", describe(task))
+			return
+		}
+		a.Out.Printf("the %s was canceled\n", describe(task))
+	})
+}

@@ -1,0 +1,63 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/url"
+
+	"zaentrum.io/zae/internal/apitype"
+)
+
+// BackUpAddon starts a backup.
+func (c *Client) BackUpAddon(ctx context.Context, body apitype.AddonBackupRequest) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/backup", body)
+}
+
+// SkipAddonBackup lets a waiting change of chart version proceed without a backup.
+func (c *Client) SkipAddonBackup(ctx context.Context, addon string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/skip", apitype.AddonSelector{Addon: addon})
+}
+
+// ListAddonBackups starts listing the backups of an addon, or of all addons if addon is empty.
+func (c *Client) ListAddonBackups(ctx context.Context, addon string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/list", apitype.AddonSelector{Addon: addon})
+}
+
+// PlanRestore starts a restore, which waits for ConfirmRestore once it is planned.
+func (c *Client) PlanRestore(ctx context.Context, body apitype.RestoreRequest) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/restore", body)
+}
+
+// BackupTask reads a task.
+func (c *Client) BackupTask(ctx context.Context, name string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodGet, backupTaskPath(name), nil)
+}
+
+// ConfirmRestore lets a planned restore continue.
+func (c *Client) ConfirmRestore(ctx context.Context, name string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, backupTaskPath(name)+"/confirm", nil)
+}
+
+// CancelBackupTask cancels a backup or restore.
+func (c *Client) CancelBackupTask(ctx context.Context, name string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, backupTaskPath(name)+"/cancel", nil)
+}
+
+// DeleteBackupTask deletes a list task or an unconfirmed restore. The server refuses any other task.
+func (c *Client) DeleteBackupTask(ctx context.Context, name string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodDelete, backupTaskPath(name), nil)
+}
+
+func backupTaskPath(name string) string { return apitype.PathBackupTasks + "/" + url.PathEscape(name) }
+
+func (c *Client) backupTask(ctx context.Context, method, path string, body any) (*apitype.BackupTask, error) {
+	got, err := call[apitype.BackupTask](ctx, c, request{method: method, path: path, body: body})
+	if errors.Is(err, errUnknownEndpoint) { // the platform's error has its own hint
+		return nil, explainMissingEndpoint(err, "addon backups", upgradeHint)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &got.Doc, nil
+}

@@ -1,0 +1,150 @@
+package portal_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+)
+
+func taskPath(name string) string { return apitype.PathBackupTasks + "/" + name }
+
+// startTask creates a backup task through the API, and returns its resource.
+func (b *fixture) startTask(action, body string) *v1alpha1.ZaentrumBackupTask {
+	b.t.Helper()
+	var out apitype.BackupTask
+	b.expect("POST", apitype.PathAddonBackups+"/"+action, body, 202, &out)
+	task := &v1alpha1.ZaentrumBackupTask{}
+	b.must(b.cluster.Get(b.t.Context(), client.ObjectKey{Namespace: b.namespace, Name: out.Name}, task))
+	return task
+}
+
+// plannedRestore creates a restore of example, and writes its plan in place of the operator.
+func (b *fixture) plannedRestore() *v1alpha1.ZaentrumBackupTask {
+	b.t.Helper()
+	task := b.startTask("restore", `{"addon":"example"}`)
+	task.Status.Phase = v1alpha1.BackupPlanned
+	task.Status.Plan = &v1alpha1.RestorePlan{Backup: v1alpha1.Backup{ID: "4f2a91c0", Addon: "example", Time: metav1.Now()}, Replaces: []string{"pvc/files"}}
+	b.must(b.cluster.Status().Update(b.t.Context(), task))
+	return task
+}
+
+// useBackupTasks makes requests that need each permission on backup tasks.
+func (b *fixture) useBackupTasks() {
+	b.t.Helper()
+	task := b.plannedRestore()
+	b.expect("POST", taskPath(task.Name)+"/confirm", nil, 202, &apitype.BackupTask{})
+	b.expect("POST", taskPath(task.Name)+"/cancel", nil, 202, &apitype.BackupTask{})
+}
+
+func TestAddonBackups_CreatesTasks(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	for _, tc := range []struct {
+		action, body string
+		want         v1alpha1.BackupTaskSpec
+	}{
+		{"backup", `{"addon":"example","live":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: "example", Live: true}},
+		{"skip", `{"addon":"example"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "example"}},
+		{"list", `{}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList}},
+		{"restore", `{"addon":"gone","backup":"4f2a91c0"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Backup: "4f2a91c0"}},
+		{"restore", `{"addon":"gone","beforeUpgrade":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", BeforeUpgrade: true}},
+		{"restore", `{"addon":"gone","revision":3}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Revision: 3}},
+	} {
+		if got := b.startTask(tc.action, tc.body).Spec; got != tc.want {
+			t.Errorf("%s %s: got %+v, want %+v", tc.action, tc.body, got, tc.want)
+		}
+	}
+	for _, tc := range []struct{ action, body, code string }{
+		{"backup", `{}`, "invalid"},
+		{"list", `{"addon":"Not A Name"}`, "invalid"},
+		{"restore", `{"addon":"example","backup":"latest"}`, "invalid"},
+		{"restore", `{"addon":"example","revision":-1}`, "invalid"},
+		{"restore", `{"addon":"example","revision":2,"beforeUpgrade":true}`, "invalid"},
+		{"restore", `{"addon":"example","confirmed":true}`, "malformed"},
+	} {
+		b.expectProblem(b.do("POST", apitype.PathAddonBackups+"/"+tc.action, tc.body), 400, tc.code)
+	}
+}
+
+func TestAddonBackups_OnlyAuditedRequestsChangeAnAddon(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	var out apitype.BackupTask
+	for _, readOnly := range []*v1alpha1.ZaentrumBackupTask{b.startTask("list", `{}`), b.plannedRestore()} {
+		b.expect("DELETE", taskPath(readOnly.Name), nil, 200, &out)
+		b.expectProblem(b.do("GET", taskPath(readOnly.Name), nil), 404, "not-found")
+	}
+	unplanned := b.startTask("restore", `{"addon":"example"}`)
+	b.expectProblem(b.do("POST", taskPath(unplanned.Name)+"/confirm", nil), 409, "no-current-plan")
+
+	backup, restore := b.startTask("backup", `{"addon":"example"}`), b.plannedRestore()
+	b.expect("POST", taskPath(restore.Name)+"/confirm", nil, 202, &out)
+	if b.expect("GET", taskPath(restore.Name), nil, 200, &out); !out.Spec.Confirmed || out.Status.Plan == nil {
+		t.Errorf("got %+v, want a confirmed restore with its plan", out)
+	}
+	b.expectProblem(b.do("DELETE", taskPath(backup.Name), nil), 400, "invalid")
+	b.expectProblem(b.do("DELETE", taskPath(restore.Name), nil), 400, "invalid")
+	b.expect("POST", taskPath(restore.Name)+"/cancel", nil, 202, &out)
+	b.expectProblem(b.do("GET", taskPath(restore.Name), nil), 404, "not-found")
+	backup.Status.Phase = v1alpha1.BackupSucceeded
+	b.must(b.cluster.Status().Update(t.Context(), backup))
+	b.expectProblem(b.do("POST", taskPath(backup.Name)+"/cancel", nil), 400, "invalid")
+
+	var log apitype.Audit
+	b.expect("GET", apitype.PathAudit, nil, 200, &log)
+	var got []string
+	for _, e := range slices.Backward(log.Entries) {
+		got = append(got, strings.Join([]string{e.Action, e.Addon, e.Outcome, e.Summary}, ": "))
+	}
+	want := []string{
+		"restore addon: example: refused: task " + unplanned.Name,
+		"back up addon: example: done: task " + backup.Name,
+		"restore addon: example: done: task " + restore.Name + ", backup 4f2a91c0, replaces pvc/files",
+		"cancel backup task: example: done: task " + restore.Name + ", backup 4f2a91c0, replaces pvc/files",
+		"cancel backup task: example: refused: task " + backup.Name,
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("audit log (-want +got):\n%s", diff)
+	}
+}
+
+func TestAddonBackups_MissingPermissionIsNamed(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.setRole(slices.DeleteFunc(slices.Clone(shippedRole(t)), func(r rbacv1.PolicyRule) bool { return slices.Contains(r.Resources, "zaentrumbackuptasks") }))
+	b.eventually("the missing permission is reported", func() error {
+		r := b.do("POST", apitype.PathAddonBackups+"/list", `{}`)
+		if r.status != 503 || !strings.Contains(string(r.body), "not allowed to create backup tasks") {
+			return fmt.Errorf("%s", r)
+		}
+		return nil
+	})
+}
+
+func TestAddonBackups_AddonReportsStatus(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	want := b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
+		a.Status.Backups = &v1alpha1.AddonBackups{FailedAt: new(metav1.Now()), Error: "the repository is full"}
+		a.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonBackupFailed, LastTransitionTime: metav1.Now()},
+		}
+	}).Status.Backups
+	var addon apitype.AddonChart
+	var list apitype.Addons
+	b.expect("GET", chartPath("example"), nil, 200, &addon)
+	b.expect("GET", apitype.PathAddons, nil, 200, &list)
+	if !cmp.Equal(addon.Backups, want) || !cmp.Equal(list.Addons[0].Backups, want) || addon.BackupWait != v1alpha1.ReasonBackupFailed {
+		t.Errorf("got %+v and %q, and in the list %+v; want %+v and BackupFailed", addon.Backups, addon.BackupWait, list.Addons[0].Backups, want)
+	}
+}

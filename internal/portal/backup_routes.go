@@ -1,0 +1,52 @@
+package portal
+
+import (
+	"net/http"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/backups"
+)
+
+func (s *Server) backupRoutes() []route {
+	const base, task = apitype.PathAddonBackups, apitype.PathBackupTasks + "/{name}"
+	h := &backups.Handlers{Cluster: s.cluster}
+	refused := []fault.Code{fault.Conflict, fault.Refused, fault.Invalid}
+	return []route{
+		endpoint(s, route{
+			method: "POST", path: base + "/backup", id: "backUpAddon", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Start a backup of an addon.", detail: "The result is the task's status.backup.", codes: refused,
+		}, h.BackUp),
+		endpoint(s, route{
+			method: "POST", path: base + "/skip", id: "skipAddonBackup", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Let a change of chart version that is waiting for a backup proceed without one.", codes: refused,
+		}, h.Skip),
+		endpoint(s, route{
+			method: "POST", path: base + "/list", id: "listAddonBackups", access: chartAdmin, status: http.StatusAccepted, readOnly: true,
+			summary: "Start listing the backups in the repository.", detail: "The result is the task's status.backups.", codes: refused,
+		}, h.List),
+		endpoint(s, route{
+			method: "POST", path: base + "/restore", id: "planAddonRestore", access: chartAdmin, status: http.StatusAccepted, readOnly: true,
+			summary: "Start planning a restore of an addon.", codes: refused,
+			detail: "The task stops in the phase Planned with status.plan, and changes nothing until it is confirmed.",
+		}, h.PlanRestore),
+		endpoint(s, route{
+			method: "GET", path: task, id: "getBackupTask", access: chartAdmin, status: http.StatusOK,
+			summary: "Get a backup task's progress and result.", detail: "Poll it until status.phase is Succeeded or Failed.",
+		}, h.Get),
+		endpoint(s, route{
+			method: "POST", path: task + "/confirm", id: "restoreAddon", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Confirm a planned restore, which replaces the addon's data.",
+			codes:   []fault.Code{fault.Conflict, fault.Refused, fault.Deleting, fault.NoPlan, fault.NotJSON, fault.TooLarge},
+		}, h.Confirm),
+		endpoint(s, route{
+			method: "POST", path: task + "/cancel", id: "cancelBackupTask", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Cancel a backup or restore.", codes: append(refused, fault.NotJSON, fault.TooLarge),
+			detail: "The operator undoes a restore that has begun, starts the addon again and then deletes the task.",
+		}, h.Cancel),
+		endpoint(s, route{
+			method: "DELETE", path: task, id: "deleteBackupTask", access: chartAdmin, status: http.StatusOK, readOnly: true,
+			summary: "Delete a list task or an unconfirmed restore.", codes: refused,
+		}, h.Delete),
+	}
+}

@@ -1,0 +1,191 @@
+// Package backups implements the endpoints that back up and restore addons. They create ZaentrumBackupTasks, which the
+// operator carries out and clients poll.
+package backups
+
+import (
+	"context"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// Handlers holds the endpoints' dependencies.
+type Handlers struct {
+	Cluster *cluster.Client
+}
+
+// BackUp serves POST /api/portal/addon-backups/backup.
+func (h *Handlers) BackUp(c *httpx.Call, in apitype.AddonBackupRequest) (apitype.BackupTask, error) {
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: in.Addon, Live: in.Live})
+}
+
+// Skip serves POST /api/portal/addon-backups/skip.
+func (h *Handlers) Skip(c *httpx.Call, in apitype.AddonSelector) (apitype.BackupTask, error) {
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: in.Addon})
+}
+
+// List serves POST /api/portal/addon-backups/list.
+func (h *Handlers) List(c *httpx.Call, in apitype.AddonSelector) (apitype.BackupTask, error) {
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Addon: in.Addon})
+}
+
+var backupID = lazy.Regexp(`^[0-9a-f]{8}$`)
+
+// PlanRestore serves POST /api/portal/addon-backups/restore.
+func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none apitype.BackupTask, _ error) {
+	byID, byRevision := in.Backup != "", in.Revision != 0
+	switch {
+	case byID && !backupID().MatchString(in.Backup):
+		return none, httpx.Invalid("invalid backup ID: it must be 8 hexadecimal digits")
+	case in.Revision < 0:
+		return none, httpx.Invalid("revision must be at least 1")
+	case byID && byRevision, in.BeforeUpgrade && (byID || byRevision):
+		return none, httpx.Invalid("backup, beforeUpgrade and revision are mutually exclusive")
+	}
+	return h.create(c, v1alpha1.BackupTaskSpec{
+		Action: v1alpha1.ActionRestore, Addon: in.Addon, Backup: in.Backup, BeforeUpgrade: in.BeforeUpgrade, Revision: in.Revision,
+	})
+}
+
+func (h *Handlers) create(c *httpx.Call, spec v1alpha1.BackupTaskSpec) (none apitype.BackupTask, _ error) {
+	prefix := strings.ToLower(string(spec.Action)) + "-"
+	if spec.Addon != "" || spec.Action != v1alpha1.ActionList {
+		if err := chart.CheckName(spec.Addon); err != nil {
+			return none, err
+		}
+		audit.From(c.WriteCtx).SetAddon(spec.Addon)
+		prefix = spec.Addon + "-" + prefix
+	}
+	task := &v1alpha1.ZaentrumBackupTask{ObjectMeta: metav1.ObjectMeta{Namespace: h.Cluster.Namespace, GenerateName: prefix}, Spec: spec}
+	if err := h.Cluster.API.Create(c.WriteCtx, task, cluster.FieldManager); err != nil {
+		return none, clusterFault(err, "create backup tasks")
+	}
+	recordTask(c, task)
+	return document(task), nil
+}
+
+// Get serves GET /api/portal/addon-backups/tasks/{name}.
+func (h *Handlers) Get(c *httpx.Call, _ httpx.Empty) (none apitype.BackupTask, _ error) {
+	task, err := h.get(c.Ctx, c.Name)
+	if err != nil {
+		return none, err
+	}
+	return document(task), nil
+}
+
+// Confirm serves POST /api/portal/addon-backups/tasks/{name}/confirm.
+func (h *Handlers) Confirm(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, error) {
+	return h.modify(c, func(task *v1alpha1.ZaentrumBackupTask) error {
+		switch {
+		case task.DeletionTimestamp != nil:
+			return fault.New(fault.Deleting, "task %s was canceled", task.Name)
+		case task.Spec.Confirmed:
+			return nil
+		case task.Status.Phase != v1alpha1.BackupPlanned:
+			return fault.New(fault.NoPlan, "task %s is not a restore that is waiting for confirmation", task.Name)
+		}
+		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"confirmed":true}}`))
+		return clusterFault(h.Cluster.API.Patch(c.WriteCtx, task, patch, cluster.FieldManager), "patch backup tasks")
+	})
+}
+
+// Cancel serves POST /api/portal/addon-backups/tasks/{name}/cancel.
+func (h *Handlers) Cancel(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, error) {
+	return h.modify(c, func(task *v1alpha1.ZaentrumBackupTask) error {
+		if task.Status.Phase.Finished() {
+			return httpx.Invalid("task %s has already finished (%s)", task.Name, task.Status.Phase)
+		}
+		return h.delete(c.WriteCtx, task)
+	})
+}
+
+// Delete serves DELETE /api/portal/addon-backups/tasks/{name}. It is not audited, so it only deletes tasks that change
+// nothing.
+func (h *Handlers) Delete(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, error) {
+	return h.modify(c, func(task *v1alpha1.ZaentrumBackupTask) error {
+		onlyPlans := task.Spec.Action == v1alpha1.ActionRestore && !task.Spec.Confirmed
+		if task.Spec.Action != v1alpha1.ActionList && !onlyPlans {
+			return httpx.Invalid("task %s is not a list or an unconfirmed restore", task.Name).WithHint("cancel it instead")
+		}
+		return h.delete(c.WriteCtx, task)
+	})
+}
+
+// modify calls write with the current task, and again after a conflict.
+func (h *Handlers) modify(c *httpx.Call, write func(*v1alpha1.ZaentrumBackupTask) error) (out apitype.BackupTask, _ error) {
+	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		task, err := h.get(c.WriteCtx, c.Name)
+		if err != nil {
+			return err
+		}
+		recordTask(c, task)
+		err = write(task)
+		out = document(task)
+		return err
+	})
+	return out, err
+}
+
+func (h *Handlers) get(ctx context.Context, name string) (*v1alpha1.ZaentrumBackupTask, error) {
+	task := &v1alpha1.ZaentrumBackupTask{}
+	err := h.Cluster.API.Get(ctx, client.ObjectKey{Namespace: h.Cluster.Namespace, Name: name}, task)
+	return task, clusterFault(err, "get backup tasks")
+}
+
+// delete deletes the task unless it has changed since it was read.
+func (h *Handlers) delete(ctx context.Context, task *v1alpha1.ZaentrumBackupTask) error {
+	err := h.Cluster.API.Delete(ctx, task, client.Preconditions{ResourceVersion: &task.ResourceVersion})
+	task.DeletionTimestamp = new(metav1.NewTime(h.Cluster.Now()))
+	return clusterFault(err, "delete backup tasks")
+}
+
+func document(task *v1alpha1.ZaentrumBackupTask) apitype.BackupTask {
+	return apitype.BackupTask{Name: task.Name, Deleting: task.DeletionTimestamp != nil, Spec: task.Spec, Status: task.Status}
+}
+
+// recordTask adds the task to the request's audit entry.
+func recordTask(c *httpx.Call, task *v1alpha1.ZaentrumBackupTask) {
+	note := "task " + task.Name
+	if plan := task.Status.Plan; plan != nil {
+		note += ", backup " + plan.Backup.ID
+		if len(plan.Replaces) > 0 {
+			note += ", replaces " + strings.Join(plan.Replaces, ", ")
+		}
+		if len(plan.Deletes) > 0 {
+			note += ", deletes " + strings.Join(plan.Deletes, ", ")
+		}
+	}
+	entry := audit.From(c.WriteCtx)
+	entry.SetAddon(task.Spec.Addon)
+	entry.SetNote(note)
+}
+
+// clusterFault reports a missing CRD or permission as fault.Unavailable. It returns nil for nil.
+func clusterFault(err error, action string) error {
+	const hint = "apply this release's CRDs and roles, for example with zae install"
+	switch {
+	case err == nil:
+		return nil
+	case cluster.IsObjectMissing(err):
+		return fault.New(fault.NotFound, "backup task not found: it was canceled, or it finished and has expired")
+	case apierrors.IsForbidden(err):
+		return fault.New(fault.Unavailable, "addon backups are not available: portal-api is not allowed to %s", action).WithHint(hint)
+	}
+	if err = cluster.Fault(err, action); fault.CodeOf(err) == fault.Unavailable {
+		return fault.New(fault.Unavailable, "addon backups are not available: the ZaentrumBackupTask CRD is not installed").WithHint(hint)
+	}
+	return err
+}
