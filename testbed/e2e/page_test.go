@@ -241,6 +241,11 @@ func TestPage_Refused(t *testing.T) {
 	newPageHarness(t, oidc.Options{}).browse("refused.test.ts")
 }
 
+func TestPage_Backups(t *testing.T) {
+	slow(t)
+	newPageHarness(t, oidc.Options{}).browse("backups.test.ts")
+}
+
 func TestPage_Live(t *testing.T) {
 	slow(t)
 	h := newPageHarness(t, oidc.Options{})

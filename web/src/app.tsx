@@ -44,6 +44,7 @@ const CreateServicePage = lazyPage(() => import('./pages/services/create'))
 const EditServicePage = lazyPage(() => import('./pages/services/edit'))
 const TemplatesPage = lazyPage(() => import('./pages/templates'))
 const AuditPage = lazyPage(() => import('./pages/audit'))
+const BackupsPage = lazyPage(() => import('./pages/backups/list'))
 const KeptPage = lazyPage(() => import('./pages/kept'))
 
 /** Lazy pages are preloaded after this delay so that navigation is instant. */
@@ -254,6 +255,10 @@ function Page({ availability }: { availability: Availability | undefined }) {
       return <EditServicePage kind={route.kind} name={route.name} />
     case 'audit':
       return <AuditPage />
+    case 'backups':
+      return <BackupsPage name={route.name} />
+    case 'addon-backups':
+      return <BackupsPage name={undefined} />
     case 'kept':
       return <KeptPage />
     case 'templates':

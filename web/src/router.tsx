@@ -19,9 +19,9 @@ export type Route =
   | { page: 'open'; name: string }
   | { page: 'list' }
   | { page: 'add' }
-  | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup'; name: string }
+  | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup' | 'backups'; name: string }
   | { page: 'logs'; name: string; workload?: string }
-  | { page: 'services' | 'create-service' | 'templates' | 'audit' | 'kept' }
+  | { page: 'services' | 'create-service' | 'templates' | 'audit' | 'kept' | 'addon-backups' }
   | { page: 'service' | 'edit-service'; kind: string; name: string }
   | { page: 'catalog'; source: string; name: string }
   | { page: 'template'; name: string }
@@ -31,8 +31,8 @@ export type Route =
   | { page: 'signed-out' }
   | { page: 'not-found' }
 
-const topLevel = ['home', 'add', 'services', 'create-service', 'templates', 'audit', 'kept', 'signed-in', 'signed-out'] as const
-const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup'])
+const topLevel = ['home', 'add', 'services', 'create-service', 'templates', 'audit', 'kept', 'addon-backups', 'signed-in', 'signed-out'] as const
+const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup', 'backups'])
 
 /** The path, query and fragment of the current page. */
 export const currentAddress = () => window.location.pathname + window.location.search + window.location.hash
@@ -81,6 +81,7 @@ export function pathOf(route: Route): string {
     case 'values':
     case 'remove':
     case 'setup':
+    case 'backups':
       return `${base}/addon/${encodeURIComponent(route.name)}/${route.page}`
     case 'logs':
       return `${base}/addon/${encodeURIComponent(route.name)}/logs${route.workload ? `/${encodeURIComponent(route.workload)}` : ''}`

@@ -9,6 +9,7 @@ import type {
   AutoUpdatePolicy,
   Availability,
   BackupList,
+  BackupTask,
   CapabilityList,
   Catalog,
   CatalogChart,
@@ -28,6 +29,7 @@ import type {
   PreviewRequest,
   Removal,
   RestartAnswer,
+  RestoreRequest,
   Rollback,
   Service,
   ServiceChange,
@@ -94,6 +96,7 @@ const retryDelaysMs = [400, 1600]
 const charts = (name: string) => `${root}/addon-charts/${encodeURIComponent(name)}`
 const registered = (name: string) => `${root}/addons/${encodeURIComponent(name)}`
 const servicePath = (kind: string, name: string) => `${root}/services/${encodeURIComponent(kind)}/${encodeURIComponent(name)}`
+const backupTaskPath = (name: string) => `${root}/addon-backups/tasks/${encodeURIComponent(name)}`
 const withQuery = (path: string, query: Record<string, string>) => `${path}?${new URLSearchParams(query).toString()}`
 
 export const addonStreamPath = (name: string) => `${charts(name)}/events`
@@ -193,6 +196,16 @@ export class Api {
   async removeAddress(name: string): Promise<DeleteAnswer> {
     return readJson<DeleteAnswer>(await this.send({ method: 'DELETE', path: registered(name) }))
   }
+
+  backUpAddon = (addon: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/backup`, body: { addon } })
+  skipAddonBackup = (addon: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/skip`, body: { addon } })
+  listAddonBackups = (addon?: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/list`, body: { addon } })
+  planRestore = (body: RestoreRequest) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/restore`, body })
+  backupTask = (name: string) => this.read<BackupTask>(backupTaskPath(name))
+  confirmRestore = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/confirm` })
+  cancelBackupTask = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/cancel` })
+  /** Deletes a list task or an unconfirmed restore. The server refuses any other task. */
+  deleteBackupTask = (name: string) => this.send({ method: 'DELETE', path: backupTaskPath(name) })
 
   createService = (body: CreateServiceRequest, mode: WriteMode) =>
     this.write<ServiceChange>({ method: 'POST', path: withQuery(`${root}/services`, mode), body })

@@ -14,7 +14,7 @@ export const failingComponent = (a: Addon) => a.components.find((c) => c.failing
 
 export const isFailing = (a: Addon) => hasFailed(a) || !!failingComponent(a) || !!a.registrationError || deployedHealth(a) === 'Degraded'
 
-export const needsAttention = (a: Addon) => isFailing(a) || a.update?.state === 'NeedsReview'
+export const needsAttention = (a: Addon) => isFailing(a) || !!a.backups?.failedAt || a.update?.state === 'NeedsReview'
 
 /** A failing service or template instance. */
 export interface Failure {

@@ -12,6 +12,7 @@ import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, u
 import { capitalize, sanitize } from '../ui/text'
 import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
+import { BackupsCard } from './backups/card'
 import { Deployed, signerOf } from './chart-facts'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice, backToList } from './common'
 import { actionsOf, useLifecycle } from './lifecycle'
@@ -74,6 +75,7 @@ export default function AddonPage({ name }: { name: string }) {
             </div>
             <div className="stack wide">
               <Details doc={doc} />
+              {doc.backups ? <BackupsCard doc={doc} backups={doc.backups} /> : null}
               <UpdatesCard doc={doc} onChanged={refresh} />
             </div>
           </div>
@@ -196,6 +198,7 @@ function useSetupLink({ name, hasSetup }: Pick<Addon, 'name' | 'hasSetup'>) {
 /** Summarizes an addon's status in one line. */
 export function addonText(doc: AddonChart): string {
   if (doc.deleting) return 'Removing'
+  if (doc.backupWait) return capitalize(doc.message ?? '')
   if (doc.observedGeneration < doc.generation) return 'Accepted, waiting for the operator'
   const waiting = doc.components.filter((c) => c.ready < c.desired || c.reason).length
   const failing = doc.components.filter((c) => c.failing).map((c) => c.name)

@@ -15,6 +15,7 @@ import { UnsavedTracker } from '../form'
 import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Button, Checkbox, count, Dialog, Notice, useAnnounce } from '../ui'
+import { RollbackWithData } from './backups/restore'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
 import { Inputs } from './inputs'
 import { ServicePlans, ServiceProgress } from './own-services'
@@ -209,6 +210,11 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       {draft && !draft.rollback && stored?.atomic?.state === 'Pending' ? (
         <Notice kind="warn" title={`An atomic install of ${name} is in progress`}>
           <p>Applying a change now ends its automatic rollback, even if the new version fails. Wait for its outcome first.</p>
+        </Notice>
+      ) : null}
+      {draft?.rollback && draft.base && (draft.base.backups || draft.rollback.target?.chart.digest !== draft.base.lastAppliedChart?.digest) ? (
+        <Notice title="This plan does not roll back the data">
+          <RollbackWithData doc={draft.base} revision={draft.rollback.target?.revision} />
         </Notice>
       ) : null}
       {draft?.rollback?.notes.length ? (

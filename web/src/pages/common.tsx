@@ -140,7 +140,7 @@ export function ManagedNotice({ addon }: { addon: AddonChart }) {
 
 /** Warns when the operator is slow to observe the latest generation. */
 export function OperatorLagNotice({ doc }: { doc: AddonChart }) {
-  const lagging = useDelayedFlag(doc.observedGeneration < doc.generation && !doc.deleting, 15)
+  const lagging = useDelayedFlag(doc.observedGeneration < doc.generation && !doc.deleting && !doc.backupWait && !doc.backups?.task, 15)
   if (!lagging) return null
   return (
     <Notice kind="warn" live title={`The operator has not reconciled ${doc.name} yet`}>

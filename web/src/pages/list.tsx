@@ -178,8 +178,9 @@ export function ListPage({ availability }: { availability: Availability | undefi
         <div className="card list-card">{rows('addons', others)}</div>
       ) : null}
       {isAdmin ? (
-        <p className="small">
+        <p className="small row">
           <Link to={{ page: 'kept' }}>Data kept by removed addons</Link>
+          <Link to={{ page: 'addon-backups' }}>Restore from a backup</Link>
         </p>
       ) : null}
     </>
@@ -220,6 +221,7 @@ function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | '
     ...(unhealthy?.reason && !message.includes(unhealthy.reason)
       ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' && !unhealthy.failing ? ('soft' as const) : ('warn-text' as const) }]
       : []),
+    ...(a.backups?.failedAt ? [{ text: `Backup failed: ${a.backups.error ?? ''}`, look: 'bad-text' as const }] : []),
     ...(a.registrationError ? [{ text: `Not registered: ${a.registrationError}`, look: 'bad-text' as const }] : []),
   ]
 }

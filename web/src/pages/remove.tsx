@@ -7,6 +7,7 @@ import { useAddon, useFetch } from '../flow/watch'
 import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Button, Card, Checkbox, Notice, TextInput } from '../ui'
+import { LastBackup } from './backups/card'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
 import { useAction } from '../flow/action'
 
@@ -155,6 +156,11 @@ function RemoveChart({
         >
           <div className="stack">
             <Deletions removal={removal} impact={impact} keepData={keepData} keepValues={keepValues} />
+            {doc.backups ? (
+              <p className={doc.backups.last ? undefined : 'warn-text'}>
+                Last good backup: <LastBackup backups={doc.backups} />
+              </p>
+            ) : null}
             {impact.losesVolumes || impact.keepData ? (
               <Checkbox
                 id="remove-keep-data"

@@ -4,6 +4,7 @@ import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Ago, Button, Card, Notice, useNow } from '../ui'
 import { sanitize } from '../ui/text'
+import { RollbackWithData } from './backups/restore'
 import { useLifecycle } from './lifecycle'
 import { shortDigest } from './chart-facts'
 
@@ -66,7 +67,8 @@ function Summary({ revision, deployed }: { revision: Install; deployed: boolean 
 }
 
 /** Reports an install that the server will undo if it fails, or has undone. */
-export function AtomicNotice({ doc: { name, atomic } }: { doc: AddonChart }) {
+export function AtomicNotice({ doc }: { doc: AddonChart }) {
+  const { name, atomic } = doc
   if (!atomic || atomic.state === 'Succeeded') return null
   if (atomic.state === 'Pending') {
     const undo = atomic.revision ? `rolls back to revision ${atomic.revision}` : 'removes it'
@@ -83,6 +85,8 @@ export function AtomicNotice({ doc: { name, atomic } }: { doc: AddonChart }) {
     <Notice kind="warn" live title={`The install failed and ${outcomes[atomic.state] ?? `was rolled back to revision ${atomic.revision}`}`}>
       <p>{sanitize(`${name} ${atomic.reason ?? ''}`)}</p>
       {atomic.note ? <p className="soft">{sanitize(atomic.note)}</p> : null}
+      {atomic.state === 'RolledBack' ? <p>The data was not rolled back.</p> : null}
+      {atomic.state === 'RolledBack' && doc.backups?.beforeUpgrade?.revision === atomic.revision ? <RollbackWithData doc={doc} revision={atomic.revision} /> : null}
     </Notice>
   )
 }

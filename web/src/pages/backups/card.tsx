@@ -1,0 +1,89 @@
+import { useState } from 'react'
+import type { AddonBackups, AddonChart, BackupTask } from '../../api/types'
+import { useAction } from '../../flow/action'
+import { isOverdue, useTask } from '../../flow/backup-task'
+import { Link } from '../../router'
+import { useServices } from '../../services'
+import { Ago, Button, Card, Dialog, Facts, Notice, useNow } from '../../ui'
+import { sanitize } from '../../ui/text'
+import { ErrorNotice } from '../common'
+import { TaskProgress } from './progress'
+
+/** Shows the age of the last complete backup. */
+export function LastBackup({ backups: { last } }: { backups: AddonBackups }) {
+  const now = useNow(15_000)
+  return last ? <Ago at={last.time} now={now} /> : 'None'
+}
+
+/** Shows the state of an addon's backups, and follows the task that is running. */
+export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonBackups }) {
+  const { api, isAdmin } = useServices()
+  const { run, error, disabledReason } = useAction()
+  const now = useNow(15_000)
+  const { name } = doc
+  // The last task stays visible with its result.
+  const [followed, setFollowed] = useState(backups.task)
+  const [running, setRunning] = useState(backups.task)
+  if (running !== backups.task) {
+    setRunning(backups.task)
+    if (backups.task) setFollowed(backups.task)
+  }
+  const [skipping, setSkipping] = useState(false)
+  const start = (request: Promise<BackupTask>) => {
+    setSkipping(false)
+    run(request, (task) => setFollowed(task.name))
+  }
+  const actions = (
+    <>
+      <Button disabledReason={running ? 'A backup or restore is in progress' : disabledReason} onClick={() => start(api.backUpAddon(name))}>
+        Back up now
+      </Button>
+      <Link className="button" to={{ page: 'backups', name }}>
+        List and restore
+      </Link>
+      {doc.backupWait ? <Button onClick={() => setSkipping(true)}>Skip backup</Button> : null}
+    </>
+  )
+  return (
+    <Card title="Backups" actions={isAdmin && !doc.deleting ? actions : undefined}>
+      <div className="stack">
+        <Facts
+          facts={{
+            'Last good backup': <LastBackup backups={backups} />,
+            Overdue: backups.dueAt && isOverdue(backups, now) && (
+              <span className="warn-text">
+                Scheduled <Ago at={backups.dueAt} now={now} />
+              </span>
+            ),
+            Failed: backups.failedAt && (
+              <span className="bad-text">
+                <Ago at={backups.failedAt} now={now} />: {sanitize(backups.error ?? '')}
+              </span>
+            ),
+            'In progress': !isAdmin && running,
+          }}
+        />
+        {doc.backupWait === 'BackupFailed' ? <Notice kind="warn" title="The change of version waits until a backup succeeds or is skipped" /> : null}
+        {error ? <ErrorNotice error={error} /> : null}
+        {followed && isAdmin ? <FollowedTask key={followed} name={followed} /> : null}
+      </div>
+      {skipping ? (
+        <Dialog
+          title="Proceed without a backup?"
+          onClose={() => setSkipping(false)}
+          actions={
+            <Button variant="danger" onClick={() => start(api.skipAddonBackup(name))}>
+              Proceed
+            </Button>
+          }
+        >
+          <p>If the new version changes the data of {name}, a rollback cannot return the current data.</p>
+        </Dialog>
+      ) : null}
+    </Card>
+  )
+}
+
+function FollowedTask({ name }: { name: string }) {
+  return <TaskProgress state={useTask(name)} />
+}

@@ -1,0 +1,104 @@
+import { useCallback, useState, type ComponentProps } from 'react'
+import type { AddonChart, RestorePlan, RestoreRequest } from '../../api/types'
+import { useAction } from '../../flow/action'
+import { isFinished, useTask } from '../../flow/backup-task'
+import { useRouter } from '../../router'
+import { useServices } from '../../services'
+import { Button, Dialog, Skeleton, TextInput } from '../../ui'
+import { sanitize } from '../../ui/text'
+import { ErrorNotice } from '../common'
+import { TaskProgress } from './progress'
+
+/** Opens the dialog that plans, confirms and follows a restore. */
+export function RestoreButton({ request, ...button }: { request: RestoreRequest } & ComponentProps<typeof Button>) {
+  // The request is kept, so that a live update cannot replace the plan under the confirmation.
+  const [open, setOpen] = useState<RestoreRequest>()
+  return (
+    <>
+      <Button small {...button} onClick={() => setOpen(request)} />
+      {open ? <RestoreDialog request={open} onClose={() => setOpen(undefined)} /> : null}
+    </>
+  )
+}
+
+function RestoreDialog({ request, onClose }: { request: RestoreRequest; onClose: () => void }) {
+  const { api } = useServices()
+  const { route, go } = useRouter()
+  const { run, error, disabledReason: busy } = useAction()
+  const state = useTask(useCallback(() => api.planRestore(request), [api, request]))
+  const [typed, setTyped] = useState('')
+  const [accepted, setAccepted] = useState(false)
+  const name = request.addon
+  const { task } = state
+  const plan = task?.status.plan
+  const confirmed = accepted || task?.spec.confirmed === true
+  const confirmable = task?.status.phase === 'Planned' && !confirmed && !state.deleted
+  const losesData = (plan?.replaces?.length ?? 0) + (plan?.deletes?.length ?? 0) > 0
+  const actions = confirmable ? (
+    <Button
+      variant={losesData ? 'danger' : 'primary'}
+      disabledReason={busy ?? (losesData && typed.trim() !== name ? 'Type the name to confirm' : undefined)}
+      onClick={() => run(api.confirmRestore(task.name), () => setAccepted(true))}
+    >
+      Restore {name}
+    </Button>
+  ) : task?.status.phase === 'Succeeded' && route.page !== 'addon' ? (
+    <Button variant="primary" onClick={() => go({ page: 'addon', name })}>
+      Go to {name}
+    </Button>
+  ) : null
+  return (
+    <Dialog title={`Restore ${name}`} onClose={onClose} closeText={confirmable ? 'Cancel' : 'Close'} busy={busy} actions={actions}>
+      {plan ? <Plan plan={plan} /> : !task && !state.error && <Skeleton label="Planning the restore" />}
+      <TaskProgress state={state} />
+      {error ? <ErrorNotice error={error} /> : null}
+      {confirmable && losesData ? (
+        <TextInput
+          label={`This replaces data. Type "${name}" to confirm`}
+          help="Changes to this data since the backup are lost. The current state is backed up first."
+          value={typed}
+          onChange={(e) => setTyped(e.target.value)}
+        />
+      ) : null}
+      {confirmed && !state.deleted && task && !isFinished(task) ? <p className="small soft">The restore continues if you close this dialog.</p> : null}
+    </Dialog>
+  )
+}
+
+/** Lists what a restore does, starting with the data that is lost. */
+function Plan({ plan }: { plan: RestorePlan }) {
+  const { backup, deployedVersion } = plan
+  const rows = (label: string, items: string[] = [], className?: string) =>
+    items.map((item) => (
+      <li key={label + item} className={className}>
+        {label} <span className="mono">{sanitize(item)}</span>
+      </li>
+    ))
+  const replaced = deployedVersion && deployedVersion !== backup.version ? `, in place of ${deployedVersion}` : ''
+  return (
+    <>
+      <p>
+        From backup {backup.id} of {new Date(backup.time).toLocaleString()}, on {window.location.host}:
+      </p>
+      <ul className="list-plain">
+        {rows('Replaces', plan.replaces, 'bad-text')}
+        {rows('Deletes', plan.deletes, 'bad-text')}
+        {rows('Creates', plan.creates)}
+        <li>{sanitize(`${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its values and secrets${replaced}`)}</li>
+        {rows('Not in the backup:', backup.leftOut, 'soft')}
+        {rows('Needs', plan.needs, 'bad-text')}
+      </ul>
+    </>
+  )
+}
+
+/** Offers to restore a revision together with its data, if the installation has a repository. */
+export function RollbackWithData({ doc: { name, backups }, revision }: { doc: AddonChart; revision: number | undefined }) {
+  if (!useServices().isAdmin || !backups || !revision) return null
+  const request = backups.beforeUpgrade?.revision === revision ? { addon: name, beforeUpgrade: true } : { addon: name, revision }
+  return (
+    <div className="row">
+      <RestoreButton request={request}>Roll back with data</RestoreButton>
+    </div>
+  )
+}
