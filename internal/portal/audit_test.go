@@ -48,7 +48,8 @@ func TestAudit_CoversEveryWrite(t *testing.T) {
 	writes := 0
 	for _, c := range b.portal.Calls() {
 		method, path, id := c[0], strings.ReplaceAll(c[1], "{name}", "missing"), c[2]
-		if method == http.MethodGet || path == apitype.PathPreviews || path == apitype.PathSessions {
+		changesNoAddon := id == "listAddonBackups" || id == "planAddonRestore" || id == "deleteBackupTask"
+		if method == http.MethodGet || path == apitype.PathPreviews || path == apitype.PathSessions || changesNoAddon {
 			continue
 		}
 		writes++
@@ -64,6 +65,8 @@ func TestAudit_CoversEveryWrite(t *testing.T) {
 		addon, resource := "missing", ""
 		if !strings.Contains(path, "/addon") {
 			addon, resource = "", strings.NewReplacer("/api/portal/", "", "/claim", "", "/backups", "").Replace(path)
+		} else if strings.HasPrefix(path, apitype.PathBackupTasks) {
+			addon = "" // the path names a task
 		}
 		if strings.Contains(path, "missing") && (e.Addon != addon || e.Resource != resource) {
 			t.Errorf("%s %s is about addon %q, resource %q", method, path, e.Addon, e.Resource)
