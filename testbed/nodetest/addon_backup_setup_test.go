@@ -205,11 +205,4 @@ func (b *backupHarness) dumpTasks() {
 		out, err := b.Kubectl(context.Background(), "", strings.Fields(args)...)
 		b.Logf("kubectl %s: %v\n%s", args, err, out[max(0, len(out)-8000):])
 	}
-	if os.Getenv("ZAE_HOLD") != "" {
-		b.Logf("HOLD %s", b.Node.Enter)
-		fmt.Println("HOLD", b.Node.Enter)
-		for _, err := os.Stat("/tmp/lead-release"); err != nil; _, err = os.Stat("/tmp/lead-release") {
-			time.Sleep(time.Second)
-		}
-	}
 }

@@ -16,6 +16,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
 )
 
 // capture describes the current state of the addon. For a restore, it includes what exists of the target's data, even if
@@ -69,7 +70,7 @@ func (r *run) capture(ctx context.Context, target, earlier *record) (*record, er
 // settings are the annotations of zae that an admin sets. The others describe one object's past.
 var settings = []string{
 	v1alpha1.AnnotationKeepValues, v1alpha1.AnnotationKeepData, v1alpha1.AnnotationLiveBackup, v1alpha1.AnnotationAutoUpdate,
-	"zaentrum.io/repositories",
+	chart.AnnotationOrigins,
 }
 
 // portable returns the metadata with which an object can be created again.

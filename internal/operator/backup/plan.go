@@ -14,6 +14,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/serviceplan"
@@ -197,7 +198,7 @@ func (r *run) otherConsumers(ctx context.Context, ref services.Ref, live *servic
 func (r *run) checkChart(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
 	src := target.Addon.Spec.Chart
 	src.Digest = target.Digest
-	_, err := r.addons.Fetch(ctx, src)
+	_, err := r.addons.Fetch(chart.WithOrigins(ctx, chart.OriginsOf(&target.Addon)), src)
 	if err == nil || ctx.Err() != nil {
 		return err
 	}

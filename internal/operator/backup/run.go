@@ -204,7 +204,7 @@ func (r *run) describeResult(s state, phase v1alpha1.BackupPhase) string {
 	case phase == v1alpha1.BackupFailed:
 		return status.Error
 	case phase != v1alpha1.BackupSucceeded:
-		return status.Message
+		return ""
 	case s.action == v1alpha1.ActionRestore:
 		return "restored backup " + status.Plan.Backup.ID
 	case s.action == v1alpha1.ActionBackup:

@@ -86,7 +86,9 @@ export function AtomicNotice({ doc }: { doc: AddonChart }) {
       <p>{sanitize(`${name} ${atomic.reason ?? ''}`)}</p>
       {atomic.note ? <p className="soft">{sanitize(atomic.note)}</p> : null}
       {atomic.state === 'RolledBack' ? <p>The data was not rolled back.</p> : null}
-      {atomic.state === 'RolledBack' && doc.backups?.beforeUpgrade?.revision === atomic.revision ? <RollbackWithData doc={doc} revision={atomic.revision} /> : null}
+      {atomic.state === 'RolledBack' && doc.backups?.beforeUpgrade?.revision === atomic.revision ? (
+        <RollbackWithData doc={doc} revision={atomic.revision} />
+      ) : null}
     </Notice>
   )
 }

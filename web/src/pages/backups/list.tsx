@@ -8,7 +8,13 @@ import { PageHeader, backToList } from '../common'
 import { TaskProgress } from './progress'
 import { RestoreButton } from './restore'
 
-const causes = { Request: 'On request', Schedule: 'Scheduled', Upgrade: 'Before upgrade', Downgrade: 'Before downgrade', Restore: 'Before restore' }
+const causes: Partial<Record<string, string>> = {
+  Request: 'On request',
+  Schedule: 'Scheduled',
+  Upgrade: 'Before upgrade',
+  Downgrade: 'Before downgrade',
+  Restore: 'Before restore',
+}
 
 function formatBytes(bytes = 0): string {
   const power = Math.floor(Math.log2(Math.max(bytes, 1)) / 10)
@@ -25,7 +31,7 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
     ID: (b: Backup) => <span className="mono">{b.id}</span>,
     Addon: (b: Backup) => b.addon,
     Time: (b: Backup) => <Ago at={b.time} now={now} />,
-    Cause: (b: Backup) => causes[b.cause ?? 'Request'] + (b.live ? ', live' : ''),
+    Cause: (b: Backup) => (causes[b.cause ?? 'Request'] ?? sanitize(b.cause ?? '')) + (b.live ? ', live' : ''),
     Version: (b: Backup) => sanitize(b.version ?? '–'),
     Size: (b: Backup) => formatBytes(b.bytes),
     Data: (b: Backup) => sanitize(b.data?.join(', ') ?? '–'),
@@ -46,7 +52,9 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
       />
       {status || state.error ? <TaskProgress state={state} /> : <Skeleton label="Loading" />}
       {status?.phase === 'Succeeded' ? (
-        <Card>{status.backups ? <Table label="Backups" rows={status.backups} rowKey={(b) => b.id} columns={columns} /> : <p className="soft">No backups found.</p>}</Card>
+        <Card>
+          {status.backups ? <Table label="Backups" rows={status.backups} rowKey={(b) => b.id} columns={columns} /> : <p className="soft">No backups found.</p>}
+        </Card>
       ) : null}
     </>
   )

@@ -5,7 +5,7 @@ import { Button, Notice } from '../../ui'
 import { capitalize, sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 
-const subjects = { Backup: 'The backup', Restore: 'The restore', List: 'Reading the repository', Skip: 'Skipping the backup' }
+const subjects: Partial<Record<string, string>> = { Backup: 'The backup', Restore: 'The restore', List: 'Reading the repository', Skip: 'Skipping the backup' }
 
 /** Shows a task's progress or result, and its warnings. */
 export function TaskProgress({ state }: { state: TaskState }) {
@@ -25,7 +25,7 @@ function TaskNotice({ state: { task, deleted } }: { state: TaskState }) {
   const { run, error, disabledReason } = useAction()
   if (!task) return null
   const { spec, status } = task
-  const subject = subjects[spec.action]
+  const subject = subjects[spec.action] ?? 'The task'
   const message = <p>{capitalize(sanitize(status.error || status.message || status.phase || 'Waiting for the operator'))}</p>
   if (deleted) return <Notice live kind="warn" title={`${subject} was canceled`} />
   if (status.phase === 'Failed' || status.phase === 'Succeeded') {
