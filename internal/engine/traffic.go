@@ -76,6 +76,7 @@ func (e *Engine) neighbors(ctx context.Context, owner apply.Owner, live manifest
 		case own[o.ID]: // about to be adopted
 		case o.Kind == "Service":
 			near.Services = append(near.Services, o.Neighbor)
+		case o.Labels[v1alpha1.LabelBackupTask] != "": // a restore fills a PVC before the addon takes it; no chart can set this label
 		default:
 			delete(missingOwners, o.ID)
 			near.Workloads = append(near.Workloads, o.Neighbor)

@@ -44,11 +44,11 @@ const (
 	maxTaintedLen = 4096
 )
 
-// secretsIn returns the non-empty secret inputs by path.
+// secretsIn returns the non-empty secret and generated inputs by path.
 func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 	paths := map[string]bool{}
 	for _, in := range l.schema.Inputs() {
-		if in.Secret && !in.Unaddressable {
+		if (in.Secret || in.Generate != "") && !in.Unaddressable {
 			paths[in.Path] = true
 		}
 	}

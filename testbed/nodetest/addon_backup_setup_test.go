@@ -198,7 +198,7 @@ func (b *backupHarness) checkNoSecrets(secrets ...string) {
 }
 
 func (b *backupHarness) dumpTasks() {
-	if !b.Failed() {
+	if !b.Failed() || b.dumped {
 		return
 	}
 	for _, args := range []string{"get zaentrumbackuptasks,zaddon,postgresclusters -o wide", "logs -l zaentrum.io/backup-task --all-containers --prefix --ignore-errors --tail 10"} {

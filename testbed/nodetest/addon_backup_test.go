@@ -50,7 +50,7 @@ func TestAddonBackup_Drill(t *testing.T) {
 	b.must(err)
 	t.Cleanup(func() { b.must(n.Stop()) })
 	r, err := onNode(t.Context(), n, "zaentrum")
-	b.dumped = true
+	b.dumped = true // the first node is gone
 	b = withBackups(wrap(t, r, err), storage)
 	// The new registry has the applications, but not this chart.
 	t.Log(b.run(1, "addon restore ledger --yes", "its chart", "restic dump"))

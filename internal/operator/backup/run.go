@@ -174,6 +174,12 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 		s.hasState, s.stops = current != nil, current != nil && current.stops()
 	}
 	phase, undo := next(s)
+	// After a later failure that is not undone, the PVCs are complete and the addon needs them.
+	if phase == v1alpha1.BackupFailed && (s.undoing || r.in(v1alpha1.BackupProvisioning, v1alpha1.BackupReplacing)) {
+		if err := r.deleteCreatedClaims(ctx); err != nil {
+			return err
+		}
+	}
 	switch {
 	case failed == nil:
 	case s.undoing, phase == v1alpha1.BackupSucceeded:
@@ -249,11 +255,6 @@ func (r *run) cleanUp(ctx context.Context) error {
 	}
 	if err := r.deleteJobs(ctx); err != nil {
 		return err
-	}
-	if r.in(v1alpha1.BackupFailed) && r.restores() {
-		if err := r.deleteCreatedClaims(ctx); err != nil {
-			return err
-		}
 	}
 	return r.deleteBlobs(ctx)
 }
