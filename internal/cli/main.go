@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/serve"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -19,13 +20,16 @@ import (
 // Process is the environment that Main runs in.
 type Process = cmdutil.Process
 
-// Main runs a command line and returns its exit code. It is also the entry point of render workers.
+// Main runs a command line and returns its exit code. It is also the entry point of render workers and backup Jobs.
 //
 // SIGINT cancels the command with fault.Interrupted, and SIGTERM and SIGHUP with fault.Terminated. A second signal
 // exits immediately. If stdout is closed, the command exits silently, as it would on SIGPIPE.
 func Main(p Process) int {
 	if worker.Requested(p.Args) {
 		return worker.Serve(p.Args, p.Stdin, p.Stdout)
+	}
+	if serve.SealRequested(p.Args) {
+		return serve.Seal(p)
 	}
 	return run(p, cmdutil.DefaultTiming)
 }

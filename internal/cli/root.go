@@ -72,7 +72,7 @@ Addons can declare commands: list them with zae discover, and run one as zae SER
 		check.New(a), check.NewDoctor(a), discovery.NewDiscover(a), discovery.NewRequire(a),
 		install.NewInstall(a), install.NewUninstall(a), config.NewContext(a), newVersion(a),
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),
-		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a), serve.NewSeal(a),
+		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
 	)
 	root.AddCommand(topics()...)
 	customizeHelp(root)

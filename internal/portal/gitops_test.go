@@ -71,8 +71,8 @@ func TestReapply_RevertsAPIChanges(t *testing.T) {
 			b.patchExample(rollback.Patch)
 			b.setStatus("example", planned)
 			b.postExample("install")
-			if chart := b.addon("example").Spec.Chart; chart.Version != "1.2.0" || chart.Digest != digestA {
-				t.Fatalf("the recorded archive is not pinned: %+v", chart)
+			if chart := b.addon("example").Spec.Chart; chart.Version != "1.2.0" || chart.Digest != "" {
+				t.Fatalf("want 1.2.0 without a digest, since the admin set none: %+v", chart)
 			}
 			apply("1.3.0", "")
 			b.wantSpec(committed)

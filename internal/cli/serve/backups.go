@@ -5,7 +5,6 @@ import (
 	"os"
 	"time"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -24,13 +23,19 @@ func registerBackups(flags *pflag.FlagSet, o *backup.Options) {
 	flags.StringSliceVar(&o.PullSecrets, "backup-pull-secret", nil, "`NAME` of a pull Secret for these images")
 }
 
-// NewSeal returns the hidden command with which a backup Job prints its encrypted result.
-func NewSeal(a *cmdutil.App) *cobra.Command {
-	return &cobra.Command{Use: backup.SealCommand + " DIR", Hidden: true, Args: cobra.ExactArgs(1), RunE: func(_ *cobra.Command, args []string) error {
-		sealed, err := backup.Seal(os.DirFS(args[0]), a.Env(backup.KeyVariable))
-		if err == nil {
-			_, err = fmt.Fprintln(a.Process.Stdout, sealed)
-		}
-		return err
-	}}
+// SealRequested reports whether the process is the last container of a backup Job.
+func SealRequested(args []string) bool { return len(args) == 2 && args[0] == backup.SealCommand }
+
+// Seal prints that Job's encrypted result, and returns the exit code.
+func Seal(p cmdutil.Process) int {
+	key, _ := p.Env(backup.KeyVariable)
+	sealed, err := backup.Seal(os.DirFS(p.Args[1]), key)
+	if err == nil {
+		_, err = fmt.Fprintln(p.Stdout, sealed)
+	}
+	if err != nil {
+		_, _ = fmt.Fprintln(p.Stderr, "error:", err)
+		return 1
+	}
+	return 0
 }

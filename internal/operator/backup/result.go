@@ -17,7 +17,7 @@ import (
 // are encrypted with a key that exists only while the task runs.
 
 const (
-	// SealCommand is the hidden command of zae that calls Seal, with the key in the variable KeyVariable.
+	// SealCommand is the argument with which zae calls Seal, with the key in the variable KeyVariable.
 	SealCommand = "seal-backup-result"
 	KeyVariable = "ZAE_RESULT_KEY"
 
