@@ -75,7 +75,7 @@ func (s *Schemas) listKeys(kind schema.GroupVersionKind, fields []string) (map[s
 		if atom.Map == nil {
 			return smd.StructField{}
 		}
-		if f, ok := atom.Map.FindField(name); ok {
+		if f, ok := atom.FindField(name); ok {
 			return f
 		}
 		return smd.StructField{Type: atom.Map.ElementType}
@@ -83,7 +83,7 @@ func (s *Schemas) listKeys(kind schema.GroupVersionKind, fields []string) (map[s
 	for _, name := range fields {
 		keys = nil
 		if atom, _ = types.Resolve(field(name).Type); atom.List != nil && atom.Map == nil {
-			keys = atom.List.Keys
+			keys = atom.Keys
 			atom, _ = types.Resolve(atom.List.ElementType)
 		}
 	}

@@ -109,9 +109,9 @@ func (r *run) progress(ctx context.Context, j *batchv1.Job, pods []corev1.Pod) (
 		Percent float64 `json:"percent_done"`
 		Bytes   int64   `json:"bytes_done"`
 	}
-	line, err := r.readLog(ctx, &pods[0], containerRestic)
+	line, _ := r.readLog(ctx, &pods[0], containerRestic) // progress is optional
+	_ = json.Unmarshal(line, &status)
 	switch {
-	case err != nil || json.Unmarshal(line, &status) != nil:
 	case status.Percent > 0:
 		return fmt.Sprintf(": %.0f%%", 100*min(status.Percent, 1)), nil
 	case status.Bytes > 0:

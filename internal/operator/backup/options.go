@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/serviceplan"
 )
 
@@ -33,7 +33,7 @@ type Options struct {
 // backends are those of restic that need no local file or program.
 var backends = []string{"s3", "b2", "azure", "gs", "swift", "rest"}
 
-var retentionPattern = regexp.MustCompile(`^([1-9][0-9]{0,4})([dwm])$`)
+var retentionPattern = lazy.Regexp(`^([1-9][0-9]{0,4})([dwm])$`)
 
 // Check validates the options. Its errors name the chart's values.
 func (o Options) Check() error {
@@ -51,7 +51,7 @@ func (o Options) Check() error {
 		return errors.New("addonBackups.repository must be a valid URL without credentials; put them in the Secret")
 	case len(validation.IsDNS1123Subdomain(o.Secret)) > 0:
 		return errors.New("addonBackups.secretName must name a Secret with RESTIC_PASSWORD and the storage's credentials")
-	case !retentionPattern.MatchString(o.Retention):
+	case !retentionPattern().MatchString(o.Retention):
 		return errors.New("addonBackups.retention must be a number of days, weeks or months, such as 30d, 8w or 6m")
 	case o.MaxDowntime < time.Second:
 		return errors.New("addonBackups.maxDowntime must be a duration such as 30m")
@@ -74,7 +74,7 @@ func (o Options) nextRun(t time.Time) *metav1.Time {
 
 // expiry returns the time before which backups have expired.
 func (o Options) expiry(now time.Time) time.Time {
-	match := retentionPattern.FindStringSubmatch(o.Retention)
+	match := retentionPattern().FindStringSubmatch(o.Retention)
 	n, _ := strconv.Atoi(match[1]) // the pattern allows only digits
 	return now.AddDate(0, 0, -n*map[string]int{"d": 1, "w": 7, "m": 31}[match[2]])
 }

@@ -17,8 +17,9 @@ import (
 // are encrypted with a key that exists only while the task runs.
 
 const (
-	// SealCommand is the argument with which zae calls Seal, with the key in the variable KeyVariable.
+	// SealCommand is the argument with which zae calls Seal.
 	SealCommand = "seal-backup-result"
+	// KeyVariable is the environment variable with the key.
 	KeyVariable = "ZAE_RESULT_KEY"
 
 	// maxSealed stays below the size at which a kubelet rotates a log by default.

@@ -189,7 +189,7 @@ func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 	}
 	for _, first := range []bool{true, false} {
 		if f.invalid != nil {
-			return nil
+			return nil //nolint:nilerr // the caller reports invalid as a failure of this object
 		}
 		if f.result, f.refusal, err = p.cluster.Patch(ctx, f.live, f.target.Object, client.DryRunAll); err != nil || f.refusal != nil {
 			return err
