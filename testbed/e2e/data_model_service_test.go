@@ -334,7 +334,8 @@ func (s *databaseSubject) settle() {
 	}
 	if fate == deleted {
 		s.awaitDeleted(s.affected()...)
-	} else if fate == handedOver {
+	}
+	if fate == handedOver {
 		s.leave(s.affected()...)
 	}
 	s.datastore, s.original, s.switched = s.spec.managed, "", false

@@ -49,6 +49,7 @@ var (
 func newUpdated(t *testing.T, name string) *revisions {
 	t.Helper()
 	h := newHarnessWith(t, options{apiArgs: []string{"--update-interval=1s"}})
+	h.login()
 	r := &revisions{harness: h, name: name, token: h.token("admin", "zae")}
 	r.release("1.0.0")
 	r.deploy("add")
