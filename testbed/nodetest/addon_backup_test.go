@@ -30,10 +30,13 @@ func TestAddonBackup_Drill(t *testing.T) {
 	b.setEntries(20)
 	b.exec(b.ledgerPod(), "cd /data && mkdir -m 700 private empty && echo x >private/key && chmod 400 private/key && ln -s private/key link && chmod 500 private")
 	const describeFiles = `cd /data && find . -mindepth 1 -exec stat -c '%N %a %u:%g %F' {} + | sort && find . -type f -exec sha256sum {} + | sort`
+	spec := func(b *backupHarness, addon string) string { // false is the default
+		return strings.Replace(b.get("zaddon/"+addon, ".spec"), `,"suspend":false`, "", 1)
+	}
 	describe := func(b *backupHarness) string {
 		return strings.Join([]string{
 			b.exec(b.ledgerPod(), describeFiles), b.exec(b.ledgerPod(), `echo "$KEY $TOKEN"`), b.get("secret/miniflux", ".data.ADMIN_PASSWORD"),
-			b.psql("miniflux", "select id, username, is_admin, password from users order by 1"), b.get("zaddon/webdav", ".spec"), b.get("zaddon/miniflux", ".spec"),
+			b.psql("miniflux", "select id, username, is_admin, password from users order by 1"), spec(b, "webdav"), spec(b, "miniflux"),
 			b.get("pvc/ledger", ".spec.storageClassName} {.spec.resources"), b.psql("ledger", "select datcollate, encoding from pg_database where datname = 'app'"),
 		}, "\n")
 	}
