@@ -30,7 +30,7 @@ type ledgerEntry struct {
 	object string
 	uid    types.UID
 	actor  *actor
-	// allowedFrom is the earliest time at which the object may be deleted. It is zero while nobody has asked for that.
+	// allowedFrom is the earliest time at which the object may be deleted. It is zero until that is requested.
 	allowedFrom time.Time
 }
 
@@ -136,7 +136,7 @@ func (l *ledger) check(e *ledgerEntry, live *unstructured.Unstructured) (lost bo
 	from := e.allowedFrom
 	l.mu.Unlock()
 	if from.IsZero() {
-		e.actor.report("data loss: %s was deleted, although nobody asked for that", e.object)
+		e.actor.report("data loss: %s was deleted, although that was not requested", e.object)
 	} else if early := time.Until(from); early > 0 {
 		e.actor.report("data loss: %s was deleted %s before the end of the grace period", e.object, early.Round(time.Millisecond))
 	}

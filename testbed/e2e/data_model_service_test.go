@@ -187,7 +187,7 @@ func (s *databaseSubject) acceptLoss() {
 	var id string
 	s.await(postgresObject(s.service), "reports the loss", func(o *unstructured.Unstructured) bool {
 		if intact(s.get(s.cluster())) {
-			s.fail("data loss: %s was replaced by an empty one, although nobody asked for that", s.cluster())
+			s.fail("data loss: %s was replaced by an empty one, although that was not requested", s.cluster())
 		}
 		_, id, _ = strings.Cut(fieldOf(o, "status.message"), "--accept-data-loss ")
 		return id != ""

@@ -170,7 +170,7 @@ func (s *instanceSubject) restore() {
 	s.reapply()
 }
 
-// restoreMost is a restore in progress. Nobody has approved the deletion of the entries that are still missing.
+// restoreMost is a restore in progress. The deletion of the entries that are still missing is not approved.
 func (s *instanceSubject) restoreMost() {
 	missing := s.dropped[:2]
 	s.dropped = s.dropped[2:]

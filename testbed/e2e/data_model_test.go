@@ -21,7 +21,14 @@ import (
 // sequence of operations and records in the ledger which data may be deleted. The subjects of a system work in rounds,
 // during which their controller may be stopped or killed. The three systems run concurrently; SYSTEM selects one.
 func TestDataModel(t *testing.T) {
-	r := newDataRun(newHarnessWith(t, options{first: true, timeout: time.Hour}))
+	var r *dataRun
+	var failure error
+	t.Cleanup(func() { // after the harness's dump, of which CI keeps only the end
+		if failure != nil {
+			t.Logf("SEED=%d failed: %v", r.seed, failure)
+		}
+	})
+	r = newDataRun(newHarnessWith(t, options{first: true, timeout: time.Hour}))
 	systems := []*system{
 		{name: "addon", controller: r.h.Operator, namespace: r.h.Namespace, lease: "zae-operator", rounds: pick(7, 60)},
 		{name: "service", controller: r.services, namespace: "zae-services", lease: "zae-services", rounds: pick(6, 50)},
@@ -46,8 +53,8 @@ func TestDataModel(t *testing.T) {
 	r.ledger.checkAll()
 	t.Logf("%d operations on %d objects that hold data: %s", r.operations, r.ledger.size(), formatCounts(r.counts))
 	t.Logf("faults: %s", formatCounts(r.faults))
-	if err := context.Cause(r.ctx); err != nil {
-		t.Fatal(err)
+	if failure = context.Cause(r.ctx); failure != nil {
+		t.FailNow()
 	}
 }
 
@@ -128,6 +135,8 @@ type system struct {
 	namespace, lease string
 	rounds           int
 	subjects         map[*actor]subject
+	// down is held while the test keeps the controller from running.
+	down sync.Mutex
 }
 
 func (s *system) add(r *dataRun, count int, prefix string, newSubject func(*actor) subject) {
@@ -151,9 +160,15 @@ func (s *system) each(f func(*actor, subject)) {
 
 func (s *system) run(a *actor) {
 	started := time.Now()
+	ctx, stop := context.WithCancel(a.ctx)
+	var supervising sync.WaitGroup
+	defer supervising.Wait()
+	defer stop()
+	supervising.Go(func() { s.supervise(ctx, a) })
 	for round := 0; round < s.rounds && a.ctx.Err() == nil; round++ {
 		fault := oneOf(a.random, "running", "running", "stopped", "killed")
 		if fault == "stopped" {
+			s.down.Lock()
 			a.must(s.controller.Stop())
 		}
 		var killing sync.WaitGroup
@@ -167,6 +182,7 @@ func (s *system) run(a *actor) {
 		killing.Wait()
 		if fault == "stopped" {
 			a.must(s.controller.Start(a.ctx))
+			s.down.Unlock()
 		}
 		s.each(func(_ *actor, subject subject) { subject.settle() })
 		a.mu.Lock()
@@ -176,8 +192,30 @@ func (s *system) run(a *actor) {
 	a.h.Logf("the %s rounds took %.0f s", s.name, time.Since(started).Seconds())
 }
 
+// supervise restarts a controller that has lost its Lease, as the kubelet would. That happens on an overloaded machine.
+func (s *system) supervise(ctx context.Context, a *actor) {
+	for ; ctx.Err() == nil; time.Sleep(250 * time.Millisecond) {
+		if !s.down.TryLock() {
+			continue
+		}
+		exited := !s.controller.Running()
+		if s.down.Unlock(); !exited {
+			continue
+		}
+		log, err := os.ReadFile(s.controller.Log())
+		a.must(err)
+		if end := string(log[max(0, len(log)-2000):]); !strings.Contains(end, "leader election lost") {
+			a.fail("the %s controller exited:\n%s", s.name, end)
+		}
+		a.h.Logf("the %s controller lost its Lease", s.name)
+		s.killAndRestart(a)
+	}
+}
+
 // killAndRestart deletes the dead process's Lease, so that its successor need not wait for it to expire.
 func (s *system) killAndRestart(a *actor) {
+	s.down.Lock()
+	defer s.down.Unlock()
 	a.must(s.controller.Kill())
 	a.kubectl("delete", "lease", s.lease, "-n", s.namespace, "--ignore-not-found")
 	a.must(s.controller.Start(a.ctx))
