@@ -24,3 +24,12 @@ func (a *ZaentrumAddon) Stopped() bool {
 	ready := meta.FindStatusCondition(a.Status.Conditions, ConditionReady)
 	return ready != nil && ready.Reason == ReasonStopped
 }
+
+// BackupWait returns ReasonWaitingForBackup or ReasonBackupFailed while a change of chart version waits for a backup, or "".
+func (a *ZaentrumAddon) BackupWait() string {
+	ready := meta.FindStatusCondition(a.Status.Conditions, ConditionReady)
+	if ready == nil || ready.Reason != ReasonWaitingForBackup && ready.Reason != ReasonBackupFailed {
+		return ""
+	}
+	return ready.Reason
+}

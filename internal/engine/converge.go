@@ -61,7 +61,7 @@ func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*C
 
 func (e *Engine) apply(ctx context.Context, r Request, owner apply.Owner, out *Converged) error {
 	if r.BeforeApply != nil {
-		if err := r.BeforeApply(ctx, out.Desired); err != nil {
+		if err := r.BeforeApply(ctx, out.Previewed); err != nil {
 			return err
 		}
 	}

@@ -79,8 +79,8 @@ type Request struct {
 	Stabilize func(*Checked) manifest.Set
 	// OnTaint, if set, receives Checked.Taint right after rendering, so that all later output can be redacted.
 	OnTaint func(*worker.Taint)
-	// BeforeApply, if set, is called with the decorated objects before any is written. An error prevents the apply.
-	BeforeApply func(ctx context.Context, desired manifest.Set) error
+	// BeforeApply, if set, is called with the plan before any object is written. An error prevents the apply.
+	BeforeApply func(context.Context, *Previewed) error
 	// OnApplied, if set, receives the apply report, even after a partial failure.
 	OnApplied func(apply.Report)
 }

@@ -8,32 +8,23 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/backup"
 )
 
 // awaitBackup holds a change of chart until the addon is backed up. An automatic rollback must not depend on the
 // repository, and returns to a revision that was backed up just before.
-func (r *reconciler) awaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon, digest string) error {
-	deployed := a.Status.LastAppliedChart
-	if deployed == nil || a.AtomicRequest().IsRollback() || specIsDeployed(a) && (digest == "" || digest == deployed.Digest || r.sameArchive(ctx, a, digest)) {
+func (r *reconciler) awaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon, p *engine.Previewed) error {
+	if !changesChart(a, p) || a.AtomicRequest().IsRollback() {
 		return nil
 	}
 	return r.backups.AwaitBackup(ctx, a)
 }
 
-// sameArchive reports whether a pinned digest, which may be that of an OCI manifest, selects the deployed archive.
-func (r *reconciler) sameArchive(ctx context.Context, a *v1alpha1.ZaentrumAddon, digest string) bool {
-	if digest != a.Spec.Chart.Digest {
-		return false
-	}
-	current, err := r.resolveChart(ctx, a)
-	return err == nil && current.digest == a.Status.LastAppliedChart.Digest
-}
-
 // backupEffects announces that backup in a plan.
-func (r *reconciler) backupEffects(a *v1alpha1.ZaentrumAddon, digest string) []string {
-	if deployed := a.Status.LastAppliedChart; deployed == nil || digest == "" || specIsDeployed(a) && digest == deployed.Digest {
+func (r *reconciler) backupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) []string {
+	if p.Blocked() || !changesChart(a, p) {
 		return nil
 	}
 	return r.backups.Effects(a)

@@ -273,8 +273,8 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 	}
 	if !previewed.Blocked() {
 		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
-		o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed.Chart.Facts.Digest)...)
 	}
+	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed)...)
 	return o, nil
 }
 
@@ -291,14 +291,14 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 	request.Chart.Digest = pin.digest
-	request.BeforeApply = func(ctx context.Context, desired manifest.Set) error {
-		if err := r.awaitBackup(ctx, a, pin.digest); err != nil {
+	request.BeforeApply = func(ctx context.Context, p *engine.Previewed) error {
+		if err := r.awaitBackup(ctx, a, p); err != nil {
 			return err
 		}
-		if _, err := r.syncFinalizers(ctx, a, desired); err != nil {
+		if _, err := r.syncFinalizers(ctx, a, p.Desired); err != nil {
 			return err
 		}
-		return ensurePolicy(ctx, desired)
+		return ensurePolicy(ctx, p.Desired)
 	}
 	request.Stabilize = func(c *engine.Checked) manifest.Set {
 		return r.state(a).render.stabilize(a.Generation, c, r.now(), r.resync)

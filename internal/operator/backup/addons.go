@@ -10,12 +10,10 @@ import (
 	"time"
 
 	"github.com/Masterminds/semver/v3"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
@@ -172,12 +170,6 @@ func (c *Controller) Effects(a *v1alpha1.ZaentrumAddon) []string {
 	return []string{effect}
 }
 
-// awaitsBackup reports whether AwaitBackup holds a change of the addon.
-func awaitsBackup(a *v1alpha1.ZaentrumAddon) bool {
-	ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
-	return ready != nil && (ready.Reason == v1alpha1.ReasonWaitingForBackup || ready.Reason == v1alpha1.ReasonBackupFailed)
-}
-
 // upgradeIsBackingUp reports whether the backup before a change is running, in which case the addon may report its stop.
 func (r *run) upgradeIsBackingUp() bool {
 	return slices.ContainsFunc(r.tasksOf(r.addon), func(t *v1alpha1.ZaentrumBackupTask) bool {
@@ -190,7 +182,7 @@ func (r *run) cause() v1alpha1.BackupCause {
 	if r.restores() {
 		return v1alpha1.CauseRestore
 	}
-	if r.task.Spec.Cause != v1alpha1.CauseUpgrade && !awaitsBackup(r.addon) {
+	if r.task.Spec.Cause != v1alpha1.CauseUpgrade && r.addon.BackupWait() == "" {
 		return cmp.Or(r.task.Spec.Cause, v1alpha1.CauseRequest)
 	}
 	deployed, err := semver.NewVersion(r.addon.DeployedVersion())

@@ -19,7 +19,7 @@ func (r *run) begin(ctx context.Context) error {
 		status.AddonUID, status.Generation = r.addon.UID, r.addon.Generation
 	}
 	switch {
-	case spec.Action == v1alpha1.ActionSkip && (r.addon == nil || !awaitsBackup(r.addon) && !r.upgradeIsBackingUp()):
+	case spec.Action == v1alpha1.ActionSkip && (r.addon == nil || r.addon.BackupWait() == "" && !r.upgradeIsBackingUp()):
 		return failf(v1alpha1.BackupNotFound, "no change of addon %s is waiting for a backup", spec.Addon)
 	case spec.Action == v1alpha1.ActionSkip:
 		return nil
@@ -62,7 +62,7 @@ func (r *run) awaitTurn(ctx context.Context) error {
 		switch {
 		case a.Stopped():
 			return waitf("waiting for the addon to be started")
-		case a.AtomicOpen() && !awaitsBackup(a) && r.task.Spec.Cause != v1alpha1.CauseUpgrade:
+		case a.AtomicOpen() && a.BackupWait() == "" && r.task.Spec.Cause != v1alpha1.CauseUpgrade:
 			return waitf("waiting for the addon's atomic install to end")
 		case slices.ContainsFunc(a.Status.Jobs, func(j v1alpha1.JobRun) bool { return !j.Deleted && j.State == v1alpha1.JobRunning }):
 			return r.failAfter(time.Hour, "waiting for the addon's Jobs to finish")

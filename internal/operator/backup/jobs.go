@@ -17,6 +17,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/operator"
 )
 
 // job is a Job that a phase needs.
@@ -55,7 +56,7 @@ func (r *run) runJobs(ctx context.Context, jobs ...job) ([]corev1.Pod, error) {
 			}
 			activities = append(activities, j.activity)
 		case slices.ContainsFunc(own, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodSucceeded }):
-		case slices.ContainsFunc(own, hasExited), existing.Items[n].Status.Failed+existing.Items[n].Status.Succeeded > 0:
+		case slices.ContainsFunc(own, operator.HasExited), existing.Items[n].Status.Failed+existing.Items[n].Status.Succeeded > 0:
 			return nil, j.explain(own)
 		default:
 			progress, err := r.progress(ctx, &existing.Items[n], own)

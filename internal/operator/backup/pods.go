@@ -11,11 +11,12 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
 //go:embed job.sh
@@ -153,8 +154,8 @@ func (r *run) newPod(s podSettings, step string, tags []string, args ...string) 
 
 // scriptContainer adds a container that runs job.sh. The pointer is valid until the next one is added.
 func scriptContainer(pod *corev1.PodSpec, name, image string, args ...string) *corev1.Container {
-	c := restrictedContainer(name, image)
-	c.Command = append([]string{"sh", "-c", escape(script), "zae"}, args...)
+	c := operator.RestrictedContainer(name, image)
+	c.Command = append([]string{"sh", "-c", operator.EscapeVariables(script), "zae"}, args...)
 	c.VolumeMounts = []corev1.VolumeMount{{Name: name, MountPath: "/tmp"}}
 	setEnv(&c, "WORK", "/tmp")
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: emptyDir()})
@@ -162,29 +163,14 @@ func scriptContainer(pod *corev1.PodSpec, name, image string, args ...string) *c
 	return &pod.Containers[len(pod.Containers)-1]
 }
 
-func restrictedContainer(name, image string) corev1.Container {
-	return corev1.Container{
-		Name: name, Image: image,
-		Resources: corev1.ResourceRequirements{Requests: corev1.ResourceList{
-			corev1.ResourceCPU: resource.MustParse("20m"), corev1.ResourceMemory: resource.MustParse("128Mi"),
-		}},
-		SecurityContext: &corev1.SecurityContext{
-			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-		},
-	}
-}
-
 func emptyDir() corev1.VolumeSource {
 	return corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}
 }
 
-// escape keeps the kubelet from expanding variables.
-func escape(text string) string { return strings.ReplaceAll(text, "$", "$$") }
-
 // setEnv adds pairs of name and value.
 func setEnv(c *corev1.Container, pairs ...string) {
 	for pair := range slices.Chunk(pairs, 2) {
-		c.Env = append(c.Env, corev1.EnvVar{Name: pair[0], Value: escape(pair[1])})
+		c.Env = append(c.Env, corev1.EnvVar{Name: pair[0], Value: operator.EscapeVariables(pair[1])})
 	}
 }
 
@@ -200,7 +186,7 @@ func mount(pod *corev1.PodSpec, c *corev1.Container, variable, path string, sour
 
 // withResult makes a pod print the sealed result of its step.
 func (r *run) withResult(pod *corev1.PodSpec) *corev1.PodSpec {
-	c := restrictedContainer(containerResult, r.options.Image)
+	c := operator.RestrictedContainer(containerResult, r.options.Image)
 	c.Args, c.Env = []string{SealCommand, "/tmp/result"}, []corev1.EnvVar{r.fromBlob(KeyVariable, blobKey)}
 	c.VolumeMounts = []corev1.VolumeMount{{Name: containerRestic, MountPath: "/tmp"}}
 	pod.InitContainers, pod.Containers = pod.Containers, []corev1.Container{c}
@@ -281,7 +267,7 @@ func (r *run) serverPod(ctx context.Context, ref services.Ref) (*corev1.PodSpec,
 	if !inCluster {
 		return nil, nil
 	}
-	pods, err := r.activePods(ctx, map[string]string{"cnpg.io/cluster": cluster, "cnpg.io/podRole": "instance"})
+	pods, err := r.activePods(ctx, map[string]string{upstream.LabelCluster: cluster, "cnpg.io/podRole": "instance"})
 	if len(pods) == 0 {
 		return nil, cmp.Or[error](err, failf(v1alpha1.BackupDatabaseFailed, "service %s has no running server", ref))
 	}

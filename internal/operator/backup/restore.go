@@ -165,7 +165,7 @@ func emptyCopy(recorded *services.Service) *services.Service {
 	if was.Storage != nil && overrides["storage"] == nil {
 		managed.Storage = cmp.Or(managed.Storage, was.Storage.Size)
 	}
-	standard := services.Locale{Encoding: "UTF8", Collate: "C.UTF-8", CType: "C.UTF-8"}
+	standard := services.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale}
 	if d := was.Database; d != nil && (d.Name != "app" || d.Owner != "app" || managed.Locale == "" && d.Locale != standard) {
 		overrides = maps.Collect(maps.All(overrides))
 		initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(map[string]any)

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
 )
 
 // stopRequest returns the empty values Secret that keeps the addon stopped while it exists, even if the addon is created
@@ -75,9 +76,5 @@ func (r *run) releaseStop(ctx context.Context) error {
 func (r *run) activePods(ctx context.Context, labels map[string]string) ([]corev1.Pod, error) {
 	var pods corev1.PodList
 	err := r.list(ctx, &pods, labels)
-	return slices.DeleteFunc(pods.Items, hasExited), err
-}
-
-func hasExited(p corev1.Pod) bool {
-	return p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
+	return slices.DeleteFunc(pods.Items, operator.HasExited), err
 }

@@ -17,9 +17,6 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// defaultLocale folds the case of all of Unicode. It sorts by code point, so no upgrade of the image changes its order.
-const defaultLocale = "C.UTF-8"
-
 // prepareContent decides what a Cluster starts with: an archive, or an empty database with a locale. An existing Cluster
 // keeps describing the database that it has, because its connection is derived from that.
 func (p *pass) prepareContent(ctx context.Context, in *input) error {
@@ -47,7 +44,7 @@ func (p *pass) prepareContent(ctx context.Context, in *input) error {
 	case in.Locale == "" && serviceplan.Copies(p.Service, status.Applied.Target):
 		database.Locale, err = p.sourceLocale(ctx)
 	default:
-		database.Locale = parseLocale(cmp.Or(in.Locale, defaultLocale))
+		database.Locale = parseLocale(cmp.Or(in.Locale, upstream.DefaultLocale))
 	}
 	out.defaults = tree{}
 	otherBootstrap := upstream.ValueAt(in.overrides, "bootstrap.recovery") != nil || upstream.ValueAt(in.overrides, "bootstrap.pg_basebackup") != nil
@@ -91,7 +88,7 @@ func parseLocale(name string) services.Locale {
 	if name == "C" || name == "POSIX" || strings.ContainsAny(name, "_.") {
 		return services.Locale{Encoding: "UTF8", Collate: name, CType: name}
 	}
-	return services.Locale{Encoding: "UTF8", Collate: defaultLocale, CType: defaultLocale, Provider: "icu", ProviderLocale: name}
+	return services.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale, Provider: "icu", ProviderLocale: name}
 }
 
 // sourceLocale asks the database that is about to be copied. If the controller may not connect, the copy's own check
@@ -107,7 +104,7 @@ func (p *pass) sourceLocale(ctx context.Context) (locale services.Locale, _ erro
 	}
 	described, err := p.Dial.DescribePostgres(ctx, source)
 	if e, ok := errors.AsType[*connection.Error](err); ok && e.Reason == connection.ReasonNotChecked {
-		return parseLocale(defaultLocale), nil
+		return parseLocale(upstream.DefaultLocale), nil
 	}
 	if err != nil {
 		p.retryVerification()

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -100,12 +99,6 @@ func carryAtomicRequest(r *cluster.Resource, next v1alpha1.ZaentrumAddonSpec) {
 		request.Current++
 		SetAtomicRequest(r, request)
 	}
-}
-
-// WaitsForBackup reports whether the operator delays a change of chart version until a backup has succeeded.
-func WaitsForBackup(a *v1alpha1.ZaentrumAddon) bool {
-	ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
-	return ready != nil && (ready.Reason == v1alpha1.ReasonWaitingForBackup || ready.Reason == v1alpha1.ReasonBackupFailed)
 }
 
 func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {

@@ -46,7 +46,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
 		Route: a.Spec.Route, DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
 	}
-	out.Backups, out.BackupWait = a.Status.Backups, backupWait(a)
+	out.Backups, out.BackupWait = a.Status.Backups, a.BackupWait()
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.RegistrationState = registration.StateOf(a, registered.Attempt)
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)

@@ -8,7 +8,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/portal/addons"
 )
 
 // minCrashes is how often a container must have exited before its crash loop ends an install. With the kubelet's
@@ -35,7 +34,7 @@ func progressOf(a *v1alpha1.ZaentrumAddon, registration apitype.RegistrationStat
 	switch {
 	case a.Stopped():
 		return stopped
-	case addons.WaitsForBackup(a):
+	case a.BackupWait() != "":
 		return backingUp
 	case status.ObservedGeneration < a.Generation:
 		return rollingOut

@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -114,7 +113,7 @@ func (c *Controller) reconcileAll(ctx context.Context, all []*v1alpha1.ZaentrumA
 		c.logFailure(ctx, a, err)
 	}
 	// A failed backup can delay an update indefinitely, which must not keep the other addons from being updated.
-	if slices.ContainsFunc(started, func(a *v1alpha1.ZaentrumAddon) bool { return !hasFailedBackup(a) }) {
+	if slices.ContainsFunc(started, func(a *v1alpha1.ZaentrumAddon) bool { return a.BackupWait() != v1alpha1.ReasonBackupFailed }) {
 		return
 	}
 	maps.DeleteFunc(c.failures, func(_ types.UID, f failure) bool { return !c.Addons.Now().Before(f.retryAt) })
@@ -130,11 +129,6 @@ func (c *Controller) reconcileAll(ctx context.Context, all []*v1alpha1.ZaentrumA
 			return // the watch delivers the change
 		}
 	}
-}
-
-func hasFailedBackup(a *v1alpha1.ZaentrumAddon) bool {
-	ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
-	return ready != nil && ready.Reason == v1alpha1.ReasonBackupFailed
 }
 
 func (c *Controller) logFailure(ctx context.Context, a *v1alpha1.ZaentrumAddon, err error) {

@@ -13,7 +13,6 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,6 +21,7 @@ import (
 	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/serviceplan"
@@ -138,24 +138,16 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	pod.RestartPolicy, pod.AutomountServiceAccountToken, pod.EnableServiceLinks = corev1.RestartPolicyNever, new(false), new(false)
 	pod.TerminationGracePeriodSeconds = new(int64(1)) // the shell ignores SIGTERM, and a killed copy is rolled back
 	pod.Volumes = []corev1.Volume{{Name: "work", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
-	pod.Containers[0] = corev1.Container{
-		Name: "copy", Image: pod.Containers[0].Image, WorkingDir: workDir,
-		Command: []string{"sh", "-c", strings.ReplaceAll(copyScript, "$", "$$"), "copy", string(name)}, // the kubelet expands $
-		EnvFrom: []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}},
-		Env: []corev1.EnvVar{
-			{Name: "REPORT", Value: corev1.TerminationMessagePathDefault},
-			{Name: "DELETES_SOURCE", Value: strconv.FormatBool(deletesSource)},
-			{Name: "LOCALE_CHOSEN", Value: strconv.FormatBool(localeChosen)},
-		},
-		VolumeMounts: []corev1.VolumeMount{{Name: "work", MountPath: workDir}},
-		Resources: corev1.ResourceRequirements{Requests: corev1.ResourceList{
-			corev1.ResourceCPU: resource.MustParse("50m"), corev1.ResourceMemory: resource.MustParse("128Mi"),
-		}},
-		SecurityContext: &corev1.SecurityContext{
-			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
-			Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-		},
+	c := operator.RestrictedContainer("copy", pod.Containers[0].Image)
+	c.Command = []string{"sh", "-c", operator.EscapeVariables(copyScript), "copy", string(name)}
+	c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}}
+	c.Env = []corev1.EnvVar{
+		{Name: "REPORT", Value: corev1.TerminationMessagePathDefault},
+		{Name: "DELETES_SOURCE", Value: strconv.FormatBool(deletesSource)},
+		{Name: "LOCALE_CHOSEN", Value: strconv.FormatBool(localeChosen)},
 	}
+	c.WorkingDir, c.VolumeMounts = workDir, []corev1.VolumeMount{{Name: "work", MountPath: workDir}}
+	pod.Containers[0] = c
 	id, labels := p.copyJobKey(name), map[string]string{labelCopy: p.Service.Name}
 	job := &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace, Name: id.Name},

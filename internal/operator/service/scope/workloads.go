@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
 )
 
 // ListPods lists the pods with the given labels.
@@ -24,9 +25,7 @@ func (p *Scope) ListPods(ctx context.Context, selector labels.Set) ([]corev1.Pod
 // status does not count.
 func (p *Scope) ActivePods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error) {
 	pods, err := p.ListPods(ctx, selector)
-	return slices.DeleteFunc(pods, func(pod corev1.Pod) bool {
-		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
-	}), err
+	return slices.DeleteFunc(pods, operator.HasExited), err
 }
 
 // Rollout is the state of an addon's workloads.

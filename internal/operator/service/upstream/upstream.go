@@ -70,5 +70,8 @@ func Annotate(o metav1.Object, name, value string) {
 	o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{name: value}))
 }
 
+// DefaultLocale folds the case of all of Unicode. It sorts by code point, so no upgrade of the image changes its order.
+const DefaultLocale = "C.UTF-8"
+
 // LabelCluster is set on the pods of a CloudNativePG cluster and on the Services of its poolers.
 const LabelCluster = "cnpg.io/cluster"
