@@ -126,3 +126,8 @@ securityContext:
 - --apps-issuer=http://zae-api.{{ $.Release.Namespace }}.svc/api/portal/identity
 {{- else }}[]{{ end }}
 {{- end }}
+
+{{/* A duration for a flag, which has no unit for days. */}}
+{{- define "zae.duration" -}}
+{{- regexMatch "^[0-9]{1,4}d$" . | ternary (printf "%dh" (trimSuffix "d" . | atoi | mul 24)) . -}}
+{{- end }}

@@ -88,7 +88,7 @@ subjects:
 {{- end }}
 {{- $args = include "zae.appsArgs" . | fromYamlArray | concat $args }}
 {{- with .Values.apps.sessionLifetime }}
-{{- $args = append $args (print "--session-lifetime=" .) }}
+{{- $args = append $args (print "--session-lifetime=" (include "zae.duration" .)) }}
 {{- end }}
 {{- range .Values.api.trustedProxies }}
 {{- $args = append $args (print "--trusted-proxy=" .) }}
@@ -97,8 +97,7 @@ subjects:
 {{- $args = append $args (printf "--catalog-source=%s=%s" .name .url) }}
 {{- end }}
 {{- with toString .Values.catalog.updateInterval }}
-{{- $interval := regexMatch "^[0-9]{1,4}d$" . | ternary (printf "%dh" (trimSuffix "d" . | atoi | mul 24)) . }}
-{{- $args = append $args (print "--update-interval=" $interval) }}
+{{- $args = append $args (print "--update-interval=" (include "zae.duration" .)) }}
 {{- end }}
 {{- $ports := dict "http" 8080 "metrics" 9090 }}
 {{ include "zae.component" (dict "root" . "component" "api" "namespace" $ns "container" "api" "args" $args "ports" $ports) }}

@@ -51,6 +51,9 @@ func checkServer(ctx context.Context, a *cmdutil.App, i client.Instance, realm s
 		checkPage("/portal", portal, portalErr, standalone), checkPage("/api/config", config, configErr, standalone),
 		checkDiscovery(catalog, catalogErr), checkIssuer(ctx, a, issuer),
 	}
+	if problem := c.IssuerProblem(ctx); problem != "" {
+		results = append(results, failure("sign-in", problem, "the API server's log has the details"))
+	}
 	if standalone {
 		results = append(results, checkSettingsPage(ctx, a, i, issuer))
 	}

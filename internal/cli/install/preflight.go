@@ -104,20 +104,29 @@ func (p *preflight) checkVersion(context.Context) error {
 	return nil
 }
 
+// checkStorage only warns, because a PersistentVolume can have a class that does not exist.
 func (p *preflight) checkStorage(ctx context.Context) error {
-	if !slices.ContainsFunc(p.targets, func(t target) bool {
-		return t.state == absent && t.ID().Kind == kindPVC && field(t.Tree, "spec.storageClassName") == nil
-	}) {
-		return nil
-	}
 	var classes storagev1.StorageClassList
-	err := p.Kube.List(ctx, &classes)
-	if err == nil && !slices.ContainsFunc(classes.Items, func(c storagev1.StorageClass) bool {
-		return c.Annotations["storageclass.kubernetes.io/is-default-class"] == "true"
-	}) {
-		p.warn("there is no default StorageClass, so the PVCs may stay Pending", "set api.storage.className and platform.media.className")
+	if err := p.Kube.List(ctx, &classes); err != nil {
+		return ignoreForbidden(err)
 	}
-	return ignoreForbidden(err)
+	for _, t := range p.targets {
+		name, named := field(t.Tree, "spec.storageClassName").(string)
+		if t.state != absent || t.ID().Kind != kindPVC || named && name == "" || slices.ContainsFunc(classes.Items, func(c storagev1.StorageClass) bool {
+			return c.Name == name || !named && c.Annotations["storageclass.kubernetes.io/is-default-class"] == "true"
+		}) {
+			continue
+		}
+		problem, value := "there is no default StorageClass", "platform.media.className"
+		if named {
+			problem = "StorageClass " + name + " does not exist"
+		}
+		if strings.HasPrefix(t.ID().Name, apiName) {
+			value = "api.storage.className"
+		}
+		p.warn(problem+", so "+t.ID().String()+" may stay Pending", "set "+value)
+	}
+	return nil
 }
 
 func (p *preflight) checkImage(ctx context.Context) error {

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/trace"
@@ -81,6 +82,7 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 		return context.Cause(ctx)
 	case problem == "":
 		a.Err.Printf("%s is %s\n", public, ui.Style(ui.Good, "reachable"))
+		warnAboutIssuer(ctx, a, transport, public)
 	case len(in.routeProblems) > 0:
 		return fault.New(fault.NotReady, "zae is running, but %s", problem).WithHint("%s", strings.Join(in.routeProblems, "; "))
 	case routed:
@@ -90,6 +92,17 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "warning:"), problem)
 	}
 	return nil
+}
+
+// warnAboutIssuer reports an issuer that this machine can reach, but the API server cannot.
+func warnAboutIssuer(ctx context.Context, a *cmdutil.App, transport http.RoundTripper, public string) {
+	instance, err := client.ParsePublicInstance(public)
+	if err != nil {
+		return
+	}
+	if problem := client.New(client.Options{Instance: instance, Transport: transport}).IssuerProblem(ctx); problem != "" {
+		a.Err.Printf("%s users cannot sign in: %s\n", ui.Style(ui.Changed, "warning:"), problem)
+	}
 }
 
 // probeAll describes the first address at which zae's API server does not respond, or returns "".

@@ -2,6 +2,7 @@ package install
 
 import (
 	"context"
+	"encoding/json"
 	"encoding/pem"
 	"errors"
 	"net/http"
@@ -12,15 +13,18 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/trace"
 )
 
@@ -83,6 +87,47 @@ func TestPreflight_WildcardHost(t *testing.T) {
 	p, out := newPreflight(t, "url: 'https://media.invalid', apps: {domain: 'apps.invalid:8443'}")
 	p.lookupHost = func(_ context.Context, host string) ([]string, error) { return nil, errors.New(host) }
 	if err := p.checkWildcardHost(t.Context()); err != nil || !strings.Contains(out.String(), "*.apps.invalid does not resolve") {
+		t.Errorf("got %v: %s", err, out)
+	}
+}
+
+func TestPreflight_Storage(t *testing.T) {
+	t.Parallel()
+	for values, want := range map[string]string{
+		"":                                  "no default StorageClass, so PersistentVolumeClaim/",
+		"api: {storage: {className: typo}}": "StorageClass typo does not exist",
+		"api: {storage: {className: fast}}, platform: {media: {className: fast}}": "",
+	} {
+		p, out := newPreflight(t, "url: 'https://media.example.com', "+values, &storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "fast"}})
+		for _, o := range p.desired.Objects {
+			p.targets = append(p.targets, target{Object: o, state: absent})
+		}
+		if err := p.checkStorage(t.Context()); err != nil || !strings.Contains(out.String(), want) || (out.Len() == 0) != (want == "") {
+			t.Errorf("%s: got %v: %s", values, err, out)
+		}
+	}
+}
+
+// The real authenticator decides, because the probe depends on its order of checks.
+func TestCheckPublicURL_WarnsIfServerCannotReachIssuer(t *testing.T) {
+	t.Parallel()
+	issuer := httptest.NewTLSServer(nil)
+	defer issuer.Close()
+	authenticator, err := auth.New(auth.Config{Issuer: issuer.URL}, time.Now, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer authenticator.Close()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set(trace.HeaderResponse, "set")
+		if _, err := authenticator.Authenticate(r.Context(), r); err != nil {
+			w.WriteHeader(http.StatusServiceUnavailable)
+			_ = json.NewEncoder(w).Encode(apitype.Problem{Code: string(fault.CodeOf(err)), Detail: err.Error()})
+		}
+	}))
+	defer server.Close()
+	p, out := newPreflight(t, "url: '"+server.URL+"'")
+	if err := p.checkPublicURL(t.Context(), p.app, time.Minute); err != nil || !strings.Contains(out.String(), "--set-file privateCA=FILE") {
 		t.Errorf("got %v: %s", err, out)
 	}
 }

@@ -71,7 +71,7 @@ func summarize(err error) string {
 	case errors.As(err, &mismatch):
 		return fmt.Sprintf("it identifies itself as %.200q; --issuer must match that exactly", mismatch.Discovered)
 	case errors.As(err, new(x509.UnknownAuthorityError)):
-		return "its certificate is signed by an unknown authority; add the CA to the API server with SSL_CERT_FILE"
+		return "its certificate is signed by an unknown authority; pass the CA with zae install --set-file privateCA=FILE"
 	case errors.As(err, new(x509.HostnameError)):
 		return "its certificate is not valid for its host name"
 	case errors.As(err, new(*tls.CertificateVerificationError)):
@@ -79,7 +79,7 @@ func summarize(err error) string {
 	case errors.Is(err, http.ErrSchemeMismatch):
 		return "it does not serve https"
 	case errors.As(err, new(*net.DNSError)):
-		return "its host name does not resolve; check DNS, or add a host alias to the API server"
+		return "its host name does not resolve; check DNS, or set the value hostAliases"
 	case os.IsTimeout(err):
 		return "timed out"
 	case errors.As(err, new(*url.Error)):
