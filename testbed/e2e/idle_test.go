@@ -17,11 +17,17 @@ func TestIdle_SendsNoRequests(t *testing.T) {
 	if chaos() {
 		resync, watched, passes = 5*time.Minute, 6*time.Minute, 1
 	}
-	h := newHarnessWith(t, options{operatorArgs: []string{"--resync", resync.String(), leaderElection()}, timeout: 2*watched + 5*time.Minute})
+	// No backup becomes due, so the repository and the images need not exist.
+	args := []string{
+		"--resync", resync.String(), leaderElection(), "--backup-repository=s3:https://s3.invalid/backups", "--backup-secret=restic",
+		fmt.Sprintf("--backup-schedule=0 %d * * *", (time.Now().UTC().Hour()+12)%24), "--backup-image=zae", "--backup-restic-image=restic", "--backup-postgres-image=postgres",
+	}
+	h := newHarnessWith(t, options{operatorArgs: args, timeout: 2*watched + 5*time.Minute})
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	// The Job's completion, the registration and the last events arrive shortly after --wait returns.
 	h.waitJob("example", "example-migrate Complete")
+	h.eventually("a backup is scheduled", func() bool { return h.get("zaddon/example", ".status.backups.dueAt") != "" })
 	h.waitIdle(passes - 1)
 	h.checkIdle("idle", watched, passes)
 

@@ -86,3 +86,16 @@ func (b *boot) inNetwork(f func() error) error {
 	}()
 	return f()
 }
+
+// Listen listens on a TCP address in the node's network. Close the listener before the node stops.
+func (n *Node) Listen(ctx context.Context, address string) (listener net.Listener, err error) {
+	b := n.boot.Load()
+	if b == nil {
+		return nil, errors.New("the node is down")
+	}
+	err = b.inNetwork(func() (err error) {
+		listener, err = new(net.ListenConfig).Listen(ctx, "tcp", address)
+		return err
+	})
+	return listener, err
+}

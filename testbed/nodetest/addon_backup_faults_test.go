@@ -51,7 +51,7 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 	b.apply(holdPolicy)
 	const restored, old = 3, 7
 	b.setEntries(restored)
-	id := b.runTask("action: Backup, addon: ledger", "").Backup.ID
+	id := b.runTask(backUpLedger, "").Backup.ID
 	for spec, all := range map[string][]string{"action: Backup": backupPhases, "action: Restore, confirmed: true, backup: '" + id + "'": restorePhases} {
 		remaining := slices.DeleteFunc(slices.Clone(all), func(p string) bool { return !slices.Contains(phases, p) })
 		for len(remaining) > 0 {
@@ -73,7 +73,7 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 	}
 	// Whatever was interrupted, the last backup that is listed is whole.
 	b.setEntries(old)
-	b.runTask("action: Backup, addon: ledger", "")
+	b.runTask(backUpLedger, "")
 	b.setEntries(1)
 	b.runTask("action: Restore, addon: ledger, confirmed: true", "")
 	if got := b.entries(); got != old {

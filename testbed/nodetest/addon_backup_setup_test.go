@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"testing"
 	"time"
 
 	"zaentrum.io/zae/testbed/images"
@@ -21,6 +22,8 @@ const (
 	// s3Address is in the node's network, where the server runs outside the cluster.
 	s3Address  = "10.200.0.2:9000"
 	repository = "s3:http://" + s3Address + "/backups"
+
+	backUpLedger = "action: Backup, addon: ledger"
 )
 
 // backupHarness is a node of its own, with a restic repository in a directory that can outlive it.
@@ -41,11 +44,8 @@ func withBackups(h *harness, storage string, values ...string) *backupHarness {
 	h.must(err)
 	apps, err := h.PushApplications(h.ctx)
 	h.must(err)
-	image, restic, err := images.Restic(h.ctx, os.Stderr)
+	b.restic, err = h.PushRestic(h.ctx)
 	h.must(err)
-	_, err = h.PushImage(h.ctx, "restic/restic:"+images.ResticVersion, image)
-	h.must(err)
-	b.restic = restic
 	b.startS3Server()
 	h.Cleanup(func() { b.dumpTasks(); b.stopS3() })
 	h.install(slices.Concat(services, apps, []string{"--set", strings.Join(append(values, "addonBackups.repository="+repository), ",")})...)
@@ -55,21 +55,41 @@ func withBackups(h *harness, storage string, values ...string) *backupHarness {
 	return b
 }
 
-// startS3Server runs rclone's S3 server on the storage directory.
-func (b *backupHarness) startS3Server() {
+type backupCase struct {
+	name string
+	run  func(*backupHarness)
+}
+
+// runCases runs subtests in order on the same addon and repository.
+func (b *backupHarness) runCases(cases []backupCase) {
+	for _, c := range cases {
+		b.Run(c.name, func(t *testing.T) {
+			sub, h := *b, *b.harness
+			h.T, sub.harness = t, &h
+			defer func() { b.stopS3 = sub.stopS3 }()
+			c.run(&sub)
+		})
+	}
+	b.checkNoSecrets()
+}
+
+func (b *backupHarness) startS3Server() { b.startS3ServerAt(s3Address) }
+
+// startS3ServerAt runs rclone's S3 server on the storage directory.
+func (b *backupHarness) startS3ServerAt(address string) {
 	b.Helper()
 	b.stopS3()
 	rclone, err := images.RcloneProgram(b.ctx, os.Stderr)
 	b.must(err)
 	cmd := exec.CommandContext(b.ctx, b.Node.Enter, rclone, "serve", "s3", b.storage, "--config=", "--quiet", "--etag-hash=",
-		"--addr", s3Address, "--auth-key", s3AccessKey+","+s3SecretKey)
+		"--addr", address, "--auth-key", s3AccessKey+","+s3SecretKey)
 	b.must(cmd.Start())
 	b.stopS3 = func() {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	}
 	b.eventually("the S3 server listens", func() bool {
-		_, _, err := b.send(http.MethodGet, "http://"+s3Address, "")
+		_, _, err := b.send(http.MethodGet, "http://"+address, "")
 		return err == nil
 	})
 }

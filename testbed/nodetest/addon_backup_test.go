@@ -121,28 +121,17 @@ func (b *backupHarness) checkReadableWithoutZae() {
 func TestAddonBackup_OneCluster(t *testing.T) {
 	b := withBackups(newNode(t), t.TempDir())
 	b.addLedger()
-	for _, c := range []struct {
-		name string
-		run  func(*backupHarness)
-	}{
+	b.runCases([]backupCase{
 		{"rows and files agree", (*backupHarness).testConsistency},
 		{"rollback with data", (*backupHarness).testRollbackWithData},
 		{"failures are named", (*backupHarness).testFailures},
 		{"failed restore is undone", (*backupHarness).testUndo},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			sub, h := *b, *b.harness
-			h.T, sub.harness = t, &h
-			c.run(&sub)
-			b.stopS3 = sub.stopS3
-		})
-	}
-	b.checkNoSecrets()
+	})
 }
 
 func (b *backupHarness) testConsistency() {
 	b.exec(b.ledgerPod(), "touch /data/write")
-	status := b.runTask("action: Backup, addon: ledger", "")
+	status := b.runTask(backUpLedger, "")
 	b.Logf("the addon was stopped for %d s", status.DowntimeSeconds)
 	pod := b.ledgerPod()
 	var atBackup int
@@ -176,21 +165,20 @@ func (b *backupHarness) testRollbackWithData() {
 
 func (b *backupHarness) testFailures() {
 	b.setEntries(4)
-	const backup = "action: Backup, addon: ledger"
 	withSecret := func(key, value, original, reason string) {
 		set := func(value string) {
 			b.kubectl("patch", "secret", "zae-backups", "-p", fmt.Sprintf(`{"stringData": {%q: %q}}`, key, value))
 		}
 		set(value)
 		defer set(original)
-		b.runTask(backup, reason)
+		b.runTask(backUpLedger, reason)
 	}
 	withSecret("RESTIC_PASSWORD", "another", resticPassword, "WrongPassword")
 	withSecret("AWS_SECRET_ACCESS_KEY", "another", s3SecretKey, "WrongCredentials")
 	b.runTask("action: Restore, addon: ledger, backup: '00000000'", "NotFound")
 
 	b.exec(b.ledgerPod(), "echo x >/data/unreadable && chmod 0 /data/unreadable")
-	b.runTask(backup, "UnreadableFile")
+	b.runTask(backUpLedger, "UnreadableFile")
 	b.exec(b.ledgerPod(), "rm /data/unreadable")
 
 	// A change of version waits for the repository, until an admin skips the backup.
@@ -221,7 +209,7 @@ func (b *backupHarness) finishedTask(spec string) string {
 func (b *backupHarness) testUndo() {
 	b.setEntries(5)
 	b.psql("ledger", "create extension pg_buffercache") // only a superuser can create it again
-	id := b.runTask("action: Backup, addon: ledger", "").Backup.ID
+	id := b.runTask(backUpLedger, "").Backup.ID
 	b.psql("ledger", "drop extension pg_buffercache")
 	b.setEntries(6)
 	b.runTask("action: Restore, addon: ledger, confirmed: true, backup: '"+id+"'", "DatabaseFailed")

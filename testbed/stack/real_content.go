@@ -38,6 +38,15 @@ func (r *Real) PushBusybox(ctx context.Context) error {
 	return err
 }
 
+// PushRestic pushes the image that backup Jobs use, and returns the path of the same restic on this machine.
+func (r *Real) PushRestic(ctx context.Context) (program string, err error) {
+	image, program, err := images.Restic(ctx, r.options.Progress)
+	if err == nil {
+		_, err = r.PushImage(ctx, "restic/restic:"+images.ResticVersion, image)
+	}
+	return program, err
+}
+
 // PushFS pushes a chart as name, tagged with its version, and returns the untagged reference. It replaces the word
 // REGISTRY in the chart's files with r.Registry, and applies edits, which are pairs of old and new strings.
 func (r *Real) PushFS(ctx context.Context, name string, chart fs.FS, edits ...string) (string, error) {

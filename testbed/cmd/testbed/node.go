@@ -42,6 +42,9 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	if _, err := r.PushApplications(ctx); err != nil {
 		return err
 	}
+	if _, err := r.PushRestic(ctx); err != nil {
+		return err
+	}
 	if err := r.PushBusybox(ctx); err != nil {
 		return err
 	}
