@@ -87,6 +87,13 @@ func wrap(t *testing.T, r *stack.Real, err error) *harness {
 	return h
 }
 
+// extendTimeout replaces the test's time limit. Call it before own.
+func (h *harness) extendTimeout(timeout time.Duration) {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	h.Cleanup(cancel)
+	h.ctx = ctx
+}
+
 func (h *harness) must(err error) {
 	h.Helper()
 	if err != nil {
@@ -199,9 +206,14 @@ const waitTimeout = 4 * time.Minute
 // eventually waits until a condition holds.
 func (h *harness) eventually(what string, condition func() bool) {
 	h.Helper()
-	for deadline := time.Now().Add(waitTimeout); !condition(); time.Sleep(300 * time.Millisecond) {
+	h.eventuallyWithin(waitTimeout, what, condition)
+}
+
+func (h *harness) eventuallyWithin(timeout time.Duration, what string, condition func() bool) {
+	h.Helper()
+	for deadline := time.Now().Add(timeout); !condition(); time.Sleep(300 * time.Millisecond) {
 		if time.Now().After(deadline) {
-			h.Fatalf("timed out after %s waiting until %s", waitTimeout, what)
+			h.Fatalf("timed out after %s waiting until %s", timeout, what)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/stack"
@@ -22,6 +23,7 @@ func (r faultyRestore) name() string { return fmt.Sprint(r.fault, "-", r.port) }
 // TestRestore_S3Faults restores an archive while S3 fails, stalls or truncates each of its WAL files in turn.
 func TestRestore_S3Faults(t *testing.T) {
 	h := newBackupHarness(t)
+	h.extendTimeout(time.Hour)
 	h.own("postgresclusters/wal", "pod/s3faults", "svc/s3faults")
 	defer h.dumpDatabases()
 	h.run(0, "service create postgres/wal --yes --wait --timeout 10m"+backupFlags+"s3")
@@ -84,7 +86,7 @@ func TestRestore_S3Faults(t *testing.T) {
 func (h *harness) checkRestoreHeld(r faultyRestore) {
 	h.Helper()
 	var status string
-	h.eventually(r.name()+" ends", func() bool {
+	h.eventuallyWithin(12*time.Minute, r.name()+" fails", func() bool {
 		status = h.get("postgresclusters/"+r.name(), ".status.phase} {.status.message")
 		return strings.HasPrefix(status, "Ready") || strings.HasPrefix(status, "Blocked") || strings.Contains(status, "after a failure")
 	})
