@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -58,6 +59,7 @@ type Descriptor struct {
 	ID            string               `json:"id"`
 	Release       types.NamespacedName `json:"release"`
 	Chart         Chart                `json:"chart"`
+	UpgradeFrom   string               `json:"upgradeFrom"`
 	Values        map[string]any       `json:"values"`
 	Prerequisites []string             `json:"prerequisites"`
 	CRDs          []string             `json:"crds"`
@@ -84,6 +86,8 @@ type Chart struct {
 	Name    string `json:"name"` // as in Chart.yaml; defaults to the entry's ID
 	Version string `json:"version"`
 	Digest  string `json:"digest"`
+	// FormerRefs locates, by version, the charts that existing releases run and that Ref or Repo does not have.
+	FormerRefs map[string]string `json:"formerRefs"`
 }
 
 // Readiness lists requirements beyond established CRDs and ready workloads.
@@ -214,9 +218,9 @@ func mergeEntry(entries []map[string]any, override map[string]any) []map[string]
 	}
 	base, _ := entries[i]["chart"].(map[string]any)
 	changed, _ := override["chart"].(map[string]any)
-	for field, obsolete := range map[string]string{"ref": "repo", "repo": "ref", "version": "digest"} {
+	for field, obsolete := range map[string][]string{"ref": {"repo", "formerRefs"}, "repo": {"ref", "formerRefs"}, "version": {"digest"}} {
 		if value, ok := changed[field].(string); ok && value != base[field] {
-			delete(base, obsolete)
+			maps.DeleteFunc(base, func(name string, _ any) bool { return slices.Contains(obsolete, name) })
 		}
 	}
 	entries[i] = values.Merge(entries[i], override)
@@ -280,7 +284,15 @@ func (d *Descriptor) validate() error {
 	case d.Timeout.Duration < 0:
 		return errors.New("timeout must not be negative")
 	}
+	if _, err := semver.NewVersion(cmp.Or(d.UpgradeFrom, "0.0.0")); err != nil {
+		return errors.New("upgradeFrom must be an exact semantic version")
+	}
 	return cmp.Or(d.Identity.validate(), d.Chart.validate())
+}
+
+// holds reports whether a release is too old for an unattended upgrade, or for the catalog's values.
+func (d *Descriptor) holds(installed string) bool {
+	return compareVersions(installed, d.UpgradeFrom) < 0
 }
 
 func (d *Descriptor) timeout() time.Duration { return cmp.Or(d.Timeout.Duration, defaultTimeout) }

@@ -64,9 +64,10 @@ capabilities:
     chart:
       ref: oci://ghcr.io/clickhouse/clickhouse-operator-helm
       name: clickhouse-operator-helm
-      version: 0.0.2
+      version: 0.0.7
+    upgradeFrom: 0.0.7 # an upgrade from 0.0.2 restarts every server, and one with the tag latest would change its version
     values:
-      manager: {image: {tag: v0.0.2}} # the chart's default tag is outdated
+      manager: {args: [--leader-elect, --disable-version-update-checks]}
     identity:
       labels: [{app.kubernetes.io/name: clickhouse-operator, control-plane: controller-manager}]
       images: [ghcr.io/clickhouse/clickhouse-operator]
@@ -114,8 +115,13 @@ capabilities:
     readiness: {crdVersion: v1alpha1}
     crdsRequired: [litellminstances.litellm.palena.ai]
     crds:
+      - litellmbudgets.litellm.palena.ai
+      - litellmcredentials.litellm.palena.ai
+      - litellmcustomers.litellm.palena.ai
+      - litellmguardrails.litellm.palena.ai
       - litellminstances.litellm.palena.ai
       - litellmmodels.litellm.palena.ai
+      - litellmorganizations.litellm.palena.ai
       - litellmteams.litellm.palena.ai
       - litellmusers.litellm.palena.ai
       - litellmvirtualkeys.litellm.palena.ai
@@ -198,8 +204,9 @@ workloads:
 
   - id: librechat
     chart:
-      ref: oci://ghcr.io/danny-avila/librechat-chart/librechat
-      version: 2.0.7
+      ref: oci://ghcr.io/librechat-ai/librechat-chart/librechat
+      version: 2.0.17
+      formerRefs: {2.0.7: "oci://ghcr.io/danny-avila/librechat-chart/librechat"}
     values:
       ingress: {enabled: false}
       meilisearch: {enabled: false}

@@ -26,7 +26,8 @@ func TestCatalog_MergesOverrides(t *testing.T) {
 capabilities:
   - {id: cloudnative-pg, chart: {ref: "oci://mirror.example/cnpg"}, release: {namespace: pg}, prerequisites: [redis-operator]}
 workloads:
-  - {id: meilisearch, chart: {version: 9.0.0}, values: {persistence: null}}`))
+  - {id: meilisearch, chart: {version: 9.0.0}, values: {persistence: null}}
+  - {id: librechat, chart: {repo: "oci://mirror.example"}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,6 +36,9 @@ workloads:
 	}
 	if w := catalog.Workloads[0]; w.Chart.Repo == "" || w.Chart.Digest != "" || len(w.Values) != 1 {
 		t.Errorf("another version must keep the location and drop the digest: %+v", w)
+	}
+	if w := catalog.Workloads[1]; w.Chart.FormerRefs != nil {
+		t.Errorf("a mirror must serve the earlier versions too: %+v", w)
 	}
 	if got := catalog.WithPrerequisites(CloudNativePG); !slices.Equal(got, []string{CertManager, Redis, CloudNativePG}) {
 		t.Errorf("install order is %v", got)
@@ -47,6 +51,7 @@ func TestCatalog_RejectsInvalidOverrides(t *testing.T) {
 		"chrat: {}":                                                 "unknown field",
 		"chart: {version: ^1.0}":                                    "exact semantic version",
 		"chart: {repo: 'http://plain.example'}":                     "must start with",
+		"upgradeFrom: any":                                          "exact semantic version",
 		"chart: {digest: abc}":                                      "invalid digest",
 		"prerequisites: [cloudnative-pg]":                           "cycle",
 		"prerequisites: [typo]":                                     "IDs in the catalog",

@@ -75,6 +75,10 @@ func detectOwned(s Status, d *Descriptor, o *observation, controllers []*liveWor
 	if rivals := filter(controllers, func(w *liveWorkload) bool { return w.release != d.Release }); len(rivals) > 0 {
 		s = s.withWarning(ReasonRivalController, "%s also runs %s; upgrades and repairs are paused until one of the two is removed", rivals[0], d.ID)
 	}
+	if d.holds(o.record.Version) {
+		s = s.withWarning(ReasonUpgradeHeld, "%s keeps version %s and its values, because an upgrade restarts its datastores; to allow it, set upgradeFrom: %[2]s in the catalog",
+			d.ID, o.record.Version)
+	}
 	if !o.record.Deployed() {
 		return s.notReady(ReasonNeedsRepair, "Helm release %s has status %s", d.Release, o.record.Status)
 	}

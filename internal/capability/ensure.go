@@ -124,6 +124,9 @@ func (m *Manager) fetch(ctx context.Context, c Chart, version, deployed string) 
 	if version != c.Version {
 		c.Digest = ""
 	}
+	if ref := c.FormerRefs[version]; ref != "" {
+		c.Ref, c.Repo = ref, ""
+	}
 	archive, err := chart.FetchMaintained(c.Digest, deployed, func(digest string) (*chart.Archive, error) {
 		if c.Repo != "" {
 			return m.opts.Fetcher.FetchFromRepository(ctx, c.Repo, c.Name, version, digest)

@@ -140,7 +140,20 @@ func TestEnsure_Upgrade(t *testing.T) {
 		t.Errorf("a repair changed the version or the values: %+v", s)
 	}
 
-	f.opts.Upgrade = UpgradePinned
+	// upgradeFrom holds the version too, and a repair finds that version at its former location.
+	f.stop()
+	pinned := *f.d
+	f.opts.Upgrade, f.d.UpgradeFrom = UpgradePinned, "1.1.0"
+	f.d.Chart.Ref, f.d.Chart.FormerRefs = pinned.Chart.Ref+"-moved", map[string]string{"1.0.1": pinned.Chart.Ref}
+	f.delete(f.controller("operator"))
+	f.start()
+	if s := f.ensure(ReasonReady); s.InstalledChartVersion != "1.0.1" || !s.hasWarning(ReasonUpgradeHeld) || !f.exists(f.configMap("old")) {
+		t.Errorf("a release from before upgradeFrom was changed, or has no warning: %+v", s)
+	}
+
+	f.stop()
+	*f.d = pinned
+	f.d.UpgradeFrom = "1.0.1"
 	f.install()
 	f.expectOnce("CapabilityUpgraded")
 	if !f.exists(crd) || crd.Spec.Names.ShortNames[0] != "new" || f.exists(f.configMap("old")) || !f.exists(f.configMap("new")) {

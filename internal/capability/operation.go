@@ -78,7 +78,9 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	if s.Provenance != Owned || s.hasWarning(ReasonRivalController) || s.hasWarning(ReasonNameOccupied) {
 		return operation{}
 	}
-	if d.isWorkload() { // its chart selects the engine, which may be unable to open the data of another version
+	// A workload's chart selects the engine, which may be unable to open the data of another version.
+	held := d.holds(o.record.Version)
+	if held || d.isWorkload() {
 		policy = UpgradeNone
 	}
 	op.version = policy.target(o.record.Version, d.Chart.Version)
@@ -94,7 +96,7 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	}
 	// The catalog's values are written for the pinned version and may select its image, so a capability at any other
 	// version keeps its deployed values.
-	if !d.isWorkload() && op.version != d.Chart.Version {
+	if held || !d.isWorkload() && op.version != d.Chart.Version {
 		if op.verb == reconfigure {
 			return operation{}
 		}

@@ -27,6 +27,7 @@ const (
 	ReasonInstalling             = "Installing"
 	ReasonInstallFailed          = "InstallFailed"
 	ReasonUpgradeFailed          = "UpgradeFailed"
+	ReasonUpgradeHeld            = "UpgradeHeld"
 	ReasonUninstalling           = "Uninstalling"
 	ReasonUninstallBlocked       = "UninstallBlocked"
 	ReasonNeedsRepair            = "NeedsRepair"

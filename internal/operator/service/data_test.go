@@ -156,7 +156,7 @@ var dataTests = map[string]func(*fixture){
 	"data/ClickHouse keeps its version": func(f *fixture) {
 		const ref, tag = "clickhouse/olap", "spec.containerTemplate.image.tag"
 		f.provision(ref, "")
-		f.equal("Keeper's tag", "25.8", f.field("KeeperCluster/olap", tag))
+		f.equal("Keeper's tag", "26.3", f.field("KeeperCluster/olap", tag))
 		f.patch("ClickHouseCluster/olap", `spec: {containerTemplate: {image: {tag: "24.3"}}}`)
 		f.update(ref, "managed: {storage: 2Gi}", "Ready")
 		f.equal("tag", "24.3", f.field("ClickHouseCluster/olap", tag))

@@ -72,6 +72,7 @@ type input struct {
 	live        *unstructured.Unstructured // the upstream resource, if it exists
 	deployed    tree                       // the spec of that resource, or the values of the release
 	running     string                     // the version that the datastore ran when it was last ready
+	operator    string                     // the installed version of its operator
 	namespace   string
 	postgres    postgresInput
 	assignsIDs  bool // the platform chooses the user and group of each pod
@@ -84,6 +85,11 @@ func newInput(s *services.Service, references map[services.Ref]*corev1.Secret) (
 	in.Managed = *cmp.Or(s.Spec.Managed, &services.Managed{})
 	in.Name, in.Storage, in.authSecret = primary.Name, cmp.Or(in.Storage, serviceplan.DefaultStorage), serviceplan.AuthSecretName(primary)
 	in.namespace, in.running = s.Namespace, cmp.Or(s.Status.Datastore, &services.Datastore{}).Version
+	for _, c := range s.Status.Capabilities {
+		if c.Name == serviceplan.Capability(s.Kind) {
+			in.operator = upstream.TagVersion(c.InstalledChartVersion)
+		}
+	}
 	in.references = map[services.Kind]*corev1.Secret{}
 	for _, ref := range s.References() {
 		in.references[ref.Kind] = references[ref]
@@ -134,6 +140,18 @@ func (in input) restricted(id int64) (pod, container tree) {
 		pod["runAsUser"], pod["fsGroup"] = id, id // makes the volume writable
 	}
 	return pod, tree{"allowPrivilegeEscalation": false, "capabilities": tree{"drop": []any{"ALL"}}}
+}
+
+// restrictedValues adds to a new release's values what its chart's security contexts lack for the restricted level.
+func (in input) restrictedValues(defaults tree) tree {
+	if !in.hasNewDefaults() {
+		return defaults
+	}
+	return values.Overlay(defaults, tree{
+		"podAnnotations":     tree{annotationDefaults: "2"},
+		"podSecurityContext": tree{"seccompProfile": tree{"type": "RuntimeDefault"}},
+		"securityContext":    tree{"allowPrivilegeEscalation": false},
+	})
 }
 
 // annotationDefaults marks a resource, or the pods of a release, that was created with the second set of defaults.

@@ -94,17 +94,15 @@ func chatUIValues(in input, _ string) tree {
 		"replicaCount": in.replicas(1),
 		"librechat":    tree{"configYamlContent": libreChatConfig, "configEnv": tree{"SEARCH": search}},
 	}
-	annotations := tree{scope.AnnotationRevision: in.revision}
 	if in.hasNewDefaults() {
-		annotations[annotationDefaults] = "2"
 		// A second pod could not use the ReadWriteOnce volume.
 		defaults["updateStrategy"], mongo["updateStrategy"] = tree{"type": "Recreate"}, tree{"type": "Recreate"}
 		defaults["livenessProbe"] = tree{"initialDelaySeconds": int64(120)} // the chart has no startup probe
 	}
-	return in.merge(defaults, tree{
+	return in.merge(in.restrictedValues(defaults), tree{
 		"fullnameOverride": in.Name,
 		"global":           tree{"librechat": tree{"existingSecretName": in.authSecret}},
-		"podAnnotations":   annotations,
+		"podAnnotations":   tree{scope.AnnotationRevision: in.revision},
 		"service":          tree{"port": int64(3080)},
 	})
 }

@@ -17,7 +17,7 @@ import (
 
 // clickHouseVersion is the long-term release that new services run. The operator's default is latest, with which any
 // restart, such as one caused by an operator upgrade, could change the engine.
-const clickHouseVersion = "25.8"
+const clickHouseVersion = "26.3"
 
 // clickHouseUser is the user of the official images.
 const clickHouseUser = 101
@@ -50,7 +50,7 @@ func clickHouseSpec(in input, kind string) tree {
 	}
 	if in.hasNewDefaults() {
 		pod, container := in.restricted(clickHouseUser)
-		// The operator replaces an empty list by capabilities that even the baseline level forbids.
+		// Operator 0.0.2 replaces an empty list by capabilities that even the baseline level forbids.
 		values.Set(container, []string{"capabilities", "add"}, []any{"NET_BIND_SERVICE"})
 		spec["podTemplate"], spec["containerTemplate"] = tree{"securityContext": pod}, tree{"securityContext": container}
 	}
@@ -61,10 +61,21 @@ func clickHouseSpec(in input, kind string) tree {
 		in.overrides = nil
 		return in.merge(spec, clickHouseImage(in))
 	}
+	if in.hasNewDefaults() && upstream.ValueAt(in.overrides, "containerTemplate.resources") == nil {
+		values.Set(spec, []string{"containerTemplate", "resources"}, clickHouseResources("512Mi", "2Gi")) // the operator's 512Mi is too little
+	}
+	if in.operator == "0.0.7" { // with transparent huge pages, its version probe exceeds the default limit
+		probe := tree{"name": "version-probe", "resources": clickHouseResources("256Mi", "1Gi")}
+		values.Set(spec, []string{"versionProbeTemplate", "spec", "template", "spec", "containers"}, []any{probe})
+	}
 	return in.merge(spec, values.Overlay(clickHouseImage(in), tree{
 		"keeperClusterRef": tree{"name": in.Name},
 		"settings":         tree{"defaultUserPassword": tree{"secret": in.passwordRef()}},
 	}))
+}
+
+func clickHouseResources(memory, limit string) tree {
+	return tree{"requests": tree{"cpu": "250m", "memory": memory}, "limits": tree{"cpu": "1", "memory": limit}}
 }
 
 // clickHouseLogLimits returns the settings that keep logs from filling the data volume. By default, the operator keeps
@@ -75,7 +86,7 @@ func clickHouseLogLimits(kind string) tree {
 		const ttl = "event_date + INTERVAL 7 DAY DELETE"
 		settings["extraConfig"] = tree{
 			"query_log": tree{"ttl": ttl}, "part_log": tree{"ttl": ttl}, "text_log": tree{"ttl": ttl, "level": "warning"},
-			// Later versions of the operator enable these two, which grow by the second.
+			// The operator enables these two, which grow by the second.
 			"metric_log": tree{"@remove": "1"}, "asynchronous_metric_log": tree{"@remove": "1"},
 		}
 	}
@@ -139,6 +150,9 @@ func redefinesDefaultUser(d *datastore) bool {
 // checkClickHouse checks a ClickHouseCluster or a KeeperCluster. Their Ready condition needs only one replica per shard,
 // or a quorum, whichever spec it runs.
 func checkClickHouse(d *datastore) error {
+	if upstream.Condition(d.object, "VersionInSync")["reason"] == "VersionProbeFailed" && !d.adopted {
+		return notReady(d.ObjectReference, "its version probe failed; see kubectl describe jobs -l app="+d.Name+"-clickhouse")
+	}
 	if err := d.checkReady(); err != nil || d.adopted {
 		return err
 	}

@@ -18,7 +18,7 @@ import (
 const envRevision = "ZAE_CONNECTION_REVISION"
 
 // liteLLMTag is the long-term release that new gateways run. The operator's default is main-latest.
-const liteLLMTag = "v1.108.2"
+const liteLLMTag = "v1.108.18"
 
 var gatewayDriver = driver{
 	bindingType:  "litellm",

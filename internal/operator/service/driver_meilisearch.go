@@ -58,7 +58,7 @@ func meilisearchValues(in input, _ string) tree {
 	if in.Version != "" && in.running != "" && in.Version != in.running {
 		defaults["environment"] = tree{upgrade: true}
 	}
-	return in.merge(defaults, fixed)
+	return in.merge(in.restrictedValues(defaults), fixed)
 }
 
 func connectMeilisearch(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {

@@ -45,6 +45,32 @@ func TestChatUIValues_EnableAuthenticationOnlyForANewMongoDB(t *testing.T) {
 	}
 }
 
+func TestReleaseValues_RestrictOnlyNewPods(t *testing.T) {
+	for _, d := range []driver{meilisearchDriver, chatUIDriver} {
+		fresh := d.spec(input{}, "")
+		for name, deployed := range map[string]tree{"new": nil, "upgraded": fresh, "earlier": {"replicaCount": 1}} {
+			got := d.spec(input{deployed: deployed}, "")
+			if restricted := upstream.ValueAt(got, "podSecurityContext.seccompProfile") != nil && got["securityContext"] != nil; restricted == (name == "earlier") {
+				t.Errorf("%s release of %s: got %v", name, d.chart, got)
+			}
+		}
+	}
+}
+
+func TestClickHouseSpec_SetsMemoryOnlyWhereNeeded(t *testing.T) {
+	for want, in := range map[string]input{
+		"2Gi true":    {operator: "0.0.7"},
+		"2Gi false":   {operator: "0.0.2"}, // its CRD has no versionProbeTemplate
+		"<nil> true":  {operator: "0.0.7", deployed: tree{}, live: upstream.New("ClickHouseCluster", "earlier", nil)},
+		"<nil> false": {overrides: tree{"containerTemplate": tree{"resources": tree{"requests": tree{"memory": "8Gi"}}}}},
+	} {
+		spec := clickHouseSpec(in, "ClickHouseCluster")
+		if got := fmt.Sprint(upstream.ValueAt(spec, "containerTemplate.resources.limits.memory"), " ", spec["versionProbeTemplate"] != nil); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
 func TestImageVersion(t *testing.T) {
 	for image, want := range map[string]string{
 		"mirror:5000/postgresql:18.7-system-trixie@sha256:0a": "18.7", "redis:v7.0.15": "7.0.15", "mirror:5000/redis": "", "redis@sha256:0a": "", "redis:latest": "",

@@ -128,6 +128,7 @@ var warningConditions = map[string]string{
 	capability.ReasonUninstallBlocked:    services.ConditionUninstallBlocked,
 	capability.ReasonOwnershipIncomplete: capability.ReasonOwnershipIncomplete,
 	capability.ReasonUpgradeFailed:       capability.ReasonUpgradeFailed,
+	capability.ReasonUpgradeHeld:         capability.ReasonUpgradeHeld,
 }
 
 // Prerequisites returns the capabilities that zae installs before s. An adopted capability has none.
