@@ -72,7 +72,7 @@ var restricted = []struct {
 	}, []string{"internal/cli", "hack/gendocs"}},
 	{[]string{"database/sql", "modernc.org/sqlite", "github.com/pressly/goose"}, []string{"internal/store"}},
 	{[]string{"github.com/jackc/pgx"}, []string{"internal/store", "internal/connection", "examples"}},
-	{[]string{"github.com/gomodule/redigo", "github.com/ClickHouse"}, []string{"internal/connection"}},
+	{[]string{"github.com/gomodule/redigo"}, []string{"internal/connection"}},
 	{[]string{"github.com/sigstore", "github.com/ProtonMail"}, []string{"internal/trust"}},
 	{[]string{"github.com/prometheus"}, []string{"internal/telemetry"}},
 	{[]string{"go.opentelemetry.io"}, []string{"internal/telemetry", "internal/trace"}},

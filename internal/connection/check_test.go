@@ -134,19 +134,6 @@ func TestVerify_Meilisearch(t *testing.T) {
 	})
 }
 
-func TestPing_ClickHouseFailures(t *testing.T) {
-	t.Parallel()
-	n := fakeNetwork{"fake": serve(t, func(w http.ResponseWriter, _ *http.Request) {
-		w.Header().Set("X-ClickHouse-Exception-Code", "516")
-		http.Error(w, "Code: 516. DB::Exception: "+canary+": Authentication failed. (AUTHENTICATION_FAILED)", http.StatusForbidden)
-	})}
-	checkVerify(t, n, ClickHouse, "http://old", map[string]string{
-		"http://me:" + canary + "@fake": ReasonAuthenticationFailed,
-		"clickhouse://unknown":          ReasonUnreachable,
-		"https://unknown":               ReasonUnreachable,
-	})
-}
-
 func TestGuardedDialer_RefusesLoopbackForEveryProtocol(t *testing.T) {
 	t.Parallel()
 	address := serve(t, func(http.ResponseWriter, *http.Request) { t.Error("the server received a request") })

@@ -3,14 +3,13 @@ package connection
 import (
 	"cmp"
 	"context"
-	"errors"
+	"io"
 	"net"
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
-
-	"github.com/ClickHouse/clickhouse-go/v2"
 )
 
 // ClickHouse is ClickHouse's native or HTTP protocol.
@@ -24,88 +23,75 @@ var ClickHouse = &Protocol{
 	distinct: distinctClickHouse,
 }
 
-// clickHouseOptions makes TLS explicit where the scheme implies it, as clickhouse-go requires.
-func clickHouseOptions(uri string) (*clickhouse.Options, error) {
-	if name, _, _ := strings.Cut(strings.ToLower(uri), ":"); name == "https" || name == "clickhouses" {
-		base, query, _ := strings.Cut(uri, "?")
-		uri = base + "?" + query + "&secure=true"
-	}
-	return clickhouse.ParseDSN(uri)
-}
-
-func parseClickHouse(uri string, s scheme) (Connection, bool) {
-	options, err := clickHouseOptions(uri)
-	if err != nil {
-		c, ok := parseURL(uri, s) // other clients have other options
-		c.unchecked = "the URI has a parameter that the controller's ClickHouse client does not support"
-		return c, ok
-	}
-	_, rest, _ := strings.Cut(uri, "://")
-	if i := strings.IndexAny(rest, "/?#"); i >= 0 {
-		if tail, err := url.Parse("//host" + rest[i:]); err != nil || hasUnescapedPassword(tail) {
-			return Connection{}, false
-		}
-	}
-	c := Connection{Username: options.Auth.Username, Password: options.Auth.Password, Database: options.Auth.Database}
-	c.setAddresses(options.Addr, s.port)
-	if options.HTTPProxyURL != nil {
-		c.unchecked = "the controller cannot use the URI's parameter http_proxy"
-	}
-	return c, !slices.Contains(c.hosts, "")
-}
+const serverUUIDQuery = "SELECT toString(serverUUID())"
 
 // identifyClickHouse returns the UUID of the server at each host.
 func identifyClickHouse(ctx context.Context, dial Dialer, c Connection) (ids []string, _ error) {
-	parsed, err := clickHouseOptions(c.URI)
+	u, _, err := splitClickHouseURI(c.URI)
 	if err != nil {
 		return nil, err
 	}
-	if parsed.Protocol == clickhouse.Native {
-		dial = dial.withTLS(parsed.TLS)
-	}
+	dial, c.Username = dial.withTLS(clickHouseTLS(u)), cmp.Or(c.Username, "default")
 	ports := strings.Split(c.Port, ",")
 	for i, host := range c.hosts {
-		// The URI's other options are not passed on: debug, for one, prints to standard output.
-		id, err := queryClickHouse(ctx, &clickhouse.Options{
-			Protocol: parsed.Protocol, TLS: parsed.TLS, HttpUrlPath: parsed.HttpUrlPath,
-			Addr:        []string{net.JoinHostPort(host, ports[i%len(ports)])},
-			Auth:        clickhouse.Auth{Username: cmp.Or(c.Username, "default"), Password: c.Password, Database: c.Database},
-			DialContext: func(ctx context.Context, address string) (net.Conn, error) { return dial(ctx, "tcp", address) },
-			TransportFunc: func(t *http.Transport) (http.RoundTripper, error) {
-				t.Proxy = nil // it would come from the environment, and hide the address from the guard
-				return t, nil
-			},
-		})
+		var id string
+		if u.Host = net.JoinHostPort(host, ports[i%len(ports)]); strings.HasPrefix(u.Scheme, "http") {
+			id, err = queryClickHouseHTTP(ctx, dial, u, c, serverUUIDQuery)
+		} else {
+			id, err = queryClickHouseNative(ctx, dial, u.Host, c, serverUUIDQuery)
+		}
 		if err != nil {
-			return nil, clickHouseError(err)
+			return nil, err
 		}
 		ids = append(ids, id)
 	}
 	return ids, nil
 }
 
-func queryClickHouse(ctx context.Context, options *clickhouse.Options) (id string, _ error) {
-	conn, err := clickhouse.Open(options)
+// queryClickHouseHTTP runs a query whose result is one string. dial starts TLS if necessary.
+func queryClickHouseHTTP(ctx context.Context, dial Dialer, uri *url.URL, c Connection, query string) (string, error) {
+	u := url.URL{Scheme: "http", Host: uri.Host, Path: uri.Query().Get("http_path")}
+	if c.Database != "" {
+		u.RawQuery = url.Values{"database": {c.Database}}.Encode()
+	}
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, u.String(), strings.NewReader(query+" FORMAT RowBinary"))
 	if err != nil {
 		return "", err
 	}
-	defer func() { _ = conn.Close() }()
-	err = conn.QueryRow(ctx, "SELECT toString(serverUUID())").Scan(&id)
-	return id, err
+	if uri.Scheme == "https" { // as clickhouse-go does
+		request.Header.Set("X-ClickHouse-User", c.Username)
+		request.Header.Set("X-ClickHouse-Key", c.Password)
+	} else {
+		request.SetBasicAuth(c.Username, c.Password)
+	}
+	response, err := (&http.Transport{DialContext: dial, DisableKeepAlives: true}).RoundTrip(request)
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = response.Body.Close() }()
+	if code, err := strconv.Atoi(response.Header.Get("X-ClickHouse-Exception-Code")); err == nil {
+		return "", clickHouseError(code)
+	}
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxClickHouseString))
+	switch status := response.StatusCode; {
+	case status == http.StatusUnauthorized, status == http.StatusForbidden:
+		return "", errAuthentication
+	case status != http.StatusOK:
+		return "", failure("the server returned HTTP status %d", status)
+	case err != nil || len(body) == 0 || int(body[0]) != len(body)-1: // a short string follows its length
+		return "", failure("the server's response is not from the expected API")
+	}
+	return string(body[1:]), nil
 }
 
 // clickHouseAuthenticationCodes are UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED.
-var clickHouseAuthenticationCodes = []int32{192, 193, 194, 516}
+var clickHouseAuthenticationCodes = []int{192, 193, 194, 516}
 
-func clickHouseError(err error) error {
-	switch e, ok := errors.AsType[*clickhouse.Exception](err); {
-	case !ok:
-		return err
-	case slices.Contains(clickHouseAuthenticationCodes, e.Code):
+func clickHouseError(code int) error {
+	if slices.Contains(clickHouseAuthenticationCodes, code) {
 		return errAuthentication
-	default:
-		return failure("the server returned error code %d", e.Code)
 	}
+	return failure("the server returned error code %d", code)
 }
 
 func distinctClickHouse(ctx context.Context, dial Dialer, next, old Connection) error {

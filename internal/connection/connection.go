@@ -1,5 +1,5 @@
 // Package connection parses the URIs of datastores, connects to them, and establishes whether two connections lead to
-// different servers. Each protocol uses its own client library.
+// different servers.
 //
 // URIs come from users. They never cause a file or an environment variable to be used, and no error quotes a URI or a
 // server's response, since either can contain a credential.
