@@ -27,7 +27,7 @@ var layers = [][]string{
 	{"internal/chart", "internal/render", "internal/apply", "internal/lenient", "internal/informer", "internal/fence", "internal/client", "internal/session", "internal/store", "internal/image", "internal/pgarchive"},
 	{"internal/apitype", "internal/trust", "internal/compare"},
 	{"internal/inputs", "internal/values", "internal/guard", "internal/plan", "internal/serviceplan"},
-	{"hack/epoch", "internal/fault", "internal/redact", "internal/manifest", "internal/trace", "internal/lazy", "internal/async", "internal/lastwrite", "internal/atomicfile", "api"},
+	{"hack/epoch", "internal/fault", "internal/redact", "internal/manifest", "internal/trace", "internal/lazy", "internal/async", "internal/lastwrite", "internal/netguard", "internal/atomicfile", "api"},
 	{"internal/display"},
 	{"web", "docs", "examples", "internal/scaffold"}, // embedded files
 }

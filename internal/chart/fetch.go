@@ -60,7 +60,7 @@ type FetcherOptions struct {
 	// Overrides for Push and tests.
 	roots    *x509.CertPool
 	resolver *net.Resolver
-	outside  func(netip.Addr) bool // exempts addresses from RefuseAddress
+	outside  func(netip.Addr) bool // exempts addresses from netguard.RefuseAddress
 }
 
 func (o *FetcherOptions) defaults() {

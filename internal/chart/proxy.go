@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/http/httpproxy"
+
+	"zaentrum.io/zae/internal/netguard"
 )
 
 // ProxyOptions select an HTTP proxy. A proxy resolves names itself, so it must block forbidden addresses too.
@@ -96,10 +98,10 @@ func checkProxyResponse(_ context.Context, _ *url.URL, _ *http.Request, resp *ht
 	return nil
 }
 
-// refuseHost is RefuseAddress for a host that a proxy will resolve. It makes no DNS lookup.
+// refuseHost is netguard.RefuseAddress for a host that a proxy will resolve. It makes no DNS lookup.
 func refuseHost(host string, deny func(netip.Addr) (string, bool)) string {
 	if addr, err := netip.ParseAddr(host); err == nil {
-		return RefuseAddress(addr, deny)
+		return netguard.RefuseAddress(addr, deny)
 	}
 	name := strings.TrimSuffix(strings.ToLower(host), ".")
 	last := name[strings.LastIndexByte(name, '.')+1:]

@@ -19,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/netguard"
 )
 
 const (
@@ -170,7 +171,7 @@ func (c *guardedTransport) dial(ctx context.Context, network, addr string) (net.
 			if c.outside != nil && c.outside(ap.Addr()) {
 				return nil
 			}
-			if why := RefuseAddress(ap.Addr(), c.deny); why != "" {
+			if why := netguard.RefuseAddress(ap.Addr(), c.deny); why != "" {
 				return refuseTo(why)
 			}
 			return nil

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/netguard"
 )
 
 // timeout limits each call of Ping and Distinct.
@@ -57,7 +57,7 @@ type Dialer func(ctx context.Context, network, address string) (net.Conn, error)
 func GuardedDialer(deny func(netip.Addr) (string, bool)) Dialer {
 	d := net.Dialer{Timeout: timeout / 3, ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
 		resolved, _ := netip.ParseAddrPort(address) // an invalid address is refused
-		if why := chart.RefuseAddress(resolved.Addr(), deny); why != "" {
+		if why := netguard.RefuseAddress(resolved.Addr(), deny); why != "" {
 			return &Error{ReasonAddressRefused, "refusing to connect to " + why}
 		}
 		return nil

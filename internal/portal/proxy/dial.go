@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/netguard"
 )
 
 const (
@@ -78,7 +78,7 @@ type dialFunc = func(ctx context.Context, network, addr string) (net.Conn, error
 
 func (d *Dialer) checkAddress(_, address string, _ syscall.RawConn) error {
 	ap, err := netip.ParseAddrPort(address)
-	if err != nil || chart.RefuseAddress(ap.Addr(), d.Deny) != "" {
+	if err != nil || netguard.RefuseAddress(ap.Addr(), d.Deny) != "" {
 		return errBlockedAddress
 	}
 	return nil

@@ -1,4 +1,5 @@
-package chart
+// Package netguard decides which addresses zae may connect to on a user's behalf.
+package netguard
 
 import "net/netip"
 

@@ -1,4 +1,4 @@
-package chart
+package netguard
 
 import (
 	"encoding/binary"
