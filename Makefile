@@ -240,7 +240,7 @@ $(CACHE)/helm4/bin/helm:
 	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/helm4 kubernetes-helm=4,$(error install micromamba or set HELM4 to a Helm 4 binary))
 
 .PHONY: bench-peers
-bench-peers: testbed bin/zae $(HELM4) ## compare with Helm and kubectl; ADDONS=20,200, PEERS=zae,helm,kubectl,dry-run
+bench-peers: testbed bin/zae $(HELM4) ## compare with Helm and kubectl; ADDONS=1,20,200, PEERS=zae,cli,helm,kubectl,dry-run
 	cd testbed && go run ./cmd/peers -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ADDONS),-addons $(ADDONS)) $(if $(PEERS),-tools $(PEERS))
 
 .PHONY: load

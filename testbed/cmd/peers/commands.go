@@ -21,12 +21,15 @@ const (
 // job is a sequence of commands.
 type job []*exec.Cmd
 
-// jobs returns one Helm command per addon, or kubectl commands that divide the addons between them.
+// jobs returns one zae or Helm command per addon, or kubectl commands that divide the addons between them.
 func (t *trial) jobs(ctx context.Context, action, version string) (jobs []job, _ error) {
 	command := func(stdin, program string, args ...string) *exec.Cmd {
 		cmd := exec.CommandContext(ctx, program, append(args, "-f", "-", "--kubeconfig", t.kubeconfig, "-n", bench.Namespace)...)
 		cmd.Env, cmd.Stdin = []string{"HOME=" + t.bed.Dir}, strings.NewReader(stdin)
 		return cmd
+	}
+	if t.tool == "cli" {
+		return []job{{t.cliCommand(ctx, action, version)}}, nil
 	}
 	if t.tool == "helm" {
 		values, err := json.Marshal(bench.Values())
@@ -51,6 +54,17 @@ func (t *trial) jobs(ctx context.Context, action, version string) (jobs []job, _
 		jobs = append(jobs, append(commands, command(parts[i].String(), t.kubectl, "apply", "--server-side")))
 	}
 	return jobs, nil
+}
+
+// cliCommand plans and applies the first addon, and waits until it is Ready.
+func (t *trial) cliCommand(ctx context.Context, action, version string) *exec.Cmd {
+	args := []string{"addon", "upgrade", bench.Name(0)}
+	if action == "install" {
+		args = []string{"addon", "add", bench.Ref(t.bed, 0), "--set-secret", "token=env:TOKEN"}
+	}
+	cmd := exec.CommandContext(ctx, t.zae, append(args, "--version", version, "--yes", "--wait")...)
+	cmd.Env = append(t.stack.Env(), "TOKEN="+bench.Secret)
+	return cmd
 }
 
 func (t *trial) manifests(i int, version string) (string, error) {

@@ -30,8 +30,8 @@ func main() {
 	flag.StringVar(&o.zae, "zae", "zae", "path of the zae binary")
 	flag.StringVar(&o.helm, "helm", "helm", "path of Helm 4")
 	flag.StringVar(&o.kubectl, "kubectl", "", "path of kubectl; defaults to the testbed's")
-	flag.StringVar(&o.tools, "tools", "zae,helm,kubectl,dry-run", "comma-separated tools to measure; dry-run is kubectl with a server-side dry run before the apply")
-	flag.StringVar(&o.sizes, "addons", "20,200", "comma-separated numbers of addons")
+	flag.StringVar(&o.tools, "tools", "zae,cli,helm,kubectl,dry-run", "comma-separated tools to measure; cli is zae addon add, and runs only for one addon; dry-run is kubectl with a server-side dry run before the apply")
+	flag.StringVar(&o.sizes, "addons", "1,20,200", "comma-separated numbers of addons")
 	flag.BoolVar(&o.upgrade, "upgrade", true, "also measure an upgrade")
 	flag.DurationVar(&o.timeout, "within", 30*time.Minute, "timeout per tool and addon count")
 	flag.Parse()
@@ -54,9 +54,9 @@ func (o options) parse() (tools []string, sizes []int, err error) {
 	}
 	tools = strings.Split(o.tools, ",")
 	for _, tool := range tools {
-		path, known := map[string]string{"zae": o.zae, "helm": o.helm, "kubectl": o.kubectl, "dry-run": o.kubectl}[tool]
+		path, known := map[string]string{"zae": o.zae, "cli": o.zae, "helm": o.helm, "kubectl": o.kubectl, "dry-run": o.kubectl}[tool]
 		if !known {
-			return nil, nil, fmt.Errorf("-tools: unknown tool %q; use zae, helm, kubectl or dry-run", tool)
+			return nil, nil, fmt.Errorf("-tools: unknown tool %q; use zae, cli, helm, kubectl or dry-run", tool)
 		}
 		if _, missing := exec.LookPath(path); path != "" {
 			err = errors.Join(err, missing)
@@ -73,6 +73,9 @@ func run(ctx context.Context, o options) error {
 	for _, n := range sizes {
 		var results []result
 		for _, tool := range tools {
+			if tool == "cli" && n > 1 {
+				continue
+			}
 			measured, err := (&trial{options: o, tool: tool, addons: n}).run(ctx)
 			if err != nil {
 				return fmt.Errorf("%s with %d addons: %w", tool, n, err)
@@ -97,11 +100,11 @@ func report(addons int, results []result) error {
 		return "-"
 	}
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "ADDONS\tACTION\tTOOL\tWALL\tVS KUBECTL\tVS DRY-RUN\tVS ZAE\tTOOL CPU\tAPISERVER CPU\tOTHER CPU\tREQUESTS/ADDON")
+	fmt.Fprintln(w, "ADDONS\tACTION\tTOOL\tWALL\tVS KUBECTL\tVS DRY-RUN\tVS ZAE\tVS HELM\tTOOL CPU\tAPISERVER CPU\tOTHER CPU\tREQUESTS/ADDON")
 	for _, r := range results {
 		reads, writes := r.requests.Totals()
-		fmt.Fprintf(w, "%d\t%s\t%s\t%.1fs\t%s\t%s\t%s\t%.1fs\t%.1fs\t%.1fs\t%.1f\n", addons, r.action, r.tool, r.wall.Seconds(),
-			ratio(r, "kubectl"), ratio(r, "dry-run"), ratio(r, "zae"), r.toolCPU.Seconds(), r.serverCPU.Seconds(), r.otherCPU.Seconds(),
+		fmt.Fprintf(w, "%d\t%s\t%s\t%.2fs\t%s\t%s\t%s\t%s\t%.1fs\t%.1fs\t%.1fs\t%.1f\n", addons, r.action, r.tool, r.wall.Seconds(),
+			ratio(r, "kubectl"), ratio(r, "dry-run"), ratio(r, "zae"), ratio(r, "helm"), r.toolCPU.Seconds(), r.serverCPU.Seconds(), r.otherCPU.Seconds(),
 			float64(reads+writes)/float64(addons))
 	}
 	return w.Flush()

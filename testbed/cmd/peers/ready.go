@@ -15,7 +15,7 @@ import (
 // waitReady watches the addons, or for the other tools the Deployments, until all are ready at the given generation.
 func (t *trial) waitReady(ctx context.Context, generation int64) error {
 	resource, want := schema.GroupVersionResource{Group: "apps", Version: "v1", Resource: "deployments"}, t.addons*bench.Deployments
-	if t.tool == "zae" {
+	if t.stack != nil {
 		resource, want = schema.GroupVersionResource{Group: "zaentrum.io", Version: "v1alpha1", Resource: "zaentrumaddons"}, t.addons
 	}
 	config, err := t.bed.RestConfig()

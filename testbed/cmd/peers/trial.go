@@ -22,12 +22,12 @@ type trial struct {
 	addons int
 
 	bed        *testbed.Bed
-	operator   *testbed.Process // nil unless the tool is zae
+	stack      *stack.Stack // nil unless the tool is zae or cli
 	kubeconfig string
 	commandCPU atomic.Int64 // of the commands that have exited, in nanoseconds
 }
 
-// usage is cumulative resource use. For zae, toolCPU includes the operator, its render workers, the API and the kubectl
+// usage is cumulative resource use. For zae, toolCPU includes the operator, its render workers, the API and the command
 // that submits the addons; requests are the operator's.
 type usage struct {
 	toolCPU, serverCPU, otherCPU time.Duration
@@ -69,12 +69,15 @@ func (t *trial) run(ctx context.Context) (_ []result, err error) {
 	}
 	defer func() { err = errors.Join(err, t.bed.Stop()) }()
 	t.kubectl = cmp.Or(t.kubectl, t.bed.Binaries.Kubectl)
-	if t.tool == "zae" {
-		s, err := bench.StartZae(ctx, t.bed, t.zae)
-		if err != nil {
+	if t.tool == "zae" || t.tool == "cli" {
+		if t.stack, err = bench.StartZae(ctx, t.bed, t.zae); err != nil {
 			return nil, err
 		}
-		t.operator = s.Operator
+	}
+	if t.tool == "cli" {
+		if r, err := t.stack.Login(ctx, "admin", nil); err != nil || r.Exit != 0 {
+			return nil, errors.Join(err, fmt.Errorf("cannot sign in: %s", r))
+		}
 	}
 	if err := (&stack.Stack{Bed: t.bed, Namespace: bench.Namespace}).Apply(ctx, access); err != nil {
 		return nil, err
@@ -123,9 +126,9 @@ func (t *trial) measure(ctx context.Context, action string, generation int64) (r
 		after.requests.Since(before.requests),
 	}
 	fmt.Fprintf(os.Stderr, "%s %s of %d addons: %.1fs, requests %v\n", t.tool, action, t.addons, r.wall.Seconds(), r.requests)
-	if t.operator != nil && err == nil {
+	if t.stack != nil && err == nil {
 		var peak int64
-		peak, err = testbed.PeakMemory(t.operator.PID())
+		peak, err = testbed.PeakMemory(t.stack.Operator.PID())
 		fmt.Fprintf(os.Stderr, "  operator peak memory: %d MiB\n", peak>>20)
 	}
 	return r, err
@@ -150,7 +153,7 @@ func (t *trial) usage() (u usage, err error) {
 		}
 	}
 	user := account
-	if t.operator != nil {
+	if t.stack != nil {
 		user = "zae-operator"
 	}
 	u.requests, err = bench.CountRequests(t.bed, user)
