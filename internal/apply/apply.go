@@ -10,6 +10,7 @@ import (
 	"crypto/sha256"
 	"slices"
 	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -68,6 +69,10 @@ type Cluster struct {
 	// SkipSingleCreateDryRun omits the dry run if the only write is a create, because a failed create leaves nothing
 	// partly applied. Apply then reports the refusal or conflict. Do not set it when only planning.
 	SkipSingleCreateDryRun bool
+	// DryRunTTL is how long an apply can rely on the accepted dry runs of the plan before it.
+	DryRunTTL time.Duration
+	// Now defaults to time.Now.
+	Now func() time.Time
 	// Replaceable, if set, reports whether an object may be deleted and recreated to change an immutable field.
 	Replaceable func(want, live manifest.Object) bool
 	// Isolate applies the other objects if some are foreign or refused, or if the API server fails a request for them.

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
@@ -79,14 +80,15 @@ type step struct {
 type dryRunResult struct {
 	fields         []string
 	rerun, unknown bool // as in Change
+	sentAt         time.Time
 }
 
 // DryRun finds out whether the cluster accepts each object that is not up to date, and what would change. The objects
-// must have passed through object.Prepare and object.Stamp. With useCache, an accepted result is reused while the
-// desired and live objects stay the same.
+// must have passed through object.Prepare and object.Stamp. An accepted result is reused while the desired and live
+// objects stay the same: for DryRunTTL, or with anyAge until the next Apply.
 //
 // An error means that a request failed or that an object changed concurrently (fault.Conflict).
-func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs *Observation, useCache bool) (*Changeset, error) {
+func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs *Observation, anyAge bool) (*Changeset, error) {
 	r := &Changeset{desired: desired, live: map[manifest.ID]*unstructured.Unstructured{}}
 	for _, want := range desired {
 		if reason := c.validate(o, want); reason != "" {
@@ -131,7 +133,7 @@ func (c *Cluster) DryRun(ctx context.Context, o Owner, desired manifest.Set, obs
 			r.steps = append(r.steps, s)
 		}
 	}
-	if err := c.dryRunSteps(ctx, o, r.steps, useCache); err != nil {
+	if err := c.dryRunSteps(ctx, o, r.steps, anyAge); err != nil {
 		return nil, err
 	}
 	r.steps = deferDependents(r.steps)
@@ -192,7 +194,7 @@ func (c *Cluster) newStep(ctx context.Context, o Owner, want manifest.Object, li
 const DryRunConcurrency = 4
 
 // dryRunSteps starts no new request after an error, and returns the first error in step order.
-func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCache bool) error {
+func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, anyAge bool) error {
 	if c.SkipSingleCreateDryRun && len(steps) == 1 && steps[0].live == nil {
 		return nil
 	}
@@ -205,7 +207,7 @@ func (c *Cluster) dryRunSteps(ctx context.Context, o Owner, steps []step, useCac
 			break
 		}
 		group.Go(func() error {
-			if errs[i] = c.dryRunStep(ctx, o, &steps[i], useCache); errs[i] != nil {
+			if errs[i] = c.dryRunStep(ctx, o, &steps[i], anyAge); errs[i] != nil {
 				failed.Store(true)
 			}
 			return nil
@@ -222,13 +224,14 @@ func (s step) change() Change {
 // visible reports whether anything besides field ownership changes.
 func (ch Change) visible() bool { return len(ch.Fields) > 0 || ch.Rerun || ch.Unknown || ch.Refused }
 
-func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, useCache bool) error {
-	if useCache {
-		if result, ok := c.state(o.UID).dryRuns[s.key()]; ok {
+func (c *Cluster) dryRunStep(ctx context.Context, o Owner, s *step, anyAge bool) error {
+	if cached := c.state(o.UID).dryRuns; len(cached) > 0 { // the key is expensive
+		if result, ok := cached[s.key()]; ok && c.reusable(result, anyAge) {
 			s.dryRunResult = result
 			return nil
 		}
 	}
+	s.sentAt = c.now()
 	result, err := c.dryRunWrite(ctx, o, s)
 	if c.mayConflict(*s, result, err) {
 		resolved, failure := c.resolveConflicts(ctx, s)
@@ -310,8 +313,27 @@ func (c *Cluster) dryRunJobCreate(ctx context.Context, o Owner, want manifest.Ob
 	return u, c.Client.Create(ctx, u, client.DryRunAll, client.FieldOwner(c.FieldManager))
 }
 
-// HasDryRuns reports whether DryRun has cached results for the owner.
-func (c *Cluster) HasDryRuns(owner types.UID) bool { return len(c.state(owner).dryRuns) > 0 }
+// HasDryRuns reports whether DryRun may reuse a result for the owner. A reused result does not prove that an object is
+// still absent, so the caller must then use Observe instead of ObserveCached.
+func (c *Cluster) HasDryRuns(owner types.UID, anyAge bool) bool {
+	for _, result := range c.state(owner).dryRuns {
+		if c.reusable(result, anyAge) {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *Cluster) reusable(result dryRunResult, anyAge bool) bool {
+	return anyAge || c.now().Sub(result.sentAt).Abs() < c.DryRunTTL
+}
+
+func (c *Cluster) now() time.Time {
+	if c.Now == nil {
+		return time.Now()
+	}
+	return c.Now()
+}
 
 type dryRunKey struct {
 	want [sha256.Size]byte

@@ -271,6 +271,32 @@ func TestDryRun_CachesAcceptedResults(t *testing.T) {
 	again(text, true, 5, "cleared by an apply")
 }
 
+func TestDryRun_ReusesRecentResultsBeforeApply(t *testing.T) {
+	b := newFixture(t)
+	now := time.Now()
+	b.cluster.DryRunTTL, b.cluster.Now = 5*time.Second, func() time.Time { return now }
+	b.mustApply(example)
+	text := strings.NewReplacer("example/example:1", "example/example:2", "postgres://c4n4ry", "postgres://other").Replace(example)
+	expect := func(anyAge bool, want int, why string) {
+		t.Helper()
+		b.requests.reset()
+		if r := b.dryRun(text, anyAge); len(b.requests.dryRuns()) != want || len(r.Changes) != 2 {
+			t.Errorf("%s: got %d changes and the dry runs %q, want 2 and %d", why, len(r.Changes), b.requests.dryRuns(), want)
+		}
+	}
+	expect(true, 2, "the plan")
+	expect(false, 0, "nothing changed")
+	text = strings.Replace(text, "postgres://other", "postgres://third", 1)
+	expect(false, 1, "a desired object changed")
+	b.patch(b.get("apps/v1", "Deployment", "example"), `{"metadata":{"annotations":{"theirs":"1"}}}`)
+	expect(false, 1, "a live object changed")
+
+	now = now.Add(4 * time.Second)
+	expect(true, 0, "another plan")
+	now = now.Add(time.Second)
+	expect(false, 2, "expired, although a plan has reused them")
+}
+
 func TestDryRun_ReportsTerminatingObject(t *testing.T) {
 	b := newFixture(t)
 	b.mustApply(applytest.Job)

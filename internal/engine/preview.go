@@ -89,7 +89,7 @@ func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useC
 	owner.Adopt = parseAdopt(r.Adopt)
 	reuse := reusable{results: useCache, listsSince: e.Cluster.ListsSince(owner.UID)}
 	// The dry run of a new object also proves that it does not exist, so most plans need no uncached reads.
-	if r.Adopt == "" && !checked.Blocked() && (!useCache || !e.Cluster.HasDryRuns(owner.UID)) {
+	if r.Adopt == "" && !checked.Blocked() && !e.Cluster.HasDryRuns(owner.UID, useCache) {
 		out, err := e.plan(ctx, r, owner, *checked, e.Cluster.ObserveCached, reuse)
 		if !needsLookups(out, err) {
 			return out, err
@@ -108,7 +108,7 @@ func needsLookups(p *Previewed, err error) bool {
 
 // reusable is the earlier work that a plan may reuse.
 type reusable struct {
-	results    bool      // reuse the results of this addon's dry runs and neighbor checks
+	results    bool      // reuse the results of this addon's dry runs and neighbor checks, however old
 	listsSince time.Time // reuse a list of foreign objects if it was requested after this time
 }
 

@@ -24,6 +24,7 @@ func TestMainJob(t *testing.T) {
 			t.Errorf("the plan does not show %q:\n%s", want, r)
 		}
 	}
+	h.checkOneDryRunPerObject(9)
 	h.waitPhase("example", "Ready")
 	status := h.api(200, "admin", http.MethodGet, "/api/portal/addon-charts/example", nil)
 	if status["registered"] != true || status["phase"] != "Ready" {

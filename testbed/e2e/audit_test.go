@@ -156,3 +156,24 @@ func (h *harness) countCreates(match func(object string) bool) int {
 	}
 	return n
 }
+
+// checkOneDryRunPerObject checks the operator's dry runs so far. An accepted dry run expires after five seconds, so an
+// overloaded machine may repeat one. The audit log records when a request ended, hence the shorter limit here.
+func (h *harness) checkOneDryRunPerObject(objects int) {
+	h.Helper()
+	last, total := map[string]time.Time{}, 0
+	for _, r := range h.requestsOf(h.Credential) {
+		if !r.dryRun() {
+			continue
+		}
+		if age := r.StageTimestamp.Sub(last[r.String()]); age < 3*time.Second {
+			h.Errorf("the dry run %q was repeated after %s", r, age)
+		}
+		last[r.String()] = r.StageTimestamp
+		total++
+	}
+	h.Logf("%d dry runs of %d objects", total, len(last))
+	if len(last) != objects {
+		h.Errorf("got dry runs of %q, want %d objects", slices.Sorted(maps.Keys(last)), objects)
+	}
+}

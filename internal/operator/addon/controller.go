@@ -133,7 +133,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		apps: c.Apps, probes: &probeRunner{prober: c.Prober},
 		now: c.Now, resync: c.Resync, maxRetryDelay: c.MaxRetryDelay, format: statuspatch.Format{Platform: c.PlatformCompat},
 		engine: &engine.Engine{
-			Fetch: fetcher, Worker: c.Worker, Cluster: newCluster(mgr, pods), OnStep: c.Telemetry.Step,
+			Fetch: fetcher, Worker: c.Worker, Cluster: c.newCluster(mgr, pods), OnStep: c.Telemetry.Step,
 			Now: c.Now, AllowRules: c.AllowRules, ServerVersion: s.ServerVersion,
 		},
 		shuttingDown: func() bool { return ctx.Err() != nil },
@@ -182,7 +182,10 @@ func setupCache(ctx context.Context, c *operator.Cache) error {
 	return c.Require(ctx, required...)
 }
 
-func newCluster(mgr ctrl.Manager, pods *podwatch.Watch) *apply.Cluster {
+// dryRunTTL covers the time between a plan and its confirmation by --yes.
+const dryRunTTL = 5 * time.Second
+
+func (c addonController) newCluster(mgr ctrl.Manager, pods *podwatch.Watch) *apply.Cluster {
 	return &apply.Cluster{
 		Cache:             mgr.GetCache(),
 		Live:              mgr.GetAPIReader(),
@@ -196,6 +199,8 @@ func newCluster(mgr ctrl.Manager, pods *podwatch.Watch) *apply.Cluster {
 		OwnerExistsCached: addonExists(mgr.GetCache(), &v1alpha1.ZaentrumAddon{}),
 		ReservedPrefix:    v1alpha1.ReservedPrefix, // values objects have the addon label too, but this package manages them
 		CachedPods:        pods.List,
+		DryRunTTL:         dryRunTTL,
+		Now:               c.Now,
 	}
 }
 

@@ -46,7 +46,7 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 			return v1alpha1.PreviewStatus{}, err
 		}
 		recorder, e := &preview.Recorder{Worker: c.Worker}, *r.engine
-		e.Fetch, e.Worker, e.Cluster, e.OnStep = fetcher, recorder, newCluster(r.shard.Manager, pods), nil
+		e.Fetch, e.Worker, e.Cluster, e.OnStep = fetcher, recorder, c.newCluster(r.shard.Manager, pods), nil
 		e.Cluster.OwnerExists = func(context.Context, apply.Owner) (bool, error) { return true, nil }
 		e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
 		run := previewRun{&reconciler{
