@@ -70,11 +70,16 @@ func (s argoServer) session(user string, groups ...string) string {
 	return payload + "." + encode(mac.Sum(nil))
 }
 
-// canI returns the server's response, or the error.
 func (s argoServer) canI(token, action, project string) string {
-	req, err := http.NewRequestWithContext(s.Context(), http.MethodGet, "http://"+s.address+"/api/v1/account/can-i/"+action+"/"+project+"/app", http.NoBody)
+	return s.request(http.MethodGet, token, "account/can-i/"+action+"/"+project+"/app")
+}
+
+// request returns the server's response, or the error.
+func (s argoServer) request(method, token, path string) string {
+	req, err := http.NewRequestWithContext(s.Context(), method, "http://"+s.address+"/api/v1/"+path, http.NoBody)
 	check(s, err)
 	req.Header.Set("Authorization", "Bearer "+token)
+	req.Header.Set("Content-Type", "application/json")
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
 		return err.Error()

@@ -2,8 +2,23 @@ package extensions_test
 
 import (
 	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/envtest"
+	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/internal/cli/template"
+	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/testutil/upstreamtest"
 )
 
 const capsuleTenants = `
@@ -93,4 +108,66 @@ func TestTenantSources_Namespaces(t *testing.T) {
 	}
 	_, err := helmTemplate(t, "argocd", "tenants: {members: {a: {}}}")
 	expect(t, err, "requires tenants.source=namespaces")
+}
+
+// installCapsuleCRD uses the real CRD if $ZAE_UPSTREAM_CRDS has it.
+func (c *cluster) installCapsuleCRD() {
+	crd := upstreamtest.Schemaless(schema.FromAPIVersionAndKind("capsule.clastix.io/v1beta2", "Tenant"))
+	crd.Spec.Scope = apiextensionsv1.ClusterScoped
+	if data, err := os.ReadFile(filepath.Join(os.Getenv("ZAE_UPSTREAM_CRDS"), "capsule", crd.Name+".yaml")); err == nil {
+		c.Log("using the real CRD of Capsule")
+		crd = &apiextensionsv1.CustomResourceDefinition{}
+		check(c, yaml.Unmarshal(data, crd))
+	} else {
+		c.Log("using a schemaless CRD for Capsule; add capsule/ to ZAE_UPSTREAM_CRDS to use the real one")
+	}
+	_, err := envtest.InstallCRDs(c.config, envtest.CRDInstallOptions{CRDs: []*apiextensionsv1.CustomResourceDefinition{crd}, MaxTime: 2 * time.Minute})
+	check(c, err)
+}
+
+// sync requests a sync of a new Application in a tenant's project. It returns the response and the stored operation. The
+// revision is a commit, so that the server needs no repository.
+func (s argoServer) sync(token, tenant string) string {
+	s.Helper()
+	s.apply(fmt.Sprintf(`{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: argocd},
+  spec: {project: %[1]s, destination: {server: "https://kubernetes.default.svc", namespace: %[1]s-prod},
+    source: {repoURL: "https://127.0.0.1/app", path: ., targetRevision: %s}}}`, tenant, strings.Repeat("a", 40)))
+	s.eventually(`"project":"`+tenant, func() any { return s.request(http.MethodGet, s.session("member", "root"), "applications?name="+tenant) })
+	response := s.request(http.MethodPost, token, "applications/"+tenant+"/sync")
+	app := argoProject(tenant)
+	app.SetKind("Application")
+	check(s, s.admin.Get(s.Context(), client.ObjectKeyFromObject(app), app))
+	check(s, s.admin.Delete(s.Context(), app))
+	if user, found, _ := unstructured.NestedString(app.Object, "operation", "initiatedBy", "username"); found {
+		return "operation initiated by " + user
+	}
+	return "no operation: " + response
+}
+
+func TestArgoCD_RealServerWithCapsule(t *testing.T) {
+	tier.Slow(t)
+	program(t, "argocd")
+	program(t, "redis-server")
+	c := newArgoCluster(t)
+	defer c.deleteArgoTenants()
+	c.installCapsuleCRD()
+	c.apply(capsuleTenants)
+	expect(t, c.zaeExtension("install argocd -y --set tenants.source=capsule"), "exit 0")
+	c.eventually("3/3", func() any { return c.zaeExtension("list") })
+	expect(t, runCommand(t, template.New, "", "status", "zae-argocd", "--kubeconfig", c.kubeconfig), "warning zaentrum/zae-argocd-south the tenant has no members")
+
+	s := startArgoServer(c)
+	owner := s.session("member", "north-leads")
+	c.eventually(`"yes"`, func() any { return s.canI(owner, "applications/sync", "north") })
+	expect(t, s.canI(s.session("ann"), "applications/get", "north"), `"yes"`)
+	expect(t, s.sync(s.session("ann"), "north"), "permission denied", "no operation")
+	expect(t, s.sync(owner, "south"), "permission denied", "no operation")
+	expect(t, s.sync(owner, "north"), "operation initiated by member")
+	expect(t, s.sync(s.session("member", "root"), "south"), "operation initiated by member")
+
+	t.Log("a former owner loses access")
+	c.apply(strings.Replace(capsuleTenants, "north-leads", "successors", 1))
+	c.eventually(`"no"`, func() any { return s.canI(owner, "applications/sync", "north") })
+	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
+	c.awaitArgoTeardown()
 }
