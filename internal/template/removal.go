@@ -28,6 +28,9 @@ func Keeps(instance metav1.Object, o manifest.Object) (bool, error) {
 
 // Family predicts what removing an instance's objects does, including the teardown of its descendants.
 type Family struct {
+	// HandedOver holds the unversioned IDs of data that is orphaned because another instance renders it.
+	HandedOver sets.Set[manifest.ID]
+
 	children map[types.UID][]*templates.TemplateInstance
 	byUID    map[types.UID]*templates.TemplateInstance
 	listData func(*templates.TemplateInstance) (manifest.Set, error)
@@ -35,12 +38,19 @@ type Family struct {
 
 // NewFamily indexes instances by their parent. listData returns the live objects of an instance that hold data.
 func NewFamily(all []*templates.TemplateInstance, listData func(*templates.TemplateInstance) (manifest.Set, error)) Family {
-	f := Family{map[types.UID][]*templates.TemplateInstance{}, map[types.UID]*templates.TemplateInstance{}, listData}
+	f := Family{children: map[types.UID][]*templates.TemplateInstance{}, byUID: map[types.UID]*templates.TemplateInstance{}, listData: listData}
 	for _, i := range all {
 		parent := types.UID(i.Labels[templates.LabelOwner])
 		f.children[parent], f.byUID[i.UID] = append(f.children[parent], i), i
 	}
 	return f
+}
+
+func (f Family) keeps(instance metav1.Object, o manifest.Object) (bool, error) {
+	if f.HandedOver.Has(o.QualifiedID().Unversioned()) {
+		return true, nil
+	}
+	return Keeps(instance, o)
 }
 
 // Removal holds obsolete objects, grouped by what happens to them.
@@ -55,11 +65,8 @@ func (r Removal) Counted() manifest.Set { return slices.Concat(r.Deletes, r.Rele
 
 // OrphaningPartial orphans instead of deletes the objects that are still rendered as partial objects.
 func (r Removal) OrphaningPartial(partial manifest.Set) Removal {
-	rendered := map[manifest.ID]bool{}
-	for _, o := range partial {
-		rendered[o.QualifiedID().Unversioned()] = true
-	}
-	return r.Orphaning(func(o manifest.Object) bool { return rendered[o.QualifiedID().Unversioned()] })
+	rendered := UnversionedIDs(partial)
+	return r.Orphaning(func(o manifest.Object) bool { return rendered.Has(o.QualifiedID().Unversioned()) })
 }
 
 // Orphaning orphans instead of deletes the objects that match.
@@ -86,7 +93,7 @@ func (f Family) Classify(instance *templates.TemplateInstance, owned, obsolete m
 		}
 	}
 	for _, o := range obsolete {
-		switch keep, err := Keeps(instance, o); {
+		switch keep, err := f.keeps(instance, o); {
 		case err != nil:
 			return Removal{}, &PolicyError{o.QualifiedID(), err}
 		case keep, kept.contains(o):
@@ -142,7 +149,7 @@ func (h holders) contains(o manifest.Object) bool {
 // addKept adds the holders of the data that an instance and its descendants keep. An orphaned instance keeps all.
 func (f Family) addKept(h holders, instance *templates.TemplateInstance, owned manifest.Set, orphaned bool, depth int) error {
 	for _, o := range owned {
-		if keep, err := Keeps(instance, o); o.IsData() && (orphaned || keep || err != nil) {
+		if keep, err := f.keeps(instance, o); o.IsData() && (orphaned || keep || err != nil) {
 			h.add(o.QualifiedID())
 		}
 	}
@@ -259,6 +266,24 @@ func (f Family) beneath(instance *templates.TemplateInstance, depth int) int {
 	return n
 }
 
+// Descendants returns the UIDs of the instances in a set and of all instances beneath them.
+func (f Family) Descendants(objects manifest.Set) sets.Set[types.UID] {
+	uids := sets.New[types.UID]()
+	var add func(*templates.TemplateInstance)
+	add = func(instance *templates.TemplateInstance) {
+		if instance != nil && !uids.Has(instance.UID) {
+			uids.Insert(instance.UID)
+			for _, child := range f.children[instance.UID] {
+				add(child)
+			}
+		}
+	}
+	for _, o := range objects {
+		add(f.instance(o))
+	}
+	return uids
+}
+
 // instance returns the instance that o is, or nil.
 func (f Family) instance(o manifest.Object) *templates.TemplateInstance {
 	if !IsInstance(o.ID()) {
@@ -268,6 +293,15 @@ func (f Family) instance(o manifest.Object) *templates.TemplateInstance {
 }
 
 func isTerminating(o manifest.Object) bool { return o.Unstructured().GetDeletionTimestamp() != nil }
+
+// UnversionedIDs returns the IDs under which instances own objects.
+func UnversionedIDs(objects manifest.Set) sets.Set[manifest.ID] {
+	ids := make(sets.Set[manifest.ID], len(objects))
+	for _, o := range objects {
+		ids.Insert(o.QualifiedID().Unversioned())
+	}
+	return ids
+}
 
 // ListData names data for a plan or status, sorted and limited to the first limit objects. It returns nil for no data.
 func ListData(data manifest.Set, limit int) *templates.DataList {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
@@ -28,6 +29,12 @@ type Result struct {
 
 // Path returns the keys from the root down to this instance, which are the Ancestors of its children.
 func (r Result) Path() []string { return append(slices.Clone(r.Ancestors), r.Instance.Key()) }
+
+// OwnedIDs returns the unversioned IDs of the objects that the instance owns as a whole.
+func (r Result) OwnedIDs() sets.Set[manifest.ID] {
+	whole, _ := SplitPartial(r.Objects)
+	return UnversionedIDs(whole)
+}
 
 // Evaluate resolves and renders an instance and checks its children. t is nil if the Template does not exist.
 func (r Renderer) Evaluate(ctx context.Context, src Source, t *templates.Template, instance *templates.TemplateInstance, ancestors []string) Result {

@@ -135,6 +135,31 @@ func TestClusterCommands(t *testing.T) {
 		run(t, fmt.Sprintf(homes, "# nothing"), "diff -f -"+k).
 			expect(t, 0, "Data that would be deleted: Namespace/created Plan for zaentrum/homes delete Namespace/created", "orphan Namespace/adopted")
 	})
+	t.Run("diff does not list data that is handed over", func(t *testing.T) {
+		const document = "---\n{apiVersion: templates.zaentrum.io/v1alpha1, kind: %s, metadata: {name: %s, namespace: zaentrum}, spec: %s}\n"
+		lab := func(name string, pvcs ...string) string {
+			return fmt.Sprintf(document, "TemplateInstance", name, "{templateRef: {name: lab}, parameters: [{name: pvcs, value: ["+strings.Join(pvcs, ", ")+"]}]}")
+		}
+		labs := func(children ...string) string {
+			return fmt.Sprintf(document, "Template", "labs", fmt.Sprintf("{gotemplate: %q}", strings.Join(children, "")))
+		}
+		fakeController(t, c, labs(lab("red", "r1", "r2"), lab("green", "g1", "g2"))+
+			fmt.Sprintf(document, "TemplateInstance", "labs", "{templateRef: {name: labs}}")+
+			fmt.Sprintf(document, "Template", "lab", `{parameters: [{name: pvcs}], gotemplate: "{{ range .parameters.pvcs }}\n---\n`+
+				`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: {{ . }} }, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}\n{{ end }}"}`))
+		const pvc = "PersistentVolumeClaim/zaentrum/"
+		edit := labs(lab("red", "r1"), lab("blue", "r2", "g1"))
+		run(t, edit, "diff -f -"+k).expect(t, 0, "Data that would be deleted: "+pvc+"g2 Plan for", "orphan "+pvc+"g1", "orphan "+pvc+"r2",
+			"update "+pvc+"r2", "update "+pvc+"g1", "1 add, 3 update, 2 delete, 2 orphan")
+
+		other, err := template.DecodeFile("input", []byte(lab("other", "g2")))
+		check(t, err)
+		check(t, c.Create(t.Context(), other[0].Unstructured()))
+		updateStatus(t, c, "other", func(i *templates.TemplateInstance) {
+			i.Status.Failures = []templates.ObjectFailure{{Object: pvc + "g2", Reason: "OwnershipConflict", Message: "already exists"}}
+		})
+		run(t, edit, "diff -f -"+k).expect(t, 0, "orphan "+pvc+"g2", "1 delete, 3 orphan")
+	})
 	t.Run("diff plans fields and immutable changes", func(t *testing.T) {
 		const input = `{apiVersion: templates.zaentrum.io/v1alpha1, kind: Template, metadata: {name: extras, namespace: zaentrum}, spec: {gotemplate: %q}}
 ---

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/apply/ignore"
@@ -17,7 +19,7 @@ import (
 // compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
 // returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
 // because live objects also hold defaults and other writers' fields.
-func compare(live map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
+func compare(live map[manifest.ID]manifest.Object, handedOver sets.Set[manifest.ID], before, after template.Result, ignoreFields []string) (plan templates.Plan, obsolete manifest.Set, err error) {
 	add := func(action templates.Action, o manifest.Object, fields []string) {
 		for i, field := range fields {
 			fields[i] = before.Parameters.Redact(after.Parameters.Redact(field))
@@ -34,7 +36,11 @@ func compare(live map[manifest.ID]manifest.Object, before, after template.Result
 	for _, o := range whole {
 		id := o.QualifiedID().Unversioned()
 		if _, exists := live[id]; !exists {
-			add(templates.ActionCreate, o, nil)
+			if handedOver.Has(id) {
+				add(templates.ActionUpdate, o, []string{"metadata.annotations." + templates.AnnotationOwner})
+			} else {
+				add(templates.ActionCreate, o, nil)
+			}
 			continue
 		}
 		delete(stale, id)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
@@ -25,21 +26,48 @@ type predictor struct {
 	visited  map[string]bool
 	family   template.Family
 	now      time.Time
-	data     manifest.Set // deleted by any instance
 	report   diffReport
+
+	data       manifest.Set          // deleted by any instance
+	rendered   sets.Set[manifest.ID] // by the affected instances
+	unaffected []template.Result     // not evaluated
 }
 
 // predict reports what the controller would do if edited were applied.
 func predict(ctx context.Context, r template.Renderer, source *liveSource, live []*templates.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
-	p := &predictor{
-		renderer: r, source: source, edited: edited.Templates, inFiles: byKey(edited.Instances), live: byKey(live),
-		children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}}, now: now,
-		family: template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.data(ctx, i) }),
+	run := func(handedOver sets.Set[manifest.ID]) *predictor {
+		p := &predictor{
+			renderer: r, source: source, edited: maps.Clone(edited.Templates), inFiles: byKey(edited.Instances), live: byKey(live),
+			children: byParent(live), visited: map[string]bool{}, report: diffReport{Instances: []instanceDiff{}}, now: now,
+			family:   template.NewFamily(live, func(i *templates.TemplateInstance) (manifest.Set, error) { return source.data(ctx, i) }),
+			rendered: sets.New[manifest.ID](),
+		}
+		p.family.HandedOver = handedOver
+		p.visitExisting(ctx, append(template.Roots(live), edited.Instances...), nil)
+		return p
 	}
-	p.visitExisting(ctx, append(template.Roots(live), edited.Instances...), nil)
+	p := run(nil)
+	if handedOver := p.findHandedOver(ctx); len(handedOver) > 0 { // known only once all instances are rendered
+		p = run(handedOver)
+	}
 	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
 	p.report.Objects.Data = template.ListData(p.data, len(p.data))
 	return &p.report, cmp.Or(ctx.Err(), source.err)
+}
+
+// findHandedOver returns the unversioned IDs of the deleted data that another instance renders.
+func (p *predictor) findHandedOver(ctx context.Context) sets.Set[manifest.ID] {
+	names := sets.New[string]()
+	for _, o := range p.data {
+		names.Insert(o.QualifiedID().String())
+	}
+	for _, r := range p.unaffected { // an instance that already renders the data fails with a conflict
+		if slices.ContainsFunc(r.Instance.Status.Failures, func(f templates.ObjectFailure) bool { return names.Has(f.Object) }) {
+			t := p.source.template(ctx, r.Instance.TemplateKey())
+			maps.Copy(p.rendered, p.renderer.Evaluate(ctx, p.source, t, r.Instance, r.Ancestors).OwnedIDs())
+		}
+	}
+	return template.UnversionedIDs(p.data).Intersection(p.rendered)
 }
 
 func byKey(instances []*templates.TemplateInstance) map[string]*templates.TemplateInstance {
@@ -66,6 +94,7 @@ func (p *predictor) visitExisting(ctx context.Context, instances []*templates.Te
 		case p.inFiles[key] != nil || p.edited[i.TemplateKey()] != nil:
 			p.visit(ctx, cmp.Or(p.inFiles[key], i), ancestors)
 		case p.enter(ctx, key):
+			p.unaffected = append(p.unaffected, template.Result{Instance: i, Ancestors: ancestors})
 			p.visitExisting(ctx, p.children[key], append(slices.Clone(ancestors), key))
 		}
 	}
@@ -90,9 +119,10 @@ func (p *predictor) visit(ctx context.Context, desired *templates.TemplateInstan
 		p.report.add(instanceDiff{Instance: key, Error: after.Err.Error(), AlreadyFailing: live.Status.Phase == templates.PhaseFailed})
 		return
 	}
+	maps.Copy(p.rendered, after.OwnedIDs())
 	owned := p.source.owned(ctx, live)
 	_, partial := template.SplitPartial(after.Objects)
-	plan, obsolete, err := compare(owned, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
+	plan, obsolete, err := compare(owned, p.family.HandedOver, p.deployed(ctx, live, ancestors), after, t.Spec.IgnoreFields)
 	var releases manifest.Set
 	if err == nil {
 		releases, err = p.planPartial(ctx, &plan, live, after, t.Spec.IgnoreFields)

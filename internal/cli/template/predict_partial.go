@@ -6,7 +6,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/apply/ignore"
@@ -46,11 +45,7 @@ func (p *predictor) planPartial(ctx context.Context, plan *templates.Plan, insta
 // planRelease adds the objects that have fields of the instance and are no longer rendered. It returns those that
 // lose fields.
 func (p *predictor) planRelease(ctx context.Context, plan *templates.Plan, instance *templates.TemplateInstance, rendered manifest.Set) (losing manifest.Set) {
-	seen := sets.New[manifest.ID]()
-	for _, o := range rendered {
-		seen.Insert(o.QualifiedID().Unversioned())
-	}
-	owner := template.FieldOwner(instance.Key())
+	seen, owner := template.UnversionedIDs(rendered), template.FieldOwner(instance.Key())
 	selector := labels.SelectorFromSet(labels.Set{owner.Key(): "true"})
 	for _, kind := range template.RenderedKinds(instance) {
 		if !kind.Partial {

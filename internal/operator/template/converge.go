@@ -30,7 +30,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
-	obsolete, err := p.classify(ctx)
+	obsolete, err := p.classifyWithHandover(ctx, changes)
 	if err != nil {
 		return err
 	}

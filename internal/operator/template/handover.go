@@ -2,11 +2,16 @@ package template
 
 import (
 	"context"
+	"maps"
 	"slices"
+	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -41,31 +46,16 @@ func (p *pass) handOver(ctx context.Context) error {
 	if !slices.ContainsFunc(p.observed.Owned, manifest.Object.IsData) {
 		return nil
 	}
-	obsolete, data := p.obsolete(), sets.New[manifest.ID]()
-	for _, o := range obsolete {
-		if o.IsData() {
-			data.Insert(o.QualifiedID().Unversioned())
-		}
-	}
+	obsolete := p.obsolete()
+	data := template.UnversionedIDs(slices.DeleteFunc(slices.Clone(obsolete), func(o manifest.Object) bool { return !o.IsData() }))
 	if len(data) == 0 {
 		return nil
 	}
-	instances, err := p.instances(ctx)
+	renderedElsewhere, unsettled, err := p.renderedElsewhere(ctx, data, nil)
 	if err != nil {
 		return err
 	}
-	renderedElsewhere := sets.New[manifest.ID]()
-	for i := range instances {
-		if other := &instances[i]; other.UID != p.instance.UID && other.DeletionTimestamp == nil {
-			rendered := p.renderedBy(other)
-			p.unsettled = p.unsettled || rendered.generation < other.Generation
-			for _, id := range rendered.ids {
-				if data.Has(id.Unversioned()) {
-					renderedElsewhere.Insert(id.Unversioned())
-				}
-			}
-		}
-	}
+	p.unsettled = p.unsettled || unsettled
 	handed := template.HandedOver(obsolete, renderedElsewhere)
 	if err := p.orphan(ctx, handed); err != nil {
 		return err
@@ -73,4 +63,81 @@ func (p *pass) handOver(ctx context.Context) error {
 	orphaned := sets.New(qualifiedIDs(handed)...)
 	p.observed.Owned = slices.DeleteFunc(p.observed.Owned, func(o manifest.Object) bool { return orphaned.Has(o.QualifiedID()) })
 	return nil
+}
+
+// renderedElsewhere returns those of the unversioned IDs that other instances rendered last, and reports whether one of
+// these instances has changed since.
+func (p *pass) renderedElsewhere(ctx context.Context, ids sets.Set[manifest.ID], except sets.Set[types.UID]) (_ sets.Set[manifest.ID], unsettled bool, _ error) {
+	instances, err := p.instances(ctx)
+	found := sets.New[manifest.ID]()
+	for i := range instances {
+		if other := &instances[i]; other.UID != p.instance.UID && other.DeletionTimestamp == nil && !except.Has(other.UID) {
+			rendered := p.renderedBy(other)
+			unsettled = unsettled || rendered.generation < other.Generation
+			for _, id := range rendered.ids {
+				if ids.Has(id.Unversioned()) {
+					found.Insert(id.Unversioned())
+				}
+			}
+		}
+	}
+	return found, unsettled, err
+}
+
+// classifyWithHandover is like classify, but also sets the data that the removal would hand over in p.family, so that
+// plans, the brake and the grace period do not count it as lost. If in doubt, data counts as lost.
+func (p *pass) classifyWithHandover(ctx context.Context, changes *apply.Changeset) (template.Removal, error) {
+	removal, err := p.classify(ctx)
+	if err != nil {
+		return removal, err
+	}
+	impact, err := p.family.Impact(removal.Deletes...)
+	if err != nil || len(impact.Data) == 0 {
+		return removal, nil //nolint:nilerr // pruning reports the error, so that it does not stop the apply
+	}
+	data, outdated := template.UnversionedIDs(impact.Data), removal.Deletes
+	if p.instance.Spec.Suspend {
+		outdated = p.observed.Owned // the children are rendered below
+	} else if slices.ContainsFunc(changes.Changes, func(c apply.Change) bool { return c.ID.GVK().Group == instanceKind.Group }) {
+		return removal, nil // the children may stop rendering the data; their update triggers another pass
+	}
+	handed, unsettled, err := p.renderedElsewhere(ctx, data, p.family.Descendants(outdated))
+	if unsettled {
+		p.requeue(time.Second)
+	}
+	if err != nil || unsettled {
+		return removal, err
+	}
+	if p.instance.Spec.Suspend {
+		nested, _ := template.FindResources(p.desired) // the dry run reports an invalid child
+		maps.Copy(handed, p.renderDescendants(ctx, nested, p.lineage(ctx, p.instance.Key(), p.instance.Parent())).Intersection(data))
+	}
+	p.family.HandedOver = handed
+	return p.classifyObjects(p.obsolete())
+}
+
+// renderDescendants returns the unversioned IDs that instances and their descendants would own once they are applied. It
+// skips those that fail.
+func (p *pass) renderDescendants(ctx context.Context, nested template.Resources, ancestors []string) sets.Set[manifest.ID] {
+	ids := sets.New[manifest.ID]()
+	for _, child := range nested.Instances {
+		key := child.TemplateKey()
+		t := nested.Templates[key]
+		if t == nil {
+			if t = new(v1alpha1.Template); p.client.Get(ctx, key, t) != nil {
+				continue
+			}
+		}
+		if !slices.Contains(p.TemplateNamespaces, key.Namespace) || t.Spec.Sync == v1alpha1.SyncOnce {
+			continue
+		}
+		result := p.Renderer.Evaluate(ctx, p.source(), t, child, ancestors)
+		maps.Copy(ids, result.OwnedIDs())
+		if len(result.Nested.Instances) > 0 {
+			templates := maps.Clone(nested.Templates)
+			maps.Copy(templates, result.Nested.Templates)
+			maps.Copy(ids, p.renderDescendants(ctx, template.Resources{Templates: templates, Instances: result.Nested.Instances}, result.Path()))
+		}
+	}
+	return ids
 }

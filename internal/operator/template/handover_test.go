@@ -2,6 +2,7 @@ package template
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 )
 
 func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
-	f, advance := newDataFixture(t)
+	f, _ := newDataFixture(t)
 	stop := f.start()
 	f.template("child", `{{ range .parameters.names }}
 ---
@@ -53,13 +54,31 @@ func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
 	f.start()
 	awaitOwners(teams...)
 
-	t.Log("the teardown of a tenant that lost its last namespace hands it over too")
-	teams = relabel("blue", "red", "blue", "new")
-	f.await("new", "Failed", "already exists")
-	f.await("x", "will be deleted after")
-	advance(2 * time.Hour)
-	awaitOwners(teams...)
+	t.Log("a plan lists only the data that no other child would render")
+	f.instance("x", selectNamespaces, "suspend: true")
+	f.await("x", "Planned")
+	relabel("red", "red", "", "new")
+	lost := &v1alpha1.DataList{Count: 1, Objects: []string{"PersistentVolumeClaim/" + f.ns + "-2/home"}}
+	f.equal(f.await("x", "Planned", "1 to create", "2 to delete").Plan.Data, lost)
+
+	t.Log("a child that loses its last namespace hands it over without a grace period")
+	f.instance("x", selectNamespaces)
 	f.awaitGone(instanceKind, "green")
+	f.eventually(*lost, func() any { return f.await("x", "will be deleted after").PendingPrune.Data })
+	awaitOwners(relabel("red", "red", "blue", "new")...)
+}
+
+func TestHandover_IsNotPredictedBetweenDeletedChildren(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.start()
+	f.template("child", pvcs)
+	f.template("x", strings.ReplaceAll(childInstances, "{{ . }}-1, {{ . }}-2, {{ . }}-3", "home"))
+	f.instance("x", literal("a"))
+	f.await("a", "Ready")
+	f.instance("x", literal("a", "b"))
+	f.await("b", "Failed", "already exists")
+	f.instance("x", literal())
+	f.equal(f.await("x", "will be deleted after").PendingPrune.Data.Objects, "[PersistentVolumeClaim/"+f.ns+"/home]")
 }
 
 func TestHandover_OutsideTheFamilyOnlyOrphans(t *testing.T) {
@@ -71,6 +90,8 @@ func TestHandover_OutsideTheFamilyOnlyOrphans(t *testing.T) {
 	f.await("x", "Ready")
 	f.instance("other", literal("a"))
 	f.await("other", "Failed", "already exists")
+	f.instance("x", literal(), "suspend: true")
+	f.equal(f.await("x", "Planned", "0 to delete, 1 to orphan").Plan.Data, "<nil>")
 	f.must(f.delete(instanceKind, "x"))
 	f.awaitGone(instanceKind, "x")
 	f.annotate(instanceKind, "other", "reconcile", "again")

@@ -17,7 +17,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
-	removal, err := p.classify(ctx)
+	removal, err := p.classifyWithHandover(ctx, changes)
 	if err != nil {
 		return err
 	}
@@ -70,6 +70,9 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
 	if plan.Replace > 0 {
 		message += fmt.Sprintf(", %d to replace", plan.Replace)
+	}
+	if plan.Data != nil || len(p.family.HandedOver) > 0 {
+		p.requeue(p.MaxRetryDelay) // no event reports what other instances render
 	}
 	if plan.Data != nil {
 		message += "; the deletions include " + describeData(plan.Data)

@@ -35,7 +35,11 @@ func (p *pass) classify(ctx context.Context) (template.Removal, error) {
 	if err := p.loadFamily(ctx); err != nil {
 		return template.Removal{}, err
 	}
-	removal, err := p.family.Classify(p.instance, p.observed.Owned, objects)
+	return p.classifyObjects(objects)
+}
+
+func (p *pass) classifyObjects(obsolete manifest.Set) (template.Removal, error) {
+	removal, err := p.family.Classify(p.instance, p.observed.Owned, obsolete)
 	if _, invalid := errors.AsType[*template.PolicyError](err); invalid {
 		err = because("InvalidDeletionPolicy", err)
 	}
@@ -102,7 +106,7 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 	// weigh can send requests, so it runs only if the full count would be held.
 	if p.status.Brake.Engaged = !approved && holds(impact.Objects+len(r.Releases)) && holds(p.weigh(ctx, counted)); p.status.Brake.Engaged {
 		p.state.grace = graceTimers{}
-		if len(impact.Data) > 0 { // no event reports that another instance renders it
+		if len(impact.Data)+len(p.family.HandedOver) > 0 { // no event reports what other instances render
 			p.requeue(p.MaxRetryDelay)
 		}
 		return p.describeHeld(r, impact), nil, nil
