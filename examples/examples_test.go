@@ -115,16 +115,16 @@ func TestExample_Inputs(t *testing.T) {
 				t.Fatal(err)
 			}
 			layers := values.Layers{Defaults: defaults, Platform: platform}
-			if got := schema.Validate(layers.Merged()); !slices.Equal(got, []string{"config.key: is required", "database.url: is required"}) {
+			if got := schema.Validate(layers.Merged()).Strings(); !slices.Equal(got, []string{"config.key: is required", "database.url: is required"}) {
 				t.Errorf("without inputs: %q", got)
 			}
 			layers.Generated = map[string]string{"config.key": "generated"}
 			layers.From = []values.From{{TargetPath: "database.url", Text: "postgres://example@postgres/example"}}
-			if got := schema.Validate(layers.Merged()); got != nil {
+			if got := schema.Validate(layers.Merged()).Strings(); got != nil {
 				t.Errorf("with inputs: %q", got)
 			}
 			ci := readTree(t, path.Join(dir, "ci/values.yaml"))
-			if got := schema.Validate(values.Merge(defaults, ci)); got != nil {
+			if got := schema.Validate(values.Merge(defaults, ci)).Strings(); got != nil {
 				t.Errorf("ci/values.yaml: %q", got)
 			}
 			for key := range platform {

@@ -89,6 +89,11 @@ type Plan struct {
 	// +listType=atomic
 	Warnings []string `json:"warnings,omitempty"`
 
+	// Details has IDs and fields for the entries of valuesErrors, violations, warnings and effects that programs act on.
+	// +optional
+	// +listType=atomic
+	Details []PlanDetail `json:"details,omitempty"`
+
 	// Inputs lists the source of each input's value, in schema order.
 	// +optional
 	// +listType=atomic
@@ -259,6 +264,10 @@ type ModifiedObject struct {
 	// +optional
 	// +listType=atomic
 	Fields []string `json:"fields,omitempty"`
+
+	// Omitted is the number of fields that are not listed. If it is set, the last entry of fields is a note about them.
+	// +optional
+	Omitted int32 `json:"omitted,omitempty"`
 }
 
 // Ref names the object.

@@ -430,6 +430,14 @@ type Component struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
+	// Cause is Reason without its advice to read the logs. It is omitted if Reason has no such advice.
+	// +optional
+	Cause string `json:"cause,omitempty"`
+
+	// Eviction is the part of Reason that describes an eviction, if any.
+	// +optional
+	Eviction string `json:"eviction,omitempty"`
+
 	// Failing is true if Reason is a problem, such as a crashing container, rather than normal rollout progress.
 	// +optional
 	Failing bool `json:"failing,omitempty"`
@@ -455,6 +463,10 @@ type JobRun struct {
 	// Reason explains why the Job failed or cannot run.
 	// +optional
 	Reason string `json:"reason,omitempty"`
+
+	// LastExit is how the container of a crash-looping Job exited last.
+	// +optional
+	LastExit string `json:"lastExit,omitempty"`
 
 	// StartTime is when the Job was created.
 	//

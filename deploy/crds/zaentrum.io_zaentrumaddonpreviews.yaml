@@ -412,6 +412,12 @@ spec:
                               type: string
                             name:
                               type: string
+                            omitted:
+                              description: Omitted is the number of fields that are
+                                not listed. If it is set, the last entry of fields
+                                is a note about them.
+                              format: int32
+                              type: integer
                           required:
                           - kind
                           - name
@@ -571,6 +577,56 @@ spec:
                       required:
                       - kind
                       - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  details:
+                    description: Details has IDs and fields for the entries of valuesErrors,
+                      violations, warnings and effects that programs act on.
+                    items:
+                      description: PlanDetail describes one of a plan's messages for
+                        programs, which must not depend on its wording.
+                      properties:
+                        digest:
+                          description: Digest is the digest of a chart archive.
+                          type: string
+                        id:
+                          description: ID is the stable identifier of the kind of
+                            message, such as value-required. More may be added.
+                          type: string
+                        index:
+                          description: Index is the message's position in that list.
+                          format: int32
+                          type: integer
+                        list:
+                          description: List is the field of the plan that has the
+                            message.
+                          type: string
+                        object:
+                          description: Object is the object that the message is about.
+                          properties:
+                            kind:
+                              type: string
+                            name:
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                        path:
+                          description: Path is the dotted path of a value.
+                          type: string
+                        rule:
+                          description: Rule is the ID of a guardrail.
+                          type: string
+                        text:
+                          description: Text is the message without its object and
+                            path. It is omitted if the message has neither.
+                          type: string
+                      required:
+                      - id
+                      - index
+                      - list
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic

@@ -371,6 +371,10 @@ spec:
                 items:
                   description: Component is one applied Deployment.
                   properties:
+                    cause:
+                      description: Cause is Reason without its advice to read the
+                        logs. It is omitted if Reason has no such advice.
+                      type: string
                     crashes:
                       description: Crashes is how often a crash-looping container
                         has exited. It is reported only while a rollout has no ready
@@ -380,6 +384,10 @@ spec:
                     desired:
                       format: int32
                       type: integer
+                    eviction:
+                      description: Eviction is the part of Reason that describes an
+                        eviction, if any.
+                      type: string
                     failing:
                       description: Failing is true if Reason is a problem, such as
                         a crashing container, rather than normal rollout progress.
@@ -651,6 +659,10 @@ spec:
                       description: FinishTime is when the Job completed or failed.
                       format: date-time
                       type: string
+                    lastExit:
+                      description: LastExit is how the container of a crash-looping
+                        Job exited last.
+                      type: string
                     name:
                       type: string
                     reason:
@@ -782,6 +794,12 @@ spec:
                               type: string
                             name:
                               type: string
+                            omitted:
+                              description: Omitted is the number of fields that are
+                                not listed. If it is set, the last entry of fields
+                                is a note about them.
+                              format: int32
+                              type: integer
                           required:
                           - kind
                           - name
@@ -941,6 +959,56 @@ spec:
                       required:
                       - kind
                       - name
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  details:
+                    description: Details has IDs and fields for the entries of valuesErrors,
+                      violations, warnings and effects that programs act on.
+                    items:
+                      description: PlanDetail describes one of a plan's messages for
+                        programs, which must not depend on its wording.
+                      properties:
+                        digest:
+                          description: Digest is the digest of a chart archive.
+                          type: string
+                        id:
+                          description: ID is the stable identifier of the kind of
+                            message, such as value-required. More may be added.
+                          type: string
+                        index:
+                          description: Index is the message's position in that list.
+                          format: int32
+                          type: integer
+                        list:
+                          description: List is the field of the plan that has the
+                            message.
+                          type: string
+                        object:
+                          description: Object is the object that the message is about.
+                          properties:
+                            kind:
+                              type: string
+                            name:
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                        path:
+                          description: Path is the dotted path of a value.
+                          type: string
+                        rule:
+                          description: Rule is the ID of a guardrail.
+                          type: string
+                        text:
+                          description: Text is the message without its object and
+                            path. It is omitted if the message has neither.
+                          type: string
+                      required:
+                      - id
+                      - index
+                      - list
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic

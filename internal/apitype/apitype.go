@@ -188,6 +188,8 @@ type AddonChart struct {
 	PlanDigest string `json:"planDigest,omitempty"`
 	// The plan's changes and problems, prepared for display.
 	PlanSummary *plan.Summary `json:"planSummary,omitempty"`
+	// Set by the client if the server is the platform, whose plans do not list modified objects.
+	PlanIncomplete bool `json:"-"`
 	// The index.yaml repository that the archive URL came from. If set, a patch needs only a version.
 	Repo string `json:"repo,omitempty"`
 	// The zaentrum.io/adopt annotation.

@@ -136,7 +136,7 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET):
 		// Keep the default message. For a loopback registry, err also includes the failed HTTPS attempt, which would
 		// match the next case.
-	case errors.As(err, new(tls.RecordHeaderError)), errors.Is(err, http.ErrSchemeMismatch):
+	case IsPlainHTTP(err):
 		what, hint = "does not support HTTPS", "enable TLS; for a registry on this machine, use --allow-loopback-registry"
 	case errors.As(err, &netErr) && netErr.Timeout():
 		what, hint = "timed out", hintReach
@@ -169,4 +169,9 @@ func isDenied(status int) bool {
 
 func isTransient(status int) bool {
 	return status >= 500 || status == http.StatusTooManyRequests || status == http.StatusRequestTimeout
+}
+
+// IsPlainHTTP reports whether a request failed because the server does not support HTTPS.
+func IsPlainHTTP(err error) bool {
+	return errors.As(err, new(tls.RecordHeaderError)) || errors.Is(err, http.ErrSchemeMismatch)
 }

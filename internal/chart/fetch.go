@@ -343,7 +343,7 @@ type result struct {
 	outcome outcome
 }
 
-// StaleMarker is the phrase that identifies an Archive.Stale warning in a status message.
+// StaleMarker is part of Archive.Stale. Older clients search the status message for it.
 const StaleMarker = "using the cached archive"
 
 // staleArchive returns the newest cached archive with a warning, or nil if there is none.

@@ -14,10 +14,6 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// WarningNoFieldChanges is added to the platform's upgrade plans, which would otherwise suggest that a change of values
-// has no effect.
-const WarningNoFieldChanges = "the platform lists only added and removed objects and new images; other objects may change too, and new values restart the pods"
-
 type object = map[string]any
 
 // normalize converts a response in one of the platform's shapes to zae's shape for the type of doc. It keeps unknown
@@ -119,7 +115,8 @@ func completePlan(addon *apitype.AddonChart) {
 		return
 	}
 	if addon.Suspended && addon.LastAppliedChart != nil {
-		plan.Warnings = append(plan.Warnings, WarningNoFieldChanges)
+		addon.PlanIncomplete = true // the plan would suggest that a change of values has no effect
+		plan.Warnings = append(plan.Warnings, "the platform lists only added and removed objects and new images; other objects may change too, and new values restart the pods")
 	}
 	schema, _ := inputs.DescribeWithOutline([]byte(plan.ValuesSchema), "") // the plan already reports schema errors
 	for _, in := range schema.Inputs() {

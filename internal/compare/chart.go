@@ -76,7 +76,10 @@ func (c *comparer) compareAnnotations() {
 	for _, key := range allKeys(before, after) {
 		path := "annotations[" + key + "]"
 		switch from, to := before[key], after[key]; {
-		case from == to, !strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"), slices.Contains(displayAnnotations, key):
+		case !strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"), slices.Contains(displayAnnotations, key):
+		case slices.Contains(c.before.Truncated, key) || slices.Contains(c.after.Truncated, key):
+			c.add(Finding{ID: FieldChanged, Path: path, Problem: "is too long to compare"})
+		case from == to:
 		case key == v1alpha1.ChartAnnotationPrimary:
 			c.add(changed(PrimaryChanged, Chart, path, from, to))
 		case slices.Contains(accessAnnotations, key):

@@ -17,7 +17,9 @@ import (
 
 // Version is a chart, rendered with an addon's values.
 type Version struct {
-	Chart      v1alpha1.PlanChart
+	Chart v1alpha1.PlanChart
+	// Truncated lists the annotations of Chart that are incomplete.
+	Truncated  []string
 	Deprecated bool
 	// OtherTag is the chart's tag, if that names a different version than Chart.yaml.
 	OtherTag string

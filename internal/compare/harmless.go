@@ -14,8 +14,8 @@ type allowList struct {
 	*comparer
 	// repositories and dataKeys are the image repositories, and the keys of Secrets and ConfigMaps, of the previous version.
 	repositories, dataKeys map[string]bool
-	// selected holds the label keys that a selector of the new version uses.
-	selected map[string]bool
+	// used holds the keys of the labels and annotations that the new version selects, or passes to a container.
+	used map[string]bool
 }
 
 var (
@@ -38,6 +38,10 @@ func newAllowList(c *comparer) *allowList {
 	}
 	for _, o := range c.after.Objects {
 		for field, value := range values.All(o.Tree) {
+			if path, _ := value.(string); field == "fieldPath" { // such as metadata.labels['version']
+				_, key, _ := strings.Cut(strings.TrimSuffix(path, "']"), "['")
+				l.used[key] = true
+			}
 			if field != "selector" && field != "labelSelector" {
 				continue
 			}
@@ -45,7 +49,7 @@ func newAllowList(c *comparer) *allowList {
 				if text, _ := item.(string); key == "key" { // in matchExpressions
 					key = text
 				}
-				l.selected[key] = true
+				l.used[key] = true
 			}
 		}
 	}
@@ -59,8 +63,8 @@ func (l *allowList) match(p pair, ch change) string {
 	isVersion := l.before.isVersion(from) && l.after.isVersion(to)
 	isJobName := p.ref().Kind == "Job" && from == p.before.ID().Name && to == p.after.ID().Name
 	metadata := strings.TrimPrefix(ch.pattern, "spec.template.")
-	isLabel := metadata == "metadata.labels[]" && !l.selected[ch.key]
-	isAnnotation := metadata == "metadata.annotations[]"
+	isLabel := metadata == "metadata.labels[]" && !l.used[ch.key]
+	isAnnotation := metadata == "metadata.annotations[]" && !l.used[ch.key]
 	switch {
 	case isJobName && (ch.path == "metadata.name" || isLabel):
 		return JobRenamed

@@ -103,3 +103,14 @@ func Count(n int, noun string) string {
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
 }
+
+// More returns the line that stands for n omitted ones.
+func More(n int) string { return fmt.Sprintf("… and %d more", n) }
+
+// LimitLines shortens lines to limit, the last of which counts the omitted ones.
+func LimitLines(lines []string, limit int) []string {
+	if len(lines) <= limit {
+		return lines
+	}
+	return append(lines[:limit-1:limit-1], More(len(lines)-limit+1))
+}

@@ -101,7 +101,7 @@ func (r Request) omitKept(p *v1alpha1.Plan, owned manifest.Set) {
 		ref := plan.Ref(o.ID())
 		if reason := r.reasonToKeep(o); reason != "" && slices.Contains(p.Changes.Removed, ref) {
 			p.Changes.Removed = slices.DeleteFunc(p.Changes.Removed, func(removed v1alpha1.ObjectRef) bool { return removed == ref })
-			p.Effects = append(p.Effects, ref.String()+" "+reason)
+			plan.AddEffect(p, v1alpha1.DetailKept, ref, reason)
 		}
 	}
 	p.DeletesData = plan.Data(p.Changes.Removed)
@@ -112,13 +112,13 @@ func (r Request) omitKept(p *v1alpha1.Plan, owned manifest.Set) {
 func addAdoptionEffects(p *v1alpha1.Plan, owner apply.Owner, obs *apply.Observation, changes []apply.Change) {
 	for _, id := range obs.Adopted {
 		if o, ok := obs.Owned.Find(id); ok && owner.OriginOf(id, o.Unstructured()).Kept {
-			p.Effects = append(p.Effects, id.String()+" was kept earlier, and is taken back with its data")
+			plan.AddEffect(p, v1alpha1.DetailTakenBack, plan.Ref(id), "was kept earlier, and is taken back with its data")
 		}
 	}
 	isData := func(field string) bool { return strings.HasPrefix(field, "data") }
 	for _, ch := range changes {
 		if ch.ID.Kind == "Secret" && slices.Contains(obs.Adopted, ch.ID) && slices.ContainsFunc(ch.Fields, isData) {
-			p.Effects = append(p.Effects, ch.ID.String()+" is overwritten with different data; to keep its values, set them as secret inputs first")
+			plan.AddEffect(p, v1alpha1.DetailOverwritten, plan.Ref(ch.ID), "is overwritten with different data; to keep its values, set them as secret inputs first")
 		}
 	}
 }

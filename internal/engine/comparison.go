@@ -11,7 +11,7 @@ import (
 // VersionOf returns the part of a compare.Version that does not depend on values.
 func VersionOf(c *worker.Chart) *compare.Version {
 	schema, _ := inputs.DescribeWithOutline(c.Schema, c.ValuesOutline) // a chart with an invalid schema does not render
-	return &compare.Version{Chart: c.Facts, Deprecated: c.Deprecated, Schema: schema}
+	return &compare.Version{Chart: c.Facts, Truncated: c.Truncated, Deprecated: c.Deprecated, Schema: schema}
 }
 
 // Version returns the checked chart for a comparison with another version. It returns nil for nil.

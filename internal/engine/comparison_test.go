@@ -96,6 +96,7 @@ func TestComparison(t *testing.T) {
 		return signed(v1alpha1.SignedKeyless, "https://ci.example.org/release@refs/"+ref)
 	}
 	both := func(edits ...string) [2]release { return [2]release{edit(edits...), edit(edits...)} }
+	long := "\n  zaentrum.io/future: " + strings.Repeat("x", 9000)
 	pool := newPool(t)
 	for name, tc := range map[string]struct {
 		releases [2]release
@@ -112,6 +113,13 @@ func TestComparison(t *testing.T) {
 		"a version in another flag": {releases: both("          envFrom:", "          args: [--dir={{ .Chart.Version }}]\n          envFrom:"), held: "field-changed"},
 		"a version variable that selects a directory": {
 			releases: both(variable, appVersion+variable, mount, `{name: data, mountPath: /data, subPathExpr: "$(APP_VERSION)"}`), held: "field-changed",
+		},
+		"a version label that a container reads": {
+			releases: both(podLabels, "      labels: {app: notes, version: {{ .Chart.Version }}}",
+				variable, `            - {name: DIR, valueFrom: {fieldRef: {fieldPath: "metadata.labels['version']"}}}`+"\n"+variable), held: "field-changed",
+		},
+		"an annotation that differs only after its limit": {
+			releases: [2]release{edit(primary, primary+long+"a"), edit(primary, primary+long+"b")}, held: "field-changed", message: "is too long to compare",
 		},
 		"a version label that a Service selects": {
 			releases: [2]release{edit(podLabels, "      labels: {app: notes, version: a}", "spec: {selector: {app: notes}", "spec: {selector: {version: a}"),
@@ -230,5 +238,25 @@ func TestComparison_PublicCharts(t *testing.T) {
 	}
 	if t.Logf("%d of %d pairs pass", passed, len(pairs)); len(pairs) < 20 || passed*100 < len(pairs)*80 {
 		t.Error("want at least 80% of at least 20 pairs")
+	}
+}
+
+func TestCheck_ReportsWhatItOmits(t *testing.T) {
+	t.Parallel()
+	const primary, variable = "  zaentrum.io/primary: notes", "            - {name: LOGIN,"
+	var annotations, variables strings.Builder
+	for i := range 300 {
+		fmt.Fprintf(&annotations, "\n  example.org/a%d: x", i)
+		variables.WriteString(strings.Repeat(fmt.Sprintf("            - {name: V%d, value: x}\n", i), 2))
+	}
+	const derived = "{{ range until 4100 }}  k{{ . }}: {{ print $.Values.encryptionKey . | sha1sum | quote }}\n{{ end }}"
+	got := release{edits: []string{
+		primary, primary + annotations.String(), "description: ", "description: " + strings.Repeat("x", 9000), variable, variables.String() + variable,
+		"kind: Secret\n", "kind: ConfigMap\nmetadata: {name: hashes}\ndata:\n" + derived + "---\napiVersion: v1\nkind: Secret\n",
+	}}.check(t, newPool(t), "testdata/notes", "notes", nil)
+	for _, want := range []string{"are truncated: description", "44 annotations of other tools omitted", "… and 45 more", "4 of them cannot be redacted"} {
+		if !slices.ContainsFunc(got.Warnings, func(w string) bool { return strings.HasSuffix(w, want) }) {
+			t.Errorf("no warning ends with %q: %v %q", want, got.ValuesErrors, got.Warnings[max(0, len(got.Warnings)-5):])
+		}
 	}
 }

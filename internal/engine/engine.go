@@ -51,7 +51,7 @@ type Request struct {
 	Spec map[string]any // spec.values
 	From []values.From  // spec.valuesFrom, resolved, in order
 	// FromErrors are the errors from resolving spec.valuesFrom.
-	FromErrors []string
+	FromErrors values.Errors
 	// Generated is called for generated inputs that have no value.
 	Generated Generator
 	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
@@ -95,7 +95,7 @@ type Checked struct {
 	// Inputs records the source of each input's value.
 	Inputs []v1alpha1.PlanInput
 	// ValuesErrors are sorted and never quote an input's value.
-	ValuesErrors []string
+	ValuesErrors values.Errors
 	Warnings     []string
 	// Taint describes the parts of the objects that derive from secrets, if any.
 	Taint *worker.Taint
@@ -226,7 +226,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	switch {
 	case errors.As(err, &over):
 		out.Retryable = over.Retryable
-		result = &worker.Result{ValuesErrors: []string{"rendering the chart was stopped: " + over.Message}}
+		result = &worker.Result{ValuesErrors: values.Errors{{Message: "rendering the chart was stopped: " + over.Message}}}
 	case err != nil:
 		return nil, err
 	}
@@ -235,7 +235,14 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		r.OnTaint(out.Taint)
 	}
 	out.Nondeterministic = len(result.Warnings) > 0
-	out.Warnings = slices.Concat(signatureWarnings(r.Chart, archive, c.Facts.Version), result.Warnings, result.Leaks, result.Notes, versionWarnings)
+	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)
+	for _, variation := range result.Warnings {
+		out.Warnings = append(out.Warnings, variation.String())
+	}
+	out.Warnings = slices.Concat(out.Warnings, result.Leaks, result.Notes, c.Notes, versionWarnings)
+	if out.Taint != nil && out.Taint.Omitted > 0 {
+		out.Warnings = append(out.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", out.Taint.Omitted))
+	}
 	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
 	if len(out.ValuesErrors) == 0 {
 		out.Objects, out.rendered = result.Objects, result.Objects
@@ -244,8 +251,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if chart.IsOtherVersion(r.Chart, c.Facts.Version) {
 		out.otherTag = r.Chart.Version
 	}
-	slices.Sort(out.ValuesErrors)
-	out.ValuesErrors = slices.Compact(out.ValuesErrors)
+	out.ValuesErrors = out.ValuesErrors.Sorted()
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
 	facts.Route = route
 	out.setRoutes(route)

@@ -55,12 +55,12 @@ func TestCheck_ReportsAllValuesErrors(t *testing.T) {
 	got := check(t, func(r *engine.Request) {
 		r.From = nil
 		r.Spec = map[string]any{"worker": map[string]any{"replicas": int64(9), "logLevel": canary}}
-		r.FromErrors = []string{"valuesFrom[0]: Secret/x refused"}
+		r.FromErrors = values.Errors{{Path: "valuesFrom[0]", Message: "Secret/x refused"}}
 	})
 	if len(got.Objects) > 0 || !got.Blocked() {
 		t.Errorf("rendered %d objects", len(got.Objects))
 	}
-	all := strings.Join(got.ValuesErrors, "\n")
+	all := strings.Join(got.ValuesErrors.Strings(), "\n")
 	for _, want := range []string{"database", "worker.replicas", "worker.logLevel", "valuesFrom[0]"} {
 		if !strings.Contains(all, want) {
 			t.Errorf("nothing about %s in:\n%s", want, all)

@@ -68,7 +68,7 @@ func TestCheck_CurrentAndLegacyRules(t *testing.T) {
 			t.Errorf("%s: errors %q", tc.name, got.ValuesErrors)
 		}
 		wantAll(t, tc.name, got.Objects, tc.objects)
-		wantAll(t, tc.name, got.ValuesErrors, tc.errors)
+		wantAll(t, tc.name, got.ValuesErrors.Strings(), tc.errors)
 		wantAll(t, tc.name, got.Warnings, tc.warnings)
 		// Clients derive their forms and their refusal of plain secrets from the plan's schema.
 		schema, err := inputs.Describe([]byte(got.Plan(nil).ValuesSchema))

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // skippedJobs returns the rendered Jobs that must not be recreated: they finished, were deleted, and have not changed.
@@ -47,7 +48,7 @@ func withoutRefs(refs []v1alpha1.ObjectRef, ids []manifest.ID) []v1alpha1.Object
 func addRerunEffects(p *v1alpha1.Plan, before []v1alpha1.JobRun) {
 	for _, r := range p.Changes.Added {
 		if r.Kind == "Job" && slices.ContainsFunc(before, func(j v1alpha1.JobRun) bool { return j.Deleted && j.Name == r.Name }) {
-			p.Effects = append(p.Effects, r.String()+" runs again: it changed since its last run was deleted")
+			plan.AddEffect(p, v1alpha1.DetailRecreated, r, "runs again: it changed since its last run was deleted")
 		}
 	}
 }

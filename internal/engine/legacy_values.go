@@ -5,7 +5,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apply"
@@ -48,8 +47,8 @@ func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, 
 
 // forbidsKey reports whether a values error is about a key under zaentrum. A schema that predates the key rejects it if
 // it allows no additional properties.
-func forbidsKey(valuesErrors []string, key string) bool {
-	return slices.ContainsFunc(valuesErrors, func(e string) bool { return strings.HasPrefix(e, v1alpha1.PlatformKey+"."+key+": ") })
+func forbidsKey(valuesErrors values.Errors, key string) bool {
+	return slices.ContainsFunc(valuesErrors, func(e values.Error) bool { return e.Path == v1alpha1.PlatformKey+"."+key })
 }
 
 // deployedWith reports whether a live workload, or the recorded run of a rendered Job, has the values checksum.

@@ -170,7 +170,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 		return nil, err
 	}
 	for _, refusal := range out.Changeset.Refused {
-		out.Plan.Violations = append(out.Plan.Violations, refusal.String())
+		plan.Add(out.Plan, refusal.String(), v1alpha1.PlanDetail{List: v1alpha1.PlanViolations, ID: v1alpha1.DetailRejected, Object: plan.Ref(refusal.ID)})
 	}
 	plan.AddChanges(out.Plan, changes(out.Changeset))
 	addRerunEffects(out.Plan, r.Jobs)
@@ -210,20 +210,18 @@ var ruleTitles = sync.OnceValue(func() map[string]string {
 
 // setFindings writes the guardrail results to the plan.
 func setFindings(p *v1alpha1.Plan, c *Checked) {
-	p.Violations, p.Findings = nil, nil
-	p.Warnings = append([]string(nil), c.Warnings...)
+	plan.Clear(p, v1alpha1.PlanViolations)
+	plan.Clear(p, v1alpha1.PlanWarnings)
+	p.Warnings, p.Findings = append(p.Warnings, c.Warnings...), nil
 	for _, list := range [][]guard.Finding{c.Findings, c.Notices} {
 		for _, f := range list {
-			level := v1alpha1.FindingWarns
+			object, level := v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}, v1alpha1.FindingWarns
+			detail := v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: f.Rule, Object: object, Text: f.Message}
 			if isRefusal(f) {
-				level = v1alpha1.FindingRefuses
-				p.Violations = append(p.Violations, f.String())
-			} else {
-				p.Warnings = append(p.Warnings, f.String())
+				level, detail.List = v1alpha1.FindingRefuses, v1alpha1.PlanViolations
 			}
-			p.Findings = append(p.Findings, v1alpha1.Finding{
-				ID: f.Rule, Level: level, Object: v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}, Path: f.Path, Title: ruleTitles()[f.Rule],
-			})
+			plan.Add(p, f.String(), detail)
+			p.Findings = append(p.Findings, v1alpha1.Finding{ID: f.Rule, Level: level, Object: object, Path: f.Path, Title: ruleTitles()[f.Rule]})
 		}
 	}
 }

@@ -275,7 +275,7 @@ func (e *emitter) explain(doc any, err error) *fault.Fault {
 	r.index.add(meta, false)
 	m := &messages{pathOf: e.placeOf}
 	m.collect(r.read(verr))
-	list := m.sorted()
+	list := m.list.Sorted().Strings()
 	if len(list) == 0 {
 		return e.notInDialect("").WithCause(verr)
 	}

@@ -79,7 +79,7 @@ func TestDescribe_MatchesParse(t *testing.T) {
 		if fmt.Sprint(want.Inputs(), want.Groups(), want.Warnings(), want.declaresPlatform) != fmt.Sprint(got.Inputs(), got.Groups(), got.Warnings(), got.declaresPlatform) {
 			t.Errorf("Describe and Parse disagree on %s", schema)
 		}
-		if found := got.Validate(map[string]any{"a": 1}); found != nil {
+		if found := got.Validate(map[string]any{"a": 1}).Strings(); found != nil {
 			t.Errorf("%q", found)
 		}
 	}

@@ -47,7 +47,7 @@ func TestValidate_Dialects(t *testing.T) {
 		if err := json.Unmarshal([]byte(tc.values), &values); err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff(tc.want, s.Validate(values)); diff != "" {
+		if diff := cmp.Diff(tc.want, s.Validate(values).Strings()); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

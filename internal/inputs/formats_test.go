@@ -32,16 +32,16 @@ func TestFormats_MatchHelm(t *testing.T) {
 	} {
 		s := parse(t, `{"properties":{"a":{"format":"`+format+`"}}}`)
 		for _, text := range texts.good {
-			if got := s.Validate(map[string]any{"a": text}); got != nil {
+			if got := s.Validate(map[string]any{"a": text}).Strings(); got != nil {
 				t.Errorf("%s refuses %q: %q", format, text, got)
 			}
 		}
 		for _, text := range texts.bad {
-			if got := s.Validate(map[string]any{"a": text}); len(got) != 1 || got[0] != "a: does not match the required format (format)" {
+			if got := s.Validate(map[string]any{"a": text}).Strings(); len(got) != 1 || got[0] != "a: does not match the required format (format)" {
 				t.Errorf("%s on %q: %q", format, text, got)
 			}
 		}
-		if got := s.Validate(map[string]any{"a": int64(1)}); got != nil {
+		if got := s.Validate(map[string]any{"a": int64(1)}).Strings(); got != nil {
 			t.Errorf("%s was applied to a number: %q", format, got)
 		}
 	}

@@ -74,7 +74,7 @@ func TestValidate_HostileSchemasTerminate(t *testing.T) {
 			parsed := time.Since(start)
 			if err == nil {
 				s.meter.budget /= 20 // keeps the test fast
-				got := s.Validate(tc.values)
+				got := s.Validate(tc.values).Strings()
 				if strings.Contains(strings.Join(got, ""), "c4n4ry") {
 					t.Errorf("quotes a value: %q", got)
 				}
@@ -104,7 +104,7 @@ func TestValidate_Concurrent(t *testing.T) {
 	for i := range 8 {
 		wg.Go(func() {
 			for range 50 {
-				if got := s.Validate(map[string]any{"database": map[string]any{"url": "x"}, "config": map[string]any{"key": "k"}, "worker": map[string]any{"replicas": int64(i)}}); (len(got) == 0) != (i <= 4) {
+				if got := s.Validate(map[string]any{"database": map[string]any{"url": "x"}, "config": map[string]any{"key": "k"}, "worker": map[string]any{"replicas": int64(i)}}).Strings(); (len(got) == 0) != (i <= 4) {
 					t.Errorf("%d: %q", i, got)
 				}
 			}
@@ -171,7 +171,7 @@ func FuzzSchema(f *testing.F) {
 		if json.Unmarshal(values, &v) != nil || strings.Contains(string(schema), canary) {
 			return
 		}
-		for _, line := range s.Validate(keysOnly(v, canary).(map[string]any)) {
+		for _, line := range s.Validate(keysOnly(v, canary).(map[string]any)).Strings() {
 			if strings.Contains(line, canary) {
 				t.Errorf("quotes a value: %q", line)
 			}

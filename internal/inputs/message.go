@@ -11,37 +11,34 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v5"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/values"
 )
 
 // explainValues converts a validation error to messages.
-func (s *Schema) explainValues(r *reader, at string, values map[string]any, err error) []string {
+func (s *Schema) explainValues(r *reader, at string, tree map[string]any, err error) values.Errors {
 	var verr *jsonschema.ValidationError
 	if !errors.As(err, &verr) {
-		return []string{rootLabel(at) + ": cannot be validated against the schema"}
+		return values.Errors{{Path: rootLabel(at), Message: "cannot be validated against the schema"}}
 	}
-	m := &messages{pathOf: func(location []string) string { return dotted(at, values, location) }, requiredInputs: s.requiredInputs}
+	m := &messages{pathOf: func(location []string) string { return dotted(at, tree, location) }, requiredInputs: s.requiredInputs}
 	m.collect(r.read(verr))
 	if len(m.list) == 0 {
-		m.list = append(m.list, rootLabel(at)+": does not match the schema")
+		m.list = append(m.list, values.Error{Path: rootLabel(at), Message: "does not match the schema"})
 	}
-	return m.sorted()
+	return m.list.Sorted()
 }
 
 // messages collects one line per problem.
 type messages struct {
 	pathOf         func(location []string) string
 	requiredInputs func(location []string) [][]string
-	list           []string
-}
-
-func (m *messages) sorted() []string {
-	slices.Sort(m.list)
-	return slices.Compact(m.list)
+	list           values.Errors
 }
 
 func (m *messages) add(location []string, what string) {
-	m.list = append(m.list, m.pathOf(location)+": "+what)
+	m.list = append(m.list, values.Error{Path: m.pathOf(location), Message: what})
 }
 
 // missing reports a missing value. For a group it reports the required inputs instead, since those are what the user
@@ -52,7 +49,7 @@ func (m *messages) missing(location []string, what string) {
 		inside = [][]string{location}
 	}
 	for _, one := range inside {
-		m.add(one, what)
+		m.list = append(m.list, values.Error{ID: v1alpha1.DetailRequired, Path: m.pathOf(one), Message: what})
 	}
 }
 
@@ -105,6 +102,8 @@ func (m *messages) collect(p *problem) {
 		for _, name := range p.names {
 			m.add(childPath(p.at, name), "is not in the schema (additionalProperties)")
 		}
+	case p.keyword == "minLength" && p.schema.MinLength == 1:
+		m.list = append(m.list, values.Error{ID: v1alpha1.DetailEmpty, Path: m.pathOf(p.at), Message: "must not be empty"})
 	default:
 		m.add(p.at, p.message())
 	}
@@ -199,9 +198,6 @@ func (p *problem) message() string {
 	case "multipleOf":
 		return "must be a multiple of " + limit(s.MultipleOf)
 	case "minLength":
-		if s.MinLength == 1 {
-			return "must not be empty"
-		}
 		return fmt.Sprintf("must be at least %d characters long", s.MinLength)
 	case "maxLength":
 		return "must be at most " + display.Count(s.MaxLength, "character") + " long"

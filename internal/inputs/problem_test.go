@@ -23,7 +23,7 @@ func TestValidate_MatchesHelmOnEdgeCases(t *testing.T) {
 			"a: does not match the required format (format)", "a: must be at least 9 characters long", "a: must be one of the allowed values (enum)"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if d := cmp.Diff(tc.want, parse(t, tc.schema).Validate(decode(t, tc.values))); d != "" {
+			if d := cmp.Diff(tc.want, parse(t, tc.schema).Validate(decode(t, tc.values)).Strings()); d != "" {
 				t.Error(d)
 			}
 		})
@@ -54,7 +54,7 @@ func TestValidate_PropertiesNamedLikeKeywords(t *testing.T) {
 		"no names":                        {`{"propertyNames":false}`, `{"a":1}`, []string{"a: has a name that the schema does not allow (propertyNames)"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if d := cmp.Diff(tc.want, parse(t, tc.schema).Validate(decode(t, tc.values))); d != "" {
+			if d := cmp.Diff(tc.want, parse(t, tc.schema).Validate(decode(t, tc.values)).Strings()); d != "" {
 				t.Error(d)
 			}
 		})
@@ -74,7 +74,7 @@ func TestValidate_EmptyKeys(t *testing.T) {
 		"an unknown one":           {`{"properties":{"":{"additionalProperties":false}}}`, `{"":{"":1}}`, []string{".: is not in the schema (additionalProperties)"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := parse(t, tc.schema).Validate(decode(t, tc.values))
+			got := parse(t, tc.schema).Validate(decode(t, tc.values)).Strings()
 			if d := cmp.Diff(tc.want, got); d != "" {
 				t.Error(d)
 			}
@@ -85,7 +85,7 @@ func TestValidate_EmptyKeys(t *testing.T) {
 	for range 150 {
 		v = map[string]any{"": v, "a": map[string]any{}}
 	}
-	if got := s.Validate(v); len(got) != 1 || !strings.HasSuffix(got[0], ".a: must be an object, not a boolean") {
+	if got := s.Validate(v).Strings(); len(got) != 1 || !strings.HasSuffix(got[0], ".a: must be an object, not a boolean") {
 		t.Errorf("%q", got)
 	}
 }
@@ -124,7 +124,7 @@ func TestValidate_LimitsMessageCost(t *testing.T) {
 				return
 			}
 			s.meter.budget /= 20
-			got := s.Validate(tc.values)
+			got := s.Validate(tc.values).Strings()
 			if len(got) == 0 && tc.values != nil {
 				t.Error("nothing found")
 			}
@@ -148,7 +148,7 @@ func TestValidate_LargeValues(t *testing.T) {
 	s := parse(t, `{"properties":{"l":{"type":"array","items":{"$ref":"#/definitions/i"}}},"definitions":{"i":{"type":"object","required":["name","url"],"additionalProperties":false,"properties":{
 		"name":{"type":"string","pattern":"^[a-z]+$","minLength":1},"url":{"type":"string","format":"uri"},"port":{"anyOf":[{"type":"integer","maximum":65535},{"type":"null"}]},
 		"tags":{"type":"array","uniqueItems":true,"items":{"enum":["a","b"]}},"on":{"type":"boolean"}}}}}`)
-	if got := s.Validate(map[string]any{"l": slices.Repeat([]any{item}, 5_000)}); got != nil {
+	if got := s.Validate(map[string]any{"l": slices.Repeat([]any{item}, 5_000)}).Strings(); got != nil {
 		t.Errorf("%q", got)
 	}
 }

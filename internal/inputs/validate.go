@@ -8,48 +8,49 @@ import (
 	"strconv"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/values"
 )
 
-// Validate returns all schema violations as sorted, unique "dotted.path: message" strings that never contain a value.
+// Validate returns all schema violations, sorted and unique. They never contain a value.
 //
 // The zaentrum key is skipped unless the schema declares it, so that additionalProperties: false does not reject the
 // platform values.
-func (s *Schema) Validate(values map[string]any) []string { return s.ValidateAt("", values) }
+func (s *Schema) Validate(tree map[string]any) values.Errors { return s.ValidateAt("", tree) }
 
 // ValidateAt is Validate for a subchart's values. at is the subchart's path, which prefixes the reported paths.
-func (s *Schema) ValidateAt(at string, values map[string]any) []string {
+func (s *Schema) ValidateAt(at string, tree map[string]any) values.Errors {
 	if s == nil || s.compiled == nil {
 		return nil
 	}
-	if _, exists := values[v1alpha1.PlatformKey]; exists && !s.declaresPlatform {
-		values = maps.Clone(values)
-		delete(values, v1alpha1.PlatformKey)
+	if _, exists := tree[v1alpha1.PlatformKey]; exists && !s.declaresPlatform {
+		tree = maps.Clone(tree)
+		delete(tree, v1alpha1.PlatformKey)
 	}
-	if where, what := checkJSON(values, nil); what != "" {
-		return []string{dotted(at, values, where) + ": " + what}
+	if where, what := checkJSON(tree, nil); what != "" {
+		return values.Errors{{Path: dotted(at, tree, where), Message: what}}
 	}
-	return s.validate(at, values)
+	return s.validate(at, tree)
 }
 
-func (s *Schema) validate(at string, values map[string]any) (found []string) {
+func (s *Schema) validate(at string, tree map[string]any) (found values.Errors) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	defer func() {
 		switch recover().(type) {
 		case nil:
 		case exhausted:
-			found = []string{rootLabel(at) + ": validating against the schema takes too long"}
+			found = values.Errors{{ID: v1alpha1.DetailTooComplex, Path: rootLabel(at), Message: "validating against the schema takes too long"}}
 		default:
-			found = []string{rootLabel(at) + ": cannot be validated against the schema"}
+			found = values.Errors{{Path: rootLabel(at), Message: "cannot be validated against the schema"}}
 		}
 	}()
-	length, empty := longest(values)
+	length, empty := longest(tree)
 	s.meter.start(length)
-	err := s.compiled.schema.Validate(values)
+	err := s.compiled.schema.Validate(tree)
 	if err == nil {
 		return nil
 	}
-	return s.explainValues(&reader{s.compiled.index, values, empty}, at, values, err)
+	return s.explainValues(&reader{s.compiled.index, tree, empty}, at, tree, err)
 }
 
 // rootLabel names the root of the values in messages.

@@ -70,7 +70,7 @@ func TestValidate_Messages(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			values := decode(t, tc.values)
-			got := parse(t, tc.schema).Validate(values)
+			got := parse(t, tc.schema).Validate(values).Strings()
 			if d := cmp.Diff(tc.want, got); d != "" {
 				t.Error(d)
 			}
@@ -87,23 +87,23 @@ func TestValidate_Messages(t *testing.T) {
 func TestValidate_GoNumberTypes(t *testing.T) {
 	s := parse(t, `{"properties":{"a":{"type":"integer","minimum":3}}}`)
 	for _, v := range []any{int(3), int32(3), int64(3), uint32(3), uint64(3), float32(3), float64(3)} {
-		if got := s.Validate(map[string]any{"a": v}); got != nil {
+		if got := s.Validate(map[string]any{"a": v}).Strings(); got != nil {
 			t.Errorf("%T: %q", v, got)
 		}
 	}
 	for _, v := range []any{int64(2), float64(2), 3.5} {
-		if got := s.Validate(map[string]any{"a": v}); len(got) != 1 {
+		if got := s.Validate(map[string]any{"a": v}).Strings(); len(got) != 1 {
 			t.Errorf("%T: %q", v, got)
 		}
 	}
-	if got := s.Validate(map[string]any{"a": []string{"x"}}); len(got) != 1 || got[0] != "a: is not a JSON value" {
+	if got := s.Validate(map[string]any{"a": []string{"x"}}).Strings(); len(got) != 1 || got[0] != "a: is not a JSON value" {
 		t.Errorf("%q", got)
 	}
 }
 
 func TestSchema_NilAllowsEverything(t *testing.T) {
 	var s *Schema
-	if s.Validate(map[string]any{"a": 1}) != nil || s.Inputs() != nil || s.Groups() != nil || s.Warnings() != nil {
+	if s.Validate(map[string]any{"a": 1}).Strings() != nil || s.Inputs() != nil || s.Groups() != nil || s.Warnings() != nil {
 		t.Error("a nil schema asks for something")
 	}
 }

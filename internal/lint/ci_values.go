@@ -94,9 +94,9 @@ func (l *linter) validateCIFile(file string, tree map[string]any) {
 		}
 	}
 	layers := values.Layers{Defaults: l.space.Defaults, Subcharts: l.space.Subcharts, Generated: generated, Spec: spec}
-	l.addInvalidCIValues(file, slices.DeleteFunc(l.space.Schema.Validate(layers.Merged()), func(problem string) bool {
-		path, what, _ := strings.Cut(problem, ": ")
-		if !strings.HasPrefix(what, "is required") {
+	l.addInvalidCIValues(file, slices.DeleteFunc(l.space.Schema.Validate(layers.Merged()), func(problem values.Error) bool {
+		path := problem.Path
+		if problem.ID != v1alpha1.DetailRequired {
 			return false
 		}
 		if _, found := values.Get(spec, strings.Split(path, ".")); found { // explicitly null
@@ -115,13 +115,12 @@ func (l *linter) onlySecrets(group string) bool {
 }
 
 // addInvalidCIValues reports the schema errors of a file in ci/.
-func (l *linter) addInvalidCIValues(file string, problems []string) {
+func (l *linter) addInvalidCIValues(file string, problems values.Errors) {
 	doc := source.ParseYAML(l.auxFiles(ciPattern)[file])
 	for _, problem := range problems {
 		if l.isAuthorValue(problem) {
 			continue // reported once, for the baseline
 		}
-		path, _, _ := strings.Cut(problem, ": ")
-		l.findings.add(report.Finding{Rule: "ci-refused", File: file, Path: path, Message: problem}.At(doc.Position(strings.Split(path, "."))), explore.Always)
+		l.findings.add(report.Finding{Rule: "ci-refused", File: file, Path: problem.Path, Message: problem.String()}.At(doc.Position(strings.Split(problem.Path, "."))), explore.Always)
 	}
 }

@@ -2,11 +2,12 @@ package lint
 
 import (
 	"cmp"
-	"strings"
+	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
@@ -29,7 +30,9 @@ func (l *linter) checkGuardrails(set manifest.Set, notRendered bool, index int, 
 			continue // reported against the input
 		case g.Rule == "service-selects-own-pods" && g.Name == l.primary():
 			continue // reported as the more severe service-without-pods
-		case g.Rule == "valid-object" && strings.HasPrefix(g.Message, "no volume"):
+		case g.Rule == "valid-object" && slices.ContainsFunc(l.findings.list, func(e *entry) bool {
+			return e.Rule == "missing-volume" && e.Object == g.Kind+"/"+g.Name && e.Path == g.Path
+		}):
 			continue // reported as missing-volume, with the name
 		case g.Rule == "resource-policy-keep":
 			continue // reported as helm-annotation
@@ -65,9 +68,16 @@ func (l *linter) addGuardrail(g guard.Finding, index int) {
 
 const quantityFix = `Add "pattern": "^[0-9]+(\\.[0-9]+)?(m|[kMGTPE]|[KMGTPE]i)?$" to the input.`
 
+// quantityField matches the paths of the quantities in workloads and PVCs.
+var quantityField = lazy.Regexp(`\.(resources\.(limits|requests)|overhead)[.\[]|\.(sizeLimit|divisor)$`)
+
+func isNotQuantity(g guard.Finding) bool {
+	return g.Rule == "wrong-type" && quantityField().MatchString(g.Path)
+}
+
 // blameQuantityInput reports an unconstrained string input whose sample ended up in a quantity field.
 func (l *linter) blameQuantityInput(g guard.Finding, set manifest.Set, index int) bool {
-	if g.Rule != "wrong-type" || !strings.HasSuffix(g.Message, "a quantity") || index < 0 && index != explore.OnAltPlatform {
+	if !isNotQuantity(g) || index < 0 && index != explore.OnAltPlatform {
 		return false
 	}
 	for _, o := range set {

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/lint/static"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
@@ -96,9 +97,9 @@ type linter struct {
 	previousChart *worker.Chart
 
 	scenarios    []explore.Scenario
-	baseline     int      // the first scenario that renders
-	rendered     bool     // some scenario renders
-	schemaErrors []string // schema errors of the first scenario
+	baseline     int           // the first scenario that renders
+	rendered     bool          // some scenario renders
+	schemaErrors values.Errors // schema errors of the first scenario
 
 	expected      int // expected renders, for progress
 	pending       int // scenarios not yet rendered

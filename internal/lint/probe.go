@@ -6,11 +6,11 @@ import (
 	"io"
 	"maps"
 	"slices"
-	"strings"
 
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
@@ -132,7 +132,7 @@ func (l *linter) probe(ctx context.Context, index int) error {
 }
 
 // renderProbe renders values without recording findings, and returns either a result or the render errors.
-func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, texts bool) (*worker.Result, []string, error) {
+func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, texts bool) (*worker.Result, values.Errors, error) {
 	job := vals.Job(l.name(), l.platform)
 	job.Texts = texts
 	result, overrun, err := l.runJob(ctx, l.src.Archive, job)
@@ -140,7 +140,7 @@ func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, texts b
 	case err != nil:
 		return nil, nil, err
 	case overrun != "":
-		return nil, []string{"rendering was aborted: " + overrun}, nil
+		return nil, values.Errors{{Message: "rendering was aborted: " + overrun}}, nil
 	case len(result.ValuesErrors) > 0:
 		return nil, result.ValuesErrors, nil
 	}
@@ -148,23 +148,22 @@ func (l *linter) renderProbe(ctx context.Context, vals explore.ValueSet, texts b
 }
 
 // isSchemaError reports whether the problems come from schema validation.
-func (l *linter) isSchemaError(problems []string) bool {
-	return slices.ContainsFunc(problems, func(p string) bool {
-		path, _, _ := strings.Cut(p, ": ")
-		_, known := l.space.Schema.Input(path)
+func (l *linter) isSchemaError(problems values.Errors) bool {
+	return slices.ContainsFunc(problems, func(e values.Error) bool {
+		_, known := l.space.Schema.Input(e.Path)
 		return known
 	})
 }
 
 // addProbeFailure reports a schema-valid value that fails to render, unless the input or the error is already reported.
-func (l *linter) addProbeFailure(rule, path, cause, problem string, g explore.ValueSet) {
+func (l *linter) addProbeFailure(rule, path, cause string, problem values.Error, g explore.ValueSet) {
 	one := l.renderFailure(problem)
 	if slices.ContainsFunc(l.findings.list, func(f *entry) bool {
 		return f.Rule == rule && f.Path == path || f.Rule == one.Rule && f.File == one.File && f.Message == one.Message
 	}) {
 		return
 	}
-	one.Rule, one.Path, one.Message = rule, path, path+": "+cause+", but rendering then fails: "+problem
+	one.Rule, one.Path, one.Message = rule, path, path+": "+cause+", but rendering then fails: "+problem.String()
 	if one.File == "" {
 		at := l.LocateInput(path)
 		one.File, one.Line, one.Column = source.SchemaFile, at.Line, at.Column

@@ -210,7 +210,7 @@ func (p *trialProbe) run(ctx context.Context, rule, cause string, trials []trial
 }
 
 // renderTrials reports the fields that the trials make invalid, and returns any render errors.
-func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trials []trial) ([]string, error) {
+func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trials []trial) (values.Errors, error) {
 	result, problems, err := p.renderProbe(ctx, withTrials(p.values, trials...), false)
 	if err != nil || len(problems) > 0 {
 		return problems, err
@@ -233,7 +233,7 @@ func (p *trialProbe) renderTrials(ctx context.Context, rule, cause string, trial
 		switch {
 		case cause == allowsFractions:
 			found.Severity, found.Fix = rules.Warning, "Declare the input as an integer, or pipe it through int."
-		case rule == "text-not-narrowed" && strings.HasSuffix(f.Message, "a quantity"):
+		case rule == "text-not-narrowed" && isNotQuantity(f):
 			found.Fix = quantityFix
 		}
 		p.addLocated(found, explore.Always).values = &p.values
@@ -269,7 +269,7 @@ func blame(set manifest.Set, f guard.Finding, trials []trial) (trial, string, bo
 }
 
 // addFailure reports a trial that fails to render, once per input.
-func (p *trialProbe) addFailure(rule string, t trial, cause, problem string) {
+func (p *trialProbe) addFailure(rule string, t trial, cause string, problem values.Error) {
 	if !p.probed[rule+"\x00"+t.path] {
 		p.probed[rule+"\x00"+t.path] = true
 		p.addProbeFailure(rule, t.path, cause, problem, withTrials(p.values, t))

@@ -247,7 +247,7 @@ func (p *quotingProbe) run(ctx context.Context, slots []slot, class int) ([]sink
 }
 
 // isolateFailure retries each probe string alone and reports the inputs that make rendering fail.
-func (p *quotingProbe) isolateFailure(ctx context.Context, slots []slot, others map[string]string, class int, problems []string) error {
+func (p *quotingProbe) isolateFailure(ctx context.Context, slots []slot, others map[string]string, class int, problems values.Errors) error {
 	if p.isSchemaError(problems) {
 		return nil
 	}

@@ -9,27 +9,28 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 )
 
-// templateError matches the renderer's template errors, whose columns are 0-based byte offsets.
-var templateError = lazy.Regexp(`^template error (?:at|in) (.+?)(?::([0-9]+)(?::([0-9]+))?)?$`)
+// templateLocation splits the location of a template error, whose column is a 0-based byte offset.
+var templateLocation = lazy.Regexp(`^(.+?)(?::([0-9]+)(?::([0-9]+))?)?$`)
 
 // renderFailure converts a render error to a finding.
-func (l *linter) renderFailure(text string) report.Finding {
-	f := report.Finding{Rule: "render-fails", Message: text}
-	m := templateError().FindStringSubmatch(text)
+func (l *linter) renderFailure(e values.Error) report.Finding {
+	f := report.Finding{Rule: "render-fails", Message: e.String()}
+	m := templateLocation().FindStringSubmatch(e.Location)
 	if m == nil {
-		file, _, _ := strings.Cut(text, ": ")
-		if resolved, _ := l.Resolve(file); l.Text[resolved] != "" {
-			f.File = file
-			return f.At(l.locateSwallowedError(resolved, text))
+		if resolved, _ := l.Resolve(e.Path); l.Text[resolved] != "" {
+			f.File = e.Path
+			return f.At(l.locateSwallowedError(resolved, f.Message))
 		}
 		return f
 	}
@@ -112,28 +113,26 @@ func (l *linter) addLoadError(err error) error {
 }
 
 // isAuthorValue reports whether a schema error is about a value from --values or --set.
-func (l *linter) isAuthorValue(problem string) bool {
-	path, _, _ := strings.Cut(problem, ": ")
-	path, _, _ = strings.Cut(path, "[")
+func (l *linter) isAuthorValue(problem values.Error) bool {
+	path, _, _ := strings.Cut(problem.Path, "[")
 	_, set := values.Get(l.space.Base, strings.Split(path, "."))
 	return set
 }
 
 // addInvalidDefaults reports the schema errors that the chart's defaults or the author's values cause.
-func (l *linter) addInvalidDefaults(problems []string) {
+func (l *linter) addInvalidDefaults(problems values.Errors) {
 	for _, problem := range problems {
 		if l.isAuthorValue(problem) {
-			l.findings.add(report.Finding{Rule: "ci-refused", File: l.schemaOrChart(), Message: "--values or --set: " + problem}, explore.Always)
+			l.findings.add(report.Finding{Rule: "ci-refused", File: l.schemaOrChart(), Message: "--values or --set: " + problem.String()}, explore.Always)
 			continue
 		}
-		path, what, _ := strings.Cut(problem, ": ")
-		keys := strings.Split(path, ".")
+		keys := strings.Split(problem.Path, ".")
 		v, found := values.Get(l.space.Defaults, keys)
-		if !found || strings.HasPrefix(what, "is required") {
+		if !found || problem.ID == v1alpha1.DetailRequired {
 			continue
 		}
 		file, at := l.LocateDefault(keys)
-		f := report.Finding{Rule: "default-refused", File: file, Path: path, Message: problem}.At(at)
+		f := report.Finding{Rule: "default-refused", File: file, Path: problem.Path, Message: problem.String()}.At(at)
 		if v == nil {
 			f.Fix = "A key without a value is null. Remove it from values.yaml, set a value, or allow null in the schema."
 		}
@@ -148,41 +147,27 @@ func (l *linter) addNotRendered() {
 		l.findings.add(report.Finding{Rule: "not-rendered", File: source.SchemaFile, Path: missing[0], Message: message}.At(l.LocateInput(missing[0])), explore.Always)
 		return
 	}
-	problems := slices.DeleteFunc(l.schemaErrors, func(problem string) bool {
-		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return strings.HasSuffix(e.Message, problem) })
+	problems := slices.DeleteFunc(l.schemaErrors, func(problem values.Error) bool {
+		return slices.ContainsFunc(l.findings.list, func(e *entry) bool { return strings.HasSuffix(e.Message, problem.String()) })
 	})
 	if len(problems) == 0 {
 		return
 	}
-	path, _, _ := strings.Cut(problems[0], ": ")
-	file, doc, n := l.Declaration(path)
+	file, doc, n := l.Declaration(problems[0].Path)
 	if n == nil {
 		file = l.schemaOrChart()
 	}
-	message := "the schema rejects the sample values: " + strings.Join(problems[:min(len(problems), 3)], "; ")
+	message := "the schema rejects the sample values: " + strings.Join(problems[:min(len(problems), 3)].Strings(), "; ")
 	l.findings.add(report.Finding{Rule: "not-rendered", File: file, Message: message}.At(doc.Position(n)), explore.Always)
 }
 
 // addRenderWarnings reports output that differs between identical renders.
-func (l *linter) addRenderWarnings(all []string, index int) {
-	for _, text := range all {
-		if strings.Contains(text, ": the template calls ") { // the static check reports it with a column
-			continue
+func (l *linter) addRenderWarnings(all []render.Variation, index int) {
+	for _, v := range all {
+		if v.Cause == render.ReadsClock || v.Cause == render.ContentDiffers && l.orderOnly() {
+			continue // the static check reports it with a column
 		}
-		if l.orderOnly() && strings.Contains(text, "differs each time it is rendered") {
-			continue
-		}
-		f := report.Finding{Rule: "not-deterministic", Message: text}
-		if i := strings.LastIndex(text, " ("); i >= 0 && strings.HasSuffix(text, ")") {
-			f.File, f.Message = text[i+2:len(text)-1], text[:i]
-		}
-		if object, rest, ok := strings.Cut(f.Message, " "); ok && strings.Contains(object, "/") {
-			f.Object = strings.TrimSuffix(object, ":")
-			if path, ok := strings.CutSuffix(rest, " differs each time it is rendered"); ok && object == f.Object {
-				f.Path = path
-			}
-		}
-		l.findings.add(f, index)
+		l.findings.add(report.Finding{Rule: "not-deterministic", File: v.Source, Object: v.Object, Path: v.Path, Message: v.Message}, index)
 	}
 }
 

@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
 
@@ -84,7 +85,7 @@ func (l *linter) compareScenario(ctx context.Context, r explore.Scenario, index 
 		return nil
 	}
 	if index > 0 {
-		var problems []string
+		var problems values.Errors
 		if base, problems, err = l.renderProbe(ctx, current, false); err != nil || len(problems) > 0 {
 			return err
 		}

@@ -1,11 +1,11 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/display"
 )
 
 // Change describes how installing would change an existing object.
@@ -23,13 +23,7 @@ const MaxFields = 40
 
 const maxEffectFields = 5
 
-// Summarize recognizes these texts in stored plans, so they must not change.
-const (
-	runsAgain     = "runs again"
-	rollsPods     = "rolls its pods"
-	deletesData   = "is deleted; its data may be lost, depending on the storage class"
-	omittedFormat = "… and %d more"
-)
+const rollsPods = "rolls its pods"
 
 // AddChanges adds dry-run results to a plan, with their side effects and those of deleted PVCs.
 func AddChanges(p *v1alpha1.Plan, changes []Change) {
@@ -37,15 +31,15 @@ func AddChanges(p *v1alpha1.Plan, changes []Change) {
 		return !slices.ContainsFunc(changes, func(ch Change) bool { return ch.mayChange(image) })
 	})
 	for _, ch := range changes {
-		p.Changes.Modified = append(p.Changes.Modified, v1alpha1.ModifiedObject{
-			Kind: ch.Ref.Kind, Name: ch.Ref.Name, Fields: truncate(ch.Fields, MaxFields),
-		})
-		if effect := effectOf(ch); effect != "" {
-			p.Effects = append(p.Effects, ch.Ref.String()+" "+effect)
+		m := v1alpha1.ModifiedObject{Kind: ch.Ref.Kind, Name: ch.Ref.Name, Fields: ch.Fields}
+		LimitFields(&m, MaxFields)
+		p.Changes.Modified = append(p.Changes.Modified, m)
+		if id, text := effectOf(ch); id != "" {
+			AddEffect(p, id, ch.Ref, text)
 		}
 	}
 	for _, r := range Data(p.Changes.Removed) {
-		p.Effects = append(p.Effects, r.String()+" "+deletesData)
+		AddEffect(p, v1alpha1.DetailDataDeleted, r, "is deleted; its data may be lost, depending on the storage class")
 	}
 }
 
@@ -61,33 +55,29 @@ func (ch Change) mayChange(image v1alpha1.ImageChange) bool {
 	})
 }
 
-// Generates returns the effect for a newly generated input. The operator reads this text back from stored plans.
-func Generates(path string) string { return "generates " + path }
-
 // effectOf returns the side effect of a change, if any.
-func effectOf(ch Change) string {
+func effectOf(ch Change) (id, text string) {
 	template, others := splitTemplateFields(ch.Fields)
 	switch {
 	case ch.Refused:
-		return ""
 	case ch.Terminating && ch.Rerun:
-		return runsAgain + ": the current Job is being deleted"
+		return v1alpha1.DetailRecreated, "runs again: the current Job is being deleted"
 	case ch.Terminating:
-		return "is being deleted and will be recreated"
+		return v1alpha1.DetailRecreated, "is being deleted and will be recreated"
 	case ch.Rerun && len(template) > 0:
-		return runsAgain + ": its pod template changes (" + list(template) + ")"
+		return v1alpha1.DetailRerun, "runs again: its pod template changes (" + list(template) + ")"
 	case ch.Rerun && len(others) > 0:
-		return runsAgain + ": immutable fields change (" + list(others) + ")"
+		return v1alpha1.DetailRerun, "runs again: immutable fields change (" + list(others) + ")"
 	case ch.Rerun:
-		return runsAgain
+		return v1alpha1.DetailRerun, "runs again"
 	case ch.Unknown && ch.Ref.Kind == "Job":
-		return "may run again: the cluster does not support dry runs"
+		return v1alpha1.DetailNoDryRun, "may run again: the cluster does not support dry runs"
 	case ch.Unknown && ch.Ref.Kind == "Deployment":
-		return "may roll its pods: the cluster does not support dry runs"
+		return v1alpha1.DetailNoDryRun, "may roll its pods: the cluster does not support dry runs"
 	case ch.Ref.Kind == "Deployment" && len(template) > 0:
-		return rollsPods + ": " + list(template)
+		return v1alpha1.DetailRollout, rollsPods + ": " + list(template)
 	}
-	return ""
+	return "", ""
 }
 
 // splitTemplateFields separates pod template fields, in short form, from the rest.
@@ -106,13 +96,14 @@ func splitTemplateFields(fields []string) (template, others []string) {
 }
 
 func list(paths []string) string {
-	return strings.Join(truncate(paths, maxEffectFields), ", ")
+	return strings.Join(display.LimitLines(paths, maxEffectFields), ", ")
 }
 
-// truncate shortens list to limit entries, the last of which counts the omitted ones.
-func truncate(list []string, limit int) []string {
-	if len(list) <= limit {
-		return list
+// LimitFields shortens an object's fields to limit entries, the last of which counts the omitted ones.
+func LimitFields(m *v1alpha1.ModifiedObject, limit int) {
+	if len(m.Fields) > limit {
+		omitted := len(m.Fields) - limit + max(int(m.Omitted), 1)
+		m.Fields = append(slices.Clone(m.Fields[:limit-1]), display.More(omitted))
+		m.Omitted = int32(omitted) //nolint:gosec // the size of a render is limited
 	}
-	return append(slices.Clone(list[:limit-1]), fmt.Sprintf(omittedFormat, len(list)-limit+1))
 }

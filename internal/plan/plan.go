@@ -11,14 +11,14 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values"
 )
 
 // Input is the input to Compute.
 type Input struct {
 	Chart        v1alpha1.PlanChart
-	Schema       string   // the chart's values.schema.json, or empty
-	ValuesErrors []string // in report order
-	Violations   []string // in report order
+	Schema       string        // the chart's values.schema.json, or empty
+	ValuesErrors values.Errors // in report order
 	// Desired are the rendered objects in any order. Nil means that rendering failed, and an empty set means that the
 	// chart rendered no objects.
 	Desired manifest.Set
@@ -28,11 +28,9 @@ type Input struct {
 
 // Compute builds the plan. If there are values errors or nothing was rendered, it lists no objects or changes.
 func Compute(in Input) *v1alpha1.Plan {
-	p := &v1alpha1.Plan{
-		Chart:        in.Chart,
-		ValuesSchema: in.Schema,
-		ValuesErrors: in.ValuesErrors,
-		Violations:   in.Violations,
+	p := &v1alpha1.Plan{Chart: in.Chart, ValuesSchema: in.Schema}
+	for _, e := range in.ValuesErrors {
+		addValuesError(p, e)
 	}
 	if len(in.ValuesErrors) > 0 || in.Desired == nil {
 		return p

@@ -8,6 +8,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/values"
 )
 
 func set(t *testing.T, text string) manifest.Set {
@@ -52,8 +53,7 @@ func TestCompute(t *testing.T) {
 	}
 	for name, tc := range map[string]struct {
 		desired, owned string
-		errors         []string
-		violations     []string
+		errors         values.Errors
 		unrendered     bool
 		want           v1alpha1.Plan
 	}{
@@ -158,20 +158,21 @@ spec: {template: {spec: {containers: [{name: proxy, image: "example/proxy:0"}]}}
 				},
 			},
 		},
-		"violations leave the objects in the plan": {
-			desired:    "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
-			violations: []string{"ConfigMap/a: rendered twice"},
+		"a duplicate is added once": {
+			desired: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}",
 			want: v1alpha1.Plan{
-				Violations: []string{"ConfigMap/a: rendered twice"},
-				Objects:    []v1alpha1.ObjectRef{ref("ConfigMap", "a"), ref("ConfigMap", "a")},
-				Changes:    v1alpha1.Changes{Added: []v1alpha1.ObjectRef{ref("ConfigMap", "a")}},
+				Objects: []v1alpha1.ObjectRef{ref("ConfigMap", "a"), ref("ConfigMap", "a")},
+				Changes: v1alpha1.Changes{Added: []v1alpha1.ObjectRef{ref("ConfigMap", "a")}},
 			},
 		},
 		"values errors leave no objects in the plan": {
 			desired: worker,
 			owned:   worker,
-			errors:  []string{"database: url is missing"},
-			want:    v1alpha1.Plan{ValuesErrors: []string{"database: url is missing"}},
+			errors:  values.Errors{{Path: "database", Message: "is wrong"}},
+			want: v1alpha1.Plan{
+				ValuesErrors: []string{"database: is wrong"},
+				Details:      []v1alpha1.PlanDetail{{List: v1alpha1.PlanValuesErrors, ID: v1alpha1.DetailInvalid, Path: "database", Text: "is wrong"}},
+			},
 		},
 		"a failed render lists no changes": {
 			unrendered: true,
@@ -208,7 +209,7 @@ spec: {template: []}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			in := plan.Input{ValuesErrors: tc.errors, Violations: tc.violations, Desired: set(t, tc.desired), Owned: set(t, tc.owned)}
+			in := plan.Input{ValuesErrors: tc.errors, Desired: set(t, tc.desired), Owned: set(t, tc.owned)}
 			if tc.unrendered {
 				in.Desired = nil
 			}

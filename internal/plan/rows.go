@@ -34,7 +34,7 @@ type Row struct {
 	Effects []string `json:"effects,omitempty"`
 }
 
-func rows(p *v1alpha1.Plan) (all []Row) {
+func rows(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) (all []Row) {
 	data, waitsFor := p.DeletesData, "a healthy revision"
 	if len(data) == 0 { // an older operator neither lists the data nor waits
 		data, waitsFor = Data(p.Changes.Removed), "deletion"
@@ -43,7 +43,7 @@ func rows(p *v1alpha1.Plan) (all []Row) {
 		all = append(all, Row{Op: OpDelete, Object: o, Change: "no longer in the chart; its data may be lost", WaitsFor: waitsFor, DeletesData: true})
 	}
 	for _, o := range p.Objects {
-		if op, change, waitsFor := classify(p, o); op != "" {
+		if op, change, waitsFor := classify(p, known, o); op != "" {
 			all = append(all, Row{Op: op, Object: o, Change: change, WaitsFor: waitsFor})
 		}
 	}
@@ -56,21 +56,21 @@ func rows(p *v1alpha1.Plan) (all []Row) {
 }
 
 // classify returns an empty operation if a rendered object does not change.
-func classify(p *v1alpha1.Plan, o v1alpha1.ObjectRef) (op, change, waitsFor string) {
+func classify(p *v1alpha1.Plan, known []v1alpha1.PlanDetail, o v1alpha1.ObjectRef) (op, change, waitsFor string) {
 	var m v1alpha1.ModifiedObject
 	i := slices.IndexFunc(p.Changes.Modified, func(m v1alpha1.ModifiedObject) bool { return m.Ref() == o })
 	modified := i >= 0
 	if modified {
 		m = p.Changes.Modified[i]
 	}
-	mentioned := func(texts []string, start string) bool {
-		return slices.ContainsFunc(texts, func(text string) bool { return strings.HasPrefix(text, o.String()+start) })
+	has := func(id string) bool {
+		return slices.ContainsFunc(known, func(d v1alpha1.PlanDetail) bool { return d.ID == id && d.Object == o })
 	}
 	change = strings.Join(append(imageTexts(p.Changes.Images, o), changedFields(p.Changes, m)...), ", ")
 	switch {
 	case slices.Contains(p.Changes.Added, o):
 		return OpAdd, workloadText(p.Workloads, o), WaitsFor(o)
-	case modified && change == "" && mentioned(p.Violations, ": "):
+	case modified && change == "" && has(v1alpha1.DetailRejected):
 		return OpRefused, "rejected by the cluster", ""
 	case slices.Contains(p.Changes.Adopted, o):
 		return OpAdopt, change, WaitsFor(o)
@@ -78,7 +78,7 @@ func classify(p *v1alpha1.Plan, o v1alpha1.ObjectRef) (op, change, waitsFor stri
 		return "", "", ""
 	case o.Kind != "Job":
 		return OpUpdate, cmp.Or(change, "values or chart changed"), WaitsFor(o)
-	case len(m.Fields) == 0, mentioned(p.Effects, " "+runsAgain): // without listed fields, assume that it runs again
+	case len(m.Fields) == 0, has(v1alpha1.DetailRerun), has(v1alpha1.DetailRecreated): // without listed fields, assume that it runs again
 		return OpRerun, cmp.Or(change, "values or pod template changed"), WaitsFor(o)
 	default:
 		return OpUpdate, change, ""
@@ -86,15 +86,13 @@ func classify(p *v1alpha1.Plan, o v1alpha1.ObjectRef) (op, change, waitsFor stri
 }
 
 // addEffect adds one of the plan's effects on the row's object, unless the row already shows it.
-func (r *Row) addEffect(effect string) {
-	effect = strings.TrimPrefix(effect, r.Object.String()+" ")
-	listsFields := strings.HasPrefix(effect, runsAgain) && strings.HasSuffix(effect, ")")
+func (r *Row) addEffect(d v1alpha1.PlanDetail) {
 	switch {
-	case effect == deletesData, r.Op == OpRerun && (effect == runsAgain || listsFields):
-	case strings.HasPrefix(effect, rollsPods+": "):
+	case d.ID == v1alpha1.DetailDataDeleted, d.ID == v1alpha1.DetailRerun && r.Op == OpRerun:
+	case d.ID == v1alpha1.DetailRollout:
 		r.Effects = append(r.Effects, rollsPods)
 	default:
-		r.Effects = append(r.Effects, effect)
+		r.Effects = append(r.Effects, d.Text)
 	}
 }
 
@@ -102,11 +100,21 @@ const shownFields = 3
 
 // changedFields summarizes an object's fields. Images are listed separately.
 func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string {
-	fields := m.Fields
+	fields, omitted := m.Fields, cmp.Or(int(m.Omitted), legacyOmitted(m.Fields))
+	if omitted > 0 && len(fields) > 0 {
+		fields = fields[:len(fields)-1]
+	}
 	if slices.Contains(changes.Adopted, m.Ref()) {
 		fields = slices.DeleteFunc(slices.Clone(fields), isOwnership)
 	}
-	return SummarizeFields(fields, len(imageTexts(changes.Images, m.Ref())) > 0)
+	if len(imageTexts(changes.Images, m.Ref())) > 0 {
+		fields = slices.DeleteFunc(slices.Clone(fields), isImage)
+	}
+	return SummarizeFields(fields, omitted)
+}
+
+func isImage(field string) bool {
+	return strings.HasPrefix(field, "spec.template.spec.") && strings.HasSuffix(field, "].image")
 }
 
 // isOwnership reports whether every adoption changes a field. Those fields would crowd out the others.
@@ -117,22 +125,12 @@ func isOwnership(field string) bool {
 	}, func(part string) bool { return strings.Contains(field, "metadata."+part) })
 }
 
-// SummarizeFields returns the first fields in short form, and a count of the rest.
-func SummarizeFields(fields []string, skipImages bool) []string {
-	var out []string
-	more := 0
-	for _, f := range fields {
-		var omitted int
-		switch _, err := fmt.Sscanf(f, omittedFormat, &omitted); {
-		case err == nil:
-			more += omitted
-		case skipImages && strings.HasPrefix(f, "spec.template.spec.") && strings.HasSuffix(f, "].image"):
-		case len(out) < shownFields:
-			out = append(out, shortField(f))
-		default:
-			more++
-		}
+// SummarizeFields returns the first fields in short form, and a count of the rest and of those omitted earlier.
+func SummarizeFields(fields []string, omitted int) (out []string) {
+	for _, f := range fields[:min(len(fields), shownFields)] {
+		out = append(out, shortField(f))
 	}
+	more := omitted + len(fields) - len(out)
 	if more > 0 {
 		last := len(out) - 1
 		if last < 0 {

@@ -2,14 +2,13 @@ package plan
 
 import (
 	"cmp"
+	"iter"
 	"slices"
-	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/lazy"
 )
 
-// Summary is a plan as clients display it. A stored plan has only messages, which are interpreted here and nowhere else.
+// Summary is a plan as clients display it.
 type Summary struct {
 	// One row per object that changes. Deleted data comes first, and other deletions last.
 	Rows []Row `json:"rows,omitempty"`
@@ -60,73 +59,55 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 	if p == nil {
 		return nil
 	}
-	s := &Summary{Rows: rows(p), Violations: violations(p), Warnings: warnings(p)}
-	for _, effect := range p.Effects {
-		if i := slices.IndexFunc(s.Rows, func(r Row) bool { return strings.HasPrefix(effect, r.Object.String()+" ") }); i >= 0 {
-			s.Rows[i].addEffect(effect)
-		} else {
-			s.Effects = append(s.Effects, effect)
-		}
+	known := details(p)
+	s := &Summary{Rows: rows(p, known)}
+	for text, d := range described(p, v1alpha1.PlanValuesErrors, known) {
+		s.ValuesErrors = append(s.ValuesErrors, ValuesError{
+			Path: d.Path, Message: cmp.Or(d.Text, text), MissingSecret: d.Object.Name,
+			Missing: d.ID == v1alpha1.DetailRequired || d.ID == v1alpha1.DetailEmpty, Withheld: d.ID == v1alpha1.DetailTemplateWithheld,
+		})
 	}
-	for _, text := range p.ValuesErrors {
-		s.ValuesErrors = append(s.ValuesErrors, parseValuesError(text))
+	for text, d := range described(p, v1alpha1.PlanViolations, known) {
+		s.Violations = append(s.Violations, Notice{Text: text, Rule: d.Rule})
+	}
+	for text, d := range described(p, v1alpha1.PlanWarnings, known) {
+		notice := Notice{Text: text}
+		if d.ID == v1alpha1.DetailGuardrail {
+			notice = Notice{text, d.Rule, subject(d.Object), d.Text}
+		}
+		s.Warnings = append(s.Warnings, notice)
+	}
+	for text, d := range described(p, v1alpha1.PlanEffects, known) {
+		if i := slices.IndexFunc(s.Rows, func(r Row) bool { return r.Object == d.Object }); i >= 0 {
+			s.Rows[i].addEffect(d)
+		} else {
+			s.Effects = append(s.Effects, text)
+		}
 	}
 	return s
 }
 
-var secretNotFound = lazy.Regexp(`^valuesFrom\[\d+\]: Secret/(\S+) not found$`)
-
-func parseValuesError(text string) ValuesError {
-	path, message, found := strings.Cut(text, ": ")
-	missing := strings.HasPrefix(message, "is required") || message == "must not be empty"
-	if isPath := found && (missing || !strings.Contains(path, " ")); !isPath {
-		path, message = "", text
-	}
-	e := ValuesError{Path: path, Message: message, Missing: missing, Withheld: IsTemplateError(text) && !found}
-	if match := secretNotFound().FindStringSubmatch(text); match != nil {
-		e.MissingSecret = match[1]
-	}
-	return e
-}
-
-// IsTemplateError reports whether a values error came from a template, whose message may be withheld.
-func IsTemplateError(text string) bool { return strings.HasPrefix(text, "template error") }
-
-// violations pairs violations with their findings. Both lists have the same order, but either may be truncated.
-func violations(p *v1alpha1.Plan) (all []Notice) {
-	remaining := slices.DeleteFunc(slices.Clone(p.Findings), func(f v1alpha1.Finding) bool { return f.Level != v1alpha1.FindingRefuses })
-	for _, text := range p.Violations {
-		notice := Notice{Text: text}
-		if len(remaining) > 0 && strings.HasPrefix(text, subject(remaining[0])+": ") {
-			notice.Rule, remaining = remaining[0].ID, remaining[1:]
+// described yields each message of a list with its detail, which is zero if it has none.
+func described(p *v1alpha1.Plan, list v1alpha1.PlanList, known []v1alpha1.PlanDetail) iter.Seq2[string, v1alpha1.PlanDetail] {
+	byIndex := map[int]v1alpha1.PlanDetail{}
+	for _, d := range known {
+		if d.List == list {
+			byIndex[int(d.Index)] = d
 		}
-		all = append(all, notice)
 	}
-	return all
-}
-
-// warnings pairs warnings with their findings. It starts at the end, since other warnings about an object come first.
-func warnings(p *v1alpha1.Plan) (all []Notice) {
-	for _, text := range p.Warnings {
-		all = append(all, Notice{Text: text})
-	}
-	for _, f := range slices.Backward(p.Findings) {
-		for i, notice := range slices.Backward(all) {
-			problem, sameObject := strings.CutPrefix(notice.Text, subject(f)+": ")
-			problem, samePath := strings.CutSuffix(problem, " ("+f.Path+")")
-			if f.Level == v1alpha1.FindingWarns && notice.Rule == "" && sameObject && (samePath || f.Path == "") {
-				all[i] = Notice{notice.Text, f.ID, subject(f), problem}
-				break
+	return func(yield func(string, v1alpha1.PlanDetail) bool) {
+		for i, text := range *messages(p, list) {
+			if !yield(text, byIndex[i]) {
+				return
 			}
 		}
 	}
-	return all
 }
 
-// subject returns the object as a guardrail's message names it.
-func subject(f v1alpha1.Finding) string {
-	if f.Object == (v1alpha1.ObjectRef{Kind: "Chart"}) {
-		return f.Object.Kind
+// subject returns an object as a guardrail's message names it.
+func subject(o v1alpha1.ObjectRef) string {
+	if o.Name == "" && (o.Kind == "Chart" || o.Kind == "Route") {
+		return o.Kind
 	}
-	return cmp.Or(f.Object.Kind, "(no kind)") + "/" + cmp.Or(f.Object.Name, "(no name)")
+	return cmp.Or(o.Kind, "(no kind)") + "/" + cmp.Or(o.Name, "(no name)")
 }

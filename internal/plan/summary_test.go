@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/values"
 )
 
 func object(id string) v1alpha1.ObjectRef {
@@ -79,20 +80,23 @@ func TestSummarize_Rows(t *testing.T) {
 	}
 }
 
-// The effects are produced by AddChanges, so that rewording one there fails here.
 func TestSummarize_EachEffectAppearsOnce(t *testing.T) {
 	t.Parallel()
 	image := []string{"spec.template.spec.containers[a].image"}
 	p := &v1alpha1.Plan{
-		Objects: objects("Deployment/a Job/changed Job/terminating"), Effects: []string{Generates("config.key")},
+		Objects: objects("Deployment/a Job/changed Job/terminating"),
 		Changes: v1alpha1.Changes{Removed: objects("PersistentVolumeClaim/data")},
 	}
+	AddGenerated(p, "config.key")
 	AddChanges(p, []Change{
 		{Ref: object("Deployment/a"), Fields: image},
 		{Ref: object("Job/changed"), Fields: image, Rerun: true},
 		{Ref: object("Job/terminating"), Rerun: true, Terminating: true},
 	})
-	summary := Summarize(p)
+	summary, withoutDetails := Summarize(p), *p
+	if withoutDetails.Details = nil; !reflect.DeepEqual(Summarize(&withoutDetails), summary) {
+		t.Errorf("without details, got %+v, want %+v", Summarize(&withoutDetails), summary)
+	}
 	got := summary.Effects
 	for _, row := range summary.Rows {
 		got = append(got, row.Op+" "+row.Object.Name+": "+strings.Join(row.Effects, "; "))
@@ -103,7 +107,7 @@ func TestSummarize_EachEffectAppearsOnce(t *testing.T) {
 	}
 }
 
-func TestSummarize_ValuesErrors(t *testing.T) {
+func TestSummarize_LegacyValuesErrors(t *testing.T) {
 	t.Parallel()
 	got := Summarize(&v1alpha1.Plan{ValuesErrors: []string{
 		"database.url: is required", "a key: must not be empty", "list[0].a: must be a string", "template error at a/b.yaml:1:2", "the values: are wrong",
@@ -124,7 +128,7 @@ func TestSummarize_ValuesErrors(t *testing.T) {
 	}
 }
 
-func TestSummarize_PairsFindings(t *testing.T) {
+func TestSummarize_PairsLegacyFindings(t *testing.T) {
 	t.Parallel()
 	p := &v1alpha1.Plan{Violations: []string{"the cluster has no room"}, Warnings: []string{"Job/a: output is not deterministic"}}
 	report := func(texts *[]string, level v1alpha1.FindingLevel, rule, id, path string) {
@@ -143,6 +147,32 @@ func TestSummarize_PairsFindings(t *testing.T) {
 			{Text: p.Warnings[0]}, {p.Warnings[1], "limits", "Job/a", "no limits"}, {p.Warnings[2], "probes", "Job/a", "no probes"},
 			{p.Warnings[3], "limits", "Job/b", "no limits"},
 		},
+	}
+	if got := Summarize(p); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+// With details, the summary does not depend on the wording, and follows a list that is shortened.
+func TestSummarize_ReadsDetails(t *testing.T) {
+	t.Parallel()
+	job := object("Job/a")
+	p := Compute(Input{ValuesErrors: values.Errors{
+		{ID: v1alpha1.DetailRequired, Path: "a b", Message: "1"}, {Path: "c", Message: "is required"}, {ID: v1alpha1.DetailTemplateWithheld, Message: "2"},
+		{ID: v1alpha1.DetailSecretNotFound, Secret: "s", Message: "3"}, {ID: v1alpha1.DetailEmpty, Path: "d", Message: "4"}, {Message: "5"},
+	}})
+	p.Objects, p.Warnings = []v1alpha1.ObjectRef{job}, []string{"6"}
+	p.Changes.Modified = []v1alpha1.ModifiedObject{{Kind: job.Kind, Name: job.Name, Fields: []string{"f", "7"}, Omitted: 2}}
+	Add(p, "8", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: "limits", Object: job, Text: "9"})
+	AddEffect(p, v1alpha1.DetailRerun, job, "10")
+	LimitMessages(p, 5)
+	want := &Summary{
+		Rows: []Row{{Op: OpRerun, Object: job, Change: "f and 2 more", WaitsFor: "completion"}},
+		ValuesErrors: []ValuesError{
+			{Path: "a b", Message: "1", Missing: true}, {Path: "c", Message: "is required"}, {Message: "2", Withheld: true},
+			{Message: "3", MissingSecret: "s"}, {Message: "… and 2 more"},
+		},
+		Warnings: []Notice{{Text: "6"}, {"8", "limits", "Job/a", "9"}},
 	}
 	if got := Summarize(p); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)

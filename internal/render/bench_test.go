@@ -16,7 +16,7 @@ func BenchmarkRender(b *testing.B) {
 	in := input(b, "simple", nil)
 	b.ReportAllocs()
 	for b.Loop() {
-		if _, errs := Render(b.Context(), in); len(errs) > 0 {
+		if _, errs := renderStrings(b.Context(), in); len(errs) > 0 {
 			b.Fatal(errs)
 		}
 	}

@@ -19,7 +19,7 @@ var clockFunctions = []string{"ago", "now"}
 
 // TimeDependent returns sorted "file:line: …" warnings for clock calls, including those in string literals for tpl. It
 // skips disabled subcharts and templates that do not parse.
-func TimeDependent(in Input) []string {
+func TimeDependent(in Input) []Variation {
 	var found []clockCall
 	h := cloneChart(in.Chart.Helm())
 	if prepareValues(h, layers.CloneTree(in.Values)) != nil {
@@ -29,12 +29,13 @@ func TimeDependent(in Input) []string {
 	slices.SortFunc(found, func(a, b clockCall) int {
 		return cmp.Or(cmp.Compare(a.file, b.file), cmp.Compare(a.line, b.line), cmp.Compare(a.function, b.function))
 	})
-	var out []string
+	var out []Variation
 	for _, r := range slices.Compact(found) {
 		if len(out) == maxDifferences {
-			return append(out, "more templates read the clock")
+			return append(out, Variation{Cause: ReadsClock, Message: "more templates read the clock"})
 		}
-		out = append(out, fmt.Sprintf("%s:%d: the template calls %s, so its output changes over time", display.Name(r.file), r.line, r.function))
+		message := fmt.Sprintf("%s:%d: the template calls %s, so its output changes over time", display.Name(r.file), r.line, r.function)
+		out = append(out, Variation{Cause: ReadsClock, Message: message})
 	}
 	return out
 }

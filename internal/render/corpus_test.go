@@ -64,8 +64,8 @@ func compareWithHelm(t *testing.T, dir, valuesFile string) {
 			t.Log("warning:", w)
 		}
 	}
-	set, errs := Render(t.Context(), in)
-	errs = append(errs, Validate(in, schema)...)
+	set, errs := renderStrings(t.Context(), in)
+	errs = append(errs, Validate(in, schema).Strings()...)
 	out, err := exec.CommandContext(t.Context(), "helm", "template", in.Name, dir,
 		"--namespace", in.Namespace, "--kube-version", KubeVersion, "--values", valuesFile).Output()
 	if err != nil && len(errs) > 0 {

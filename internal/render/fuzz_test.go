@@ -51,9 +51,9 @@ func FuzzSanitiser(f *testing.F) {
 			return
 		}
 		h := c.Helm()
-		assertLocation(t, errorLocation(errors.New(failure), h), templateNames(h))
+		assertLocation(t, engineError(errors.New(failure), h, false).String(), templateNames(h))
 		overrides := map[string]any{"secret": canary, "list": []any{canary, map[string]any{"x": canary}}, "map": map[string]any{"a": canary, "b": map[string]any{canary: canary}}}
-		_, errs := Render(t.Context(), inputOf(c, overrides))
+		_, errs := renderStrings(t.Context(), inputOf(c, overrides))
 		for _, e := range errs {
 			if strings.Contains(e, canary) {
 				t.Errorf("%q in %q: %q", text, name, e)

@@ -33,7 +33,7 @@ func TestRender_Helm4Functions(t *testing.T) {
 	c := chartOf(t, exampleChart("templates/a.yaml", `got: {{ mustToDuration "soon" }}`))
 	in := inputOf(c, nil)
 	in.Verbatim = true
-	if _, errs := Render(t.Context(), in); len(errs) != 1 || !strings.Contains(errs[0], `<mustToDuration "soon">`) {
+	if _, errs := renderStrings(t.Context(), in); len(errs) != 1 || !strings.Contains(errs[0], `<mustToDuration "soon">`) {
 		t.Errorf("mustToDuration of an invalid duration: got the errors %q", errs)
 	}
 }

@@ -130,10 +130,10 @@ func ourObjects(t *testing.T, c *chart.Chart, overrides, platform map[string]any
 	}
 	in := inputOf(c, overrides)
 	in.Values["zaentrum"] = platform
-	if found := Validate(in, schema); len(found) > 0 {
+	if found := Validate(in, schema).Strings(); len(found) > 0 {
 		return nil, errors.New(strings.Join(found, "\n"))
 	}
-	set, errs := Render(t.Context(), in)
+	set, errs := renderStrings(t.Context(), in)
 	if len(errs) > 0 {
 		return nil, errors.New(strings.Join(errs, "\n"))
 	}

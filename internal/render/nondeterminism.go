@@ -1,7 +1,6 @@
 package render
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -15,9 +14,35 @@ const (
 	maxShown       = 250 // characters of a path, name or file
 )
 
-// Differences compares two renders with the same values and returns a message for each field that differs. Messages
+// Variation is a reason why renders with the same values can differ.
+type Variation struct {
+	Cause Cause
+	// Object, Path and Source are the Kind/name, the field and the template, as far as they are known.
+	Object, Path, Source string
+	// Message describes the variation without its source.
+	Message string
+}
+
+// Cause classifies a Variation.
+type Cause int
+
+// The causes.
+const (
+	ContentDiffers  Cause = iota // a field or a name differs
+	PresenceDiffers              // an object, or the whole output, is not always rendered
+	ReadsClock                   // a template calls a clock function
+)
+
+func (v Variation) String() string {
+	if v.Source == "" {
+		return v.Message
+	}
+	return v.Message + " (" + v.Source + ")"
+}
+
+// Differences compares two renders with the same values and returns a variation for each field that differs. They
 // name the object, field and template, never a value. They omit random names and keys, so they are stable across calls.
-func Differences(a, b manifest.Set) []string {
+func Differences(a, b manifest.Set) []Variation {
 	d := &differences{}
 	onlyB := slices.Clone(b)
 	var onlyA manifest.Set
@@ -38,28 +63,28 @@ func Differences(a, b manifest.Set) []string {
 
 // differences collects unique messages.
 type differences struct {
-	messages []string
+	messages []Variation
 }
 
-func (d *differences) add(format string, args ...any) {
-	message := fmt.Sprintf(format, args...)
+func (d *differences) add(message Variation) {
 	switch {
 	case slices.Contains(d.messages, message):
 	case len(d.messages) < maxDifferences:
 		d.messages = append(d.messages, message)
 	case len(d.messages) == maxDifferences:
-		d.messages = append(d.messages, "more output differs each time it is rendered")
+		d.messages = append(d.messages, Variation{Message: "more output differs each time it is rendered"})
 	}
 }
 
 func (d *differences) object(a, b manifest.Object) {
 	fields := &fields{}
 	manifest.Comparison{Join: fieldPath}.Walk(a.Tree, b.Tree, fields.visit)
+	object, source := shown(a.ID().String()), shown(a.Source)
 	for _, path := range fields.paths {
-		d.add("%s %s differs each time it is rendered (%s)", shown(a.ID().String()), path, shown(a.Source))
+		d.add(Variation{Object: object, Path: path, Source: source, Message: object + " " + path + " differs each time it is rendered"})
 	}
 	if fields.more {
-		d.add("%s: more fields differ each time it is rendered (%s)", shown(a.ID().String()), shown(a.Source))
+		d.add(Variation{Object: object, Source: source, Message: object + ": more fields differ each time it is rendered"})
 	}
 }
 
@@ -68,9 +93,10 @@ func (d *differences) object(a, b manifest.Object) {
 func (d *differences) unmatched(only, others manifest.Set) {
 	for _, o := range only {
 		if slices.ContainsFunc(others, func(p manifest.Object) bool { return p.Source == o.Source && p.ID().Kind == o.ID().Kind }) {
-			d.add("%s: the name of an object differs each time it is rendered (%s)", shown(o.ID().Kind), shown(o.Source))
+			d.add(Variation{Source: shown(o.Source), Message: shown(o.ID().Kind) + ": the name of an object differs each time it is rendered"})
 		} else {
-			d.add("%s is rendered only sometimes (%s)", shown(o.ID().String()), shown(o.Source))
+			object := shown(o.ID().String())
+			d.add(Variation{Cause: PresenceDiffers, Object: object, Source: shown(o.Source), Message: object + " is rendered only sometimes"})
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 func rendersTwice(t *testing.T, files map[string]string) []string {
 	t.Helper()
 	in := inputOf(chartOf(t, files), map[string]any{"secret": canary})
-	return Differences(mustRender(t, in), mustRender(t, in))
+	return messagesOf(Differences(mustRender(t, in), mustRender(t, in)))
 }
 
 func TestDifferences_NameObjectFieldAndTemplate(t *testing.T) {
@@ -80,12 +80,12 @@ func TestDifferences_Sets(t *testing.T) {
 		"a name for terminal": {manifest.Set{object("t.yaml", "x\x1b")}, nil, []string{`"Job/x\x1b" is rendered only sometimes (t.yaml)`}},
 	} {
 		t.Run(rule, func(t *testing.T) {
-			if d := cmp.Diff(tc.want, Differences(tc.a, tc.b)); d != "" {
+			if d := cmp.Diff(tc.want, messagesOf(Differences(tc.a, tc.b))); d != "" {
 				t.Error(d)
 			}
 		})
 	}
-	got := Differences(manifest.Set{object("t.yaml", "x", "m", many(500, "a"))}, manifest.Set{object("t.yaml", "x", "m", many(500, "b"))})
+	got := messagesOf(Differences(manifest.Set{object("t.yaml", "x", "m", many(500, "a"))}, manifest.Set{object("t.yaml", "x", "m", many(500, "b"))}))
 	if len(got) != maxFields+1 || got[maxFields] != "Job/x: more fields differ each time it is rendered (t.yaml)" {
 		t.Errorf("%d messages, the last %q", len(got), got[len(got)-1])
 	}
@@ -93,7 +93,7 @@ func TestDifferences_Sets(t *testing.T) {
 	for i := range 500 {
 		a = append(a, object("t.yaml", fmt.Sprint("x", i)))
 	}
-	if got := Differences(a, nil); len(got) != maxDifferences+1 {
+	if got := messagesOf(Differences(a, nil)); len(got) != maxDifferences+1 {
 		t.Errorf("%d messages", len(got))
 	}
 }
@@ -123,18 +123,25 @@ func TestTimeDependent(t *testing.T) {
 		"templates/tpl.yaml:2: the template calls ago, " + what,
 		"templates/tpl.yaml:2: the template calls now, " + what,
 	}
-	if d := cmp.Diff(want, TimeDependent(inputOf(c, nil))); d != "" {
+	if d := cmp.Diff(want, messagesOf(TimeDependent(inputOf(c, nil)))); d != "" {
 		t.Error(d)
 	}
-	if got := TimeDependent(inputOf(chartOf(t, exampleChart("templates/a.yaml", strings.Repeat("{{ now }}\n", 300))), nil)); len(got) != maxDifferences+1 {
+	if got := messagesOf(TimeDependent(inputOf(chartOf(t, exampleChart("templates/a.yaml", strings.Repeat("{{ now }}\n", 300))), nil))); len(got) != maxDifferences+1 {
 		t.Errorf("%d messages", len(got))
 	}
 }
 
 func TestTimeDependent_SkipsDisabledSubcharts(t *testing.T) {
 	c := chartOf(t, withSubcharts("charts/db/templates/a.yaml", "a: {{ now }}"))
-	got := TimeDependent(inputOf(c, map[string]any{"replica": map[string]any{"enabled": false}}))
+	got := messagesOf(TimeDependent(inputOf(c, map[string]any{"replica": map[string]any{"enabled": false}})))
 	if len(got) != 1 || !strings.HasPrefix(got[0], "charts/db/") {
 		t.Errorf("got %q, want one warning for db", got)
 	}
+}
+
+func messagesOf(all []Variation) (messages []string) {
+	for _, v := range all {
+		messages = append(messages, v.String())
+	}
+	return messages
 }

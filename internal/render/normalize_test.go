@@ -111,7 +111,7 @@ func TestRender_NamesDuplicateKeyUnlessComputed(t *testing.T) {
 		plain := map[string]any{"labels": map[string]any{"team": "x"}}
 		in := inputOf(c, with(plain, "secret", canary))
 		in.PlainValues = plain
-		_, errs := Render(t.Context(), in)
+		_, errs := renderStrings(t.Context(), in)
 		if d := cmp.Diff([]string{"templates/a.yaml: line 6 of its output: duplicate key" + want + ", first set on line 5"}, errs); d != "" {
 			t.Errorf("%s: %s", key, d)
 		}

@@ -41,7 +41,7 @@ func TestRender_NumberTypes(t *testing.T) {
 func TestRender_NumberFallbackReportsRealError(t *testing.T) {
 	for _, one := range []string{"1", "1.0"} {
 		c := chartOf(t, exampleChart("values.yaml", "two: 2", "templates/a.yaml", "a: {{ gt .Values.two "+one+" }}\n{{ fail `x` }}"))
-		if _, errs := Render(t.Context(), inputOf(c, nil)); len(errs) != 1 || !strings.HasSuffix(errs[0], "a.yaml:2:3") {
+		if _, errs := renderStrings(t.Context(), inputOf(c, nil)); len(errs) != 1 || !strings.HasSuffix(errs[0], "a.yaml:2:3") {
 			t.Errorf("comparing with %s: got %q, want the error on line 2", one, errs)
 		}
 	}

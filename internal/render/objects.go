@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/manifest"
+	layers "zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -19,12 +20,12 @@ const (
 )
 
 // decodeObjects decodes the engine's output, keyed by template name.
-func decodeObjects(ctx context.Context, in Input, files map[string]string) (manifest.Set, []string) {
+func decodeObjects(ctx context.Context, in Input, files map[string]string) (manifest.Set, layers.Errors) {
 	set := manifest.Set{}
-	var errs []string
+	var errs layers.Errors
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if ctx.Err() != nil {
-			return nil, []string{contextError(ctx)}
+			return nil, contextError(ctx)
 		}
 		if strings.HasSuffix(name, notesSuffix) || strings.TrimSpace(files[name]) == "" {
 			continue
@@ -32,19 +33,18 @@ func decodeObjects(ctx context.Context, in Input, files map[string]string) (mani
 		source := strings.TrimPrefix(name, in.Chart.Helm().Name()+"/")
 		docs, err := manifest.DecodeRendered(files[name])
 		if err != nil {
-			errs = append(errs, display.Name(source)+": "+describeYAMLError(err, in))
+			errs = append(errs, layers.Error{Path: display.Name(source), Message: describeYAMLError(err, in)})
 			continue
 		}
 		for _, doc := range docs {
 			if set, err = appendObjects(set, source, doc); err != nil {
-				errs = append(errs, display.Name(source)+": "+err.Error())
+				errs = append(errs, layers.Error{Path: display.Name(source), Message: err.Error()})
 				break
 			}
 		}
 	}
 	if len(errs) > 0 {
-		slices.Sort(errs)
-		return nil, errs
+		return nil, errs.Sorted()
 	}
 	return set, nil
 }

@@ -56,10 +56,10 @@ type Input struct {
 //
 // Objects are ordered by file name and then by document. Lists are expanded and objects normalized; notes, partials
 // and test hooks are skipped. If ctx is canceled, Render returns while the templates finish in the background.
-func Render(ctx context.Context, in Input) (manifest.Set, []string) {
+func Render(ctx context.Context, in Input) (manifest.Set, layers.Errors) {
 	in.Values, in.PlainValues = layers.CloneTree(in.Values), layers.CloneTree(in.PlainValues) // the goroutine may outlive this call
 	var warnings []string
-	set, errs := runDetached(ctx, func() (manifest.Set, []string) {
+	set, errs := runDetached(ctx, func() (manifest.Set, layers.Errors) {
 		out, errs := renderFiles(in)
 		if len(errs) > 0 {
 			return nil, errs
@@ -81,9 +81,9 @@ func Render(ctx context.Context, in Input) (manifest.Set, []string) {
 type Text struct{ File, Text string }
 
 // Texts is like Render but returns the raw output, which need not be YAML. It may contain secrets: never print it.
-func Texts(ctx context.Context, in Input) ([]Text, []string) {
+func Texts(ctx context.Context, in Input) ([]Text, layers.Errors) {
 	in.Values = layers.CloneTree(in.Values)
-	return runDetached(ctx, func() ([]Text, []string) {
+	return runDetached(ctx, func() ([]Text, layers.Errors) {
 		out, errs := renderFiles(in)
 		var texts []Text
 		for _, name := range slices.Sorted(maps.Keys(out.files)) {
@@ -94,21 +94,21 @@ func Texts(ctx context.Context, in Input) ([]Text, []string) {
 }
 
 // runDetached runs an uninterruptible job and stops waiting for it when ctx is canceled.
-func runDetached[T any](ctx context.Context, job func() (T, []string)) (T, []string) {
+func runDetached[T any](ctx context.Context, job func() (T, layers.Errors)) (T, layers.Errors) {
 	var none T
 	if ctx.Err() != nil {
-		return none, []string{contextError(ctx)}
+		return none, contextError(ctx)
 	}
 	type result struct {
 		value T
-		errs  []string
+		errs  layers.Errors
 	}
 	done := make(chan result, 1)
 	go func() {
 		var r result
 		defer func() {
 			if recover() != nil { // the panic may quote a value
-				r = result{errs: []string{"rendering failed"}}
+				r = result{errs: layers.Errors{{Message: "rendering failed"}}}
 			}
 			done <- r
 		}()
@@ -118,32 +118,29 @@ func runDetached[T any](ctx context.Context, job func() (T, []string)) (T, []str
 	case r := <-done:
 		return r.value, r.errs
 	case <-ctx.Done():
-		return none, []string{contextError(ctx)}
+		return none, contextError(ctx)
 	}
 }
 
-func contextError(ctx context.Context) string {
+func contextError(ctx context.Context) layers.Errors {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return "rendering timed out"
+		return layers.Errors{{Message: "rendering timed out"}}
 	}
-	return "rendering was canceled"
+	return layers.Errors{{Message: "rendering was canceled"}}
 }
 
 // renderFiles renders all templates and enforces the output limit.
-func renderFiles(in Input) (output, []string) {
+func renderFiles(in Input) (output, layers.Errors) {
 	out := executeWithNumbers(in)
-	switch {
-	case out.err != nil && in.Verbatim:
-		return output{}, []string{verbatimError(out.err, out.chart)}
-	case out.err != nil:
-		return output{}, []string{errorLocation(out.err, out.chart)}
+	if out.err != nil {
+		return output{}, layers.Errors{engineError(out.err, out.chart, in.Verbatim)}
 	}
 	size := 0
 	for _, text := range out.files {
 		size += len(text)
 	}
 	if limit := cmp.Or(in.MaxOutput, maxOutput); size > limit {
-		return output{}, []string{fmt.Sprintf("the templates render %d bytes, the limit is %d", size, limit)}
+		return output{}, layers.Errors{{Message: fmt.Sprintf("the templates render %d bytes, the limit is %d", size, limit)}}
 	}
 	if errs := findRenderedErrors(out.files, out.chart, out.values); len(errs) > 0 {
 		return output{}, errs

@@ -39,7 +39,7 @@ func inputOf(c *chart.Chart, overrides map[string]any) Input {
 
 func mustRender(t testing.TB, in Input) manifest.Set {
 	t.Helper()
-	set, errs := Render(t.Context(), in)
+	set, errs := renderStrings(t.Context(), in)
 	if len(errs) > 0 {
 		t.Fatal(errs)
 	}
@@ -246,7 +246,7 @@ func TestRender_HonorsContext(t *testing.T) {
 	})
 	ctx, cancel := context.WithDeadline(t.Context(), time.Time{})
 	defer cancel()
-	set, errs := Render(ctx, inputOf(c, nil))
+	set, errs := renderStrings(ctx, inputOf(c, nil))
 	if d := cmp.Diff([]string{"rendering timed out"}, errs); d != "" || set != nil {
 		t.Error(d, set)
 	}
@@ -269,8 +269,13 @@ func TestRender_LimitsOutput(t *testing.T) {
 		"templates/a.yaml": "a: {{ repeat 9000000 \"x\" }}\n",
 		"templates/b.yaml": "a: {{ repeat 9000000 \"x\" }}\n",
 	})
-	_, errs := Render(t.Context(), inputOf(c, nil))
+	_, errs := renderStrings(t.Context(), inputOf(c, nil))
 	if d := cmp.Diff([]string{"the templates render 18000008 bytes, the limit is 4194304"}, errs); d != "" {
 		t.Error(d)
 	}
+}
+
+func renderStrings(ctx context.Context, in Input) (manifest.Set, []string) {
+	set, errs := Render(ctx, in)
+	return set, errs.Strings()
 }

@@ -25,8 +25,8 @@ var renderedErrors = []struct{ message, functions string }{
 
 // findRenderedErrors reports the files whose output contains a message from renderedErrors, unless the chart or a value
 // contains it too.
-func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[string]any) []string {
-	var out []string
+func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[string]any) layers.Errors {
+	var out layers.Errors
 	reported := map[string]bool{}
 	for _, e := range renderedErrors {
 		checked, forms := false, withBase64(e.message)
@@ -39,12 +39,13 @@ func findRenderedErrors(files map[string]string, h *helmchart.Chart, values map[
 				break
 			}
 			checked, reported[name] = true, true
-			out = append(out, display.Name(strings.TrimPrefix(name, h.Name()+"/"))+": an error of "+e.functions+
-				" was rendered in place of a value: check the format of its input")
+			out = append(out, layers.Error{
+				Path:    display.Name(strings.TrimPrefix(name, h.Name()+"/")),
+				Message: "an error of " + e.functions + " was rendered in place of a value: check the format of its input",
+			})
 		}
 	}
-	slices.Sort(out)
-	return out
+	return out.Sorted()
 }
 
 // withBase64 returns message and the substrings that identify it in base64 data, at each of the three alignments.

@@ -19,7 +19,7 @@ func TestRender_DetectsRenderedErrors(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := chartOf(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": tc.template})
-			set, errs := Render(t.Context(), inputOf(c, map[string]any{"s": canary}))
+			set, errs := renderStrings(t.Context(), inputOf(c, map[string]any{"s": canary}))
 			all := strings.Join(errs, "\n")
 			if len(set) > 0 || len(errs) != 1 || !strings.HasPrefix(all, "templates/x.yaml: an error of ") || !strings.Contains(all, tc.want) {
 				t.Errorf("%d objects, %q", len(set), errs)
@@ -34,11 +34,11 @@ func TestRender_DetectsRenderedErrors(t *testing.T) {
 func TestRender_AllowsLiteralErrorText(t *testing.T) {
 	const words = "illegal base64 data at input byte"
 	own := chartOf(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": plainMap + "\"" + words + "\"\n"})
-	if _, errs := Render(t.Context(), inputOf(own, nil)); len(errs) > 0 {
+	if _, errs := renderStrings(t.Context(), inputOf(own, nil)); len(errs) > 0 {
 		t.Error(errs)
 	}
 	overrides := chartOf(t, map[string]string{"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": plainMap + "{{ .Values.s | quote }}\n"})
-	if _, errs := Render(t.Context(), inputOf(overrides, map[string]any{"s": "it says " + words + " 7"})); len(errs) > 0 {
+	if _, errs := renderStrings(t.Context(), inputOf(overrides, map[string]any{"s": "it says " + words + " 7"})); len(errs) > 0 {
 		t.Error(errs)
 	}
 }
@@ -48,7 +48,7 @@ func TestRender_SkipsNotes(t *testing.T) {
 		"Chart.yaml": "apiVersion: v2\nname: chart\nversion: 1.0.0\n", "templates/x.yaml": plainMap + "b\n",
 		"templates/NOTES.txt": "{{ .Values.nope.deep }} {{ fail \"x\" }}",
 	})
-	if set, errs := Render(t.Context(), inputOf(c, nil)); len(errs) > 0 || len(set) != 1 {
+	if set, errs := renderStrings(t.Context(), inputOf(c, nil)); len(errs) > 0 || len(set) != 1 {
 		t.Errorf("%d objects, %q", len(set), errs)
 	}
 }

@@ -42,7 +42,7 @@ func verdicts(t *testing.T, schema any, values map[string]any) (helm, ours bool,
 	if err != nil {
 		return helmErr == nil, false, fmt.Sprintf("Helm: %v\nours: %v", helmErr, err)
 	}
-	found := s.Validate(values)
+	found := s.Validate(values).Strings()
 	return helmErr == nil, len(found) == 0, fmt.Sprintf("Helm: %v\nours: %q", helmErr, found)
 }
 

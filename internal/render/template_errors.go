@@ -6,8 +6,10 @@ import (
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/lazy"
+	layers "zaentrum.io/zae/internal/values"
 )
 
 // errorPrefixes precede the location in Helm and text/template errors. The chart controls the text after the location,
@@ -17,18 +19,28 @@ var errorPrefixes = []string{"execution error at (", "parse error at (", "execut
 // position matches the line and column after a template name.
 var position = lazy.Regexp(`^(:[0-9]{1,7}(?::[0-9]{1,7})?)?(?:\)|: )`)
 
-// errorLocation returns only the location of an engine error.
-func errorLocation(err error, h *helmchart.Chart) string {
-	location, _ := splitError(err, h)
-	return location
-}
-
 // maxMessage limits a verbatim message, in bytes.
 const maxMessage = 1000
 
-// verbatimError returns the location and the original message on one line.
-func verbatimError(err error, h *helmchart.Chart) string {
-	return withMessage(splitError(err, h))
+// engineError describes an error of the template engine. It has only the location, unless verbatim is set.
+func engineError(err error, h *helmchart.Chart, verbatim bool) layers.Error {
+	if m, ok := errors.AsType[*subchartTypeError](err); ok {
+		return layers.Error{Message: m.Error()}
+	}
+	file, pos, message := splitError(err, h)
+	e := layers.Error{ID: v1alpha1.DetailTemplateWithheld, Message: "template error"}
+	if file != "" {
+		preposition := " at "
+		if pos == "" {
+			preposition = " in "
+		}
+		e.Location = display.Name(file) + pos
+		e.Message += preposition + e.Location
+	}
+	if verbatim {
+		e.ID, e.Message = v1alpha1.DetailTemplateFailed, withMessage(e.Message, message)
+	}
+	return e
 }
 
 func withMessage(location, message string) string {
@@ -39,12 +51,8 @@ func withMessage(location, message string) string {
 	return location + ": " + display.Truncate(message, maxMessage)
 }
 
-// splitError splits an engine error into location and message.
-func splitError(err error, h *helmchart.Chart) (location, message string) {
-	var m *subchartTypeError
-	if errors.As(err, &m) {
-		return m.Error(), ""
-	}
+// splitError splits an engine error into the template, the position in it, and the message.
+func splitError(err error, h *helmchart.Chart) (name, pos, message string) {
 	text := strings.ReplaceAll(err.Error(), callPrefix, "") // see rewriteCalls
 	for _, prefix := range errorPrefixes {
 		rest, ok := strings.CutPrefix(text, prefix)
@@ -52,7 +60,6 @@ func splitError(err error, h *helmchart.Chart) (location, message string) {
 			continue
 		}
 		// Use the longest match, because one template name can be a prefix of another.
-		name, pos, message := "", "", ""
 		for _, n := range templateNames(h) {
 			after, ok := strings.CutPrefix(rest, n)
 			if !ok || len(n) < len(name) {
@@ -62,13 +69,9 @@ func splitError(err error, h *helmchart.Chart) (location, message string) {
 				name, pos, message = n, match[1], strings.TrimPrefix(after[len(match[0]):], ":")
 			}
 		}
-		switch {
-		case name == "":
-		case pos == "":
-			return "template error in " + display.Name(name), message
-		default:
-			return "template error at " + display.Name(name) + pos, message
+		if name != "" {
+			return name, pos, message
 		}
 	}
-	return "template error", text
+	return "", "", text
 }

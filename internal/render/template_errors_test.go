@@ -75,7 +75,7 @@ func TestRender_ErrorsOmitValues(t *testing.T) {
 				overrides["s"] = canary
 				tc.want = "values: s must be an object: it holds subchart values"
 			}
-			set, errs := Render(t.Context(), inputOf(chartOf(t, tc.files), overrides))
+			set, errs := renderStrings(t.Context(), inputOf(chartOf(t, tc.files), overrides))
 			if len(errs) != 1 || set != nil {
 				t.Fatalf("got %v, %v", set, errs)
 			}
@@ -90,7 +90,7 @@ func TestRender_ErrorsOmitValues(t *testing.T) {
 }
 
 func TestRender_ReportsEveryInvalidFile(t *testing.T) {
-	_, errs := Render(t.Context(), inputOf(chartOf(t, exampleChart("templates/b.yaml", "x: y\na: b: c", "templates/a.yaml", "a: b\n---\nx\n", "templates/c.yaml", "a: b")), nil))
+	_, errs := renderStrings(t.Context(), inputOf(chartOf(t, exampleChart("templates/b.yaml", "x: y\na: b: c", "templates/a.yaml", "a: b\n---\nx\n", "templates/c.yaml", "a: b")), nil))
 	want := []string{"templates/a.yaml: a rendered YAML document is not an object", "templates/b.yaml: line 2 of its output: not valid YAML"}
 	if d := cmp.Diff(want, errs); d != "" {
 		t.Error(d)
@@ -127,7 +127,7 @@ func TestRender_SubchartTypeErrorNamesPath(t *testing.T) {
 		"s":      {"s": canary},
 		"s.deep": {"s": map[string]any{"deep": []any{canary}}},
 	} {
-		_, errs := Render(t.Context(), inputOf(c, overrides))
+		_, errs := renderStrings(t.Context(), inputOf(c, overrides))
 		want := []string{fmt.Sprintf("values: %s must be an object: it holds subchart values", path)}
 		if d := cmp.Diff(want, errs); d != "" {
 			t.Error(d)

@@ -1,7 +1,6 @@
 package render
 
 import (
-	"slices"
 	"strings"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
@@ -13,24 +12,22 @@ import (
 
 // Validate checks values against the schemas of the chart and its enabled subcharts and returns sorted errors. As in
 // Helm, it validates after subchart defaults and imports are merged.
-func Validate(in Input, schema *inputs.Schema) []string {
+func Validate(in Input, schema *inputs.Schema) layers.Errors {
 	h := cloneChart(in.Chart.Helm())
 	values := layers.CloneTree(in.Values)
 	if err := prepareValues(h, values); err != nil {
-		return []string{errorLocation(err, h)}
+		return layers.Errors{engineError(err, h, false)}
 	}
 	parse := inputs.Parse
 	if in.Legacy {
 		parse = inputs.ParseDraft07
 	}
-	found := append(schema.Validate(values), validateSubcharts(parse, h, values, h.Name()+"/", "")...)
-	slices.Sort(found)
-	return slices.Compact(found)
+	return append(schema.Validate(values), validateSubcharts(parse, h, values, h.Name()+"/", "")...).Sorted()
 }
 
 // validateSubcharts validates the subcharts of h. at is the path of h's values, ending in a dot.
-func validateSubcharts(parse func([]byte) (*inputs.Schema, error), h *helmchart.Chart, values map[string]any, prefix, at string) []string {
-	var found []string
+func validateSubcharts(parse func([]byte) (*inputs.Schema, error), h *helmchart.Chart, values map[string]any, prefix, at string) layers.Errors {
+	var found layers.Errors
 	for _, sub := range h.Dependencies() {
 		tree, ok := values[sub.Name()].(map[string]any)
 		if !ok {
@@ -38,7 +35,7 @@ func validateSubcharts(parse func([]byte) (*inputs.Schema, error), h *helmchart.
 		}
 		schema, err := parse(sub.Schema)
 		if err != nil {
-			found = append(found, display.Name(strings.TrimPrefix(sub.ChartFullPath(), prefix))+"/"+err.Error())
+			found = append(found, layers.Error{Message: display.Name(strings.TrimPrefix(sub.ChartFullPath(), prefix)) + "/" + err.Error()})
 		}
 		found = append(found, schema.ValidateAt(at+sub.Name(), tree)...)
 		found = append(found, validateSubcharts(parse, sub, tree, prefix, at+sub.Name()+".")...)

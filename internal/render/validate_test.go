@@ -56,7 +56,7 @@ func TestValidate_SubchartSchemas(t *testing.T) {
 			}
 			in := inputOf(c, tc.given)
 			before := values.CloneTree(in.Values)
-			if d := cmp.Diff(tc.want, Validate(in, schema)); d != "" {
+			if d := cmp.Diff(tc.want, Validate(in, schema).Strings()); d != "" {
 				t.Error(d)
 			}
 			if d := cmp.Diff(before, in.Values); d != "" {

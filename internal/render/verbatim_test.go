@@ -17,12 +17,12 @@ func TestRender_VerbatimErrors(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			in := inputOf(chartOf(t, exampleChart(file, tc.text)), map[string]any{"word": "this"})
-			_, errs := Render(t.Context(), in)
+			_, errs := renderStrings(t.Context(), in)
 			if len(errs) != 1 || strings.Contains(errs[0], "this") || !strings.HasPrefix(tc.want, errs[0]) {
 				t.Errorf("not verbatim: got %q", errs)
 			}
 			in.Verbatim = true
-			if _, errs = Render(t.Context(), in); len(errs) != 1 || !strings.HasPrefix(errs[0], tc.want) {
+			if _, errs = renderStrings(t.Context(), in); len(errs) != 1 || !strings.HasPrefix(errs[0], tc.want) {
 				t.Errorf("got %q, want %q", errs, tc.want)
 			}
 		})

@@ -42,6 +42,10 @@ type Chart struct {
 	KubeVersion string
 	// Deprecated is the field of Chart.yaml.
 	Deprecated bool
+	// Truncated lists zae's annotations that are too long, and so are incomplete in Facts.
+	Truncated []string
+	// Notes report what this description omits or truncates.
+	Notes []string
 	// Legacy is the chart as Job.Legacy reads it, if that differs.
 	Legacy *Chart
 }
@@ -79,13 +83,13 @@ type Result struct {
 	// Inputs reports the source of each input's value.
 	Inputs []v1alpha1.PlanInput
 	// ValuesErrors are sorted and unique, and never quote an input's value.
-	ValuesErrors []string
+	ValuesErrors values.Errors
 	// Objects is empty if there are ValuesErrors.
 	Objects manifest.Set
 	// Texts is the raw template output, if requested.
 	Texts []render.Text
 	// Warnings report nondeterministic output.
-	Warnings []string
+	Warnings []render.Variation
 	// Leaks report secret inputs rendered outside a Secret's data.
 	Leaks []string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
@@ -131,11 +135,10 @@ const (
 
 func (l *loaded) describe() *Chart {
 	c := l.chart
-	out := &Chart{Facts: truncateMetadata(c.Facts()), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs}
-	out.KubeVersion = display.Truncate(c.Helm().Metadata.KubeVersion, maxText)
+	out := &Chart{Facts: c.Facts(), APIVersion: c.APIVersion, Type: c.Type, CRDs: c.CRDs, KubeVersion: c.Helm().Metadata.KubeVersion}
+	out.limit()
 	out.Deprecated = c.Helm().Metadata.Deprecated
 	out.ValuesOutline = values.Outline(l.defaults())
-	out.CRDs = out.CRDs[:min(len(out.CRDs), maxListed)]
 	if len(l.schemaText) <= inputs.MaxSchemaBytes {
 		out.Schema = l.schemaText
 	}
@@ -151,7 +154,7 @@ func (l *loaded) describe() *Chart {
 	return out
 }
 
-// Limits on chart-controlled strings and lists in a response. Plans never show more.
+// Limits on chart-controlled strings and lists in a response. Whatever exceeds them is reported.
 const (
 	maxText   = 8 << 10
 	maxListed = 256
@@ -160,25 +163,48 @@ const (
 // MaxManifestBytes limits the manifest annotation. A longer one is truncated, but still exceeds the limit.
 const MaxManifestBytes = 64 << 10
 
-func truncateMetadata(f v1alpha1.PlanChart) v1alpha1.PlanChart {
-	for _, t := range []*string{&f.Name, &f.Version, &f.AppVersion, &f.Description} {
-		*t = display.Truncate(*t, maxText)
+// limit applies the limits to the chart's metadata.
+func (c *Chart) limit() {
+	var long []string
+	truncate := func(field string, text *string, limit int) (truncated bool) {
+		if truncated = len(*text) > limit; truncated {
+			*text, long = display.Truncate(*text, limit), append(long, field)
+		}
+		return truncated
+	}
+	f := &c.Facts
+	for field, text := range map[string]*string{"name": &f.Name, "version": &f.Version, "appVersion": &f.AppVersion, "description": &f.Description, "kubeVersion": &c.KubeVersion} {
+		truncate(field, text, maxText)
 	}
 	kept := make(map[string]string, min(len(f.Annotations), maxListed))
 	for _, key := range slices.Sorted(maps.Keys(f.Annotations)) {
+		text, limit := f.Annotations[key], maxText
 		if key == v1alpha1.ChartAnnotationManifest {
-			kept[key] = display.Truncate(f.Annotations[key], MaxManifestBytes+utf8.UTFMax)
-		} else if ours := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"); ours || len(kept) < maxListed && len(key) <= maxText {
-			kept[key] = display.Truncate(f.Annotations[key], maxText)
+			limit = MaxManifestBytes + utf8.UTFMax
+		}
+		if ours := strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"); ours || len(kept) < maxListed && len(key) <= maxText {
+			if truncate("annotations["+display.Name(key)+"]", &text, limit) && ours {
+				c.Truncated = append(c.Truncated, key)
+			}
+			kept[key] = text
 		}
 	}
+	if slices.Sort(long); len(long) > 0 {
+		c.Notes = append(c.Notes, "Chart.yaml has fields that are too long, and are truncated: "+fault.JoinFirst(long))
+	}
+	if omitted := len(f.Annotations) - len(kept); omitted > 0 {
+		c.Notes = append(c.Notes, "Chart.yaml has too many or too long annotations; "+display.Count(omitted, "annotation")+" of other tools omitted")
+	}
+	if len(c.CRDs) > maxListed {
+		c.Notes = append(c.Notes, fmt.Sprintf("the chart has %d files under crds/; only the first %d are listed", len(c.CRDs), maxListed))
+		c.CRDs = c.CRDs[:maxListed]
+	}
 	f.Annotations = kept
-	return f
 }
 
 // weight estimates the size in bytes.
 func (c *Chart) weight() int {
-	n := 1024 + len(c.Schema) + len(c.ValuesOutline)
+	n := 1024 + len(c.Schema) + len(c.ValuesOutline) + textSize(c.Notes)
 	for k, v := range c.Facts.Annotations {
 		n += len(k) + len(v)
 	}
@@ -197,7 +223,14 @@ func (l *loaded) layers(j Job) values.Layers {
 
 func (l *loaded) helmLint(root string, j Job) []render.HelmFinding {
 	found := render.HelmLint(root, l.layers(j).Merged(), j.Namespace)
-	return found[:min(len(found), maxListed)]
+	if omitted := len(found) - maxListed; omitted > 0 {
+		severity := "warning"
+		if slices.ContainsFunc(found[maxListed:], func(f render.HelmFinding) bool { return f.Severity == "error" }) {
+			severity = "error"
+		}
+		found = append(found[:maxListed], render.HelmFinding{Severity: severity, Message: display.More(omitted)})
+	}
+	return found
 }
 
 // render merges, validates and renders. If twice is set, it also checks for nondeterminism and secret-derived data. It
@@ -231,18 +264,17 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), until)
 		}
 	}
-	slices.Sort(out.ValuesErrors)
-	out.ValuesErrors = slices.Compact(out.ValuesErrors)
+	out.ValuesErrors = out.ValuesErrors.Sorted()
 	return out
 }
 
 // objects renders the chart and fills in the objects and warnings.
 func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twice bool) {
 	first := in
-	first.Warn = func(warnings []string) { out.Notes = warnings[:min(len(warnings), maxListed)] }
+	first.Warn = func(warnings []string) { out.Notes = display.LimitLines(warnings, maxListed) }
 	out.Objects, out.ValuesErrors = render.Render(ctx, first)
 	if problem := checkSize(out.Objects); problem != "" {
-		out.Objects, out.ValuesErrors = nil, []string{problem}
+		out.Objects, out.ValuesErrors = nil, values.Errors{{Message: problem}}
 	}
 	out.Leaks = leaks(out.Objects, l.schema.Inputs(), in.Values)
 	if !twice || len(out.ValuesErrors) > 0 {
@@ -250,7 +282,7 @@ func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twic
 	}
 	again, errs := render.Render(ctx, in)
 	if len(errs) > 0 {
-		out.Warnings = append(out.Warnings, "the second render of the chart failed: "+errs[0])
+		out.Warnings = append(out.Warnings, render.Variation{Cause: render.PresenceDiffers, Message: "the second render of the chart failed: " + errs[0].String()})
 	} else {
 		out.Warnings = append(out.Warnings, render.Differences(out.Objects, again)...)
 	}

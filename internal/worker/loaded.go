@@ -2,12 +2,13 @@ package worker
 
 import (
 	"bytes"
-	"slices"
 	"sync"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values"
 )
 
 // loaded is a chart with its compiled schema.
@@ -37,12 +38,12 @@ func load(a *chart.Archive) (*loaded, error) {
 }
 
 // validate returns the errors in the schema and in the values.
-func (l *loaded) validate(j Job, in render.Input) (found []string) {
+func (l *loaded) validate(j Job, in render.Input) (found values.Errors) {
 	if l.schemaErr != nil {
-		return []string{l.schemaErr.Error()}
+		return values.Errors{{Message: l.schemaErr.Error()}}
 	}
 	for _, path := range l.schema.PlainSecrets(j.Spec) {
-		found = append(found, path+": is a secret; remove it from values and pass it with --set-secret or valuesFrom")
+		found = append(found, values.Error{Path: path, Message: "is a secret; remove it from values and pass it with --set-secret or valuesFrom"})
 	}
 	if !j.SkipSchema {
 		found = append(found, render.Validate(in, l.schema)...)
@@ -57,12 +58,12 @@ func (l *loaded) nextChangeNotes(j Job, in render.Input) (notes []string) {
 	}
 	in.Legacy = false
 	for _, problem := range l.current.validate(j, in) {
-		notes = append(notes, "the next change will be refused unless this is corrected: "+problem)
+		notes = append(notes, "the next change will be refused unless this is corrected: "+problem.String())
 	}
 	for _, input := range l.current.schema.Inputs() {
 		if before, _ := l.schema.Input(input.Path); input.Generate != "" && before.Generate == "" && !l.layers(j).IsSet(input.Path) {
 			notes = append(notes, input.Path+" will be generated at the next change; to keep its value, pass it with --set-secret")
 		}
 	}
-	return slices.Clip(notes[:min(len(notes), maxListed)])
+	return display.LimitLines(notes, maxListed)
 }

@@ -38,10 +38,10 @@ func TestRender_RefusesSecretsInPlainValues(t *testing.T) {
 		t.Fatal(err)
 	}
 	const what = ": is a secret; remove it from values and pass it with --set-secret or valuesFrom"
-	if d := cmp.Diff([]string{"d.t" + what, "m.a" + what, "url" + what, "users[1].password" + what}, got.ValuesErrors); d != "" {
+	if d := cmp.Diff([]string{"d.t" + what, "m.a" + what, "url" + what, "users[1].password" + what}, got.ValuesErrors.Strings()); d != "" {
 		t.Error(d)
 	}
-	if len(got.Objects) > 0 || strings.Contains(strings.Join(got.ValuesErrors, ""), canary) {
+	if len(got.Objects) > 0 || strings.Contains(strings.Join(got.ValuesErrors.Strings(), ""), canary) {
 		t.Error("the chart rendered, or an error contains the secret")
 	}
 }

@@ -61,12 +61,15 @@ type Pool struct {
 
 // analysis holds the results that are computed only on a job's first render.
 type analysis struct {
-	warnings   []string
+	warnings   []render.Variation
 	dependence *Taint
 }
 
 func (t analysis) size() int {
-	n := textSize(t.warnings)
+	n := 0
+	for _, w := range t.warnings {
+		n += textSize([]string{w.Object, w.Path, w.Source, w.Message})
+	}
 	if d := t.dependence; d != nil {
 		n += textSize(d.Strings) + textSize(d.Untraceable) + 8*len(d.Numbers)
 		for name := range d.Independent {

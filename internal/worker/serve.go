@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values"
 )
 
 // argument selects worker mode. The CPU and memory limits follow it.
@@ -89,7 +90,7 @@ func (s *server) handle(q *request) bool {
 	r.Retire = inUse() > s.limits.Memory/3
 	frame, err := encode(r, q.responseLimit())
 	if err != nil {
-		frame, err = encode(&response{Result: &Result{ValuesErrors: []string{"the rendered output is too large"}}}, maxFrame)
+		frame, err = encode(&response{Result: &Result{ValuesErrors: values.Errors{{Message: "the rendered output is too large"}}}}, maxFrame)
 	}
 	close(done)
 	if err != nil {

@@ -25,6 +25,8 @@ import (
 type Taint struct {
 	// Strings are the derived values and keys, sorted and unique.
 	Strings []string
+	// Omitted is the number of derived strings that exceed the limit, and are not in Strings.
+	Omitted int
 	// Numbers are the derived integers.
 	Numbers []int64
 	// Independent reports for each rendered object name whether it is known not to depend on a secret.
@@ -141,6 +143,9 @@ func (l *loaded) findTaint(ctx context.Context, in render.Input, set manifest.Se
 		out.Independent[name] = out.Independent[name] || (name == counterparts[i].ID().Name && !c.hasKeptPart(name))
 	}
 	out.Strings, out.Numbers = c.result()
+	if len(out.Strings) > maxTainted {
+		out.Strings, out.Omitted = out.Strings[:maxTainted], len(out.Strings)-maxTainted
+	}
 	return out
 }
 
@@ -374,8 +379,7 @@ func (c *taintDiff) result() (texts []string, numbers []int64) {
 		}
 	}
 	slices.Sort(texts)
-	texts = slices.Compact(texts)
-	return texts[:min(len(texts), maxTainted)], slices.Sorted(maps.Keys(c.numbers))
+	return slices.Compact(texts), slices.Sorted(maps.Keys(c.numbers))
 }
 
 func truncateTainted(text string) string {

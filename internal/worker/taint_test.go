@@ -208,3 +208,12 @@ data: {a: {{ index .Values.users 0 "pass.word" | upper }}}`)
 		t.Error(d)
 	}
 }
+
+func TestTaint_TracesGeneratedInputsWithoutWriteOnly(t *testing.T) {
+	const key = "3f9c2b7e5a1d4086"
+	a := secretChart(t, `{"type":"string","x-zaentrum-generate":"random-hex-32"}`, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x{{ .Values.s | trunc 6 }}}\n")
+	got, err := newPool(t, worker.Options{}).Render(t.Context(), a, worker.Job{Name: "made", Generated: map[string]string{"s": key}, Taint: true})
+	if err != nil || got.Taint == nil || !slices.Contains(got.Taint.Strings, "x"+key[:6]) {
+		t.Errorf("the name is not traced to the generated value: %+v, %v", got, err)
+	}
+}

@@ -63,7 +63,7 @@ func (s *server) renderTemplate(q *request, l *loaded) *response {
 		err = fmt.Errorf("the template renders %d objects, the limit is %d", len(set), j.MaxObjects)
 	}
 	if err != nil {
-		return &response{Result: &Result{ValuesErrors: []string{display.Truncate(err.Error(), maxText)}}}
+		return &response{Result: &Result{ValuesErrors: values.Errors{{Message: display.Truncate(err.Error(), maxText)}}}}
 	}
 	return &response{Result: &Result{Objects: set}}
 }
@@ -115,11 +115,11 @@ func (l *loaded) renderValues(j TemplateJob, overrides map[string]any) (manifest
 	}
 	in := render.Input{Chart: l.chart, Name: j.ReleaseName, Namespace: j.Namespace, Values: merged, Verbatim: j.Verbatim, MaxOutput: j.MaxOutput}
 	if errs := render.Validate(in, l.schema); len(errs) > 0 {
-		return nil, errors.New("invalid chart values: " + fault.JoinFirst(errs))
+		return nil, errors.New("invalid chart values: " + fault.JoinFirst(errs.Strings()))
 	}
 	set, errs := render.Render(context.Background(), in)
 	if len(errs) > 0 {
-		return nil, errors.New(fault.JoinFirst(errs))
+		return nil, errors.New(fault.JoinFirst(errs.Strings()))
 	}
 	return set, nil
 }

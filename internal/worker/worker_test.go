@@ -105,7 +105,7 @@ func TestPool_IsolatesHostileCharts(t *testing.T) {
 				if len(got.Objects) != want.objects {
 					t.Errorf("%d objects, want %d", len(got.Objects), want.objects)
 				}
-				all := strings.Join(got.Warnings, "\n")
+				all := fmt.Sprint(got.Warnings)
 				for _, w := range want.warnings {
 					if !strings.Contains(all, w) {
 						t.Errorf("no warning of %s in: %s", w, all)
@@ -137,7 +137,7 @@ func tryAll(t *testing.T, pool *worker.Pool, a *chart.Archive) (string, *worker.
 	case err != nil:
 		t.Fatal(err)
 	}
-	return strings.Join(r.ValuesErrors, "\n"), r
+	return strings.Join(r.ValuesErrors.Strings(), "\n"), r
 }
 
 func TestPool_RetiresWorkerWithLargeHeap(t *testing.T) {

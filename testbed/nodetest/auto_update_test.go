@@ -47,6 +47,7 @@ func (h *harness) waitOutcome(name, version, outcome string) {
 	last := &doc.AutoUpdate.Last
 	h.eventually("version "+version+" has an outcome", func() bool {
 		_, body, _ := h.request(http.MethodGet, "/api/portal/addon-charts/"+name, "")
+		last.Message = "" // a response omits an empty one
 		return json.Unmarshal([]byte(body), &doc) == nil && last.Version == version && last.Outcome != "Started"
 	})
 	if h.Logf("%+v", *last); last.Outcome != outcome {

@@ -14,8 +14,16 @@ import (
 // verdict is the health of a Deployment with its effect on the addon.
 type verdict struct {
 	Rollout
-	state   State
-	crashes int32 // see v1alpha1.Component
+	state State
+	// advice continues Reason with how to read the logs. For the other fields, see v1alpha1.Component.
+	advice, eviction string
+	crashes          int32
+}
+
+// about records the eviction and the pod's problem that the reason describes.
+func (v verdict) about(eviction string, p problem) verdict {
+	v.eviction, v.advice = eviction, p.advice
+	return v
 }
 
 // rollingOut reports a step of a normal rollout.
@@ -36,7 +44,7 @@ func stalled(reason string) verdict {
 }
 
 // assess returns Degraded during a rollout only for a permanent problem or after the progress deadline, because
-// clients stop waiting when they see it. recorded is the reason that was reported last.
+// clients stop waiting when they see it. recorded is the eviction that was reported last, which outlives its pod.
 func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, grace *gracePeriods) verdict {
 	if !r.observed {
 		return rollingOut("the rollout has not started")
@@ -45,7 +53,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	r.identify(own, grace)
 	pods := filter(own, r.isCurrent)
 	if loop := r.evictionLoop(pods, grace); loop != "" {
-		return degraded(loop)
+		return degraded(loop).about(loop, problem{})
 	}
 	progress := r.progress()
 	if progress == "" {
@@ -60,7 +68,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	rolledOut := r.rolledOut(pods, grace)
 	evicted := r.unreplacedEviction(pods, grace)
 	if evicted == "" && rolledOut {
-		evicted = recordedEviction(recorded)
+		evicted = recorded
 	}
 	switch {
 	case r.progressing.reason == "DeploymentPaused":
@@ -68,19 +76,19 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	case worst.permanent:
 		return stalled(worst.text)
 	case rolledOut && evicted != "":
-		return degraded(withReplacement(evicted, worst))
+		return degraded(withReplacement(evicted, worst)).about(evicted, worst)
 	case rolledOut && (worst.severity == crashLooping || worst.severity == createFailed):
-		return degraded(worst.text)
+		return degraded(worst.text).about("", worst)
 	case r.timedOut(grace):
-		return stalled(cmp.Or(r.progressing.reason, "Stalled") + ": " + withProblem(progress, worst))
+		return stalled(cmp.Or(r.progressing.reason, "Stalled")+": "+withProblem(progress, worst)).about("", worst)
 	case rolledOut && r.updated >= r.desired && !r.scalingUp(pods, grace):
-		return degraded(withProblem(progress, worst))
+		return degraded(withProblem(progress, worst)).about("", worst)
 	case evicted != "":
-		return installing(withReplacement(evicted, worst), true)
+		return installing(withReplacement(evicted, worst), true).about(evicted, worst)
 	case worst.severity > starting:
-		v := installing(worst.text, worst.severity > unboundVolume)
-		if worst.severity == crashLooping && r.ready == 0 {
-			v.crashes = mostCrashes(filter(pods, isActive))
+		v := installing(worst.text, worst.severity > unboundVolume).about("", worst)
+		if r.ready == 0 {
+			v.crashes = worst.crashes
 		}
 		return v
 	}

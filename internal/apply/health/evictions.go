@@ -16,8 +16,7 @@ import (
 const ReasonEvicted = "Evicted"
 
 const (
-	evictedPrefix     = ReasonEvicted + ": "
-	replacementPrefix = "; the new pod: "
+	evictedPrefix = ReasonEvicted + ": "
 	// evictionWindow is how long evictions count toward a loop. The kubelet measures storage about once a minute.
 	evictionWindow = 10 * time.Minute
 	// availabilityLag covers the time from a pod becoming available until its Deployment's status shows that.
@@ -145,14 +144,5 @@ func withReplacement(evicted string, p problem) string {
 	if p.severity <= starting {
 		return evicted
 	}
-	return evicted + replacementPrefix + p.text
-}
-
-// recordedEviction returns the eviction in a reason that was reported earlier, or "". It outlives the evicted pod.
-func recordedEviction(reason string) string {
-	if !strings.HasPrefix(reason, evictedPrefix) {
-		return ""
-	}
-	evicted, _, _ := strings.Cut(reason, replacementPrefix)
-	return evicted
+	return evicted + "; the new pod: " + p.text
 }

@@ -80,7 +80,7 @@ func TestAssess_Evictions(t *testing.T) {
 		t.Run(name, func(t *testing.T) { tc.check(t, health.Recorded{}) })
 	}
 
-	recorded := health.Recorded{Components: []v1alpha1.Component{{Name: "d", Reason: emptyDirReason + "; the new pod: an earlier problem"}}}
+	recorded := health.Recorded{Components: []v1alpha1.Component{{Name: "d", Eviction: emptyDirReason}}}
 	for name, tc := range map[string]rolloutCase{
 		"the evicted pod was deleted": {live(0), pods{starting(99)}, health.Degraded, emptyDirReason},
 		"and replaced":                {live(1), pods{ready(99)}, health.Ready, ""},

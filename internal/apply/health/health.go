@@ -30,6 +30,8 @@ type Status struct {
 	State State
 	// Reason explains in one line why State is not Ready.
 	Reason string
+	// Advice, if any, continues Reason with how to read the logs of a crashing container.
+	Advice string
 	// Components are the live Deployments, in apply order.
 	Components []v1alpha1.Component
 	// Jobs holds the last run of each Job, sorted by name.
@@ -56,25 +58,30 @@ func Assess(live manifest.Set, pods []*corev1.Pod, recorded Recorded, now time.T
 		}
 		id := o.ID()
 		r := rolloutOf(o.Unstructured())
-		v := r.assess(pods, live, recorded.reason(id.Name), grace)
-		h.Components = append(h.Components, v1alpha1.Component{
-			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: v.Reason,
+		v := r.assess(pods, live, recorded.eviction(id.Name), grace)
+		c := v1alpha1.Component{
+			Name: id.Name, Kind: id.Kind, Ready: int32(r.ready), Desired: int32(r.desired), Reason: v.Reason + v.advice, Eviction: v.eviction,
 			Failing: v.Failing, RollingOut: v.RollingOut, Crashes: v.crashes, RestartedAt: restartedAt(o),
-		})
-		h.worsen(v.state, id.String()+": "+v.Reason)
+		}
+		if v.advice != "" {
+			c.Cause = v.Reason
+		}
+		h.Components = append(h.Components, c)
+		h.worsen(v.state, id.String()+": "+v.Reason, v.advice)
 	}
 	for _, j := range jobs(live, pods, recorded.Jobs, grace) {
 		h.Jobs = append(h.Jobs, j.JobRun)
-		h.worsen(j.health())
+		state, reason := j.health()
+		h.worsen(state, reason, "")
 	}
 	h.RecheckAt = grace.next
 	return h
 }
 
-func (recorded Recorded) reason(component string) string {
+func (recorded Recorded) eviction(component string) string {
 	for _, c := range recorded.Components {
 		if c.Name == component {
-			return c.Reason
+			return c.Eviction
 		}
 	}
 	return ""
@@ -95,7 +102,9 @@ type Rollout struct {
 // AssessRollout computes the health of a live Deployment. related are the PVCs, ConfigMaps and Secrets that were applied
 // with it.
 func AssessRollout(deployment *unstructured.Unstructured, pods []*corev1.Pod, related manifest.Set, now time.Time) Rollout {
-	return rolloutOf(deployment).assess(pods, related, "", &gracePeriods{now: now}).Rollout
+	v := rolloutOf(deployment).assess(pods, related, "", &gracePeriods{now: now})
+	v.Reason += v.advice
+	return v.Rollout
 }
 
 // restartedAt returns the time of the last restart or rerun request that was applied to a workload, or nil.
@@ -127,9 +136,9 @@ func (h *Status) MarkWaiting(ids []manifest.ID) {
 	slices.SortStableFunc(h.Jobs, func(a, b v1alpha1.JobRun) int { return cmp.Compare(a.Name, b.Name) })
 }
 
-func (h *Status) worsen(state State, reason string) {
+func (h *Status) worsen(state State, reason, advice string) {
 	if state > h.State {
-		h.State, h.Reason = state, reason
+		h.State, h.Reason, h.Advice = state, reason, advice
 	}
 }
 

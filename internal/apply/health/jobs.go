@@ -86,12 +86,12 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	case failed.status == "True":
 		j.State, j.FinishTime, j.Reason = v1alpha1.JobFailed, failed.since, failed.reason
 		if j.unexplained = worst.severity <= starting; !j.unexplained {
-			j.Reason = failureReason(j.Reason, worst.text)
+			j.Reason = failureReason(j.Reason, cmp.Or(worst.exit, worst.text)) // the Job controller deletes a crashing pod and its logs
 		}
 	case suspended:
 		j.State = v1alpha1.JobSuspended
 	case worst.severity > starting:
-		j.Reason = worst.text
+		j.Reason, j.LastExit = worst.text+worst.advice, worst.exit
 		// A Job with failing or crashing pods fails by itself when it reaches its backoff limit.
 		endsByItself := worst.severity == podFailed || worst.severity == crashLooping
 		j.stuck = worst.permanent || j.failing || !endsByItself && started != nil && grace.expired(started.Time, jobStartGrace)
@@ -104,12 +104,8 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	return j
 }
 
-// failureReason joins the reason of a Job's Failed condition with its pod's problem. It drops the command that shows
-// the logs, because the Job controller deletes a pod that was crashing.
-func failureReason(condition, cause string) string {
-	cause, _, _ = strings.Cut(strings.TrimPrefix(cause, crashLoopPrefix), crashLoopSuffix)
-	return cmp.Or(condition, "Failed") + ": " + cause
-}
+// failureReason joins the reason of a Job's Failed condition with its cause.
+func failureReason(condition, cause string) string { return cmp.Or(condition, "Failed") + ": " + cause }
 
 // withRecordedReason keeps the cause of a failure after the pods that explained it are deleted.
 func (j job) withRecordedReason(recorded []v1alpha1.JobRun) job {
@@ -121,10 +117,10 @@ func (j job) withRecordedReason(recorded []v1alpha1.JobRun) job {
 	}
 	switch r := recorded[i]; {
 	case r.State == j.State && strings.HasPrefix(r.Reason, j.Reason):
-		j.Reason = r.Reason
+		j.Reason, j.LastExit = r.Reason, r.LastExit
 		j.stuck = j.stuck || j.failing
 	case r.State == v1alpha1.JobRunning && j.State == v1alpha1.JobFailed:
-		j.Reason = failureReason(j.Reason, r.Reason)
+		j.Reason = failureReason(j.Reason, cmp.Or(r.LastExit, r.Reason))
 	}
 	return j
 }
@@ -142,7 +138,7 @@ func (j job) health() (State, string) {
 		}
 		return Degraded, text
 	case j.stuck:
-		return Degraded, text + ": " + j.Reason
+		return Degraded, text + ": " + cmp.Or(j.LastExit, j.Reason)
 	}
 	return Ready, ""
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -105,7 +106,7 @@ func TestAssess_Jobs(t *testing.T) {
 				live = applytest.Parse(t, tc.live)
 			}
 			want := health.Status{State: tc.state, Reason: tc.reason, Jobs: tc.jobs}
-			if d := cmp.Diff(want, health.Assess(live, tc.pods, health.Recorded{Jobs: tc.remembered}, now)); d != "" {
+			if d := cmp.Diff(want, health.Assess(live, tc.pods, health.Recorded{Jobs: tc.remembered}, now), cmpopts.IgnoreFields(v1alpha1.JobRun{}, "LastExit")); d != "" {
 				t.Error(d)
 			}
 		})

@@ -21,6 +21,9 @@ type problem struct {
 	severity  severity
 	text      string
 	permanent bool // retries by Kubernetes will not fix it
+	// For a crash loop, exit is how the container exited, and advice continues text with the command that prints its logs.
+	exit, advice string
+	crashes      int32 // how often it has exited
 }
 
 // severity orders problems; the worst one is reported.
@@ -39,13 +42,16 @@ const (
 	createFailed
 )
 
-func transient(s severity, text string) problem { return problem{s, text, false} }
-func permanent(s severity, text string) problem { return problem{s, text, true} }
+func transient(s severity, text string) problem { return problem{severity: s, text: text} }
+func permanent(s severity, text string) problem {
+	return problem{severity: s, text: text, permanent: true}
+}
 
 // worse returns the more severe problem. Permanent problems rank highest, so that a transient one never hides them.
-// Text breaks ties.
+// Crashes and text break ties.
 func worse(a, b problem) problem {
-	if b.permanent && !a.permanent || a.permanent == b.permanent && cmp.Or(cmp.Compare(b.severity, a.severity), cmp.Compare(a.text, b.text)) > 0 {
+	rank := cmp.Or(cmp.Compare(b.severity, a.severity), cmp.Compare(b.crashes, a.crashes), cmp.Compare(a.text+a.advice, b.text+b.advice))
+	if b.permanent && !a.permanent || a.permanent == b.permanent && rank > 0 {
 		return b
 	}
 	return a
@@ -160,7 +166,7 @@ func diagnoseWaiting(p *corev1.Pod, c *corev1.ContainerStatus, w *corev1.Contain
 		return diagnosePull(p, c.Image, w.Message)
 	case "CreateContainerConfigError":
 		cause := describeConfigError(w.Message) // an unknown cause may be a kubelet cache timeout
-		return problem{startFailed, w.Reason + ": " + container + ": " + cmp.Or(cause, "invalid configuration: see the pod's events"), cause != ""}
+		return problem{severity: startFailed, text: w.Reason + ": " + container + ": " + cmp.Or(cause, "invalid configuration: see the pod's events"), permanent: cause != ""}
 	case "RunContainerError", "StartError":
 		return permanent(startFailed, describeStartError(container, w.Message))
 	case "CreateContainerError", "PreCreateHookError", "PreStartHookError", "PostStartHookError":
@@ -188,29 +194,12 @@ func diagnoseCrash(p *corev1.Pod, c *corev1.ContainerStatus, last *corev1.Contai
 	case c.RestartCount < crashLoopRestarts:
 		return transient(starting, container+" "+describeExit(last))
 	}
-	return transient(crashLooping, crashLoopPrefix+container+" "+describeExit(last)+crashLoopSuffix+logsCommand(p, c.Name))
-}
-
-// mostCrashes returns the highest number of exits among the containers that are not ready.
-func mostCrashes(pods []*corev1.Pod) (most int32) {
-	for _, p := range pods {
-		for _, c := range containerStatuses(p) {
-			switch {
-			case c.Ready:
-			case c.State.Running != nil:
-				most = max(most, c.RestartCount)
-			default:
-				most = max(most, c.RestartCount+1)
-			}
-		}
+	exit, crashes := container+" "+describeExit(last), c.RestartCount
+	if c.State.Running == nil {
+		crashes++
 	}
-	return most
+	return problem{severity: crashLooping, text: "CrashLoopBackOff: " + exit + " repeatedly", exit: exit, advice: ": run " + logsCommand(p, c.Name), crashes: crashes}
 }
-
-const (
-	crashLoopPrefix = "CrashLoopBackOff: "
-	crashLoopSuffix = " repeatedly: run "
-)
 
 // logsCommand returns the command that prints a container's logs.
 func logsCommand(p *corev1.Pod, container string) string {
@@ -292,7 +281,7 @@ func diagnosePull(p *corev1.Pod, image, text string) problem {
 	if cause == needsPullSecret && !isAddonPod(p) {
 		cause = "requires a pull secret: set the value imagePullSecrets"
 	}
-	return problem{pullFailed, prefix + cmp.Or(cause, "cannot be pulled"), cause != ""}
+	return problem{severity: pullFailed, text: prefix + cmp.Or(cause, "cannot be pulled"), permanent: cause != ""}
 }
 
 // These capture only valid object names and keys.
@@ -418,7 +407,8 @@ func diagnoseCreate(reason, text string, terminating bool) problem {
 		summary = "ServiceAccount " + m[1] + " not found"
 	}
 	recovers := strings.Contains(text, "failed calling webhook") || terminating && exceeded().MatchString(text)
-	return problem{createFailed, cmp.Or(reason, "FailedCreate") + ": cannot create pods: " + cmp.Or(summary, "see the ReplicaSet's events"), !recovers}
+	text = cmp.Or(reason, "FailedCreate") + ": cannot create pods: " + cmp.Or(summary, "see the ReplicaSet's events")
+	return problem{severity: createFailed, text: text, permanent: !recovers}
 }
 
 // resources returns the names in a list such as requests.cpu=1,pods=1.

@@ -129,8 +129,11 @@ func TestAssess_PodProblems(t *testing.T) {
 			p := pod(t, tc.status)
 			for which, p := range map[string]*corev1.Pod{"as it is": p, "slim": health.SlimPod(p), "slim twice": health.SlimPod(health.SlimPod(p))} {
 				h := health.Assess(live, []*corev1.Pod{p}, health.Recorded{}, now)
-				if h.State != tc.state || h.Reason != "Deployment/d: "+tc.reason || h.Components[0].Reason != tc.reason {
+				if c := h.Components[0]; h.State != tc.state || h.Reason+h.Advice != "Deployment/d: "+tc.reason || c.Reason != tc.reason {
 					t.Errorf("%s: %v, %s, want %v, %s", which, h.State, h.Reason, tc.state, tc.reason)
+				}
+				if cause := h.Components[0].Cause; strings.Contains(h.Reason+cause, "zae addon logs") || h.Advice != "" && cause+h.Advice != tc.reason {
+					t.Errorf("%s: the advice is not separate: %+v", which, h)
 				}
 				if strings.Contains(fmt.Sprint(h), "c4n4ry") {
 					t.Errorf("%s: leaked a raw message: %v", which, h)
@@ -216,12 +219,18 @@ func TestPodChanged(t *testing.T) {
 		return p
 	}
 	creating, running, pulling := pod(t, waitingStatus("ContainerCreating", "")), pod(t, "phase: Running"), pod(t, waitingStatus("ErrImagePull", ""))
+	crashed := func(restarts, state string) *corev1.Pod {
+		return pod(t, "containerStatuses: [{name: w, restartCount: "+restarts+", state: "+state+", lastState: {terminated: {exitCode: 1}}}]")
+	}
+	const backOff = "{waiting: {reason: CrashLoopBackOff}}"
 	active, succeeded, failed := podOf(t, "Job", "j", "phase: Running"), podOf(t, "Job", "j", "phase: Succeeded"), podOf(t, "Job", "j", "phase: Failed\ncontainerStatuses: [{name: w, state: {terminated: {exitCode: 3}}}]")
 	for name, tc := range map[string]struct {
 		before, after *corev1.Pod
 		counts        bool
 	}{
 		"unbound PVC":                                 {nil, pod(t, unschedulableStatus("pod has unbound immediate PersistentVolumeClaims")), true},
+		"a restart after a crash":                     {crashed("2", backOff), crashed("3", "{running: {}}"), false},
+		"another crash":                               {crashed("3", "{running: {}}"), crashed("3", backOff), true},
 		"a new pod":                                   {nil, creating, false},
 		"a pod that runs":                             {creating, running, false},
 		"a deleted pod":                               {running, nil, false},

@@ -161,8 +161,8 @@ func containerStatuses(p *corev1.Pod) []corev1.ContainerStatus {
 }
 
 // PodChanged reports whether a pod event carries information that its workload's status does not: its problem changed,
-// it lost readiness, or it stopped, which may complete a rollout or unblock a Job's replacement. before is nil for a
-// new pod, after for a deleted one.
+// it crashed again, it lost readiness, or it stopped, which may complete a rollout or unblock a Job's replacement. before
+// is nil for a new pod, after for a deleted one.
 func PodChanged(before, after *corev1.Pod) bool {
 	wasTerminating := before != nil && before.DeletionTimestamp != nil && !hasStopped(before)
 	terminated := wasTerminating && (after == nil || hasStopped(after))

@@ -45,6 +45,8 @@ type changeFlags struct {
 	harmlessOnly bool
 	// skipAtomicWait is set by the commands that need not wait for an undecided atomic install.
 	skipAtomicWait bool
+	// rollback is set by zae addon rollback.
+	rollback bool
 }
 
 func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {

@@ -2,7 +2,6 @@ package addon
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -34,9 +33,6 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 
 func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *planview.View {
 	doc.Generation = 0 // the plan belongs to no generation
-	if summary := doc.PlanSummary; summary != nil {
-		summary.Warnings = slices.DeleteFunc(summary.Warnings, ch.aboutNewService)
-	}
 	v := planview.New(&doc, ch.before, ch.values)
 	v.Adding = ch.adding
 	v.LoadDeployed(ctx, ch.c)

@@ -14,7 +14,6 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/plan"
 )
 
 // ownService is a service that is named after the addon it is for.
@@ -90,13 +89,6 @@ func (ch *change) planOwnService(ctx context.Context, kind string) (*ownService,
 		return nil, fault.New(fault.NameTaken, "service %s is used by %s", ref, fault.JoinFirst(others)).WithHint(bind)
 	}
 	return &ownService{ref: ref}, nil
-}
-
-// aboutNewService reports whether a warning is about a service that the same plan creates.
-func (ch *change) aboutNewService(warning plan.Notice) bool {
-	return slices.ContainsFunc(ch.services, func(own *ownService) bool {
-		return own.creation != nil && strings.HasPrefix(warning.Text, "service "+own.ref.String()+" ")
-	})
 }
 
 func (ch *change) printServices(p *ui.Printer) {

@@ -73,7 +73,7 @@ func runRollback(ctx context.Context, a *cmdutil.App, name string, o *rollbackOp
 	case o.list:
 		return addonview.ListHistory(ctx, a, name, o.output, true)
 	}
-	o.skipAtomicWait = true // a rollback needs no other rollback
+	o.rollback, o.skipAtomicWait = true, true // a rollback needs no other rollback
 	ch, err := newChangeToExisting(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
 	if err != nil {
 		return err

@@ -2,6 +2,7 @@ package addon
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"net/url"
 	"slices"
@@ -44,6 +45,8 @@ func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 		return ""
 	case !ch.installed: // the deployed revision is still the latest one
 		return "zae addon rollback " + ch.name + " --to 1"
+	case ch.flags.rollback && ch.deployed.Revision != 0: // repeating the command would read as going back further
+		return fmt.Sprintf("zae addon rollback %s --revision %d", ch.name, ch.deployed.Revision)
 	case ch.deployed.Ready:
 		return "zae addon rollback " + ch.name
 	default: // rollback would select an older revision

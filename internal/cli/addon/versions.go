@@ -53,7 +53,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		f := *fault.From(err)
 		if !isCancelled(&f) {
 			hint := "the registry query failed on this machine, but the operator may still reach it; pass --version"
-			if strings.Contains(f.Hint, "--allow-loopback-registry") {
+			if chart.IsPlainHTTP(err) {
 				hint += " or --allow-loopback-registry"
 			}
 			f.Hint = hint

@@ -121,7 +121,12 @@ func readyText(components []v1alpha1.Component) string {
 	if len(components) == 0 {
 		return "-"
 	}
-	ready := len(components) - len(watch.Unready(components))
+	ready := 0
+	for _, c := range components {
+		if c.Ready >= c.Desired { // during a rolling update, the old pods still serve
+			ready++
+		}
+	}
 	return fmt.Sprintf("%d/%d", ready, len(components))
 }
 

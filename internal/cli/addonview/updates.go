@@ -1,6 +1,7 @@
 package addonview
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -82,6 +83,7 @@ func printOutdated(a *cmdutil.App, addons []apitype.OutdatedAddon) {
 	}
 	if slices.ContainsFunc(addons, func(addon apitype.OutdatedAddon) bool { return addon.Skip == "" }) {
 		a.Err.Printf("to review each plan: zae addon upgrade --all\n")
+		a.Err.Printf("with --yes, it installs the newest harmless version, which may be older than LATEST\n")
 	}
 }
 
@@ -123,10 +125,14 @@ func AddAutoUpdateRows(t *ui.Table, auto *apitype.AutoUpdate) {
 		policy = strings.Join(ui.NonEmpty(policy, "skipped: "+auto.Skipped), "; ")
 	}
 	t.Row("auto-update", policy)
-	if last := auto.Last; last != nil {
+	last, review := auto.Last, auto.Review
+	if last != nil && last.Outcome == apitype.AutoUpdateHeld { // it was never tried
+		last, review = nil, cmp.Or(review, last)
+	}
+	if last != nil {
 		t.Row("last update", describeOutcome(last))
 	}
-	if review := auto.Review; review != nil && (auto.Last == nil || auto.Last.Version != review.Version) {
+	if review != nil && (last == nil || last.Version != review.Version) {
 		t.Row("held update", describeOutcome(review))
 	}
 }

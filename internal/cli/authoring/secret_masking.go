@@ -15,7 +15,6 @@ import (
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/worker"
 )
@@ -196,8 +195,8 @@ func (m *masker) redact(v any) any {
 // controlRender is the chart rendered with the same values but different secrets.
 type controlRender struct {
 	set      manifest.Set
-	redactor *ui.Redactor // for the substituted secrets
-	errors   []string     // set if rendering failed
+	redactor *ui.Redactor  // for the substituted secrets
+	errors   values.Errors // set if rendering failed
 }
 
 // controlRenders renders with two sets of substitutes: one derived from the schema, and one shaped like the real
@@ -298,7 +297,8 @@ func (c *offlineChart) renderControl(ctx context.Context, others map[string]stri
 // revealTemplateErrors adds the chart's message to template errors that also occur with substitute secrets, since that
 // message cannot contain a real one.
 func (c *offlineChart) revealTemplateErrors(ctx context.Context, checked *engine.Checked) error {
-	failed := slices.ContainsFunc(checked.ValuesErrors, plan.IsTemplateError)
+	withheld := func(e values.Error) bool { return e.ID == v1alpha1.DetailTemplateWithheld }
+	failed := slices.ContainsFunc(checked.ValuesErrors, withheld)
 	if !failed || len(c.values.Secrets) == 0 { // without secrets, errors are already shown in full
 		return nil
 	}
@@ -306,10 +306,11 @@ func (c *offlineChart) revealTemplateErrors(ctx context.Context, checked *engine
 	if t == nil || err != nil {
 		return err
 	}
-	for i, text := range checked.ValuesErrors {
+	for i, e := range checked.ValuesErrors {
 		for _, control := range t.errors {
-			if plan.IsTemplateError(text) && strings.HasPrefix(control, text+": ") {
-				checked.ValuesErrors[i] = t.redactor.Redact(control)
+			if withheld(e) && control.ID == v1alpha1.DetailTemplateFailed && control.Location == e.Location {
+				control.Message = t.redactor.Redact(control.Message)
+				checked.ValuesErrors[i] = control
 			}
 		}
 	}

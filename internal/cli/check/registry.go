@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // defaultFetch is the default --timeout. It exceeds the operator's own registry timeout.
@@ -79,8 +80,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) erro
 			WithHint("check the zae-operator logs"))
 	case err != nil:
 		fail(err)
-	case got.Doc.Plan == nil || got.Doc.Plan.Chart.Stale,
-		strings.Contains(got.Doc.Message, chart.StaleMarker): // older servers report it only in the message
+	case got.Doc.Plan == nil || got.Doc.Plan.Chart.Stale || plan.LegacyStale(got.Doc.Message):
 		fail(fault.New(fault.Registry, "%s", got.Doc.Message))
 	default:
 		pulled := got.Doc.Plan.Chart

@@ -1,12 +1,13 @@
 package planview
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/compare"
+	"zaentrum.io/zae/internal/display"
 )
 
 // maxPerKind limits the printed differences of one kind. The JSON output has all of them.
@@ -28,13 +29,16 @@ func (v *View) printComparison(p *ui.Printer) {
 		}
 		return
 	}
-	p.Section("Changes to review", heldLines(c))
+	p.Section("Changes to review", v.heldLines(c))
 }
 
-func heldLines(c *v1alpha1.Comparison) (lines []string) {
+func (v *View) heldLines(c *v1alpha1.Comparison) (lines []string) {
 	more, counts := 0, map[string]int{}
 	held := c.Held()
 	for _, d := range held {
+		if v.Rollback && d.ID == compare.VersionNotRaised {
+			continue // that is its purpose
+		}
 		if counts[d.ID]++; counts[d.ID] > maxPerKind {
 			more++
 			continue
@@ -45,7 +49,10 @@ func heldLines(c *v1alpha1.Comparison) (lines []string) {
 		more += int(c.Omitted)
 	}
 	if more > 0 {
-		lines = append(lines, fmt.Sprintf("… and %d more", more))
+		lines = append(lines, display.More(more))
+	}
+	if counts[compare.FieldChanged] > 0 {
+		lines = append(lines, "to see the old and new values, run zae addon diff with the same version and values")
 	}
 	return lines
 }

@@ -69,10 +69,9 @@ func (v *View) templateErrorHint(problem addonplan.ValuesError) string {
 
 // inputHints returns a hint for each input that a values error concerns, unless it is already in shown.
 func (v *View) inputHints(problem addonplan.ValuesError, shown map[string]bool) []string {
-	path, _, _ := strings.Cut(problem.String(), ": ") // Path is empty for some keys with spaces
 	var hints []string
 	for _, in := range v.Inputs {
-		if !shown[in.Path] && (in.Path == path || v.missing(in) && strings.HasPrefix(in.Path, path+".")) {
+		if !shown[in.Path] && (in.Path == problem.Path || v.missing(in) && strings.HasPrefix(in.Path, problem.Path+".")) {
 			shown[in.Path] = true
 			hints = append(hints, v.inputHint(in))
 		}

@@ -27,7 +27,7 @@ func PrintTemplateChanges(p *ui.Printer, plan *templates.Plan) {
 		case templates.ActionOrphan:
 			t.Row(ui.Style(ui.Changed, "orphan"), id, "kept, but no longer managed")
 		default:
-			t.Row(ui.Style(ui.Changed, string(c.Action)), id, strings.Join(addonplan.SummarizeFields(c.Fields, false), ", "))
+			t.Row(ui.Style(ui.Changed, string(c.Action)), id, strings.Join(addonplan.SummarizeFields(c.Fields, 0), ", "))
 		}
 	}
 	t.Print(p)

@@ -42,6 +42,8 @@ type View struct {
 	FromFile bool
 	// Adding is true for zae addon add of a new addon, which can create its services.
 	Adding bool
+	// Rollback is true for zae addon rollback.
+	Rollback bool
 	// Rendered is true for zae addon render.
 	Rendered bool
 	// ChartValues is true if input defaults come from values.yaml rather than the schema.

@@ -44,14 +44,26 @@ func TestPrint_Comparison(t *testing.T) {
 	tag := v1alpha1.Difference{ID: "image-tag", Harmless: true, Message: "a new tag"}
 	field := v1alpha1.Difference{ID: "field-changed", Message: "a field"}
 	for want, c := range map[string]v1alpha1.Comparison{
-		`Harmless changes\W+image-tag\n`:                               {Harmless: true, Differences: []v1alpha1.Difference{tag, tag}},
-		`Changes to review\W+field-changed: a field\n\s*plan:`:         {Differences: []v1alpha1.Difference{field, tag}, Omitted: 9},
-		`Changes to review(\W+field-changed: a field){5}\W+and 4 more`: {Differences: slices.Repeat([]v1alpha1.Difference{field}, 7), Omitted: 2},
+		`Harmless changes\W+image-tag\n`: {Harmless: true, Differences: []v1alpha1.Difference{tag, tag}},
+		`Changes to review\W+field-changed: a field\W+to see .* zae addon diff .*\n\s*plan:`: {Differences: []v1alpha1.Difference{field, tag}, Omitted: 9},
+		`Changes to review(\W+field-changed: a field){5}\W+and 4 more`:                       {Differences: slices.Repeat([]v1alpha1.Difference{field}, 7), Omitted: 2},
 	} {
 		var out bytes.Buffer
 		New(&apitype.AddonChart{Plan: &v1alpha1.Plan{Comparison: &c}}, nil, nil).Print(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)})
 		if !regexp.MustCompile(want).Match(out.Bytes()) {
 			t.Errorf("got\n%s\nwant %s", &out, want)
+		}
+	}
+}
+
+func TestPrint_RollbackExpectsLowerVersion(t *testing.T) {
+	t.Parallel()
+	for _, rollback := range []bool{false, true} {
+		var out bytes.Buffer
+		v := New(&apitype.AddonChart{Plan: &v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{{ID: "version-not-raised"}}}}}, nil, nil)
+		v.Rollback = rollback
+		if v.Print(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)}); bytes.Contains(out.Bytes(), []byte("Changes to review")) == rollback {
+			t.Errorf("with Rollback set to %t, got\n%s", rollback, &out)
 		}
 	}
 }

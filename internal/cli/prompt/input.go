@@ -226,6 +226,5 @@ func ValidateValue(in inputs.Input, v any) string {
 	if len(found) == 0 {
 		return ""
 	}
-	_, what, _ := strings.Cut(found[0], ": ")
-	return what
+	return found[0].Message
 }

@@ -85,7 +85,7 @@ func (m Sampler) Accepts(in inputs.Input, v any) bool {
 	tree := map[string]any{}
 	values.Set(tree, strings.Split(in.Path, "."), v)
 	for _, problem := range m.Schema.Validate(tree) {
-		if after, ok := strings.CutPrefix(problem, in.Path); ok && strings.ContainsAny(after[:1], ":.[") {
+		if after, ok := strings.CutPrefix(problem.Path, in.Path); ok && (after == "" || strings.ContainsAny(after[:1], ".[")) {
 			return false
 		}
 	}

@@ -304,10 +304,10 @@ func Equal(a, b any) bool {
 }
 
 // Repair overrides invalid defaults with samples so that linting can continue. It reports whether it changed anything.
-func (s *Space) Repair(problems []string, files *source.Files) bool {
+func (s *Space) Repair(problems values.Errors, files *source.Files) bool {
 	n := len(s.Overrides)
 	for _, problem := range problems {
-		path, _, _ := strings.Cut(problem, ": ")
+		path := problem.Path
 		keys := strings.Split(path, ".")
 		if slices.ContainsFunc(s.Overrides, func(a Assignment) bool { return slices.Equal(a.Path, keys) }) {
 			continue

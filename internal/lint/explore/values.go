@@ -75,8 +75,7 @@ func (s *Space) complete(r Scenario, picked bool) ValueSet {
 	for range 4 { // some conditions show up only in validation
 		added := false
 		for _, problem := range s.Validate(vals) {
-			path, what, _ := strings.Cut(problem, ": ")
-			if in, ok := s.Schema.Input(path); ok && strings.HasPrefix(what, "is required") && add(in) {
+			if in, ok := s.Schema.Input(problem.Path); ok && problem.ID == v1alpha1.DetailRequired && add(in) {
 				added = true
 			}
 		}
@@ -149,13 +148,13 @@ func (vals ValueSet) Key() string {
 }
 
 // Validate merges values over the chart's defaults and returns the schema errors.
-func (s *Space) Validate(vals ValueSet) []string {
+func (s *Space) Validate(vals ValueSet) values.Errors {
 	if s.Exhausted || s.schemaless {
 		return nil
 	}
 	layers := values.Layers{Defaults: s.Defaults, Subcharts: s.Subcharts, Generated: vals.generated, Spec: vals.Spec, From: vals.From}
 	out := s.Schema.Validate(layers.Merged())
-	s.Exhausted = slices.ContainsFunc(out, func(p string) bool { return strings.HasSuffix(p, "takes too long") })
+	s.Exhausted = slices.ContainsFunc(out, func(e values.Error) bool { return e.ID == v1alpha1.DetailTooComplex })
 	return out
 }
 

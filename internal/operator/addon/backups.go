@@ -7,7 +7,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply/health"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/backup"
@@ -32,14 +31,8 @@ func (r *reconciler) backupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewe
 
 // heldOutcome reports an addon whose spec is not applied for now, with the health of what is deployed.
 func (r *reconciler) heldOutcome(ctx context.Context, a *v1alpha1.ZaentrumAddon, reason, message string) (*outcome, error) {
-	observed, err := r.engine.Cluster.Observe(ctx, owner(a), nil)
-	if err != nil {
-		return nil, err
-	}
-	return &outcome{
-		waiting: message, ready: condition{metav1.ConditionFalse, reason, message},
-		health: new(r.engine.Assess(owner(a), observed.Owned, health.Recorded{Components: a.Status.Components, Jobs: a.Status.Jobs})),
-	}, nil
+	o := &outcome{waiting: message, ready: condition{metav1.ConditionFalse, reason, message}}
+	return r.withDeployedHealth(ctx, a, o)
 }
 
 // backupSources returns what the backup controller needs from this one. It runs concurrently, and so uses no addon state.

@@ -28,7 +28,7 @@ func (o *outcome) addComparison(deployed *engine.Checked, p *engine.Previewed) {
 	if p.Blocked() {
 		o.plan.Comparison.Harmless = false
 	}
-	if deployed == nil {
+	if deployed == nil || deployed.Retryable {
 		o.unchanged = nil // try again on the next reconcile
 	}
 }

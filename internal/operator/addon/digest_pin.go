@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/charts"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // resolvedChart is what a chart reference currently points to.
@@ -110,7 +111,7 @@ func (o *outcome) addPin(a *v1alpha1.ZaentrumAddon, pin digestPin) {
 		o.unchanged.chart = pin.resolved
 	}
 	if pin.holdsBack() {
-		o.addWarning(pin.republished.message(a))
+		o.warnRepublished(pin.republished.message(a), pin.republished.newDigest)
 	} else if pin.resolved.stale != "" {
 		o.plan.Chart.Stale = true
 		o.appendMessage(strings.ReplaceAll(pin.resolved.stale, pin.resolved.digest, pin.digest))
@@ -124,9 +125,9 @@ func (o *outcome) markReviewed(a *v1alpha1.ZaentrumAddon) {
 	o.reviewed = chartAt(a, digest)
 	if previous != "" && previous != digest && a.Spec.Chart.Digest == "" {
 		o.republished = &republished{previous, digest, "this plan uses the new content"}
-		o.addWarning(o.republished.message(a))
+		o.warnRepublished(o.republished.message(a), digest)
 	} else if w := republishedWarning(a.Status.Plan, digest); w != "" && previous == digest && a.Status.Plan.Chart.Digest == digest {
-		o.addWarning(w)
+		o.warnRepublished(w, digest)
 	}
 }
 
@@ -172,24 +173,19 @@ func specIsDeployed(a *v1alpha1.ZaentrumAddon) bool {
 // republished describes a chart whose content changed under the same reference and version.
 type republished struct{ oldDigest, newDigest, consequence string }
 
-// republishedPrefix is matched against stored statuses, so it must not change.
-const republishedPrefix = "the chart was published again, "
-
 // message describes the change. The chart reference comes last, because a long one may be truncated.
 func (m *republished) message(a *v1alpha1.ZaentrumAddon) string {
-	return fmt.Sprintf("%s%s replaces %s: %s (%s)", republishedPrefix, m.newDigest, m.oldDigest, m.consequence, charts.DisplayRef(a.Spec.Chart))
+	return fmt.Sprintf("the chart was published again, %s replaces %s: %s (%s)", m.newDigest, m.oldDigest, m.consequence, charts.DisplayRef(a.Spec.Chart))
 }
 
 // republishedWarning returns the plan's warning that the tag moved to digest, or "".
 func republishedWarning(p *v1alpha1.Plan, digest string) string {
-	if p != nil {
-		for _, w := range p.Warnings {
-			if strings.HasPrefix(w, republishedPrefix+digest) {
-				return w
-			}
-		}
-	}
-	return ""
+	return plan.Find(p, func(d v1alpha1.PlanDetail) bool { return d.ID == v1alpha1.DetailRepublished && d.Digest == digest })
+}
+
+func (o *outcome) warnRepublished(text, digest string) {
+	plan.Add(o.plan, text, v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailRepublished, Digest: digest})
+	o.appendMessage(text)
 }
 
 func replanHint(a *v1alpha1.ZaentrumAddon) string {

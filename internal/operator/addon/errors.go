@@ -60,7 +60,11 @@ func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	} else {
 		return nil, err
 	}
-	// The deployed objects keep running, so keep reporting their health.
+	return r.withDeployedHealth(ctx, a, o)
+}
+
+// withDeployedHealth completes an outcome that applies nothing. The deployed objects keep running, so it reports their health.
+func (r *reconciler) withDeployedHealth(ctx context.Context, a *v1alpha1.ZaentrumAddon, o *outcome) (*outcome, error) {
 	observed, err := r.engine.Cluster.Observe(ctx, owner(a), nil)
 	if err != nil {
 		return nil, err

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -87,10 +86,9 @@ func (r *reconciler) recordPhaseChange(ctx context.Context, a *v1alpha1.Zaentrum
 
 // recordEvictions records an eviction that did not change the phase, since the status forgets it once the pod is replaced.
 func (r *reconciler) recordEvictions(a *v1alpha1.ZaentrumAddon, before *v1alpha1.ZaentrumAddonStatus) {
-	evicted := func(c v1alpha1.Component) bool { return strings.HasPrefix(c.Reason, health.ReasonEvicted) }
 	for _, c := range a.Status.Components {
-		reported := slices.ContainsFunc(before.Components, func(b v1alpha1.Component) bool { return b.Name == c.Name && evicted(b) })
-		if evicted(c) && !reported {
+		reported := slices.ContainsFunc(before.Components, func(b v1alpha1.Component) bool { return b.Name == c.Name && b.Eviction != "" })
+		if c.Eviction != "" && !reported {
 			r.recordEvent(a, nil, corev1.EventTypeWarning, health.ReasonEvicted, c.Kind+"/"+c.Name+": "+c.Reason)
 		}
 	}

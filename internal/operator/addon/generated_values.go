@@ -6,7 +6,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -76,7 +75,9 @@ func (r *reconciler) generator(a *v1alpha1.ZaentrumAddon, known *redaction.Secre
 
 // inPlanEffects reports whether the stored plan lists path as newly generated. This survives an operator restart.
 func inPlanEffects(a *v1alpha1.ZaentrumAddon, path string) bool {
-	return a.Spec.Suspend && a.Status.Plan != nil && slices.Contains(a.Status.Plan.Effects, plan.Generates(path))
+	return a.Spec.Suspend && plan.Find(a.Status.Plan, func(d v1alpha1.PlanDetail) bool {
+		return d.ID == v1alpha1.DetailGenerated && d.Path == path
+	}) != ""
 }
 
 // listGenerated adds newly generated values to the plan's effects until they are applied.
@@ -86,7 +87,7 @@ func (r *reconciler) listGenerated(a *v1alpha1.ZaentrumAddon, o *outcome, paths 
 		return
 	}
 	for _, path := range paths {
-		o.plan.Effects = append(o.plan.Effects, plan.Generates(path))
+		plan.AddGenerated(o.plan, path)
 	}
 }
 

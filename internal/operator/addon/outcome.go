@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // Condition reasons.
@@ -39,8 +40,10 @@ type outcome struct {
 	// waiting, if set, replaces the status message and leaves the rest of the status unchanged.
 	waiting string
 
-	phase          v1alpha1.Phase
-	message        string
+	phase   v1alpha1.Phase
+	message string
+	// notes is the end of the message, after the part that describes health.
+	notes          string
 	planned, ready condition
 	plan           *v1alpha1.Plan
 
@@ -147,7 +150,8 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 	}
 	if c.Applied {
 		// Clearing the applied changes now saves the next reconcile a status write.
-		o.plan.Changes, o.plan.DeletesData, o.plan.Effects = v1alpha1.Changes{}, nil, nil
+		o.plan.Changes, o.plan.DeletesData = v1alpha1.Changes{}, nil
+		plan.Clear(o.plan, v1alpha1.PlanEffects)
 		o.planned.message = summarizePlan(o.plan)
 		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
 		o.route = c.Route
@@ -157,13 +161,14 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 	}
 	h := c.Health
 	if len(c.Report.Waiting) > 0 {
-		h.State, h.Reason = health.Installing, fmt.Sprintf("waiting for the previous %s to terminate", c.Report.Waiting[0])
+		h.State, h.Advice, h.Reason = health.Installing, "", fmt.Sprintf("waiting for the previous %s to terminate", c.Report.Waiting[0])
 	}
 	if lost := terminatingData(c.Previewed); lost != "" {
-		h.State, h.Reason = health.Degraded, lost
+		h.State, h.Advice, h.Reason = health.Degraded, "", lost
 	}
 	o.setHealth(a, h)
-	o.message += staleNote(c.Stale) + terminatingNote(c) + pendingPruneNote(o.pendingPrune)
+	o.notes = staleNote(c.Stale) + terminatingNote(c) + pendingPruneNote(o.pendingPrune)
+	o.message += o.notes
 	return o
 }
 
@@ -178,7 +183,7 @@ func (o *outcome) setHealth(a *v1alpha1.ZaentrumAddon, h health.Status) {
 		phase, ready.reason = v1alpha1.PhaseInstalling, reasonProgressing
 	}
 	if !a.Spec.Suspend {
-		o.phase, o.message = phase, ready.message
+		o.phase, o.message = phase, ready.message+h.Advice
 	} else if a.Status.LastAppliedChart == nil {
 		ready = condition{metav1.ConditionFalse, reasonNotApplied, "not installed"}
 	}
@@ -202,7 +207,7 @@ func (o *outcome) addWarning(text string) {
 // appendMessage adds text to the message and to the Planned condition.
 func (o *outcome) appendMessage(text string) {
 	text = "; " + display.Fit(text, statuslimit.MaxMessage/2)
-	o.message = display.Fit(o.message, statuslimit.MaxMessage-len(text)) + text
+	o.message, o.notes = display.Fit(o.message, statuslimit.MaxMessage-len(text))+text, o.notes+text
 	o.planned.message = display.Fit(o.planned.message, statuslimit.MaxMessage-len(text)) + text
 }
 

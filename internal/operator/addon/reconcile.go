@@ -239,7 +239,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	}
 	spec, err := plainValues(a)
 	if err != nil {
-		from.refuse("values: %v", err)
+		from.refuse("values", "%v", err)
 	}
 	return engine.Request{
 		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"maps"
 	"strconv"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -129,19 +128,19 @@ func (s *steadyState) outcome(a *v1alpha1.ZaentrumAddon, h health.Status) *outco
 // saveSteadyState records a full reconcile if it had nothing to do and the status reflects it completely.
 func (r *reconciler) saveSteadyState(a *v1alpha1.ZaentrumAddon, o *outcome, versions inputVersions, patch patchResult) {
 	s := r.state(a)
-	suffix, intact := strings.CutPrefix(o.message, o.ready.message)
-	if o.unchanged == nil || versions == nil || patch.truncated || patch.deferredFor > 0 || !intact && !a.Spec.Suspend {
+	shortened := len(o.message) < len(o.ready.message)+len(o.notes)
+	if o.unchanged == nil || versions == nil || patch.truncated || patch.deferredFor > 0 || shortened && !a.Spec.Suspend {
 		s.steady = nil
 		return
 	}
 	s.steady = &steadyState{
 		addonVersion: a.ResourceVersion, versions: versions, chart: o.unchanged.chart,
-		objects: r.engine.Cluster.Fingerprint(o.unchanged.owned), since: r.now(), health: *o.health, messageSuffix: suffix,
+		objects: r.engine.Cluster.Fingerprint(o.unchanged.owned), since: r.now(), health: *o.health, messageSuffix: o.notes,
 	}
 }
 
 // sameHealth compares the fields that the status shows. Semantic.DeepEqual would panic on RecheckAt, a time.Time.
 func sameHealth(a, b health.Status) bool {
-	return a.State == b.State && a.Reason == b.Reason &&
+	return a.State == b.State && a.Reason == b.Reason && a.Advice == b.Advice &&
 		equality.Semantic.DeepEqual(a.Components, b.Components) && equality.Semantic.DeepEqual(a.Jobs, b.Jobs)
 }

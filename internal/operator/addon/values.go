@@ -14,12 +14,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
-	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -57,13 +57,13 @@ func unknownKeyWarnings(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) (warnings [
 	for _, key := range schema.UnknownKeys(tree) {
 		warnings = append(warnings, key+" is not in the chart's schema or values.yaml, and may have no effect")
 	}
-	return statuslimit.TruncateMessages(warnings, maxUnknownKeys)
+	return display.LimitLines(warnings, maxUnknownKeys)
 }
 
 // resolved is the result of reading spec.valuesFrom.
 type resolved struct {
 	from     []values.From
-	problems []string                     // values errors for the plan
+	problems values.Errors                // values errors for the plan
 	secrets  []*unstructured.Unstructured // the Secrets that were read
 	known    *redaction.Secrets           // receives their values
 }
@@ -74,17 +74,16 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 	out := &resolved{known: known}
 	read := map[string]*unstructured.Unstructured{}
 	for i, src := range a.Spec.ValuesFrom {
-		where := fmt.Sprintf("valuesFrom[%d]: %s/%s", i, src.Kind, src.Name)
+		where, id := fmt.Sprintf("valuesFrom[%d]", i), string(src.Kind)+"/"+src.Name
 		if !strings.HasPrefix(src.Name, v1alpha1.ValuesObjectPrefix(a.Name)) {
-			out.refuse("%s refused: its name must start with %s", where, v1alpha1.ValuesObjectPrefix(a.Name))
+			out.refuse(where, "%s refused: its name must start with %s", id, v1alpha1.ValuesObjectPrefix(a.Name))
 			continue
 		}
-		id := string(src.Kind) + "/" + src.Name
 		u, seen := read[id]
 		if !seen {
 			var err error
 			if u, err = r.getValuesObject(ctx, a, src.Kind, src.Name); errors.Is(err, errNotLabeled) {
-				out.refuse("%s refused: it must have the label %s=%s", where, v1alpha1.LabelAddon, a.Name)
+				out.refuse(where, "%s refused: it must have the label %s=%s", id, v1alpha1.LabelAddon, a.Name)
 				continue
 			} else if err != nil {
 				return nil, err
@@ -97,34 +96,38 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 		out.add(where, src, u, redaction.IsSecret(a.Name, src))
 	}
 	if known.TooMany() {
-		out.refuse("valuesFrom: the addon's values Secrets hold more than %d values", redaction.MaxSecrets)
+		out.refuse("valuesFrom", "the addon's values Secrets hold more than %d values", redaction.MaxSecrets)
 	}
-	slices.Sort(out.problems)
 	return out, nil
 }
 
-func (o *resolved) refuse(format string, args ...any) {
-	o.problems = append(o.problems, fmt.Sprintf(format, args...))
+func (o *resolved) refuse(where, format string, args ...any) {
+	o.problems = append(o.problems, values.Error{Path: where, Message: fmt.Sprintf(format, args...)})
 }
 
 // add reads one entry from u, which is nil if the object does not exist.
 func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.Unstructured, secret bool) {
+	id := string(src.Kind) + "/" + src.Name
 	if u == nil {
+		missing := values.Error{Path: where, Message: id + " not found"}
+		if src.Kind == v1alpha1.ValuesFromSecret {
+			missing.ID, missing.Secret = v1alpha1.DetailSecretNotFound, src.Name
+		}
 		if !src.Optional {
-			o.refuse("%s not found", where)
+			o.problems = append(o.problems, missing)
 		}
 		return
 	}
 	text, found := resources.DataValue(u, src.Key())
 	if !found {
 		if !src.Optional {
-			o.refuse("%s has no key %s", where, src.Key())
+			o.refuse(where, "%s has no key %s", id, src.Key())
 		}
 		return
 	}
 	if src.TargetPath != "" {
 		if _, err := values.ParsePath(src.TargetPath); err != nil {
-			o.refuse("valuesFrom targetPath %s: %v", src.TargetPath, err)
+			o.refuse("", "valuesFrom targetPath %s: %v", src.TargetPath, err)
 			return
 		}
 		if secret {
@@ -135,7 +138,7 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 	}
 	document, err := values.Decode([]byte(text))
 	if err != nil {
-		o.refuse("%s key %s: %v", where, src.Key(), err)
+		o.refuse(where, "%s key %s: %v", id, src.Key(), err)
 		return
 	}
 	if secret {

@@ -10,7 +10,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -111,16 +110,6 @@ func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
 	}
 	return &apitype.AtomicStatus{
 		State: request.State, Generation: request.Generation, Revision: request.Revision, Deadline: request.Deadline,
-		Reason: FailureOf(request), Note: request.Note,
+		Reason: request.Reason, Note: request.Note,
 	}
 }
-
-// FailureOf returns why an install failed. After a rollback it omits the advice to read the logs of the deleted pods.
-func FailureOf(request *v1alpha1.AtomicRequest) string {
-	if !request.IsRollback() {
-		return request.Reason
-	}
-	return logsAdvice().ReplaceAllString(request.Reason, "")
-}
-
-var logsAdvice = lazy.Regexp(`: run zae addon logs [a-z0-9. -]+`)

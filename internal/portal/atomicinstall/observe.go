@@ -1,6 +1,7 @@
 package atomicinstall
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 )
 
 // minCrashes is how often a container must have exited before its crash loop ends an install. With the kubelet's
-// backoff, that takes about half a minute.
+// backoff, that takes about one minute.
 const minCrashes = 4
 
 // progress is the state of an addon during an atomic install.
@@ -121,10 +122,13 @@ func (o *observer) explain(a *v1alpha1.ZaentrumAddon, p progress) string {
 	return unhealthyReason(a) + "; last failure: " + o.lastFailure
 }
 
-func describe(c v1alpha1.Component) string { return c.Kind + "/" + c.Name + ": " + c.Reason }
+// describe omits the advice to read the logs, because a rollback deletes the pod.
+func describe(c v1alpha1.Component) string {
+	return c.Kind + "/" + c.Name + ": " + cmp.Or(c.Cause, c.Reason)
+}
 
-// unhealthyReason explains why an addon is not healthy. It avoids the status message, which also lists pending deletions
-// that the rollback cancels.
+// unhealthyReason explains why an addon is not healthy. It avoids the status message, which also has advice and pending
+// deletions that the rollback makes obsolete.
 func unhealthyReason(a *v1alpha1.ZaentrumAddon) string {
 	for _, job := range a.Status.Jobs {
 		if a.Status.Phase == v1alpha1.PhaseReady && !v1alpha1.JobsFinished([]v1alpha1.JobRun{job}) {

@@ -102,7 +102,7 @@ func startedOutcome(a *v1alpha1.ZaentrumAddon, status addons.UpdateStatus) *apit
 	if request == nil || request.Generation != status.Generation {
 		return result
 	}
-	failure := httpx.Sanitize(cmp.Or(addons.FailureOf(request), "failed"))
+	failure := httpx.Sanitize(cmp.Or(request.Reason, "failed"))
 	switch request.State {
 	case v1alpha1.AtomicSucceeded:
 		result.Outcome, result.Message = apitype.AutoUpdateInstalled, ""

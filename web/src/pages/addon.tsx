@@ -29,7 +29,7 @@ export default function AddonPage({ name }: { name: string }) {
   const announce = useAnnounce()
   const announced = useRef('')
 
-  const text = doc ? addonText(doc) : ''
+  const text = doc ? (summaryOf(doc) ?? (doc.message || doc.phase)) : ''
   useEffect(() => {
     if (text && announced.current && announced.current !== text) announce(`${name}: ${text}`)
     announced.current = text
@@ -196,7 +196,7 @@ function useSetupLink({ name, hasSetup }: Pick<Addon, 'name' | 'hasSetup'>) {
 }
 
 /** Summarizes an addon's status in one line. */
-export function addonText(doc: AddonChart): string {
+function summaryOf(doc: AddonChart): string | undefined {
   if (doc.deleting) return 'Removing'
   if (doc.backupWait) return capitalize(doc.message ?? '')
   if (doc.observedGeneration < doc.generation) return 'Accepted, waiting for the operator'
@@ -214,10 +214,9 @@ export function addonText(doc: AddonChart): string {
     case 'Planned':
       return doc.lastAppliedChart ? `${doc.pending ? 'Change planned' : 'Suspended'}; the deployed version is still running` : 'Planned but not installed'
     case 'PlanFailed':
-      if (countMissingInputs(doc) > 0) return `${count(countMissingInputs(doc), 'input')} needed to plan`
-      return doc.message || doc.phase
+      return countMissingInputs(doc) > 0 ? `${count(countMissingInputs(doc), 'input')} needed to plan` : undefined
     default:
-      return doc.message || doc.phase
+      return undefined // the message describes it
   }
 }
 
@@ -315,7 +314,7 @@ function Details({ doc }: { doc: AddonChart }) {
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
     'Secret inputs': secrets.length > 0 ? `${secrets.join(', ')} set` : services.length === 0 && 'None set',
-    Message: doc.message !== addonText(doc) && doc.message,
+    Message: summaryOf(doc) !== undefined && doc.message,
   }
   return (
     <Card

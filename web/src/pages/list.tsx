@@ -217,8 +217,8 @@ function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | '
   const message = hasFailed(a) ? (a.message ?? '') : ''
   return [
     ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
-    // Skip a reason that the message already includes. While Installing, it is progress unless the component is failing.
-    ...(unhealthy?.reason && !message.includes(unhealthy.reason)
+    // The message of a Degraded addon describes the failure. While Installing, a reason is progress unless the component is failing.
+    ...(unhealthy?.reason && !(a.phase === 'Degraded' && message && unhealthy.failing)
       ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' && !unhealthy.failing ? ('soft' as const) : ('warn-text' as const) }]
       : []),
     ...(a.backups?.failedAt ? [{ text: `Backup failed: ${a.backups.error ?? ''}`, look: 'bad-text' as const }] : []),

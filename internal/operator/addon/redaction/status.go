@@ -17,10 +17,10 @@ import (
 // safeFields lists the types, and the fields as Type.Field, that cannot hold a secret and are stored as they are.
 var safeFields = sets.New(
 	// Constants and times.
-	"Phase", "JobState", "InputState", "FindingLevel", "BackupCause", "Time", "Condition.Type", "Condition.Status",
-	"Condition.Reason", "Finding.ID", "Finding.Title", "Difference.ID", "ChartSignature.Method",
+	"Phase", "JobState", "InputState", "FindingLevel", "PlanList", "BackupCause", "Time", "Condition.Type", "Condition.Status",
+	"Condition.Reason", "Finding.ID", "Finding.Title", "Difference.ID", "PlanDetail.ID", "PlanDetail.Rule", "ChartSignature.Method",
 	// Digests and names that zae generates.
-	"JobRun.Run", "PlanChart.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
+	"JobRun.Run", "PlanChart.Digest", "PlanDetail.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
 	"Backup.ID", "Backup.Addon", "AddonBackups.Task",
 	// Copies of the spec, the annotations and the metadata of values Secrets, which are compared with their source.
 	"AppliedChart", "ValuesSource", "ValuesSecret", "Route", "RouteStatus", "Plan.Adopt", "Plan.Replan", "Installation.ChangedBy",

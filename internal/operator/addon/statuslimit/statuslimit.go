@@ -5,12 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/plan"
 )
 
 // MaxMessage keeps messages readable. The API would allow 32 KiB.
@@ -127,10 +126,11 @@ func truncateJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
 }
 
 func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
-	p.Violations = TruncateMessages(p.Violations, limit)
-	p.ValuesErrors = TruncateMessages(p.ValuesErrors, limit)
-	p.Warnings = TruncateMessages(p.Warnings, limit)
-	p.Effects = TruncateMessages(p.Effects, limit)
+	plan.LimitMessages(p, limit)
+	if c := p.Comparison; c != nil && len(c.Differences) > limit {
+		cut := int32(len(c.Differences) - limit) //nolint:gosec // a comparison lists few differences
+		p.Comparison = &v1alpha1.Comparison{Harmless: c.Harmless, Differences: truncateList(c.Differences, limit, omitted), Omitted: c.Omitted + cut}
+	}
 	p.Inputs = truncateList(p.Inputs, limit, omitted)
 	p.Findings = truncateList(p.Findings, limit, omitted)
 	p.Objects = truncateList(p.Objects, limit, omitted)
@@ -145,24 +145,8 @@ func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
 	p.Changes.Images = truncateList(p.Changes.Images, limit, omitted)
 	p.Changes.Modified = truncateList(p.Changes.Modified, limit, omitted)
 	for i := range p.Changes.Modified {
-		p.Changes.Modified[i].Fields = TruncateMessages(p.Changes.Modified[i].Fields, limit)
+		plan.LimitFields(&p.Changes.Modified[i], limit)
 	}
-}
-
-var moreEntry = lazy.Regexp(`^… and (\d+) more$`)
-
-// TruncateMessages ends a list that is too long with "… and N more", adding to any existing count.
-func TruncateMessages(list []string, limit int) []string {
-	if len(list) <= limit {
-		return list
-	}
-	omitted := len(list) - limit + 1
-	if m := moreEntry().FindStringSubmatch(list[len(list)-1]); m != nil {
-		if n, err := strconv.Atoi(m[1]); err == nil {
-			omitted += n - 1
-		}
-	}
-	return append(slices.Clone(list[:limit-1]), fmt.Sprintf("… and %d more", omitted))
 }
 
 // truncateList returns a copy of at most limit entries, and counts the rest in omitted.

@@ -103,6 +103,10 @@ func huge(r *rand.Rand, counts ...int) *v1alpha1.ZaentrumAddonStatus {
 		Objects: refs(),
 		Changes: v1alpha1.Changes{Added: refs(), Removed: refs()},
 	}
+	p.Comparison = &v1alpha1.Comparison{}
+	for _, text := range texts(100, 1000) {
+		p.Comparison.Differences = append(p.Comparison.Differences, v1alpha1.Difference{Path: text, From: text, To: text, Message: text})
+	}
 	for i := range r.IntN(100) {
 		p.Chart.Annotations[fmt.Sprintf("%d%s", i, long(r.IntN(3000)))] = long(r.IntN(100000))
 	}
@@ -126,7 +130,7 @@ func huge(r *rand.Rand, counts ...int) *v1alpha1.ZaentrumAddonStatus {
 	for i := range many() {
 		m := v1alpha1.ModifiedObject{Kind: "ConfigMap", Name: name(i)}
 		if i < 50 {
-			m.Fields = append(texts(39, 512), "… and 1234 more")
+			m.Fields, m.Omitted = append(texts(39, 512), "… and 1234 more"), 1234
 		}
 		p.Changes.Modified = append(p.Changes.Modified, m)
 	}

@@ -1,0 +1,75 @@
+package v1alpha1
+
+// PlanDetail describes one of a plan's messages for programs, which must not depend on its wording.
+type PlanDetail struct {
+	// List is the field of the plan that has the message.
+	List PlanList `json:"list"`
+
+	// Index is the message's position in that list.
+	Index int32 `json:"index"`
+
+	// ID is the stable identifier of the kind of message, such as value-required. More may be added.
+	ID string `json:"id"`
+
+	// Object is the object that the message is about.
+	// +optional
+	Object ObjectRef `json:"object,omitzero"`
+
+	// Path is the dotted path of a value.
+	// +optional
+	Path string `json:"path,omitempty"`
+
+	// Rule is the ID of a guardrail.
+	// +optional
+	Rule string `json:"rule,omitempty"`
+
+	// Digest is the digest of a chart archive.
+	// +optional
+	Digest string `json:"digest,omitempty"`
+
+	// Text is the message without its object and path. It is omitted if the message has neither.
+	// +optional
+	Text string `json:"text,omitempty"`
+}
+
+// PlanList names a list of messages in a plan: valuesErrors, violations, warnings or effects.
+type PlanList string
+
+// The lists of messages.
+const (
+	PlanValuesErrors PlanList = "valuesErrors"
+	PlanViolations   PlanList = "violations"
+	PlanWarnings     PlanList = "warnings"
+	PlanEffects      PlanList = "effects"
+)
+
+// The IDs of values errors.
+const (
+	DetailInvalid          = "values-invalid" // any other error
+	DetailRequired         = "value-required"
+	DetailEmpty            = "value-empty"
+	DetailTooComplex       = "validation-too-complex"
+	DetailSecretNotFound   = "secret-not-found"
+	DetailTemplateFailed   = "template-failed"
+	DetailTemplateWithheld = "template-failed-withheld" // the template's message is omitted, because it may quote a value
+)
+
+// The IDs of violations and warnings.
+const (
+	DetailGuardrail   = "guardrail"
+	DetailRejected    = "rejected-by-cluster"
+	DetailRepublished = "chart-republished"
+)
+
+// The IDs of effects.
+const (
+	DetailRerun       = "job-rerun"
+	DetailRecreated   = "object-recreated" // it is, or was, deleted outside the plan
+	DetailRollout     = "pods-rolled"
+	DetailNoDryRun    = "dry-run-unsupported"
+	DetailDataDeleted = "data-deleted"
+	DetailKept        = "object-kept"
+	DetailTakenBack   = "object-taken-back"
+	DetailOverwritten = "secret-overwritten"
+	DetailGenerated   = "value-generated"
+)

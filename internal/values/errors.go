@@ -1,0 +1,44 @@
+package values
+
+import (
+	"slices"
+	"strings"
+)
+
+// Error is a reason why values cannot be read, validated or rendered.
+type Error struct {
+	// ID is the ID of the error's v1alpha1.PlanDetail, or empty if callers need not tell it from others.
+	ID string
+	// Path is a value's dotted path, or the file of a template whose output is invalid. It may be empty.
+	Path    string
+	Message string
+	// Location is where a template failed, as file[:line[:offset]], if that is known.
+	Location string
+	// Secret names the Secret that was not found.
+	Secret string
+}
+
+// String returns "path: message", or only the message.
+func (e Error) String() string {
+	if e.Path == "" {
+		return e.Message
+	}
+	return e.Path + ": " + e.Message
+}
+
+// Errors is a list of errors.
+type Errors []Error
+
+// Sorted sorts the errors in place, and returns them without duplicates.
+func (all Errors) Sorted() Errors {
+	slices.SortFunc(all, func(a, b Error) int { return strings.Compare(a.String(), b.String()) })
+	return slices.Compact(all)
+}
+
+// Strings returns each error as a string.
+func (all Errors) Strings() (texts []string) {
+	for _, e := range all {
+		texts = append(texts, e.String())
+	}
+	return texts
+}
