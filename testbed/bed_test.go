@@ -30,7 +30,7 @@ import (
 // The subtests share one testbed, because it takes seconds to start.
 func TestBed(t *testing.T) {
 	if testing.Short() {
-		t.Skip("starts a control plane")
+		t.Skip("-short: starts a control plane; make test-all runs it")
 	}
 	before := goleak.IgnoreCurrent()
 	o := Full()

@@ -105,7 +105,7 @@ func TestScripts(t *testing.T) {
 func scripts(t *testing.T) testscript.Params {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("scripts start many processes")
+		t.Skip("-short: scripts start many processes")
 	}
 	return testscript.Params{
 		RequireUniqueNames: true,

@@ -26,7 +26,7 @@ func TestMain(m *testing.M) { workertest.Main(m) }
 func newPool(tb testing.TB) *worker.Pool {
 	tb.Helper()
 	if testing.Short() {
-		tb.Skip("starts render workers")
+		tb.Skip("-short: starts render workers")
 	}
 	return workertest.Pool(tb, worker.Options{Max: 2, Limits: workertest.GenerousLimits()})
 }

@@ -36,9 +36,9 @@ func (h *harness) stopAndLog(p *testbed.Process) {
 }
 
 // startServices starts the services controller on a cluster without operators, and restores that state afterwards.
-func (h *harness) startServices() *stack.Operator {
+func (h *harness) startServices(args ...string) *stack.Operator {
 	h.Helper()
-	controller := h.startController(&servicesLock, func(ctx context.Context, _ ...string) (*stack.Operator, error) { return h.StartServices(ctx) })
+	controller := h.startController(&servicesLock, h.StartServices, args...)
 	h.Cleanup(func() {
 		h.kubectl("delete", "zaddon,postgresclusters", "--all", "--timeout="+waitTimeout.String())
 		h.waitOperatorsAbsent()

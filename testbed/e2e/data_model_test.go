@@ -28,11 +28,11 @@ func TestDataModel(t *testing.T) {
 			t.Logf("SEED=%d failed: %v", r.seed, failure)
 		}
 	})
-	r = newDataRun(newHarnessWith(t, options{first: true, timeout: time.Hour}))
+	r = newDataRun(newHarnessWith(t, options{first: true, timeout: time.Hour, operatorArgs: []string{noElection}}))
 	systems := []*system{
-		{name: "addon", controller: r.h.Operator, namespace: r.h.Namespace, lease: "zae-operator", rounds: pick(7, 60)},
-		{name: "service", controller: r.services, namespace: "zae-services", lease: "zae-services", rounds: pick(6, 50)},
-		{name: "template", controller: r.templates, namespace: r.h.Namespace, lease: "zae-templates", rounds: pick(6, 60)},
+		{name: "addon", controller: r.h.Operator, rounds: pick(7, 60)},
+		{name: "service", controller: r.services, rounds: pick(6, 50)},
+		{name: "template", controller: r.templates, rounds: pick(6, 60)},
 	}
 	addons, services, templates := systems[0], systems[1], systems[2]
 	addons.add(r, pick(2, 5), "addon", newAddonSubject)
@@ -58,6 +58,9 @@ func TestDataModel(t *testing.T) {
 	}
 }
 
+// noElection lets a restarted controller work at once, and keeps a starved one from exiting.
+const noElection = "--leader-elect=false"
+
 // dataRun is the state that all subjects share.
 type dataRun struct {
 	h *harness
@@ -75,8 +78,8 @@ type dataRun struct {
 
 func newDataRun(h *harness) *dataRun {
 	r := &dataRun{h: h, seed: seed(h.T), counts: map[string]int{}, faults: map[string]int{}}
-	r.services = h.startServices().Process
-	r.templates = h.startController(&templatesLock, h.StartTemplates, "--prune-grace-period", gracePeriod.String()).Process
+	r.services = h.startServices(noElection).Process
+	r.templates = h.startController(&templatesLock, h.StartTemplates, noElection, "--prune-grace-period", gracePeriod.String()).Process
 	h.must(h.StartFakePostgresOperator(h.ctx))
 	h.login()
 	h.applyStoresTemplate()
@@ -131,12 +134,8 @@ func when(condition bool, operations ...operation) []operation {
 type system struct {
 	name       string
 	controller *testbed.Process
-	// namespace and lease identify the controller's Lease.
-	namespace, lease string
-	rounds           int
-	subjects         map[*actor]subject
-	// down is held while the test keeps the controller from running.
-	down sync.Mutex
+	rounds     int
+	subjects   map[*actor]subject
 }
 
 func (s *system) add(r *dataRun, count int, prefix string, newSubject func(*actor) subject) {
@@ -160,15 +159,9 @@ func (s *system) each(f func(*actor, subject)) {
 
 func (s *system) run(a *actor) {
 	started := time.Now()
-	ctx, stop := context.WithCancel(a.ctx)
-	var supervising sync.WaitGroup
-	defer supervising.Wait()
-	defer stop()
-	supervising.Go(func() { s.supervise(ctx, a) })
 	for round := 0; round < s.rounds && a.ctx.Err() == nil; round++ {
 		fault := oneOf(a.random, "running", "running", "stopped", "killed")
 		if fault == "stopped" {
-			s.down.Lock()
 			a.must(s.controller.Stop())
 		}
 		var killing sync.WaitGroup
@@ -182,7 +175,6 @@ func (s *system) run(a *actor) {
 		killing.Wait()
 		if fault == "stopped" {
 			a.must(s.controller.Start(a.ctx))
-			s.down.Unlock()
 		}
 		s.each(func(_ *actor, subject subject) { subject.settle() })
 		a.mu.Lock()
@@ -192,32 +184,8 @@ func (s *system) run(a *actor) {
 	a.h.Logf("the %s rounds took %.0f s", s.name, time.Since(started).Seconds())
 }
 
-// supervise restarts a controller that has lost its Lease, as the kubelet would. That happens on an overloaded machine.
-func (s *system) supervise(ctx context.Context, a *actor) {
-	for ; ctx.Err() == nil; time.Sleep(250 * time.Millisecond) {
-		if !s.down.TryLock() {
-			continue
-		}
-		exited := !s.controller.Running()
-		if s.down.Unlock(); !exited {
-			continue
-		}
-		log, err := os.ReadFile(s.controller.Log())
-		a.must(err)
-		if end := string(log[max(0, len(log)-2000):]); !strings.Contains(end, "leader election lost") {
-			a.fail("the %s controller exited:\n%s", s.name, end)
-		}
-		a.h.Logf("the %s controller lost its Lease", s.name)
-		s.killAndRestart(a)
-	}
-}
-
-// killAndRestart deletes the dead process's Lease, so that its successor need not wait for it to expire.
 func (s *system) killAndRestart(a *actor) {
-	s.down.Lock()
-	defer s.down.Unlock()
 	a.must(s.controller.Kill())
-	a.kubectl("delete", "lease", s.lease, "-n", s.namespace, "--ignore-not-found")
 	a.must(s.controller.Start(a.ctx))
 }
 

@@ -76,7 +76,7 @@ func startProgram(dir string, p program) (pid int, err error) {
 	cmd := exec.Command(p.Args[0], p.Args[1:]...) //nolint:noctx // it runs as long as init
 	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, log, log
 	// GOGC trades memory for CPU, which limits the speed of the tests.
-	cmd.Env = append([]string{"PATH=" + filepath.Join(dir, "bin") + ":" + systemPath, "TMPDIR=/run", "HOME=/run", "GOGC=300"}, p.Env...)
+	cmd.Env = append([]string{"PATH=" + filepath.Join(dir, "bin") + ":" + systemPath, "TMPDIR=/run", "HOME=/run", "GOGC=400"}, p.Env...)
 	if err := cmd.Start(); err != nil {
 		return 0, err
 	}

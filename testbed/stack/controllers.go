@@ -10,7 +10,7 @@ const servicesNamespace = "zae-services"
 
 // StartServices starts the services controller with the stand-in charts, and lets the API manage services. Run at most
 // one per testbed. Managed PostgreSQL also needs [Stack.StartFakePostgresOperator].
-func (s *Stack) StartServices(ctx context.Context) (*Operator, error) {
+func (s *Stack) StartServices(ctx context.Context, args ...string) (*Operator, error) {
 	catalog, err := s.pushStandIns(ctx)
 	if err != nil {
 		return nil, err
@@ -21,7 +21,7 @@ func (s *Stack) StartServices(ctx context.Context) (*Operator, error) {
 	if err := s.install(ctx, s.Namespace, "api-services.yaml"); err != nil {
 		return nil, err
 	}
-	args := []string{"--capability-catalog", catalog}
+	args = append(args, "--capability-catalog", catalog)
 	// Simulated datastores cannot be reached, and their names and addresses may belong to real hosts. Released versions
 	// lack the flag, and connect to nothing.
 	help, err := exec.CommandContext(ctx, s.options.Zae, "serve-operator", "--help").Output()

@@ -34,7 +34,7 @@ var driverTests = map[string]func(*fixture){
 	},
 	"postgres/reports overrides that the real CRD rejects": func(f *fixture) {
 		if os.Getenv("ZAE_UPSTREAM_CRDS") == "" {
-			f.Skip("needs the real CRDs")
+			f.Skip("set ZAE_UPSTREAM_CRDS to a directory with the real CRDs")
 		}
 		f.create(db, "spec: {managed: {overrides: {instnces: 2}}}")
 		f.wait(db, "Rejected")

@@ -17,7 +17,7 @@ import (
 // TestCommands runs a testbed as a script would, and every other command against it.
 func TestCommands(t *testing.T) {
 	if testing.Short() {
-		t.Skip("starts a control plane")
+		t.Skip("-short: starts a control plane; make test-all runs it")
 	}
 	dir := filepath.Join(t.TempDir(), "bed")
 	envFile := filepath.Join(t.TempDir(), "env")
