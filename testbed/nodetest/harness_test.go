@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -50,10 +51,15 @@ func newNode(t *testing.T) *harness {
 	return newNodeWith(t, node.Options{})
 }
 
+// nodeSlots limits the tests with a node of their own, since even an idle node needs a part of a core.
+var nodeSlots = make(chan struct{}, max(2, runtime.NumCPU()))
+
 func newNodeWith(t *testing.T, o node.Options) *harness {
 	t.Helper()
 	needNode(t)
 	t.Parallel()
+	nodeSlots <- struct{}{}
+	t.Cleanup(func() { <-nodeSlots })
 	n, err := startNode(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
