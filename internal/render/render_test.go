@@ -253,12 +253,12 @@ func TestRender_HonorsContext(t *testing.T) {
 	// The job blocks until the test ends, so within can return only by not waiting for it.
 	ctx, cancel = context.WithCancel(t.Context())
 	defer cancel()
-	_, errs = runDetached(ctx, func() (int, []string) {
+	_, canceled := runDetached(ctx, func() (int, values.Errors) {
 		cancel()
 		<-t.Context().Done()
 		return 0, nil
 	})
-	if d := cmp.Diff([]string{"rendering was canceled"}, errs); d != "" {
+	if d := cmp.Diff([]string{"rendering was canceled"}, canceled.Strings()); d != "" {
 		t.Error(d)
 	}
 }

@@ -120,6 +120,7 @@ func TestAtomic_ChangeWaitsForRollbackOfCrashLoop(t *testing.T) {
 	r.release("1.0.1", crashLoop...)
 	r.run(0, "upgrade --version 1.0.1 --plan-only --yes")
 	r.api(202, "admin", "POST", "/api/portal/addon-charts/crashing/install", `{"atomic":{"timeoutSeconds":3600}}`)
+	r.run(0, "upgrade --set level=debug --dry-run", "atomic install of crashing is undecided")
 	r.run(1, "upgrade --set level=debug --yes --timeout 100ms", "still undecided; nothing was sent")
 	r.deploy("upgrade --set level=debug", "a change would end its automatic rollback", "was rolled back to 1.0.0 because it kept crashing")
 	r.wantRunning("1.0.0 debug")

@@ -118,8 +118,9 @@ func (h *harness) checkFields(want map[string]string) {
 
 func (h *harness) checkClickHouseOperator() {
 	const server, keeper, secret = "events-clickhouse-0-0-0", "events-keeper-0-0", "secret/events-clickhouse"
-	h.Log(h.run(0, "service create clickhouse/events --yes --wait --timeout 8m", "26.3"))
+	h.run(0, "service create clickhouse/events --yes --wait --timeout 8m")
 	h.checkFields(map[string]string{
+		"clickhouseinstances/events .status.datastore.version":                           "26.3",
 		`clickhouseinstances/events .status.conditions[?(@.type=="Connected")].status`:   "True",
 		`clickhouseclusters/events .status.conditions[?(@.type=="SchemaInSync")].status`: "True",
 		"pod/" + server + " .metadata.labels.app":                                        "events-clickhouse",
@@ -132,7 +133,7 @@ func (h *harness) checkClickHouseOperator() {
 	})
 
 	// A drain can evict both pods.
-	h.kubectl("wait", "pdb", "--all", "--for=jsonpath={.status.disruptionsAllowed}=1", "--timeout=2m")
+	h.kubectl("wait", "pdb/events-clickhouse-0", "pdb/events-keeper", "--for=jsonpath={.status.disruptionsAllowed}=1", "--timeout=2m")
 	for _, pod := range []string{server, keeper} {
 		eviction := fmt.Sprintf(`{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": %q}}`, pod)
 		_, err := h.Kubectl(h.ctx, eviction, "create", "--raw", "/api/v1/namespaces/"+h.Namespace+"/pods/"+pod+"/eviction?dryRun=All", "-f", "-")

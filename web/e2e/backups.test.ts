@@ -52,7 +52,9 @@ const backup: Backup = {
 test('backs up, skips, rolls back with data and restores an addon that is not installed', async () => {
   const ready = (version: string) =>
     eventually(`${version} is a healthy revision`, async () => {
-      return (await kubectl('get', 'zaddon/example', '-o', 'jsonpath={.status.history[0].chart.version} {.status.history[0].ready}')).trim() === `${version} true`
+      return (
+        (await kubectl('get', 'zaddon/example', '-o', 'jsonpath={.status.history[0].chart.version} {.status.history[0].ready}')).trim() === `${version} true`
+      )
     })
   await api('POST', '/addon-charts', { chart: `${testbed.registry}example`, version: '1.2.0', secretValues: { 'database.url': testbed.canary } })
   await api('PATCH', '/addon-charts/example', { suspend: false })

@@ -30,7 +30,11 @@ const (
 // awaitAtomic waits until an atomic install or automatic update is decided, and updates ch.before. Any write would end its
 // automatic rollback, and this admin may not know about it.
 func (ch *change) awaitAtomic(ctx context.Context) error {
-	if ch.before == nil || !atomicUndecided(ch.before) || ch.flags.dryRun || ch.flags.skipAtomicWait {
+	if ch.before == nil || !atomicUndecided(ch.before) || ch.flags.skipAtomicWait {
+		return nil
+	}
+	if ch.flags.dryRun {
+		ch.a.Err.Printf("note: an atomic install of %s is undecided, and this plan is outdated if it is rolled back\n", ch.name)
 		return nil
 	}
 	hint := "to roll back now: zae addon rollback " + ch.name + "; to end the install without a rollback: zae addon suspend " + ch.name

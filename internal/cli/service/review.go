@@ -78,7 +78,10 @@ func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype
 	steps := ui.Table{Indent: "  "}
 	for _, s := range plan.Steps {
 		var detail any = s.Detail
-		if s.DeletesData {
+		switch {
+		case s.DeletesData && (s.Kind == serviceplan.KindClickHouse || s.Kind == serviceplan.KindKeeper):
+			detail = ui.Style(ui.Bad, "its volumes are left behind")
+		case s.DeletesData:
 			detail = ui.Style(ui.Bad, "its data is permanently deleted")
 		}
 		steps.Row(ui.Style(actionRoles[s.Action], string(s.Action)), s.Kind+"/"+s.Name, detail)

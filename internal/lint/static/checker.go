@@ -121,14 +121,14 @@ func (s *Checker) Locate(in inputs.Input) source.Position { return s.files.Locat
 func (s *Checker) addSchemaWarnings() {
 	for _, w := range s.facts.SchemaWarnings {
 		rule := "secret-lost"
-		switch {
-		case w.Place == "#/$schema":
+		switch w.Kind {
+		case inputs.UnknownDialect:
 			rule = "schema-dialect"
-		case w.Place == "#/additionalProperties":
+		case inputs.ClosedRoot:
 			rule = "closed-root"
-		case strings.HasPrefix(w.What, "no dotted path"):
+		case inputs.Unaddressable:
 			rule = "input-name"
-		case strings.HasPrefix(w.What, "the path is too long"):
+		case inputs.PathTooLong:
 			continue // checkInput reports it
 		}
 		at := s.document.Position(s.document.Pointer(w.Place))

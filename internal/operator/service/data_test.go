@@ -74,6 +74,7 @@ var dataTests = map[string]func(*fixture){
 		f.wait(db, "DatastoreLost")
 		saved.SetResourceVersion("")
 		f.must(server.admin.Create(f.Context(), saved))
+		f.wait(db, "WaitingForSystemID")
 		f.must(f.fakeStatus("Cluster/main", "systemID: '2'"))
 		f.waitMessage(db, "DatastoreLost", "replaced by another database")
 		f.must(f.fakeStatus("Cluster/main", "systemID: '1'"))
@@ -95,9 +96,13 @@ var dataTests = map[string]func(*fixture){
 		const ref = "clickhouse/events"
 		f.provision(ref, "")
 		identity := f.secret("events-clickhouse", "keeper-identity")
+		f.patch("Secret/events-clickhouse", fmt.Sprintf("metadata: {ownerReferences: [{apiVersion: clickhouse.com/v1alpha1, kind: ClickHouseCluster, name: events, uid: %s}]}",
+			f.get("ClickHouseCluster/events").GetUID()))
 		f.remove(ref)
+		f.create(ref, "")
+		f.waitMessage(ref, "WaitingForDeletion", "Secret events-clickhouse")
 		f.delete("Secret/events-clickhouse") // as the garbage collector would
-		f.provision(ref, "")
+		f.wait(ref, "Ready")
 		f.equal("identity", identity, f.secret("events-clickhouse", "keeper-identity"))
 	},
 	"data/an owner reference is removed in any phase": func(f *fixture) {

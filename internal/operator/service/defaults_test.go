@@ -38,6 +38,9 @@ var defaultsTests = map[string]func(*fixture){
 	"defaults/a new database has a Unicode locale, and keeps it": func(f *fixture) {
 		f.provision(db, "")
 		f.equal("initdb", "map[encoding:UTF8 localeCType:C.UTF-8 localeCollate:C.UTF-8]", f.field("Cluster/main", "spec.bootstrap.initdb"))
+		f.provision("postgres/older", "managed: {overrides: {bootstrap: {initdb: {options: [--no-sync]}}}}") // without a locale, as in earlier releases
+		f.update("postgres/older", "managed: {overrides: null}", "Ready")
+		f.equal("an existing database's locale", nil, f.field("Cluster/older", "spec.bootstrap.initdb.localeCollate"))
 		f.update(db, "managed: {locale: de-DE}", "Rejected")
 		f.update(db, "managed: {name: german}"+skipVerify, "Ready")
 		f.update(db, "managed: {locale: null}", "Ready")

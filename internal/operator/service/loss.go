@@ -43,10 +43,12 @@ func (p *pass) checkSameDatabase(d *datastore) error {
 	}
 	status, current := p.Service.Status.Datastore, upstream.DatabaseOf(d.object)
 	if known := status.Database; known != nil && known.SystemID != "" && known.SystemID != current.SystemID {
-		if current.SystemID == "" {
+		switch recreated := status.DatabaseUID != d.UID; {
+		case current.SystemID == "" && recreated:
+			return p.restorer().AwaitSystemID()
+		case current.SystemID == "":
 			return nil
-		}
-		if status.DatabaseUID != d.UID {
+		case recreated:
 			if err := p.reportLoss(d.String()+" was replaced by another database", current.SystemID); err != nil {
 				return err
 			}

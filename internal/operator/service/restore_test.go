@@ -1,6 +1,7 @@
 package service_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -64,8 +65,9 @@ var restoreTests = map[string]func(*fixture){
 		f.create(ref, "spec: {"+restoreFrom(archive)+"}")
 		f.waitField(cluster, "spec.bootstrap.recovery",
 			"map[database:shop owner:clerk recoveryTarget:map[backupID:20260131T030000 targetLSN:0/3000028 targetTLI:2] source:zae-restore]")
-		f.must(f.fakeStatus(cluster, "systemID: '78'"))
 		f.must(f.fakeReady(cluster))
+		f.wait(ref, "WaitingForSystemID")
+		f.must(f.fakeStatus(cluster, "systemID: '78'"))
 		f.waitMessage(ref, "RestoreFailed", "system identifier 78")
 		f.checkExists(false, "Secret/slow-postgres-connection")
 		f.must(f.fakeStatus(cluster, "systemID: '77'"))
@@ -82,9 +84,14 @@ var restoreTests = map[string]func(*fixture){
 		f.putArchive("plain", "")
 		f.startPostgres("main-rw").Do(f, "CREATE DATABASE shop OWNER app")
 		f.create(db, "spec: {"+restoreFrom("plain")+"}")
+		f.wait(db, "WaitingForSystemID")
+		f.must(f.fakeStatus("Cluster/main", "systemID: '77'"))
 		f.waitMessage(db, "RestoreFailed", "it has shop (owner app)")
 		f.checkExists(false, "Secret/main-postgres-connection")
 		f.update(db, "acceptDataLoss: unverified", "Ready")
+		f.create("postgres/named", "spec: {"+strings.Replace(restoreFrom("plain"), "{", "{database: shop, owner: clerk, ", 1)+"}")
+		f.waitField("Cluster/named", "spec.bootstrap.recovery.database", "shop")
+		f.equal("owner", "clerk", f.field("Cluster/named", "spec.bootstrap.recovery.owner"))
 	},
 	"refuses a damaged archive and an image from the bucket": func(f *fixture) {
 		f.putArchive("short", `{"lastWAL": "000000020000000000000004"}`)

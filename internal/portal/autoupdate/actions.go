@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/addons"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -37,7 +38,8 @@ func (c *Controller) judge(ctx context.Context, a *v1alpha1.ZaentrumAddon, polic
 	}
 	j := judgment{planned: preview.Addon, hold: preview.Addon.Hold()}
 	if j.hold != nil {
-		if j.hold.Reason == apitype.HeldRefused && c.Addons.VersionCache.IsUnverified(ctx, v1alpha1.ChartSource(j.planned.Chart)) {
+		listed := chart.WithOrigins(ctx, chart.Origins{j.planned.Chart.Ref: chart.OriginsOf(a).Of(a.Spec.Chart.Ref)}) // by the same index
+		if j.hold.Reason == apitype.HeldRefused && c.Addons.VersionCache.IsUnverified(listed, v1alpha1.ChartSource(j.planned.Chart)) {
 			j.hold.Reason = apitype.HeldUntrusted
 		}
 		return j, nil

@@ -72,6 +72,15 @@ func (p Manager) Unreadable(what string, cause error) error {
 	return pending.Blocked(services.ReasonArchiveUnreadable, "cannot %s: %v; fix the cause, or continue without this check: %s", what, cause, p.AcceptCommand(services.AcceptUnverified))
 }
 
+// AwaitSystemID holds a database that cannot be compared with its record, unless the spec accepts that.
+func (p Manager) AwaitSystemID() error {
+	if p.Service.Spec.AcceptDataLoss == services.AcceptUnverified {
+		return nil
+	}
+	return pending.Waiting("WaitingForSystemID", "waiting for CloudNativePG to report the system identifier; to continue without this check: %s",
+		p.AcceptCommand(services.AcceptUnverified))
+}
+
 var archiveTime = lazy.Regexp(`-([0-9]{14})-[0-9a-f]{6}$`)
 
 // createdAt returns the time in the name of an archive, in a form that sorts, or "".

@@ -135,7 +135,14 @@ func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured
 func (p Restorer) verify(ctx context.Context, cluster *unstructured.Unstructured, c connection.Connection) error {
 	status, restored := p.Service.Status.Restore, upstream.DatabaseOf(cluster)
 	source := cmp.Or(status.Database, &services.Database{})
-	if source.SystemID != "" && restored.SystemID != "" && source.SystemID != restored.SystemID {
+	// Recovery copies the server's files, so the same identifier implies the same databases, owners and locales.
+	switch {
+	case source.SystemID == "" || source.SystemID == restored.SystemID:
+	case restored.SystemID == "":
+		if err := p.AwaitSystemID(); err != nil {
+			return err
+		}
+	default:
 		return failure(status.Archive, "the server has the system identifier %s instead of %s; %s", restored.SystemID, source.SystemID, startOver)
 	}
 	restored.Locale, restored.Image = source.Locale, source.Image
