@@ -1344,12 +1344,20 @@ components:
     Component:
       description: Component is one applied Deployment.
       properties:
+        cause:
+          description: Cause is Reason without its advice to read the logs. It is
+            omitted if Reason has no such advice.
+          type: string
         crashes:
           description: Crashes is how often a crash-looping container has exited.
             It is reported only while a rollout has no ready pod.
           type: integer
         desired:
           type: integer
+        eviction:
+          description: Eviction is the part of Reason that describes an eviction,
+            if any.
+          type: string
         failing:
           description: Failing is true if Reason is a problem, such as a crashing
             container, rather than normal rollout progress.
@@ -1918,6 +1926,10 @@ components:
           description: FinishTime is when the Job completed or failed.
           format: date-time
           type: string
+        lastExit:
+          description: LastExit is how the container of a crash-looping Job exited
+            last.
+          type: string
         name:
           type: string
         reason:
@@ -2143,6 +2155,10 @@ components:
           type: string
         name:
           type: string
+        omitted:
+          description: Omitted is the number of fields that are not listed. If it
+            is set, the last entry of fields is a note about them.
+          type: integer
       required:
       - kind
       - name
@@ -2396,6 +2412,12 @@ components:
           items:
             $ref: '#/components/schemas/ObjectRef'
           type: array
+        details:
+          description: Details has IDs and fields for the entries of valuesErrors,
+            violations, warnings and effects that programs act on.
+          items:
+            $ref: '#/components/schemas/PlanDetail'
+          type: array
         effects:
           description: 'Effects describe the side effects of applying the plan: Jobs
             that run again, pods that restart, PVCs that are deleted with their data,
@@ -2495,6 +2517,41 @@ components:
         version:
           type: string
       type: object
+    PlanDetail:
+      description: PlanDetail describes one of a plan's messages for programs, which
+        must not depend on its wording.
+      properties:
+        digest:
+          description: Digest is the digest of a chart archive.
+          type: string
+        id:
+          description: ID is the stable identifier of the kind of message, such as
+            value-required. More may be added.
+          type: string
+        index:
+          description: Index is the message's position in that list.
+          type: integer
+        list:
+          description: List is the field of the plan that has the message.
+          type: string
+        object:
+          $ref: '#/components/schemas/ObjectRef'
+          description: Object is the object that the message is about.
+        path:
+          description: Path is the dotted path of a value.
+          type: string
+        rule:
+          description: Rule is the ID of a guardrail.
+          type: string
+        text:
+          description: Text is the message without its object and path. It is omitted
+            if the message has neither.
+          type: string
+      required:
+      - list
+      - index
+      - id
+      type: object
     PlanInput:
       description: PlanInput describes the source and the chart default of an input.
       properties:
@@ -2559,8 +2616,7 @@ components:
       - object
       type: object
     PlanSummary:
-      description: Summary is a plan as clients display it. A stored plan has only
-        messages, which are interpreted here and nowhere else.
+      description: Summary is a plan as clients display it.
       properties:
         effects:
           description: The effects that belong to no row.

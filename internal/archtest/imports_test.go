@@ -33,7 +33,7 @@ var layers = [][]string{
 }
 
 // sideways lists the imports allowed within a layer.
-var sideways = map[string]string{"internal/render": "internal/chart", "internal/inputs": "internal/values"}
+var sideways = map[string]string{"internal/render": "internal/chart", "internal/inputs": "internal/values", "internal/plan": "internal/values"}
 
 // exempt lists test-only packages.
 var exempt = []string{
@@ -191,7 +191,7 @@ func TestProblemsAreFound(t *testing.T) {
 		"a name that only starts alike":    {pkg{m + "internal/chart", []string{"helm.sh/helmet"}, nil}, ""},
 		"upward":                           {pkg{m + "internal/guard", []string{m + "internal/engine"}, nil}, "internal/guard imports upward: internal/engine"},
 		"upward, from inside":              {pkg{m + "internal/guard/x", []string{m + "internal/apitype"}, nil}, "internal/guard/x imports upward: internal/apitype"},
-		"sideways":                         {pkg{m + "internal/plan", []string{m + "internal/values"}, nil}, "internal/plan imports sideways: internal/values"},
+		"sideways":                         {pkg{m + "internal/plan", []string{m + "internal/guard"}, nil}, "internal/plan imports sideways: internal/guard"},
 		"chart must not import render":     {pkg{m + "internal/chart", []string{m + "internal/render"}, nil}, "internal/chart imports sideways: internal/render"},
 		"Helm elsewhere":                   {pkg{m + "internal/engine", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, "internal/engine imports helm.sh/helm/v3/pkg/chart, which only internal/chart and internal/render and internal/helmrelease may"},
 		"cobra elsewhere":                  {pkg{m + "internal/portal", []string{"github.com/spf13/cobra"}, nil}, "internal/portal imports github.com/spf13/cobra, which only internal/cli and hack/gendocs may"},

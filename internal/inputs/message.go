@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math/big"
@@ -284,7 +285,7 @@ func dotted(before string, values map[string]any, location []string) string {
 		}
 		at = inside(at, token)
 	}
-	return displayPath(b.String())
+	return cmp.Or(displayPath(b.String()), `""`)
 }
 
 const (

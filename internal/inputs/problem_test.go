@@ -67,8 +67,8 @@ func TestValidate_EmptyKeys(t *testing.T) {
 		schema, values string
 		want           []string
 	}{
-		"by property":              {`{"properties":{"":{"type":"string"},"a":{"properties":{"":{"properties":{"b":{"type":"string"}}}}}}}`, `{"":1,"a":{"":{"b":1}}}`, []string{": must be a string, not a number", "a..b: must be a string, not a number"}},
-		"by name":                  {`{"propertyNames":{"minLength":1}}`, `{"":1}`, []string{": has a name that the schema does not allow (propertyNames)"}},
+		"by property":              {`{"properties":{"":{"type":"string"},"a":{"properties":{"":{"properties":{"b":{"type":"string"}}}}}}}`, `{"":1,"a":{"":{"b":1}}}`, []string{`"": must be a string, not a number`, "a..b: must be a string, not a number"}},
+		"by name":                  {`{"propertyNames":{"minLength":1}}`, `{"":1}`, []string{`"": has a name that the schema does not allow (propertyNames)`}},
 		"among others of its name": {`{"additionalProperties":{"properties":{"a":{"type":"string"}}}}`, `{"":{"a":1},"a":true}`, []string{".a: must be a string, not a number"}},
 		"in lists":                 {`{"patternProperties":{"":{"items":{"additionalProperties":{"items":[{"type":"string"}]}}}}}`, `{"":[{},{"":[1]}]}`, []string{"[1].[0]: must be a string, not a number"}},
 		"an unknown one":           {`{"properties":{"":{"additionalProperties":false}}}`, `{"":{"":1}}`, []string{".: is not in the schema (additionalProperties)"}},

@@ -67,7 +67,8 @@ func (b *backupHarness) testRetention() {
 	b.run(0, "addon upgrade ledger --version 1.0.1 --yes --wait --timeout 15m")
 	beforeUpgrade := b.get("zaddon/ledger", ".status.backups.beforeUpgrade.id")
 	b.eventually("no task is running", func() bool { return b.get("zaddon/ledger", ".status.backups.task") == "" })
-	b.runRestic("rewrite", "--forget", "--new-time", "2020-01-01 00:00:00")
+	b.runRestic("rewrite", "--forget", "--new-time", "2020-01-02 00:00:00")
+	b.runRestic("rewrite", "--forget", "--new-time", "2020-01-01 00:00:00", "--tag", "backup="+expired)
 	b.setEntries(2)
 	b.runTask(backUpLedger, "")
 	if left := b.runRestic("snapshots", "--json", "--tag", "backup="+expired); strings.TrimSpace(left) != "[]" || !b.hasBackup("backup="+beforeUpgrade) {
@@ -136,7 +137,7 @@ func (b *backupHarness) testFull() {
 func (b *backupHarness) testSharedDatabase() {
 	b.setEntries(2)
 	b.runTask(backUpLedger, "")
-	b.run(0, "addon add miniflux --set admin.username=auditor --bind database.url=postgres/ledger --plan-only")
+	b.run(0, "addon add miniflux --set admin.username=auditor --bind database.url=postgres/ledger --plan-only --yes")
 	b.run(0, "addon restore ledger --dry-run", "postgres/ledger is not replaced, because addon/miniflux also uses it")
 	b.psql("ledger", "insert into entries (n) values (99)")
 	b.runTask("action: Restore, addon: ledger, confirmed: true", "")

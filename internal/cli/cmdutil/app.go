@@ -163,10 +163,10 @@ func (a *App) configDir() (string, error) {
 // Hint returns the next step for f, adding CLI-specific advice to authentication errors.
 func (a *App) Hint(f *fault.Fault) string {
 	switch {
-	case f.Code == fault.Unauthenticated && a.Token() != "": // signing in has no effect while it is set
-		return strings.Join(ui.NonEmpty("set ZAE_TOKEN to a valid admin token, or unset it and run zae login", f.Hint), "; ")
-	case f.Hint != "":
+	case f.Hint != "" && (f.Code != fault.Unauthenticated || a.Token() == "" || !strings.Contains(f.Hint, "zae login")):
 		return f.Hint
+	case f.Code == fault.Unauthenticated && a.Token() != "":
+		return "set ZAE_TOKEN to a valid admin token, or unset it and run zae login"
 	case f.Code == fault.Unauthenticated:
 		return "zae login --url " + a.instanceText()
 	case f.Code == fault.Forbidden:

@@ -34,7 +34,7 @@ func challenge(code fault.Code, oauthError, message, hint string) error {
 }
 
 func invalidToken(message string) error {
-	return challenge(fault.Unauthenticated, "invalid_token", message, "") // the fix depends on where the client got the token
+	return challenge(fault.Unauthenticated, "invalid_token", message, hintSignIn)
 }
 
 // unusableToken refuses a token for a reason that signing in again does not fix, and logs it for the admin.
