@@ -61,3 +61,17 @@ func FuzzReleaseNotes(f *testing.F) {
 		}
 	})
 }
+
+func TestSummarize_NotesWhatItOmits(t *testing.T) {
+	s, err := Summarize(archiveOf(packed(t, tree(t, map[string]string{
+		"Chart.yaml":  "{apiVersion: v2, name: a, version: 1.0.0, keywords: [" + strings.Repeat("k, ", maxKeywords) + "last]}",
+		"values.yaml": "a: " + strings.Repeat("x", maxSummaryFile),
+	}))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	notes := strings.Join(s.Notes, "; ")
+	if !strings.Contains(notes, "16 of 17 keywords") || !strings.Contains(notes, "values.yaml are not shown") || len(s.Keywords) != maxKeywords || s.Defaults != nil {
+		t.Errorf("got %d keywords, %d defaults and the notes %q", len(s.Keywords), len(s.Defaults), notes)
+	}
+}
