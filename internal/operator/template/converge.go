@@ -59,7 +59,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	case len(p.failures) > 0:
 		return p.partlyApplied(ctx, scopes, obsolete)
 	case len(report.Waiting) > 0:
-		return waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it" + describePending(pending))
+		return waitingError("waiting for the deletion of " + summarize(report.Waiting) + " before recreating it" + p.describePending(pending))
 	case len(p.partial.missing) > 0:
 		p.status.Objects = p.countRendered() - len(p.partial.missing)
 		p.setWaiting("waiting for "+summarize(p.partial.missing)+" to exist, because the instance owns only its fields", pending)

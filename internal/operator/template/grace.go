@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
 )
 
 // graceTimers delay the deletion of data until the set of obsolete data has not changed for a grace period, so that the
@@ -59,7 +60,9 @@ func (p *pass) deferData(deletes manifest.Set) (due manifest.Set, _ *v1alpha1.Pe
 	next := p.GracePeriod
 	for _, o := range deletes {
 		uid := o.Unstructured().GetUID()
-		if delay := timers.remaining(uid, now, p.GracePeriod); dataOf[uid] != nil && (delay > 0 || p.unsettled) {
+		delay := timers.remaining(uid, now, p.GracePeriod)
+		mayMove := p.unrendered != "" && !template.IsInstance(o.ID()) // a child waits in its teardown, without its other objects
+		if dataOf[uid] != nil && (delay > 0 || p.unsettled || mayMove) {
 			waiting, next = append(waiting, dataOf[uid]...), min(next, delay)
 		} else {
 			due = append(due, o)
@@ -68,6 +71,10 @@ func (p *pass) deferData(deletes manifest.Set) (due manifest.Set, _ *v1alpha1.Pe
 	if len(waiting) == 0 {
 		return due, nil, nil
 	}
-	p.requeue(min(max(next, coalesceDelay), p.MaxRetryDelay/4)) // no event reports that another instance renders the data
+	poll := p.MaxRetryDelay / 4 // no event reports that another instance renders the data
+	if p.unrendered == "" {
+		poll = min(max(next, coalesceDelay), poll)
+	}
+	p.requeue(poll)
 	return due, &v1alpha1.PendingPrune{Data: *p.listData(waiting), DeleteAfter: metav1.NewTime(now.Add(next)).Rfc3339Copy()}, nil
 }

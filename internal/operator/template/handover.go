@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -20,14 +21,16 @@ import (
 type renderedIDs struct {
 	generation int64
 	ids        []manifest.ID
+	outdated   bool // its last pass failed before it had rendered
 }
 
-// publish shares the result of a pass with other instances. ids is nil if the pass rendered nothing because it failed.
-func (s *instanceState) publish(generation int64, ids []manifest.ID) {
+// publish shares the result of a pass with other instances. ids is nil if the pass rendered nothing.
+func (s *instanceState) publish(generation int64, ids []manifest.ID, err error) {
+	outdated := ids == nil && err != nil
 	if last := s.published.Load(); last != nil && ids == nil {
 		ids = last.ids
 	}
-	s.published.Store(&renderedIDs{generation, ids})
+	s.published.Store(&renderedIDs{generation, ids, outdated})
 }
 
 // renderedBy returns the zero value for an instance that this process has not reconciled.
@@ -56,6 +59,9 @@ func (p *pass) handOver(ctx context.Context) error {
 		return err
 	}
 	p.unsettled = p.unsettled || unsettled
+	if p.unrendered, err = p.unrenderedRelative(ctx); err != nil {
+		return err
+	}
 	handed := template.HandedOver(obsolete, renderedElsewhere)
 	if err := p.orphan(ctx, handed); err != nil {
 		return err
@@ -63,6 +69,21 @@ func (p *pass) handOver(ctx context.Context) error {
 	orphaned := sets.New(qualifiedIDs(handed)...)
 	p.observed.Owned = slices.DeleteFunc(p.observed.Owned, func(o manifest.Object) bool { return orphaned.Has(o.QualifiedID()) })
 	return nil
+}
+
+// unrenderedRelative returns the key of an instance of the family that cannot render, or "". Any obsolete data may have
+// moved to it.
+func (p *pass) unrenderedRelative(ctx context.Context) (first string, _ error) {
+	instances, err := p.instances(ctx)
+	root := p.lineage(ctx, p.instance.Key(), p.instance.Parent())[0]
+	for i := range instances {
+		other := &instances[i]
+		if other.UID != p.instance.UID && other.DeletionTimestamp == nil && p.renderedBy(other).outdated &&
+			p.lineage(ctx, other.Key(), other.Parent())[0] == root {
+			first = min(cmp.Or(first, other.Key()), other.Key())
+		}
+	}
+	return first, err
 }
 
 // renderedElsewhere returns those of the unversioned IDs that other instances rendered last, and reports whether one of

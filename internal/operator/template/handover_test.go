@@ -68,6 +68,36 @@ func TestHandover_RelabelingKeepsThePVC(t *testing.T) {
 	awaitOwners(relabel("red", "red", "blue", "new")...)
 }
 
+func TestHandover_WaitsForARelativeThatCannotRender(t *testing.T) {
+	f, _ := newDataFixture(t)
+	f.grant("", allVerbs+" bind", "rolebindings.rbac.authorization.k8s.io", "roles.rbac.authorization.k8s.io")
+	f.options.GracePeriod = 0
+	f.start()
+	f.template("child", `{{ if has "broken" .parameters.names }}{{ fail "broken" }}{{ end }}
+{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: {{ .instance.name }} },
+  roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: none}}
+`+pvcs)
+	f.template("x", `{{ range .parameters.names }}{{ $words := splitList "." . }}
+---
+{apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, metadata: {name: {{ first $words }} },
+  spec: {templateRef: {name: child}, parameters: [{name: names, value: {{ rest $words | toJson }} }]}}
+{{ end }}`)
+	f.instance("x", literal("red.moved.dropped", "green.last", "blue.broken"))
+	f.await("red", "Ready")
+	f.await("green", "Ready")
+	f.await("blue", "Failed")
+	f.instance("x", literal("red", "blue.broken.moved.last"))
+	f.await("red", "Ready", "once instance "+f.ns+"/blue renders again")
+	f.await("green", "Deleting", "once instance "+f.ns+"/blue renders again")
+	f.eventually("[red]", func() any { return f.owned(bindingKind) })
+	f.equal(f.alive(pvcKind), "[dropped last moved]")
+
+	f.instance("x", literal("red", "blue.moved.last"))
+	f.await("blue", "Ready")
+	f.awaitGone(instanceKind, "green")
+	f.awaitAlive(pvcKind, "[last moved]")
+}
+
 func TestHandover_IsNotPredictedBetweenDeletedChildren(t *testing.T) {
 	f, _ := newDataFixture(t)
 	f.start()

@@ -49,8 +49,9 @@ type pass struct {
 	observed   *apply.Observation
 	failures   map[manifest.ID]failure
 	family     template.Family
-	unwatched  bool // a kind was not served, so no event will report its objects
-	unsettled  bool // an instance that has not been reconciled yet may render the obsolete data
+	unwatched  bool   // a kind was not served, so no event will report its objects
+	unsettled  bool   // an instance that has not been reconciled yet may render the obsolete data
+	unrendered string // the key of an instance of the family that may too, but cannot render
 
 	deletedNamespaces map[string]bool // see inDeletedNamespace
 }
@@ -79,15 +80,15 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	key, parent := instance.Key(), instance.Parent() // the cluster outlives the pass
 	p.cluster.Ownership = ownership{root: func() string { return r.lineage(ctx, key, parent)[0] }}
 	p.restoreStatus()
-	defer func() {
-		state.brake = p.status.Brake
-		state.publish(instance.Generation, p.ids)
-	}()
 	step := p.sync
 	if instance.DeletionTimestamp != nil {
 		step = p.teardown
 	}
-	return ctrl.Result{RequeueAfter: p.report(ctx, step(ctx))}, nil
+	err := step(ctx)
+	delay := p.report(ctx, err)
+	state.brake = p.status.Brake
+	state.publish(instance.Generation, p.ids, err)
+	return ctrl.Result{RequeueAfter: delay}, nil
 }
 
 func (p *pass) sync(ctx context.Context) error {

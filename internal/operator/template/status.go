@@ -104,13 +104,13 @@ func (p *pass) addCondition(kind string, value bool, reason string) {
 
 // setReady reports that the objects are applied. pending may be nil.
 func (p *pass) setReady(pending *v1alpha1.PendingPrune) {
-	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+describePending(pending))
+	p.setPhase(v1alpha1.PhaseReady, "Applied", "applied "+countObjects(p.status.Objects)+p.describePending(pending))
 	p.setPending(pending)
 }
 
 // setWaiting reports a wait that a watch event ends. pending may be nil.
 func (p *pass) setWaiting(message string, pending *v1alpha1.PendingPrune) {
-	p.setPhase(v1alpha1.PhasePending, "Waiting", message+describePending(pending))
+	p.setPhase(v1alpha1.PhasePending, "Waiting", message+p.describePending(pending))
 	p.setPending(pending)
 }
 
@@ -120,11 +120,19 @@ func (p *pass) setPending(pending *v1alpha1.PendingPrune) {
 	}
 }
 
-func describePending(pending *v1alpha1.PendingPrune) string {
+func (p *pass) describePending(pending *v1alpha1.PendingPrune) string {
 	if pending == nil {
 		return ""
 	}
-	return fmt.Sprintf("; %s will be deleted after %s", describeData(&pending.Data), pending.DeleteAfter.UTC().Format(time.RFC3339))
+	return fmt.Sprintf("; %s will be deleted after %s", describeData(&pending.Data), pending.DeleteAfter.UTC().Format(time.RFC3339)) +
+		p.describeUnrendered()
+}
+
+func (p *pass) describeUnrendered() string {
+	if p.unrendered == "" {
+		return ""
+	}
+	return " once instance " + p.unrendered + " renders again, because the data may have moved to it"
 }
 
 func (p *pass) setHeld(held *v1alpha1.HeldPrune) {

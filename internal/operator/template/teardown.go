@@ -72,6 +72,11 @@ func (p *pass) teardown(ctx context.Context) error {
 		if len(objects) == 0 {
 			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
 		}
+		if p.unrendered != "" {
+			if objects = slices.DeleteFunc(objects, manifest.Object.IsData); len(objects) == 0 {
+				return waitingError("its data will be deleted" + p.describeUnrendered())
+			}
+		}
 		if _, err := p.delete(ctx, objects); err != nil {
 			return err
 		}
