@@ -43,7 +43,9 @@ func (s *Schema) Warnings() []Warning {
 
 func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 	var out []Warning
-	add := func(kind WarningKind, place, what, fix string) { out = append(out, Warning{displayPath(place), what, fix, kind}) }
+	add := func(kind WarningKind, place, what, fix string) {
+		out = append(out, Warning{displayPath(place), what, fix, kind})
+	}
 	if _, known := dialectOf(doc); !known {
 		add(UnknownDialect, "#/$schema", "names no known dialect, so the schema is read as draft-07", `write "http://json-schema.org/draft-07/schema#"`)
 	}

@@ -29,6 +29,7 @@ func TestAddonBackup_Repository(t *testing.T) {
 		{"retention", (*backupHarness).testRetention},
 		{"locked", (*backupHarness).testLocked},
 		{"full", (*backupHarness).testFull},
+		{"lost database", (*backupHarness).testLostDatabase},
 		{"shared database", (*backupHarness).testSharedDatabase},
 		{"external database", (*backupHarness).testExternalDatabase},
 		{"schedule", (*backupHarness).testSchedule},
@@ -132,6 +133,24 @@ func (b *backupHarness) testFull() {
 	front.Close()
 	b.startS3Server()
 	b.checkRestores(4)
+}
+
+func (b *backupHarness) testLostDatabase() {
+	b.setEntries(8)
+	b.runTask(backUpLedger, "")
+	b.kubectl("delete", "clusters.postgresql.cnpg.io/ledger")
+	var id string
+	b.eventually("the service reports the loss", func() bool {
+		_, id, _ = strings.Cut(b.get("postgresclusters/ledger", ".status.message"), "--accept-data-loss ")
+		return id != ""
+	})
+	b.runTask(backUpLedger, "DatabaseFailed")
+	b.run(1, "addon restore ledger --yes", "zae service status postgres/ledger")
+	b.run(0, "service update postgres/ledger --yes --wait --timeout 10m --accept-data-loss "+id)
+	b.run(0, "addon restore ledger --yes")
+	if got := b.entries(); got != 8 {
+		b.Errorf("the restored ledger has %d entries, want 8", got)
+	}
 }
 
 func (b *backupHarness) testSharedDatabase() {

@@ -47,15 +47,27 @@ var exitCodes = map[int32]failure{
 	32:             {v1alpha1.BackupDatabaseFailed, "the database rejected the dump, for example because it lacks an extension or disk space"},
 }
 
-// explain returns why a Job's pod failed. When both ends of a pipe fail, an error of the repository is the cause.
+// precedence finds the cause when both ends of a pipe fail: the repository, or else the database. restic reports an empty
+// dump as an unreadable file.
+func precedence(exitCode int32) int {
+	switch exitCodes[exitCode].reason {
+	case "":
+		return 0
+	case v1alpha1.BackupUnreadableFile:
+		return 1
+	case v1alpha1.BackupDatabaseFailed:
+		return 2
+	}
+	return 3
+}
+
+// explain returns why a Job's pod failed.
 func (j job) explain(pods []corev1.Pod) *failure {
 	var exit *corev1.ContainerStateTerminated
 	for _, pod := range pods {
 		for _, c := range append(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses...) {
-			if t := c.State.Terminated; t != nil && t.ExitCode != 0 {
-				if _, known := exitCodes[t.ExitCode]; exit == nil || (known && (c.Name == containerRestic || exitCodes[exit.ExitCode].reason == "")) {
-					exit = t
-				}
+			if t := c.State.Terminated; t != nil && t.ExitCode != 0 && (exit == nil || precedence(t.ExitCode) > precedence(exit.ExitCode)) {
+				exit = t
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -141,6 +142,8 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 			p.Needs = append(p.Needs, "the service "+part+", which zae cannot create from the backup; create it first")
 		case live == nil && !r.servicesInstalled():
 			p.Needs = append(p.Needs, "the services controller; run zae install --set services.enabled=true")
+		case live != nil && cmp.Or(live.Status.Datastore, &services.Datastore{}).LostAt != nil:
+			p.Needs = append(p.Needs, "an empty database in place of the lost one; zae service status "+part+" has the command")
 		case i < 0:
 			r.warn("%s is not in the backup, and keeps its data", part)
 		case len(others) > 0:

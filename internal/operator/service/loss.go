@@ -69,7 +69,7 @@ func (p *pass) reportLoss(what, id string) error {
 		return nil
 	}
 	p.monitorConnection(connection.Connection{}, false)
-	recovery := "zae has no backup of it"
+	recovery := "it has no archive; if an addon's backup has its data, continue and then run zae addon restore"
 	if b := status.Backup; b != nil && b.LastSuccessfulAt != nil {
 		recovery = "to restore it: zae service create postgres/NEW --restore " + b.Archive
 	}
