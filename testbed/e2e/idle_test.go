@@ -10,6 +10,21 @@ import (
 	"time"
 )
 
+// backupRole has what the chart adds to the operator's Role if there is a backup repository.
+const backupRole = `apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: backups}
+rules:
+  - {apiGroups: [zaentrum.io, services.zaentrum.io], resources: [zaentrumbackuptasks, zaentrumaddons, postgresclusters], verbs: [create]}
+  - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: backups}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: backups}
+subjects: [{kind: ServiceAccount, name: zae-operator}]
+`
+
 // With warm caches, resyncs of an unchanged addon send no requests, and a restart writes nothing. make chaos uses the
 // default resync period.
 func TestIdle_SendsNoRequests(t *testing.T) {
@@ -23,6 +38,8 @@ func TestIdle_SendsNoRequests(t *testing.T) {
 		fmt.Sprintf("--backup-schedule=0 %d * * *", (time.Now().UTC().Hour()+12)%24), "--backup-image=zae", "--backup-restic-image=restic", "--backup-postgres-image=postgres",
 	}
 	h := newHarnessWith(t, options{operatorArgs: args, timeout: 2*watched + 5*time.Minute})
+	h.apply(backupRole)
+	h.restart(h.Operator) // it rechecks missing permissions periodically
 	h.login()
 	h.zae(0, h.addArgs("--yes", "--wait")...)
 	// The Job's completion, the registration and the last events arrive shortly after --wait returns.

@@ -30,6 +30,7 @@ func TestAddonBackup_Repository(t *testing.T) {
 		{"locked", (*backupHarness).testLocked},
 		{"full", (*backupHarness).testFull},
 		{"lost database", (*backupHarness).testLostDatabase},
+		{"deleted PVC", (*backupHarness).testDeletedClaim},
 		{"shared database", (*backupHarness).testSharedDatabase},
 		{"external database", (*backupHarness).testExternalDatabase},
 		{"schedule", (*backupHarness).testSchedule},
@@ -150,6 +151,24 @@ func (b *backupHarness) testLostDatabase() {
 	b.run(0, "addon restore ledger --yes")
 	if got := b.entries(); got != 8 {
 		b.Errorf("the restored ledger has %d entries, want 8", got)
+	}
+}
+
+func (b *backupHarness) testDeletedClaim() {
+	b.setEntries(7)
+	b.runTask(backUpLedger, "")
+	b.setEntries(8)
+	pod := b.ledgerPod()
+	b.kubectl("delete", "pvc/ledger", "--wait=false")
+	b.run(1, "addon restore ledger --yes", "the deletion of PVC ledger to finish")
+	if b.get("pod/"+pod, ".status.phase}{.metadata.deletionTimestamp") != "Running" {
+		b.Fatal("the refused restore stopped the last pod that has the files")
+	}
+	b.kubectl("delete", "pod", pod)
+	b.eventually("the PVC is gone", func() bool { return b.get("pvc/ledger", ".metadata.deletionTimestamp") == "" })
+	b.run(0, "addon restore ledger --yes")
+	if got := b.entries(); got != 7 {
+		b.Errorf("the restored ledger has %d entries, want 7", got)
 	}
 }
 

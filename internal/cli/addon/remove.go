@@ -89,6 +89,9 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	warnManaged(a, before, reapplyRecreates)
 	if before != nil && before.Backups != nil {
 		a.Err.Printf("last backup of %s: %s\n", name, addonview.LastBackupText(a, before.Backups))
+		if before.Backups.Last != nil {
+			a.Err.Printf("removal takes no new backup; to return to that one: zae addon restore %s\n", name)
+		}
 	}
 	if o.dryRun {
 		if before == nil {

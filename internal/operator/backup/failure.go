@@ -35,13 +35,13 @@ const (
 // exitCodes explains the exit codes of job.sh. Its output is never copied, since an error can quote data.
 var exitCodes = map[int32]failure{
 	3:              {v1alpha1.BackupUnreadableFile, "a file cannot be read by the workload's user; the log names it"},
-	10:             {v1alpha1.BackupNotFound, "the repository does not exist; check addonBackups.repository"},
+	10:             {v1alpha1.BackupNotFound, "the repository does not exist; the first backup creates it, or else check addonBackups.repository"},
 	11:             {v1alpha1.BackupLocked, "the repository is locked; wait for the other restic, whose lock expires 30 minutes after it has exited"},
 	12:             {v1alpha1.BackupWrongPassword, "RESTIC_PASSWORD is not the repository's password"},
 	20:             {v1alpha1.BackupWrongCredentials, "the repository's storage rejected the credentials"},
 	exitNoSpace:    {v1alpha1.BackupFull, "the repository's storage is full"},
 	22:             {v1alpha1.BackupUnreachable, "the repository is unreachable"},
-	exitNoSnapshot: {v1alpha1.BackupNotFound, "the repository has no such backup; see zae addon backups"},
+	exitNoSnapshot: {v1alpha1.BackupNotFound, "the repository has no such backup of this addon; list them with zae addon backups, and restore one with --backup"},
 	30:             {v1alpha1.BackupDatabaseFailed, "cannot connect to the database"},
 	31:             {v1alpha1.BackupDatabaseFailed, "cannot dump the database"},
 	32:             {v1alpha1.BackupDatabaseFailed, "the database rejected the dump, for example because it lacks an extension or disk space"},

@@ -164,6 +164,12 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 				p.Deletes = append(p.Deletes, claimPrefix+name)
 			}
 		}
+		if err := r.checkNoneTerminating(ctx, a.Status.VolumeClaims, p); err != nil {
+			return nil, err
+		}
+		if !a.DeployedRoute().Equal(target.Addon.Spec.Route) {
+			r.warn("the addon keeps its route, but gets the values and secrets from a time with another one; check that they still protect it")
+		}
 		if a.Annotations[v1alpha1.AnnotationAutoUpdate] != "" && p.DeployedVersion != target.Backup.Version {
 			r.warn("automatic updates are on, and may install %s again", p.DeployedVersion)
 		}
@@ -173,6 +179,20 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 	}
 	p.Needs = slices.Compact(p.Needs)
 	return p, nil
+}
+
+// checkNoneTerminating reports the PVCs that only the addon's pods still hold. No Job can mount them for a backup.
+func (r *run) checkNoneTerminating(ctx context.Context, names []string, p *v1alpha1.RestorePlan) error {
+	for _, name := range names {
+		claim := &corev1.PersistentVolumeClaim{}
+		if found, err := r.get(ctx, name, claim); err != nil {
+			return err
+		} else if found && claim.DeletionTimestamp != nil {
+			p.Needs = append(p.Needs, "the deletion of PVC "+name+" to finish. Stopping the addon would delete its files without a backup: "+
+				"save what you need, as zae addon status describes, and then delete its pods")
+		}
+	}
+	return nil
 }
 
 func (r *run) servicesInstalled() bool {
@@ -207,7 +227,7 @@ func (r *run) checkChart(ctx context.Context, target *record, p *v1alpha1.Restor
 	}
 	need := fmt.Sprintf("its chart (%v)", err)
 	if code := fault.CodeOf(err); (code == fault.ChartMissing || code == fault.Digest) && !slices.Contains(target.Backup.LeftOut, leftOutChart) {
-		need += fmt.Sprintf("; publish it there again from the backup: restic dump --tag %s latest /%s", strings.Join([]string{tagBackup + target.Backup.ID, tagPart + partRecord}, ","), blobChart)
+		need += fmt.Sprintf("; publish it there again from the backup: restic dump --tag %s latest /%s > %[2]s", strings.Join([]string{tagBackup + target.Backup.ID, tagPart + partRecord}, ","), blobChart)
 	}
 	p.Needs = append(p.Needs, display.Fit(need, maxMessage))
 	return nil

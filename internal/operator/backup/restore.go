@@ -267,7 +267,7 @@ func (r *run) recreate(ctx context.Context, o client.Object) error {
 }
 
 // writeSpec creates the addon, or returns it to the recorded chart and values. An existing addon keeps its route, so that a
-// restore never widens access.
+// restore never undoes a restriction.
 func (r *run) writeSpec(ctx context.Context, rec *record) (err error) {
 	spec := rec.Addon.Spec
 	spec.Suspend = false
