@@ -38,17 +38,29 @@ func TestAddonBackup_Benchmark(t *testing.T) {
 	resticRestore := measure(func() { b.runRestic(append(alone, "restore", "latest", "--verify", "--target", t.TempDir())...) })
 
 	b.runRestic("init")
-	pod := measure(func() { b.runTask("action: List", "") })
-	backup := measure(func() { b.runTask("action: Backup, addon: webdav", "") })
+	b.runTask("action: List", "") // pulls the images
+	emptyJob := measure(func() {
+		b.kubectl("create", "job", "empty", "-n", "default", "--image", b.Image("busybox:1"), "--", "true")
+		b.kubectl("wait", "job/empty", "-n", "default", "--for=condition=Complete", "--timeout=2m")
+	})
+	countJobs := func() int {
+		return len(strings.Fields(b.kubectl("get", "events", "-o", "name", "--field-selector=involvedObject.kind=Job,reason=SuccessfulCreate")))
+	}
+	compare := func(spec string, alone float64) {
+		before := countJobs()
+		total := measure(func() { b.runTask(spec, "") })
+		jobs := countJobs() - before
+		t.Logf("{%s}: %.1f s with %d Jobs; restic alone: %.1f s; without %.1f s for each Job: %.2fx", spec, total, jobs, alone, emptyJob, (total-float64(jobs)*emptyJob)/alone)
+	}
+	compare("action: Backup, addon: webdav", resticBackup)
 	b.waitPhase("webdav", "Ready")
 	second := b.runTask("action: Backup, addon: webdav", "")
 	b.waitPhase("webdav", "Ready")
 	b.run(0, "addon remove webdav --yes")
 	b.eventually("the PVC is deleted", func() bool { return b.get("pvc/webdav", ".metadata.name") == "" })
-	restore := measure(func() { b.runTask("action: Restore, addon: webdav, confirmed: true", "") })
+	compare("action: Restore, addon: webdav, confirmed: true", resticRestore)
 	if restored, _ := filepath.Glob(filepath.Join(volume(), "*", "*")); len(restored) != files {
 		t.Errorf("%d files were restored, want %d: %s", len(restored), files, strings.Join(restored[:min(len(restored), 5)], " "))
 	}
-	t.Logf("backup: %.1f s, restic alone %.1f s (%.2fx); restore: %.1f s, restic alone %.1f s (%.2fx); a task with one Job: %.1f s; stopped for the second backup: %d s",
-		backup, resticBackup, backup/resticBackup, restore, resticRestore, restore/resticRestore, pod, second.DowntimeSeconds)
+	t.Logf("the addon was stopped for %d s during the second backup", second.DowntimeSeconds)
 }

@@ -115,8 +115,10 @@ func (t *trial) measure(ctx context.Context, action string, generation int64) (r
 	if err := t.execute(jobs); err != nil {
 		return r, err
 	}
-	if err := t.waitReady(ctx, generation); err != nil {
-		return r, err
+	if t.tool != "cli" { // it has waited, and its plan takes a generation of its own
+		if err := t.waitReady(ctx, generation); err != nil {
+			return r, err
+		}
 	}
 	r.wall = time.Since(start)
 	time.Sleep(settleTime)

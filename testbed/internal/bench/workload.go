@@ -113,7 +113,7 @@ spec:
 
 // files is a chart with two Deployments, two Services, four ConfigMaps, a Secret and a ServiceAccount.
 var files = []struct{ name, text string }{
-	{"Chart.yaml", "apiVersion: v2\nname: NAME\nversion: VERSION\nannotations:\n  zaentrum.io/addon: \"true\"\n  zaentrum.io/primary: NAME\n"},
+	{"Chart.yaml", "apiVersion: v2\nname: NAME\nversion: VERSION\nannotations:\n  zaentrum.io/addon: \"true\"\n  zaentrum.io/primary: NAME\n  zaentrum.io/manifest: \"{}\"\n"},
 	{"values.yaml", "replicas: 1\n"},
 	{"values.schema.json", `{"type":"object","required":["token"],"properties":{"token":{"type":"string","writeOnly":true},"key":{"type":"string","x-zaentrum-generate":"random-hex-32"},"replicas":{"type":"integer","default":1}}}`},
 	{"templates/secret.yaml", "apiVersion: v1\nkind: Secret\nmetadata: {name: NAME}\nstringData:\n  token: {{ .Values.token | quote }}\n  key: {{ .Values.key | quote }}\n"},
