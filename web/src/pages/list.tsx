@@ -218,7 +218,7 @@ function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | '
   return [
     ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
     // The message of a Degraded addon describes the failure. While Installing, a reason is progress unless the component is failing.
-    ...(unhealthy?.reason && !(a.phase === 'Degraded' && message && unhealthy.failing)
+    ...(unhealthy?.reason && !(a.phase === 'Degraded' && message)
       ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' && !unhealthy.failing ? ('soft' as const) : ('warn-text' as const) }]
       : []),
     ...(a.backups?.failedAt ? [{ text: `Backup failed: ${a.backups.error ?? ''}`, look: 'bad-text' as const }] : []),
