@@ -3725,8 +3725,8 @@ components:
           description: End is the end of the archive, which a restore of the latest
             state must reach.
         reached:
-          description: Reached is the time of the last restored transaction, or the
-            requested time. It is empty if it is unknown.
+          description: Reached is the requested time, or else the time of the last
+            restored commit or base backup. It is empty if it is unknown.
           type: string
         storage:
           type: string
@@ -3804,6 +3804,10 @@ components:
           $ref: '#/components/schemas/ServiceCopyStatus'
           description: Copy is set while a migration copies data, and after the copy
             has failed.
+        dataLossID:
+          description: DataLossID is the value of spec.acceptDataLoss with which a
+            held service continues.
+          type: string
         datastore:
           $ref: '#/components/schemas/ServiceDatastore'
           description: Datastore is the datastore that the spec selects.

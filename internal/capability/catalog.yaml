@@ -64,7 +64,7 @@ capabilities:
     chart:
       ref: oci://ghcr.io/clickhouse/clickhouse-operator-helm
       name: clickhouse-operator-helm
-      version: 0.0.7
+      version: 0.0.7 # the newest whose source was read and tested
     upgradeFrom: 0.0.7 # an upgrade from 0.0.2 restarts every server, and one with the tag latest would change its version
     values:
       manager: {args: [--leader-elect, --disable-version-update-checks]}
@@ -106,7 +106,7 @@ capabilities:
     release: {name: litellm-operator, namespace: litellm-operator-system}
     chart:
       ref: oci://ghcr.io/palenaai/charts/litellm-operator
-      version: 0.21.0
+      version: 0.21.0 # not raised, because the source of no later release could be read
     identity:
       labels: [{app.kubernetes.io/name: litellm-operator, control-plane: controller-manager}]
       images: [ghcr.io/palenaai/litellm-operator]

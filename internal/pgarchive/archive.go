@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"iter"
 	"net/http"
 	"slices"
 	"strconv"
@@ -39,6 +40,9 @@ type Archive struct {
 	Backup string `json:"backup"`
 	// SystemID is the system identifier in that backup.
 	SystemID string `json:"-"`
+
+	backupWAL string // the first WAL file of that backup
+	backupEnd time.Time
 }
 
 // ErrNoBackup means that an archive does not exist, or cannot be restored.
@@ -73,6 +77,8 @@ func (s *Store) Describe(ctx context.Context, name string) (Archive, error) {
 			a.Version = fmt.Sprintf("%d.%d", version/10000, version%10000)
 		}
 		a.Backup, a.SystemID = id, strings.TrimPrefix(info["systemid"], "None")
+		a.backupWAL = info["begin_wal"]
+		a.backupEnd, _ = time.Parse("2006-01-02 15:04:05Z07:00", info["end_time"]) // zero means unknown
 		return a, s.readManifest(ctx, &a)
 	}
 	return a, ErrNoBackup
@@ -109,46 +115,45 @@ var (
 
 const walNameLength = 24
 
-// lastSegments returns the file names of up to limit WAL segments, newest first.
-func (s *Store) lastSegments(ctx context.Context, name string, limit int) (segments []string, _ error) {
-	dirs, err := s.list(ctx, name+"/wals/", "")
-	if err != nil {
-		return nil, err
-	}
-	for _, dir := range slices.Backward(dirs) {
-		if !walDir().MatchString(dir) || len(segments) == limit {
-			continue
-		}
-		files, err := s.list(ctx, name+"/wals/"+dir+"/", "")
-		if err != nil {
-			return nil, err
-		}
-		for _, file := range slices.Backward(files) {
-			if walFile().MatchString(file) && len(segments) < limit {
-				segments = append(segments, file)
+// segments yields the file names of an archive's WAL segments, newest first.
+func (s *Store) segments(ctx context.Context, name string) iter.Seq2[string, error] {
+	return func(yield func(string, error) bool) {
+		dirs, err := s.list(ctx, name+"/wals/", "")
+		for _, dir := range slices.Backward(dirs) {
+			if err != nil || !walDir().MatchString(dir) {
+				continue
+			}
+			var files []string
+			files, err = s.list(ctx, name+"/wals/"+dir+"/", "")
+			for _, file := range slices.Backward(files) {
+				if err == nil && walFile().MatchString(file) && !yield(file, nil) {
+					return
+				}
 			}
 		}
+		if err != nil {
+			yield("", err)
+		}
 	}
-	return segments, nil
 }
 
 // LastWAL returns the name of an archive's last WAL segment, or "".
 func (s *Store) LastWAL(ctx context.Context, name string) (string, error) {
-	segments, err := s.lastSegments(ctx, name, 1)
-	if len(segments) == 0 {
-		return "", err
+	for file, err := range s.segments(ctx, name) {
+		return file[:min(len(file), walNameLength)], err
 	}
-	return segments[0][:walNameLength], nil
+	return "", nil
 }
 
 // End is the end of an archive's WAL.
 type End struct {
 	Position services.ArchivePosition
-	// LastCommit is zero if none of the last searchedSegments has a commit.
-	LastCommit time.Time
+	// Time is that of the last commit, or the end of the base backup if no commit follows it. It is zero if the search for
+	// a commit took longer than commitSearch.
+	Time time.Time
 }
 
-const searchedSegments = 8
+const commitSearch = 20 * time.Second
 
 // ErrDamaged means that an archive lacks WAL that it once had, or that its last WAL file cannot be replayed.
 var ErrDamaged = errors.New("the archive is damaged")
@@ -156,15 +161,16 @@ var ErrDamaged = errors.New("the archive is damaged")
 // FindEnd reads the last record of an archive. Without it as a target, PostgreSQL takes any WAL file that it cannot
 // fetch for the end of the archive.
 func (s *Store) FindEnd(ctx context.Context, a Archive) (End, error) {
-	end := End{Position: services.ArchivePosition{Backup: a.Backup}}
-	segments, err := s.lastSegments(ctx, a.Name, searchedSegments)
-	if err != nil {
-		return end, err
-	}
-	if len(segments) > 0 && segments[0][:walNameLength] < a.LastWAL {
-		return end, fmt.Errorf("%w: its WAL ends at %s, but had reached %.24s", ErrDamaged, segments[0][:walNameLength], a.LastWAL)
-	}
-	for _, file := range segments {
+	end, start := End{Position: services.ArchivePosition{Backup: a.Backup}}, time.Now()
+	recorded := a.LastWAL
+	for file, err := range s.segments(ctx, a.Name) {
+		if err != nil {
+			return end, err
+		}
+		if file[:walNameLength] < recorded {
+			return end, fmt.Errorf("%w: its WAL ends at %s, but had reached %.24s", ErrDamaged, file[:walNameLength], recorded)
+		}
+		recorded = ""
 		found, err := s.readSegment(ctx, a.Name, file)
 		if err != nil {
 			return end, fmt.Errorf("WAL file %s: %w", file, err)
@@ -173,7 +179,10 @@ func (s *Store) FindEnd(ctx context.Context, a Archive) (End, error) {
 			end.Position.Timeline, _ = strconv.ParseInt(file[:8], 16, 64) // walFile has matched
 			end.Position.LSN = fmt.Sprintf("%X/%X", found.last>>32, found.last&0xFFFFFFFF)
 		}
-		if end.LastCommit = found.lastCommit; !end.LastCommit.IsZero() {
+		if end.Time = found.lastCommit; end.Time.IsZero() && file[:walNameLength] == a.backupWAL {
+			end.Time = a.backupEnd.UTC()
+		}
+		if !end.Time.IsZero() || time.Since(start) > commitSearch {
 			break
 		}
 	}

@@ -58,6 +58,28 @@ func TestDescribe(t *testing.T) {
 	}
 }
 
+func TestFindEnd_ReportsATime(t *testing.T) {
+	s3 := s3test.Start(t, t.TempDir())
+	committed := time.Date(2026, 1, 30, 12, 0, 0, 0, time.UTC)
+	name := func(n int) string { return fmt.Sprintf("00000001%08X%08X", n/256, n%256) }
+	for n := 245; n < 265; n++ {
+		segment := s3test.WALSegment(committed)
+		if n > 245 {
+			segment[40+17] = 0 // another resource manager, so not a commit
+		}
+		must(t, s3.Put("bucket/main/wals/"+name(n)[:16]+"/"+name(n), segment))
+	}
+	store := open(t, s3)
+	for first, want := range map[int]time.Time{245: committed, 250: time.Date(2026, 1, 31, 2, 0, 5, 250000000, time.UTC)} {
+		must(t, s3.Put("bucket/main/base/1/backup.info", []byte("begin_wal="+name(first)+"\nend_time=2026-01-31 03:00:05.250000+01:00\nstatus=DONE\n")))
+		a, err := store.Describe(t.Context(), "main")
+		must(t, err)
+		if end, err := store.FindEnd(t.Context(), a); err != nil || !end.Time.Equal(want) {
+			t.Errorf("with a backup from file %d: got %v, %v; want %v", first, end.Time, err, want)
+		}
+	}
+}
+
 // TestFindEnd_RecoveryHasAllRowsOrFails recovers a real PostgreSQL from its archived WAL, of which each file in turn is
 // unavailable or truncated.
 func TestFindEnd_RecoveryHasAllRowsOrFails(t *testing.T) {
@@ -104,7 +126,7 @@ func TestFindEnd_RecoveryHasAllRowsOrFails(t *testing.T) {
 	store := open(t, s3test.Start(t, dir))
 	end, err := store.FindEnd(t.Context(), Archive{Name: "main"})
 	must(t, err)
-	if got := strconv.FormatInt(end.LastCommit.UnixMicro(), 10); got != committed {
+	if got := strconv.FormatInt(end.Time.UnixMicro(), 10); got != committed {
 		t.Errorf("the last commit is at %s, want %s", got, committed)
 	}
 	target := fmt.Sprintf("-c recovery_target_lsn=%s -c recovery_target_timeline=%d -c recovery_target_action=promote", end.Position.LSN, end.Position.Timeline)
@@ -120,9 +142,13 @@ func TestFindEnd_RecoveryHasAllRowsOrFails(t *testing.T) {
 	if complete, err := restore(target, "none", "true"); !complete || err != nil {
 		t.Fatalf("an undisturbed recovery: complete %t, %v", complete, err)
 	}
-	files, err := store.lastSegments(t.Context(), "main", 100)
+	var files []string
+	for file, err := range store.segments(t.Context(), "main") {
+		must(t, err)
+		files = append(files, file)
+	}
 	if len(files) != 5 {
-		t.Fatalf("the archive has %v, %v; want five files", files, err)
+		t.Fatalf("the archive has %v; want five files", files)
 	}
 	if complete, err := restore("", files[2][:walNameLength], "false"); complete || err != nil {
 		t.Errorf("without a target, recovery should lose rows silently: complete %t, %v", complete, err)

@@ -20,6 +20,9 @@ func Check(current, desired *services.Service) error {
 	if desired == nil || desired.Mode() != services.ModeManaged {
 		return nil
 	}
+	if acceptsLoss(current, desired) && desired.Spec.AcceptDataLoss != current.Status.DataLossID {
+		return fmt.Errorf("the service reports no data loss with this ID; see zae service status %s", current.Ref())
+	}
 	from, to := managed(current), managed(desired)
 	if !keepsDatastore(current, desired) {
 		return cmp.Or(CheckName(desired), CheckInstances(desired), CheckLocale(desired), CheckVersion(desired.Kind, "", to.Version))
@@ -44,6 +47,12 @@ func Check(current, desired *services.Service) error {
 		change.Size = cmp.Or(to.Storage, DefaultStorage)
 	}
 	return CheckStorage(observed.Storage, cmp.Or(from.Storage, DefaultStorage), change)
+}
+
+// acceptsLoss reports whether a change to an existing service accepts the loss of particular data.
+func acceptsLoss(current, desired *services.Service) bool {
+	id := desired.Spec.AcceptDataLoss
+	return current != nil && id != "" && id != services.AcceptUnverified && id != current.Spec.AcceptDataLoss
 }
 
 func managed(s *services.Service) services.Managed {

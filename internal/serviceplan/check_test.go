@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/serviceplan"
 )
@@ -56,6 +58,26 @@ func TestCheck(t *testing.T) {
 	} {
 		if got := review(t, test.kind, test.running, test.from, test.to); !strings.HasPrefix(got, test.want) || test.want == "" && got != "" {
 			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func TestCompute_LostDatastore(t *testing.T) {
+	current := postgres(t, "mode: managed")
+	current.Status.DataLossID = "abc"
+	current.Status.Datastore = &services.Datastore{Target: serviceplan.Target(current), LostAt: &metav1.Time{}}
+	for spec, want := range map[string]string{
+		"acceptDataLoss: abc": "create", "acceptDataLoss: abd": "refused", "acceptDataLoss: unverified": "wait", "managed: {instances: 2}": "wait",
+	} {
+		desired := postgres(t, spec)
+		desired.Status = current.Status
+		steps := serviceplan.Compute(current, desired, nil).Steps
+		got := string(steps[len(steps)-1].Action)
+		if serviceplan.Check(current, desired) != nil {
+			got = "refused"
+		}
+		if got != want {
+			t.Errorf("%s: got %s, want %s", spec, got, want)
 		}
 	}
 }

@@ -155,9 +155,14 @@ func (p *planner) provision(s *services.Service) {
 			p.ensure(backupPlugin)
 		}
 		for _, o := range Desired(s) {
-			if !slices.ContainsFunc(Owned(s), o.Is) {
+			switch lost := o == Primary(s) && observedDatastore(s).LostAt != nil; {
+			case lost && s.Spec.AcceptDataLoss == s.Status.DataLossID:
+				p.add(Create, o, "without the data of the one that was deleted")
+			case lost:
+				p.add(Wait, o, "deleted outside zae")
+			case !slices.ContainsFunc(Owned(s), o.Is):
 				p.add(Create, o, "")
-			} else if o.Kind != KindSecret {
+			case o.Kind != KindSecret:
 				p.add(Update, o, "")
 			}
 		}

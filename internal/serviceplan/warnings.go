@@ -28,8 +28,8 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	if current == nil {
 		return
 	}
-	if id := desired.Spec.AcceptDataLoss; id != "" && id != services.AcceptUnverified && id != current.Spec.AcceptDataLoss {
-		p.warn("if %s is the ID in the service's status, it continues without that data; otherwise it stays blocked", id)
+	if acceptsLoss(current, desired) {
+		p.warn("the service continues without the data that its status reports")
 	}
 	shrinks := Smaller(cmp.Or(managed(desired).Storage, DefaultStorage), cmp.Or(managed(current).Storage, DefaultStorage))
 	switch from, to := Primary(current), Primary(desired); {

@@ -189,7 +189,7 @@ func (s *databaseSubject) acceptLoss() {
 		if intact(s.get(s.cluster())) {
 			s.fail("data loss: %s was replaced by an empty one, although that was not requested", s.cluster())
 		}
-		_, id, _ = strings.Cut(fieldOf(o, "status.message"), "--accept-data-loss ")
+		id = fieldOf(o, "status.dataLossID")
 		return id != ""
 	})
 	s.lost = false

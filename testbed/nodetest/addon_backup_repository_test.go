@@ -142,7 +142,7 @@ func (b *backupHarness) testLostDatabase() {
 	b.kubectl("delete", "clusters.postgresql.cnpg.io/ledger")
 	var id string
 	b.eventually("the service reports the loss", func() bool {
-		_, id, _ = strings.Cut(b.get("postgresclusters/ledger", ".status.message"), "--accept-data-loss ")
+		id = b.get("postgresclusters/ledger", ".status.dataLossID")
 		return id != ""
 	})
 	b.runTask(backUpLedger, "DatabaseFailed")

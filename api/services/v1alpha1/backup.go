@@ -99,7 +99,7 @@ type RestoreStatus struct {
 	Archive     string       `json:"archive"`
 	Time        string       `json:"time,omitempty"`
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
-	// Reached is the time of the last restored transaction, or the requested time. It is empty if it is unknown.
+	// Reached is the requested time, or else the time of the last restored commit or base backup. It is empty if it is unknown.
 	Reached string `json:"reached,omitempty"`
 	// End is the end of the archive, which a restore of the latest state must reach.
 	End *ArchivePosition `json:"end,omitempty"`

@@ -1,6 +1,6 @@
 package v1alpha1
 
-// Reasons of ConditionReady while continuing could give the consumers less data than they had. The message names the
+// Reasons of ConditionReady while continuing could give the consumers less data than they had. status.dataLossID has the
 // value of spec.acceptDataLoss that continues anyway.
 const (
 	// ReasonDatastoreLost means that a published datastore was deleted or replaced outside zae.

@@ -54,6 +54,8 @@ type ServiceStatus struct {
 	// Message is a one-line, human-readable summary.
 	Message            string `json:"message,omitempty"`
 	ObservedGeneration int64  `json:"observedGeneration,omitempty"`
+	// DataLossID is the value of spec.acceptDataLoss with which a held service continues.
+	DataLossID string `json:"dataLossID,omitempty"`
 
 	// Binding names the connection Secret. The name is the same in every mode.
 	Binding *LocalReference `json:"binding,omitempty"`

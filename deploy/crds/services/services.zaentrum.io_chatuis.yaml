@@ -460,6 +460,10 @@ spec:
                 - sourceRevision
                 - target
                 type: object
+              dataLossID:
+                description: DataLossID is the value of spec.acceptDataLoss with which
+                  a held service continues.
+                type: string
               datastore:
                 description: Datastore is the datastore that the spec selects.
                 properties:
@@ -638,8 +642,9 @@ spec:
                     - timeline
                     type: object
                   reached:
-                    description: Reached is the time of the last restored transaction,
-                      or the requested time. It is empty if it is unknown.
+                    description: Reached is the requested time, or else the time of
+                      the last restored commit or base backup. It is empty if it is
+                      unknown.
                     type: string
                   storage:
                     type: string

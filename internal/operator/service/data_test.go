@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -25,8 +24,7 @@ func (f *fixture) waitUnreferenced(refs ...string) {
 	}
 }
 
-func (f *fixture) ownerReference(service string) string {
-	s := f.get(service)
+func ownerReference(s *unstructured.Unstructured) string {
 	return fmt.Sprintf("ownerReferences: [{apiVersion: %s, kind: %s, name: %s, uid: %s}]", s.GetAPIVersion(), s.GetKind(), s.GetName(), s.GetUID())
 }
 
@@ -41,12 +39,12 @@ func (f *fixture) redisPodMetadata(ref string) string {
 	return fmt.Sprint(u.GetLabels(), annotations)
 }
 
-// acceptLoss waits for a reason, and sets the value that its message names.
+// acceptLoss waits for a reason, and sets the value that its status names.
 func (f *fixture) acceptLoss(ref, reason string) {
 	f.Helper()
 	f.wait(ref, reason)
-	_, message := f.state(ref)
-	_, id, _ := strings.Cut(message, "--accept-data-loss ")
+	id := f.service(ref).Status.DataLossID
+	f.waitMessage(ref, reason, "--accept-data-loss "+id)
 	f.update(ref, "acceptDataLoss: '"+id+"'", "Ready")
 }
 
@@ -96,9 +94,10 @@ var dataTests = map[string]func(*fixture){
 		const ref = "clickhouse/events"
 		f.provision(ref, "")
 		identity := f.secret("events-clickhouse", "keeper-identity")
-		f.patch("Secret/events-clickhouse", fmt.Sprintf("metadata: {ownerReferences: [{apiVersion: clickhouse.com/v1alpha1, kind: ClickHouseCluster, name: events, uid: %s}]}",
-			f.get("ClickHouseCluster/events").GetUID()))
+		f.equal("volumes", "1Gi", f.service(ref).Status.Datastore.Storage.Size)
+		f.update(ref, "managed: {storage: 500Mi}", "Rejected")
 		f.remove(ref)
+		f.checkExists(true, "PersistentVolumeClaim/clickhouse-storage-volume-events-keeper-0-0")
 		f.create(ref, "")
 		f.waitMessage(ref, "WaitingForDeletion", "Secret events-clickhouse")
 		f.delete("Secret/events-clickhouse") // as the garbage collector would
@@ -109,14 +108,14 @@ var dataTests = map[string]func(*fixture){
 		f.provision(db, "")
 		f.update(db, external+", deletionPolicy: Retain", "SecretNotFound")
 		for _, ref := range []string{"Cluster/main", "Secret/main-postgres-connection"} {
-			f.patch(ref, "metadata: {"+f.ownerReference(db)+"}")
+			f.patch(ref, "metadata: {"+ownerReference(f.get(db))+"}")
 			f.waitUnreferenced(ref)
 		}
 	},
 	"data/a service outlives an owner reference to it": func(f *fixture) {
 		f.provision(db, "")
 		allow := f.deny(http.MethodPut, f.clusterPath("main"))
-		f.patch("Cluster/main", "metadata: {"+f.ownerReference(db)+"}")
+		f.patch("Cluster/main", "metadata: {"+ownerReference(f.get(db))+"}")
 		f.patch(db, `metadata: {annotations: {zaentrum.io/abandon: "true"}}`)
 		f.delete(db)
 		f.wait(db, "Forbidden")
@@ -163,7 +162,7 @@ var dataTests = map[string]func(*fixture){
 		f.provision(ref, "")
 		f.equal("Keeper's tag", "26.3", f.field("KeeperCluster/olap", tag))
 		f.patch("ClickHouseCluster/olap", `spec: {containerTemplate: {image: {tag: "24.3"}}}`)
-		f.update(ref, "managed: {storage: 2Gi}", "Ready")
+		f.update(ref, "managed: {instances: 2}", "Ready")
 		f.equal("tag", "24.3", f.field("ClickHouseCluster/olap", tag))
 	},
 }
@@ -217,7 +216,7 @@ func (f *fixture) createAsReleased(service, serviceSpec, resource, spec string) 
 	f.create(service, "metadata: {finalizers: ["+services.Finalizer+"]}, spec: {"+serviceSpec+"}")
 	u := f.object(resource, fmt.Sprintf(`metadata: {%s, labels: {app.kubernetes.io/managed-by: zaentrum-operator},
 		annotations: {zaentrum.io/provenance: owned, zaentrum.io/owner: %s, zaentrum.io/owner-uid: %s}}, spec: {%s}`,
-		f.ownerReference(service), service, f.get(service).GetUID(), spec))
+		ownerReference(f.get(service)), service, f.get(service).GetUID(), spec))
 	u.SetNamespace("")
 	annotations := u.GetAnnotations()
 	annotations["zaentrum.io/applied"] = values.Checksum(u.Object)

@@ -1,6 +1,7 @@
 package service_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -30,11 +31,14 @@ func (f *fixture) fakeOperators() {
 			o := item.(*unstructured.Unstructured)
 			f := &fixture{f.TB, f.cluster, o.GetNamespace()}
 			var err error
-			if kind == "LiteLLMInstance" {
+			switch kind {
+			case "LiteLLMInstance":
 				err = f.fakeGatewayDeployment(o)
+			case "KeeperCluster", "ClickHouseCluster":
+				err = f.fakeClickHouseReplicas(o)
 			}
 			if added && err == nil {
-				err = f.fakeReconcile(kind, o.GetName())
+				err = f.fakeReconcile(o)
 			}
 			if client.IgnoreNotFound(err) != nil {
 				f.Errorf("fake operator: %v", err)
@@ -64,21 +68,46 @@ func (f *fixture) fakeGatewayDeployment(instance *unstructured.Unstructured) err
 	return server.admin.Apply(context.Background(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner("fake"))
 }
 
-func (f *fixture) fakeReconcile(kind, name string) (err error) {
-	create := func(ref, fields string) error {
-		return client.IgnoreAlreadyExists(server.admin.Create(context.Background(), f.object(ref, fields)))
+func (f *fixture) fakeCreate(ref, fields string) error {
+	return client.IgnoreAlreadyExists(server.admin.Create(context.Background(), f.object(ref, fields)))
+}
+
+// fakeClickHouseReplicas creates a StatefulSet and a PVC for each replica. As with the real operator, no PVC is ever deleted.
+func (f *fixture) fakeClickHouseReplicas(cluster *unstructured.Unstructured) error {
+	app, shard := cluster.GetName()+"-keeper", ""
+	if cluster.GetKind() == "ClickHouseCluster" {
+		app, shard = cluster.GetName()+"-clickhouse", "-0"
+	}
+	spec := cluster.Object["spec"].(map[string]any)
+	claim, err := json.Marshal(spec["dataVolumeClaimSpec"])
+	replicas, _ := spec["replicas"].(int64)
+	for i := range max(replicas, 1) {
+		set, labels := fmt.Sprintf("%s%s-%d", app, shard, i), "metadata: {labels: {app: "+app+"}}, "
+		err = cmp.Or(err, f.fakeCreate("StatefulSet/"+set, labels+workloadSpec))
+		if pvc := "PersistentVolumeClaim/clickhouse-storage-volume-" + set + "-0"; spec["dataVolumeClaimSpec"] != nil {
+			err = cmp.Or(err, f.fakeCreate(pvc, labels+"spec: "+string(claim)), f.fakeStatus(pvc, "phase: Bound"))
+		}
+	}
+	return err
+}
+
+func (f *fixture) fakeReconcile(o *unstructured.Unstructured) (err error) {
+	kind, name := o.GetKind(), o.GetName()
+	secret := func(suffix, data string) error {
+		return cmp.Or(f.fakeCreate("Secret/"+name+suffix, "stringData: {"+data+"}"),
+			server.admin.Patch(context.Background(), f.object("Secret/"+name+suffix, ""), f.mergePatch("metadata: {"+ownerReference(o)+"}")))
 	}
 	switch kind {
 	case "Redis":
-		return create("StatefulSet/"+name, workloadSpec)
+		return f.fakeCreate("StatefulSet/"+name, workloadSpec)
 	case "RedisReplication":
-		err = create("StatefulSet/"+name, strings.Replace(workloadSpec, "{", "{replicas: 2, ", 1))
+		err = f.fakeCreate("StatefulSet/"+name, strings.Replace(workloadSpec, "{", "{replicas: 2, ", 1))
 	case "Cluster":
-		err = create("Secret/"+name+"-app", "stringData: {username: app, password: "+canary+"}")
+		err = f.fakeCreate("Secret/"+name+"-app", "stringData: {username: app, password: "+canary+"}")
 	case "ClickHouseCluster":
-		err = create("Secret/"+name+"-clickhouse", "stringData: {keeper-identity: "+canary+rand.Text()+"}")
+		err = secret("-clickhouse", "keeper-identity: "+canary+rand.Text())
 	case "LiteLLMInstance":
-		err = create("Secret/"+name+"-master-key", "stringData: {master-key: sk-"+canary+"}")
+		err = secret("-master-key", "master-key: sk-"+canary)
 	}
 	if err != nil || strings.HasPrefix(name, "slow") {
 		return err

@@ -61,17 +61,17 @@ func (p *pass) checkSameDatabase(d *datastore) error {
 // reportLoss returns nil if the spec accepts the loss that id names.
 func (p *pass) reportLoss(what, id string) error {
 	status := &p.Service.Status
-	if p.Service.Spec.AcceptDataLoss == id {
-		status.Datastore.Database = nil
-		if status.Restore != nil { // it stays completed, but no longer describes the data
-			status.Restore = &services.RestoreStatus{CompletedAt: status.Restore.CompletedAt, Storage: status.Restore.Storage}
-		}
-		return nil
-	}
-	p.monitorConnection(connection.Connection{}, false)
 	recovery := "it has no archive; if an addon's backup has its data, continue and then run zae addon restore"
 	if b := status.Backup; b != nil && b.LastSuccessfulAt != nil {
 		recovery = "to restore it: zae service create postgres/NEW --restore " + b.Archive
 	}
-	return pending.Blocked(services.ReasonDatastoreLost, "%s; %s; to continue without its data: %s", what, recovery, p.AcceptCommand(id))
+	if err := p.UnlessAccepted(id, pending.Blocked(services.ReasonDatastoreLost, "%s; %s; to continue without its data", what, recovery)); err != nil {
+		p.monitorConnection(connection.Connection{}, false)
+		return err
+	}
+	status.Datastore.Database = nil
+	if status.Restore != nil { // it stays completed, but no longer describes the data
+		status.Restore = &services.RestoreStatus{CompletedAt: status.Restore.CompletedAt, Storage: status.Restore.Storage}
+	}
+	return nil
 }

@@ -45,6 +45,16 @@ func TestChatUIValues_EnableAuthenticationOnlyForANewMongoDB(t *testing.T) {
 	}
 }
 
+func TestChatUIValues_RecreatePodsOfANewRelease(t *testing.T) {
+	for want, deployed := range map[string]tree{"Recreate Recreate 120": nil, "<nil> <nil> <nil>": {"replicaCount": 1}} {
+		v := chatUIValues(input{deployed: deployed}, "")
+		got := fmt.Sprintf("%v %v %v", upstream.ValueAt(v, "updateStrategy.type"), upstream.ValueAt(v, "mongodb.updateStrategy.type"), upstream.ValueAt(v, "livenessProbe.initialDelaySeconds"))
+		if got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
 func TestReleaseValues_RestrictOnlyNewPods(t *testing.T) {
 	for _, d := range []driver{meilisearchDriver, chatUIDriver} {
 		fresh := d.spec(input{}, "")

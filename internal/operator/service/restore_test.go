@@ -34,7 +34,10 @@ func TestRestore(t *testing.T) {
 	f.waitMessage("postgres/outage", "ArchiveUnreadable", "status 503")
 	f.checkExists(false, "Cluster/outage")
 	f.acceptLoss("postgres/outage", "ArchiveUnreadable")
+	f.fakeBackup("completed", time.Now())
+	f.waitEvents("ManifestNotWritten")
 	f.s3.Down.Store(false)
+	f.must(f.fakeStatus("Cluster/outage", "conditions: ["+condition("cnpg.io/hibernation", "True")+"]")) // so that it can be deleted
 	for name, test := range restoreTests {
 		f.parallel(map[string]func(*fixture){name: func(f *fixture) {
 			f.createS3Secret()

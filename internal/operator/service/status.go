@@ -56,11 +56,11 @@ func (p *pass) report(ctx context.Context, result error) error {
 	changed := p.setResult(services.ConditionReady, result)
 	p.setProgress(result)
 	if result == nil {
-		status.Phase, status.Message = services.PhaseReady, "using "+status.Applied.Ref
+		status.Phase, status.Message, status.DataLossID = services.PhaseReady, "using "+status.Applied.Ref, ""
 		return p.Save(ctx)
 	}
 	e := pending.Classify(result)
-	status.Message = display.Truncate(e.Message, scope.MaxMessage)
+	status.Message, status.DataLossID = display.Truncate(e.Message, scope.MaxMessage), e.DataLossID
 	switch {
 	case p.Service.DeletionTimestamp != nil:
 		status.Phase = services.PhaseDeleting

@@ -65,20 +65,18 @@ func (p Manager) writeManifest(ctx context.Context, archive *services.PostgresAr
 
 // Unreadable reports that a check of the object store failed. It returns nil if the spec accepts that.
 func (p Manager) Unreadable(what string, cause error) error {
-	if p.Service.Spec.AcceptDataLoss == services.AcceptUnverified {
-		return nil
+	err := p.UnlessAccepted(services.AcceptUnverified,
+		pending.Blocked(services.ReasonArchiveUnreadable, "cannot %s: %v; fix the cause, or continue without this check", what, cause))
+	if err != nil {
+		p.RequeueWithin(bucketRetry)
 	}
-	p.RequeueWithin(bucketRetry)
-	return pending.Blocked(services.ReasonArchiveUnreadable, "cannot %s: %v; fix the cause, or continue without this check: %s", what, cause, p.AcceptCommand(services.AcceptUnverified))
+	return err
 }
 
 // AwaitSystemID holds a database that cannot be compared with its record, unless the spec accepts that.
 func (p Manager) AwaitSystemID() error {
-	if p.Service.Spec.AcceptDataLoss == services.AcceptUnverified {
-		return nil
-	}
-	return pending.Waiting("WaitingForSystemID", "waiting for CloudNativePG to report the system identifier; to continue without this check: %s",
-		p.AcceptCommand(services.AcceptUnverified))
+	return p.UnlessAccepted(services.AcceptUnverified,
+		pending.Waiting("WaitingForSystemID", "waiting for CloudNativePG to report the system identifier; to continue without this check"))
 }
 
 var archiveTime = lazy.Regexp(`-([0-9]{14})-[0-9a-f]{6}$`)
@@ -102,12 +100,12 @@ func (p Manager) CheckNoNewerArchive(ctx context.Context, cluster string) error 
 	switch {
 	case err != nil:
 		return p.Unreadable("look for earlier backups in "+p.Service.Spec.Backup.Destination, err)
-	case newer == "" || newer == p.Service.Spec.AcceptDataLoss:
+	case newer == "":
 		return nil
 	}
-	return pending.Blocked(services.ReasonNewerArchive,
+	return p.UnlessAccepted(newer, pending.Blocked(services.ReasonNewerArchive,
 		"archive %s has later data of this service than it would start with; to restore that, delete the service and create it with --restore %[1]s "+
-			"(spec.restore.archive, without a time); to start without that data: %s", newer, p.AcceptCommand(newer))
+			"(spec.restore.archive, without a time); to start without that data", newer))
 }
 
 // newestArchive returns the service's newest restorable archive that was created after a time, or "".

@@ -19,6 +19,7 @@ type Error struct {
 	Blocked         bool // the user must act
 	Cause           error
 	Subject         services.ObjectReference // the object that is not ready, if any
+	DataLossID      string                   // the value of spec.acceptDataLoss that ends this state, if any
 }
 
 func (e *Error) Error() string { return e.Message }

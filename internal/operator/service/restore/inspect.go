@@ -83,8 +83,8 @@ func (p Restorer) readArchive(ctx context.Context, status *services.RestoreStatu
 	if err != nil {
 		return err
 	}
-	if status.End = &end.Position; !end.LastCommit.IsZero() {
-		status.Reached = end.LastCommit.Format(time.RFC3339Nano)
+	if status.End = &end.Position; !end.Time.IsZero() {
+		status.Reached = end.Time.Format(time.RFC3339Nano)
 	}
 	return nil
 }

@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/operator/service/pending"
 )
 
 const (
@@ -114,7 +115,12 @@ func ReasonOf(conditions []metav1.Condition, name string) string {
 	return ""
 }
 
-// AcceptCommand returns the command that sets spec.acceptDataLoss.
-func (p *Scope) AcceptCommand(value string) string {
-	return "zae service update " + p.Service.Ref().String() + " --accept-data-loss " + value
+// UnlessAccepted returns nil if spec.acceptDataLoss is id. Otherwise it returns e, with the command that sets it.
+func (p *Scope) UnlessAccepted(id string, e *pending.Error) error {
+	if p.Service.Spec.AcceptDataLoss == id {
+		return nil
+	}
+	e.DataLossID = id
+	e.Message += ": zae service update " + p.Service.Ref().String() + " --accept-data-loss " + id
+	return e
 }
