@@ -36,9 +36,7 @@ type backupHarness struct {
 // withBackups installs zae with services, the applications and a repository, as a new cluster's admin would.
 func withBackups(h *harness, storage string, values ...string) *backupHarness {
 	h.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Hour)
-	h.ctx = ctx
-	h.Cleanup(cancel)
+	h.extendTimeout(2 * time.Hour)
 	b := &backupHarness{harness: h, storage: storage, stopS3: func() {}}
 	services, err := h.PushCloudNativePG(h.ctx)
 	h.must(err)

@@ -125,9 +125,9 @@ func (r *run) captureVolumes(ctx context.Context, rec *record, claims []string, 
 		switch {
 		case err != nil:
 			return err
-		case claim == nil && r.restores():
+		case r.restores() && (claim == nil || terminating(claim) && r.addon == nil):
 			continue
-		case claim == nil:
+		case claim == nil, terminating(claim):
 			return failf(v1alpha1.BackupUnavailable, "PVC %s does not exist or is being deleted", name)
 		}
 		v := volume{Name: name, Empty: claim.Spec.VolumeName == "", Spec: corev1.PersistentVolumeClaimSpec{
@@ -153,17 +153,20 @@ func (r *run) captureVolumes(ctx context.Context, rec *record, claims []string, 
 	return nil
 }
 
-// getClaim returns a PVC of the addon, or nil if it does not exist or is being deleted.
+// getClaim returns a PVC of the addon, or one that is being deleted, or nil if there is none.
 func (r *run) getClaim(ctx context.Context, name string) (*corev1.PersistentVolumeClaim, error) {
 	claim := &corev1.PersistentVolumeClaim{}
 	switch found, err := r.get(ctx, name, claim); {
-	case !found, claim.DeletionTimestamp != nil:
+	case !found:
 		return nil, err
-	case claim.Labels[v1alpha1.LabelAddon] != r.task.Spec.Addon:
+	case !terminating(claim) && claim.Labels[v1alpha1.LabelAddon] != r.task.Spec.Addon:
 		return nil, failf(v1alpha1.BackupUnavailable, "PVC %s exists and does not belong to the addon", name)
 	}
 	return claim, nil
 }
+
+// terminating reports whether a PVC is being deleted. It may still have files, but no Job can mount it.
+func terminating(claim *corev1.PersistentVolumeClaim) bool { return claim.DeletionTimestamp != nil }
 
 func (r *run) captureServices(ctx context.Context, rec *record, refs []services.Ref) error {
 	for _, ref := range refs {

@@ -121,8 +121,8 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		case err != nil:
 			return nil, err
 		case !v.Empty:
-			add(v.part(), claim != nil)
-		case claim != nil && claim.Spec.VolumeName != "":
+			add(v.part(), claim != nil && !terminating(claim))
+		case claim != nil && !terminating(claim) && claim.Spec.VolumeName != "":
 			r.warn("%s is not replaced, because the backup has no files of it", v.part())
 		}
 	}
@@ -163,9 +163,12 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 			if !slices.ContainsFunc(target.Volumes, func(v volume) bool { return v.Name == name }) {
 				p.Deletes = append(p.Deletes, claimPrefix+name)
 			}
-		}
-		if err := r.checkNoneTerminating(ctx, a.Status.VolumeClaims, p); err != nil {
-			return nil, err
+			if claim, err := r.getClaim(ctx, name); err != nil {
+				return nil, err
+			} else if claim != nil && terminating(claim) {
+				p.Needs = append(p.Needs, "the deletion of PVC "+name+" to finish. Stopping the addon would delete its files without a backup: "+
+					"save what you need, as zae addon status describes, and then delete its pods")
+			}
 		}
 		if !a.DeployedRoute().Equal(target.Addon.Spec.Route) {
 			r.warn("the addon keeps its route, but gets the values and secrets from a time with another one; check that they still protect it")
@@ -179,20 +182,6 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 	}
 	p.Needs = slices.Compact(p.Needs)
 	return p, nil
-}
-
-// checkNoneTerminating reports the PVCs that only the addon's pods still hold. No Job can mount them for a backup.
-func (r *run) checkNoneTerminating(ctx context.Context, names []string, p *v1alpha1.RestorePlan) error {
-	for _, name := range names {
-		claim := &corev1.PersistentVolumeClaim{}
-		if found, err := r.get(ctx, name, claim); err != nil {
-			return err
-		} else if found && claim.DeletionTimestamp != nil {
-			p.Needs = append(p.Needs, "the deletion of PVC "+name+" to finish. Stopping the addon would delete its files without a backup: "+
-				"save what you need, as zae addon status describes, and then delete its pods")
-		}
-	}
-	return nil
 }
 
 func (r *run) servicesInstalled() bool {

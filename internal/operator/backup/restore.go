@@ -43,7 +43,7 @@ func (r *run) source(ctx context.Context) (*record, error) {
 	rec.Volumes = slices.DeleteFunc(rec.Volumes, func(v volume) bool {
 		claim, failed := r.getClaim(ctx, v.Name)
 		err = cmp.Or(err, failed)
-		return claim == nil
+		return claim == nil || terminating(claim)
 	})
 	rec.Services = slices.DeleteFunc(rec.Services, func(s services.Service) bool {
 		live, failed := r.getService(ctx, s.Ref())
@@ -88,7 +88,7 @@ func (r *run) provision(ctx context.Context) error {
 
 // ensureClaim creates a missing PVC as kept data, which the addon takes back once it renders it.
 func (r *run) ensureClaim(ctx context.Context, v volume) error {
-	if claim, err := r.getClaim(ctx, v.Name); claim != nil || err != nil {
+	if claim, err := r.getClaim(ctx, v.Name); claim != nil && !terminating(claim) || err != nil {
 		return err
 	}
 	claim := &corev1.PersistentVolumeClaim{Spec: v.Spec}
