@@ -11,13 +11,10 @@ import (
 	"zaentrum.io/zae/internal/manifest"
 )
 
-// keepClaimSizes raises the size of each rendered PVC to that of the deployed one, if keeps allows it. A PVC cannot
+// keepClaimSizes raises the size of each rendered PVC to that of the deployed one, if the request allows it. A PVC cannot
 // shrink, so the cluster would otherwise refuse every revision from before it was expanded. It returns NAME=SIZE for
 // each such PVC, with the rendered size.
-func (c *Checked) keepClaimSizes(owned manifest.Set, keeps func(name, rendered string) bool) (kept []string) {
-	if keeps == nil {
-		return nil
-	}
+func (c *Checked) keepClaimSizes(owned manifest.Set, r Request) (kept []string) {
 	for i, o := range c.Objects {
 		if !object.Is(o, "", "PersistentVolumeClaim") {
 			continue
@@ -25,8 +22,8 @@ func (c *Checked) keepClaimSizes(owned manifest.Set, keeps func(name, rendered s
 		live, found := owned.Find(o.ID())
 		rendered, valid := claimSize(o)
 		deployed, _ := claimSize(live)
-		name := o.ID().Name
-		if !found || !valid || deployed.Cmp(rendered) <= 0 || !keeps(name, rendered.String()) {
+		claim := o.ID().Name + "=" + rendered.String()
+		if allowed := r.Reverts || slices.Contains(r.KeptClaims, claim); !allowed || !found || !valid || deployed.Cmp(rendered) <= 0 {
 			continue
 		}
 		// The rendered objects and the warnings are shared with the render cache.
@@ -35,7 +32,7 @@ func (c *Checked) keepClaimSizes(owned manifest.Set, keeps func(name, rendered s
 		object.Child(c.Objects[i].Tree, "spec", "resources", "requests")["storage"] = deployed.String()
 		c.Warnings = append(slices.Clip(c.Warnings),
 			fmt.Sprintf("%s keeps its size of %s instead of %s, because a PVC cannot shrink", o.ID(), &deployed, &rendered))
-		kept = append(kept, name+"="+rendered.String())
+		kept = append(kept, claim)
 	}
 	return kept
 }

@@ -36,49 +36,33 @@ func (c *Converged) Settled() bool {
 }
 
 // Converge applies the chart unless the plan is blocked. If it is blocked only because the cluster rejects an object,
-// Converge still corrects drift in the other objects.
-func (e *Engine) Converge(ctx context.Context, r Request, owner apply.Owner) (*Converged, error) {
-	previewed, err := e.preview(ctx, r, owner, false)
-	if err != nil {
-		return nil, err
-	}
+// Converge still corrects drift in the other objects. With an error, the result has the Report of what was applied.
+func (e *Engine) Converge(ctx context.Context, r Request, previewed *Previewed, owner apply.Owner) (*Converged, error) {
 	out := &Converged{Previewed: previewed, Live: previewed.Observed.Owned}
 	if previewed.Changeset != nil {
-		if err := e.apply(ctx, r, owner, out); err != nil {
-			return nil, err
+		if err := e.apply(ctx, owner, out); err != nil {
+			return out, err
 		}
 	}
 	out.Health = e.Assess(owner, out.Live, health.Recorded{Components: r.Components, Jobs: out.currentRuns(r, owner)})
 	out.Health.MarkWaiting(out.Report.Waiting)
 	if out.Changeset != nil && out.Report.Complete() {
 		if err := e.prune(ctx, r, owner, out); err != nil {
-			return nil, err
+			return out, err
 		}
 		out.Applied = true
 	}
 	return out, nil
 }
 
-func (e *Engine) apply(ctx context.Context, r Request, owner apply.Owner, out *Converged) error {
-	if r.BeforeApply != nil {
-		if err := r.BeforeApply(ctx, out.Previewed); err != nil {
-			return err
-		}
-	}
-	var err error
+func (e *Engine) apply(ctx context.Context, owner apply.Owner, out *Converged) (err error) {
 	end := e.step(ctx, StepApply)
 	out.Report, err = e.Cluster.Apply(ctx, owner, out.Changeset)
 	end(err)
-	if r.OnApplied != nil {
-		r.OnApplied(out.Report)
-	}
-	if err != nil {
-		return err
-	}
-	if len(out.Report.Refused) == 0 {
+	if err == nil && len(out.Report.Refused) == 0 {
 		out.Live = out.Report.Live
 	}
-	return nil
+	return err
 }
 
 // prune deletes obsolete workloads and Services at once, and other objects only when the revision is healthy. Until

@@ -1,11 +1,11 @@
 // Package engine is the addon pipeline that the operator and the CLI share:
 //
 //   - Check: fetch, merge and validate values, render, run the guardrails. Needs no cluster.
-//   - Preview: Check, then observe the cluster, dry-run and compute the plan. Writes nothing.
-//   - Converge: Preview, then apply, prune and assess health.
+//   - Preview or Prepare: observe the cluster, dry-run and compute the plan. Writes nothing.
+//   - Converge: apply what Prepare returned, prune and assess health.
 //
-// A refused plan is a result, not an error. The engine never waits for the cluster; the caller runs it again on watch
-// events.
+// The caller passes each stage's result to the next. A refused plan is a result, not an error. The engine never waits for
+// the cluster; the caller runs it again on watch events.
 package engine
 
 import (
@@ -52,7 +52,7 @@ type Request struct {
 	From []values.From  // spec.valuesFrom, resolved, in order
 	// FromErrors are the errors from resolving spec.valuesFrom.
 	FromErrors values.Errors
-	// Generated is called for generated inputs that have no value.
+	// Generated is called for generated inputs that have no value. They are not known before the chart is fetched.
 	Generated Generator
 	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
 	// it.
@@ -71,18 +71,12 @@ type Request struct {
 	Annotations map[string]string
 	// Atomic is the atomic request that applies to this spec, or nil. It limits what is pruned.
 	Atomic *v1alpha1.AtomicRequest
-	// KeepsClaimSize, if set, reports whether a PVC that is larger than the rendered size stays as it is.
-	KeepsClaimSize func(name, rendered string) bool
-	// Legacy, if set, reports whether an earlier release deployed the request with this chart archive.
-	Legacy func(digest string) bool
-	// Stabilize, if set, replaces the rendered objects, to keep the output of a nondeterministic chart stable.
-	Stabilize func(*Checked) manifest.Set
-	// OnTaint, if set, receives Checked.Taint right after rendering, so that all later output can be redacted.
-	OnTaint func(*worker.Taint)
-	// BeforeApply, if set, is called with the plan before any object is written. An error prevents the apply.
-	BeforeApply func(context.Context, *Previewed) error
-	// OnApplied, if set, receives the apply report, even after a partial failure.
-	OnApplied func(apply.Report)
+	// KeptClaims lists the PVCs, as NAME=SIZE with the rendered size, that stay as they are if they are larger. With
+	// Reverts, every PVC does.
+	KeptClaims []string
+	Reverts    bool
+	// Legacy lists the digests of the archives with which an earlier release deployed the request.
+	Legacy []string
 }
 
 // Checked is the result of Check.
@@ -230,10 +224,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	case err != nil:
 		return nil, err
 	}
-	out.Checksum, out.Inputs = result.Checksum, result.Inputs
-	if out.Taint = result.Taint; r.OnTaint != nil {
-		r.OnTaint(out.Taint)
-	}
+	out.Checksum, out.Inputs, out.Taint = result.Checksum, result.Inputs, result.Taint
 	out.Nondeterministic = len(result.Warnings) > 0
 	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)
 	for _, variation := range result.Warnings {

@@ -11,7 +11,7 @@ import (
 )
 
 // isLegacy reports whether the request is to be rendered as earlier releases did; see worker.Job.Legacy.
-func (r Request) isLegacy(a *chart.Archive) bool { return r.Legacy != nil && r.Legacy(a.Digest) }
+func (r Request) isLegacy(a *chart.Archive) bool { return slices.Contains(r.Legacy, a.Digest) }
 
 // isDeployed reports whether the addon already runs this archive. One that adopts its workloads has no recorded archive.
 func (r Request) isDeployed(a *chart.Archive) bool {

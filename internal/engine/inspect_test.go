@@ -56,7 +56,10 @@ func TestCheck_CurrentAndLegacyRules(t *testing.T) {
 			warnings: []string{"next change will be refused unless this is corrected: db.password: is a secret", "corrected: group: is required"}},
 	} {
 		request := exampleRequest(src)
-		request.Spec, request.From, request.Legacy = tc.spec, nil, func(string) bool { return tc.legacy }
+		request.Spec, request.From = tc.spec, nil
+		if archive, err := e.Fetch.Fetch(t.Context(), src); err == nil && tc.legacy {
+			request.Legacy = []string{archive.Digest}
+		}
 		request.Generated = func(_ context.Context, wanted []inputs.Input) (map[string]string, error) {
 			return map[string]string{wanted[0].Path: "generated-" + wanted[0].Path}, nil
 		}

@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/internal/plan"
 )
 
-// Previewed is the result of Preview.
+// Previewed is the result of Preview and Prepare.
 type Previewed struct {
 	*Checked
 	// Desired are the decorated objects in apply order; nil if the plan is blocked before the dry run.
@@ -69,8 +69,8 @@ func (c *Checked) Decoration(owner apply.Owner) decorate.Options {
 }
 
 // Preview computes the plan with dry runs, which are cached while nothing changes. It writes nothing.
-func (e *Engine) Preview(ctx context.Context, r Request, owner apply.Owner) (*Previewed, error) {
-	out, err := e.preview(ctx, r, owner, true)
+func (e *Engine) Preview(ctx context.Context, r Request, checked *Checked, owner apply.Owner) (*Previewed, error) {
+	out, err := e.preview(ctx, r, checked, owner, true)
 	if err != nil {
 		return nil, err
 	}
@@ -78,14 +78,12 @@ func (e *Engine) Preview(ctx context.Context, r Request, owner apply.Owner) (*Pr
 	return out, nil
 }
 
-func (e *Engine) preview(ctx context.Context, r Request, owner apply.Owner, useCache bool) (*Previewed, error) {
-	checked, err := e.Check(ctx, r)
-	if err != nil {
-		return nil, err
-	}
-	if r.Stabilize != nil {
-		checked.Objects = r.Stabilize(checked)
-	}
+// Prepare computes the plan for Converge. Unlike Preview, it reuses only recent dry runs. It writes nothing.
+func (e *Engine) Prepare(ctx context.Context, r Request, checked *Checked, owner apply.Owner) (*Previewed, error) {
+	return e.preview(ctx, r, checked, owner, false)
+}
+
+func (e *Engine) preview(ctx context.Context, r Request, checked *Checked, owner apply.Owner, useCache bool) (*Previewed, error) {
 	owner.Adopt = parseAdopt(r.Adopt)
 	reuse := reusable{results: useCache, listsSince: e.Cluster.ListsSince(owner.UID)}
 	// The dry run of a new object also proves that it does not exist, so most plans need no uncached reads.
@@ -142,7 +140,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	if checked.Objects != nil {
 		checked.Warnings = slices.Concat(adoptionWarnings(r.Adopt, out.Observed), unusedKeptWarnings(out.Observed), checked.Warnings)
 	}
-	out.KeptClaims = checked.keepClaimSizes(out.Observed.Owned, r.KeepsClaimSize)
+	out.KeptClaims = checked.keepClaimSizes(out.Observed.Owned, r)
 	out.Plan = checked.Plan(out.Observed.Owned)
 	r.omitKept(out.Plan, out.Observed.Owned)
 	out.Plan.Changes.Added = withoutRefs(out.Plan.Changes.Added, out.SkippedJobs)

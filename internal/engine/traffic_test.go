@@ -149,7 +149,7 @@ func writeChart(t *testing.T, chart, templates string) string {
 
 func (s *fixture) preview(r engine.Request) *engine.Previewed {
 	s.Helper()
-	out, err := s.engine.Preview(s.Context(), r, s.owner)
+	out, err := s.engine.Preview(s.Context(), r, s.check(r), s.owner)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -158,7 +158,11 @@ func (s *fixture) preview(r engine.Request) *engine.Previewed {
 
 func (s *fixture) converge(r engine.Request) *engine.Converged {
 	s.Helper()
-	out, err := s.engine.Converge(s.Context(), r, s.owner)
+	prepared, err := s.engine.Prepare(s.Context(), r, s.check(r), s.owner)
+	if err != nil {
+		s.Fatal(err)
+	}
+	out, err := s.engine.Converge(s.Context(), r, prepared, s.owner)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -334,4 +338,13 @@ func TestTraffic_RefusesReferencedNamesAndAntiAffinity(t *testing.T) {
 	s.listRecorder.drain()
 	s.preview(request)
 	s.expectLists("an addon that runs", nil)
+}
+
+func (s *fixture) check(r engine.Request) *engine.Checked {
+	s.Helper()
+	out, err := s.engine.Check(s.Context(), r)
+	if err != nil {
+		s.Fatal(err)
+	}
+	return out
 }

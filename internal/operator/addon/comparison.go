@@ -57,13 +57,12 @@ func (r *reconciler) checkDeployed(ctx context.Context, a *v1alpha1.ZaentrumAddo
 		return nil
 	}
 	request.From, request.FromErrors, request.Route = from.from, from.problems, a.DeployedRoute()
-	request.Legacy = func(digest string) bool { return isLegacy(a, digest) }
-	request.Generated = r.storedGenerated(a)
-	request.OnTaint = known.AddDerived
+	request.Legacy, request.Generated = legacyDigests(a), r.storedGenerated(a)
 	checked, err := (&engine.Engine{Fetch: r.charts, Worker: w, AllowRules: r.engine.AllowRules, ServerVersion: r.engine.ServerVersion}).Check(ctx, request)
 	if err != nil {
 		return nil
 	}
+	known.AddDerived(checked.Taint)
 	return checked
 }
 

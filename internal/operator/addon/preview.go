@@ -110,7 +110,11 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if err != nil {
 		return nil, nil, err
 	}
-	previewed, err := r.engine.Preview(ctx, request, owner(a))
+	rendered, err := r.check(ctx, a, request, known)
+	if err != nil {
+		return nil, nil, err
+	}
+	previewed, err := r.engine.Preview(ctx, request, rendered, owner(a))
 	if err != nil {
 		return nil, nil, err
 	}

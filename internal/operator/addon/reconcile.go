@@ -19,11 +19,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/informer"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
@@ -33,7 +31,6 @@ import (
 	"zaentrum.io/zae/internal/operator/backup"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
 )
 
 type reconciler struct {
@@ -245,24 +242,31 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
-		Route: a.Spec.Route, Apps: r.apps,
-		Deployed:       deployedDigests(a),
-		KeepsClaimSize: keepsClaimSize(a),
-		Legacy:         func(digest string) bool { return isLegacy(a, digest) },
-		OnApplied:      func(report apply.Report) { r.recordApply(ctx, a, known, report) },
-		OnTaint: func(found *worker.Taint) {
-			derived := &r.state(a).derived
-			r.mu.Lock() // previews read it
-			defer r.mu.Unlock()
-			derived.Update(found)
-			known.SetDerived(*derived)
-		},
+		Route: a.Spec.Route, Apps: r.apps, Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a),
 	}, nil
+}
+
+// check renders an addon, and adds what it derives from secrets to known, so that all later output is redacted.
+func (r *reconciler) check(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*engine.Checked, error) {
+	checked, err := r.engine.Check(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	derived := &r.state(a).derived
+	r.mu.Lock() // previews read it
+	defer r.mu.Unlock()
+	derived.Update(checked.Taint)
+	known.SetDerived(*derived)
+	return checked, nil
 }
 
 // preview plans a suspended addon.
 func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, error) {
-	previewed, err := r.engine.Preview(ctx, request, owner(a))
+	checked, err := r.check(ctx, a, request, known)
+	if err != nil {
+		return nil, err
+	}
+	previewed, err := r.engine.Preview(ctx, request, checked, owner(a))
 	if err != nil {
 		return nil, err
 	}
@@ -291,21 +295,32 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 	request.Chart.Digest = pin.digest
-	request.BeforeApply = func(ctx context.Context, p *engine.Previewed) error {
-		if err := r.awaitBackup(ctx, a, p); err != nil {
-			return err
-		}
-		if _, err := r.syncFinalizers(ctx, a, p.Desired); err != nil {
-			return err
-		}
-		return ensurePolicy(ctx, p.Desired)
-	}
-	request.Stabilize = func(c *engine.Checked) manifest.Set {
-		return r.state(a).render.stabilize(a.Generation, c, r.now(), r.resync)
-	}
-	converged, err := r.engine.Converge(ctx, request, owner(a))
+	checked, err := r.check(ctx, a, request, known)
 	if err != nil {
 		return nil, pin.explain(a, err)
+	}
+	checked.Objects = r.state(a).render.stabilize(a.Generation, checked, r.now(), r.resync)
+	prepared, err := r.engine.Prepare(ctx, request, checked, owner(a))
+	if err != nil {
+		return nil, err
+	}
+	if prepared.Changeset != nil {
+		if err := r.awaitBackup(ctx, a, prepared); err != nil {
+			return nil, err
+		}
+		if _, err := r.syncFinalizers(ctx, a, prepared.Desired); err != nil {
+			return nil, err
+		}
+		if err := ensurePolicy(ctx, prepared.Desired); err != nil {
+			return nil, err
+		}
+	}
+	converged, err := r.engine.Converge(ctx, request, prepared, owner(a))
+	if prepared.Changeset != nil {
+		r.recordApply(ctx, a, known, converged.Report)
+	}
+	if err != nil {
+		return nil, err
 	}
 	r.recordPrune(ctx, a, known, converged)
 	o := convergeOutcome(a, converged)

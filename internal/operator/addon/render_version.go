@@ -24,3 +24,16 @@ func isLegacy(a *v1alpha1.ZaentrumAddon, digest string) bool {
 	})
 	return i >= 0 && history[i].RenderVersion == 0
 }
+
+// legacyDigests returns the digests for which isLegacy is true.
+func legacyDigests(a *v1alpha1.ZaentrumAddon) (digests []string) {
+	if deployed := a.Status.LastAppliedChart; deployed != nil && len(a.Status.History) == 0 {
+		return []string{deployed.Digest}
+	}
+	for _, revision := range a.Status.History {
+		if revision.RenderVersion == 0 && isLegacy(a, revision.Chart.Digest) {
+			digests = append(digests, revision.Chart.Digest)
+		}
+	}
+	return digests
+}
