@@ -1,0 +1,87 @@
+package addon
+
+import (
+	"context"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// confirm asks whether to install a plan, unless --yes is set.
+func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
+	if ch.flags.yes {
+		return nil
+	}
+	if ch.replaces { // the first warning may have scrolled out of view
+		ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
+	}
+	return ch.a.ConfirmWithDefault(ctx, "Install this plan?", lowRisk(doc))
+}
+
+// install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
+// installs nothing and returns true.
+func (ch *change) install(ctx context.Context, tag string, confirmed bool) (replanned bool, _ error) {
+	if err := ch.checkBulkPlan(ch.planned); err != nil {
+		return false, err
+	}
+	if !confirmed {
+		ch.warnNotAtomic(ch.planned)
+	}
+	if ch.before != nil && ch.before.LastAppliedChart != nil && ch.before.Supports(apitype.FeatureRestore) {
+		ch.deployedRevision(ctx) // for the undo command
+	}
+	if !confirmed {
+		if err := ch.confirm(ctx, ch.planned); err != nil {
+			return false, err
+		}
+	}
+	if replanned, err := ch.planChanged(ctx, tag); replanned || err != nil {
+		return replanned, err
+	}
+	planned := ch.generation
+	ch.installSent = true
+	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
+		return ch.sendInstall(ctx, tag)
+	})
+	switch {
+	case err != nil && ch.generation == 0: // outcome unknown
+		ch.generation = planned
+		return false, err
+	case err != nil && ch.generation == planned: // rejected
+		ch.installSent = false
+		if fault.CodeOf(err) == fault.Conflict {
+			if replanned, cause := ch.planChanged(ctx, tag); replanned || fault.CodeOf(cause) == fault.Conflict {
+				return replanned, cause
+			}
+		}
+		return false, err
+	}
+	ch.installed = true // even if interrupted; the caller reports both
+	return false, nil
+}
+
+// planChanged reports whether the plan's ETag differs from tag. It returns a conflict error if the generation changed,
+// which is the only check possible on servers without ETags.
+func (ch *change) planChanged(ctx context.Context, tag string) (bool, error) {
+	now, err := ch.c.Get(ctx, ch.name)
+	if err != nil {
+		return false, err
+	}
+	if now.Doc.Generation != ch.generation {
+		return false, watch.ConflictError(ch.name, now.Doc.Generation, ch.generation)
+	}
+	if ch.suspendedMeanwhile(&now.Doc) {
+		return false, fault.New(fault.Conflict, "another admin suspended %s; nothing was installed", ch.name).
+			WithHint("to install the change and resume the addon, run the command again")
+	}
+	return tag != "" && now.ETag != "" && now.ETag != tag, nil
+}
+
+// suspendedMeanwhile reports whether an admin suspended the addon after this command started. That does not change the
+// generation, because the addon is already suspended for the plan.
+func (ch *change) suspendedMeanwhile(now *apitype.AddonChart) bool {
+	return now.KeepSuspended && (ch.before == nil || !ch.before.KeepSuspended)
+}

@@ -1,0 +1,129 @@
+package addon
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/cli/planview"
+)
+
+// sentWrite is a write and the state it was based on.
+type sentWrite struct {
+	base  *apitype.AddonChart // nil for a new addon
+	patch apitype.PatchRequest
+}
+
+// couldHaveProduced reports whether the current state, now, could be the state just before or after this write. An
+// identical write by another client is indistinguishable.
+func (s sentWrite) couldHaveProduced(now *apitype.AddonChart) bool {
+	previous := s.base
+	if previous == nil || !now.Suspended {
+		return false
+	}
+	if now.Generation == previous.Generation {
+		return true
+	}
+	return now.Generation == previous.Generation+1 && (s.resolvedByServer() || s.chart() == now.Chart) && s.valuesMatch(now) && s.secretsMatch(now) &&
+		s.routeMatches(now)
+}
+
+// routeMatches reports whether now has the route that the write would produce.
+func (s sentWrite) routeMatches(now *apitype.AddonChart) bool {
+	return cmp.Or(s.patch.Route, s.base.Route).Equal(now.Route)
+}
+
+// resolvedByServer reports whether the write left the exact version to the server.
+func (s sentWrite) resolvedByServer() bool {
+	c := s.chart()
+	return s.patch.Repo != "" || chart.IsRange(c.Version) || c.Version == "" && strings.HasPrefix(c.Ref, "oci://")
+}
+
+// chart returns the chart after the write. A new reference or version clears the digest unless the write sets one.
+func (s sentWrite) chart() apitype.Chart {
+	c := s.base.Chart
+	c.Ref, c.Version = ptr.Deref(s.patch.Chart, c.Ref), ptr.Deref(s.patch.Version, c.Version)
+	if c.Ref != s.base.Chart.Ref || c.Version != s.base.Chart.Version {
+		c.Digest = ""
+	}
+	c.Digest = ptr.Deref(s.patch.Digest, c.Digest)
+	return c
+}
+
+// valuesMatch reports whether now has the plain values that the write would produce.
+func (s sentWrite) valuesMatch(now *apitype.AddonChart) bool {
+	if s.patch.ValuesRevision != 0 {
+		return true // only the server has those values
+	}
+	return sameTree(ptr.Deref(s.patch.Values, s.base.Values), now.Values)
+}
+
+// sameTree compares values as JSON, so that the Go types of numbers do not matter.
+func sameTree(a, b map[string]any) bool {
+	if len(a)+len(b) == 0 {
+		return true
+	}
+	one, err := json.Marshal(a)
+	if err != nil {
+		return false
+	}
+	other, err := json.Marshal(b)
+	return err == nil && bytes.Equal(one, other)
+}
+
+// secretsMatch reports whether now has the secret references that the write would produce.
+func (s sentWrite) secretsMatch(now *apitype.AddonChart) bool {
+	if s.patch.ValuesFrom != nil {
+		return slices.Equal(*s.patch.ValuesFrom, now.ValuesFrom)
+	}
+	want, is := withDefaultKeys(s.base.SecretRefs), withDefaultKeys(now.SecretRefs)
+	maps.Copy(want, withDefaultKeys(s.patch.SecretRefs))
+	for _, path := range s.patch.ClearSecrets {
+		delete(want, path)
+	}
+	for path := range s.patch.SecretValues {
+		ref, found := is[path]
+		if previous, had := want[path]; !found || had && previous == ref {
+			return false
+		}
+		want[path] = ref // a new Secret, named by the server
+	}
+	return maps.Equal(want, is)
+}
+
+// withDefaultKeys returns a copy of refs with each empty key set to its path.
+func withDefaultKeys(refs map[string]apitype.SecretRef) map[string]apitype.SecretRef {
+	all := make(map[string]apitype.SecretRef, len(refs))
+	for path, ref := range refs {
+		ref.Key = cmp.Or(ref.Key, path)
+		all[path] = ref
+	}
+	return all
+}
+
+// isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
+func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
+	previous := ch.before
+	if previous == nil || previous.Suspended || previous.LastAppliedChart == nil || ch.flags.planOnly || doc.Plan == nil {
+		return false
+	}
+	return planview.ChangesNothing(doc.Plan) && doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
+		sameTree(doc.Values, previous.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(previous.SecretRefs)) &&
+		slices.Equal(doc.ValuesFrom, previous.ValuesFrom) && doc.Route.Equal(previous.Route)
+}
+
+// isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
+func (ch *change) isNoopPatch(patch apitype.PatchRequest) bool {
+	if ch.before.Suspended || ch.flags.planOnly || patch.Chart != nil || patch.Version != nil || patch.Digest != nil || len(patch.SecretValues) > 0 {
+		return false
+	}
+	after := sentWrite{base: ch.before, patch: patch}
+	return after.valuesMatch(ch.before) && after.secretsMatch(ch.before) && after.routeMatches(ch.before)
+}
