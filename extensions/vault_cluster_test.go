@@ -165,6 +165,27 @@ tenantValues:
 	}
 }
 
+func TestVault_LosingTheLastNamespaceKeepsData(t *testing.T) {
+	c := vaultCluster{newCluster(t), true}
+	c.install(`{dataDeletionPolicy: Delete, eso: {enabled: false}, tenants: {source: namespaces}}`)
+	data := []*unstructured.Unstructured{vaultRef(vaultAPI, "Namespace", vaultRelease, "bank"), vaultRef(vaultAPI, "SecretEngineMount", vaultRelease, "bank-kv")}
+	var before []string
+	for _, u := range data {
+		c.awaitObject(templates.LabelOwner, u)
+		before = append(before, "uid:"+string(u.GetUID()))
+	}
+	c.apply(vaultNamespace("bank-prod", ""))
+	c.await("zae-vault-bank", "not found")
+	c.await(vaultRelease, "Ready")
+	c.apply(vaultNamespace("bank-prod", "bank"))
+	c.await("zae-vault-bank", "Ready")
+	for i, u := range data {
+		expect(t, c.awaitObject(templates.LabelOwner, u), before[i])
+	}
+	c.uninstall()
+	c.deleteData()
+}
+
 func TestVault_OldCRDs(t *testing.T) {
 	c := vaultCluster{newCluster(t), true}
 	upstreamtest.InstallCRDs(t, c.config, "vault-config-operator")

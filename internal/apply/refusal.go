@@ -239,6 +239,9 @@ func fieldPath(raw string) string {
 // RequestError reports a failed request without the API server's message.
 func RequestError(err error, format string, args ...any) error {
 	what := fmt.Sprintf(format, args...)
+	if slices.ContainsFunc(args, isSecretID) {
+		err = secretError{err}
+	}
 	if permission, ok := MissingPermission(err); ok {
 		return fault.New(fault.Cluster, "failed to %s: missing permission to %s", what, permission).
 			WithHint("grant this permission to the operator's ServiceAccount").WithCause(err)

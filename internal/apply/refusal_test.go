@@ -107,3 +107,12 @@ func TestClusterError_OmitsServerMessage(t *testing.T) {
 		}
 	}
 }
+
+func TestServerMessage_IsEmptyForASecret(t *testing.T) {
+	for kind, want := range map[string]string{"Secret": "", "ConfigMap": "c4n4ry"} {
+		err := RequestError(apierrors.NewBadRequest("c4n4ry"), "apply %s", manifest.ID{APIVersion: "v1", Kind: kind, Name: "a"})
+		if got := ServerMessage(err); got != want || !apierrors.IsBadRequest(err) {
+			t.Errorf("%s: got %q, want %q", kind, got, want)
+		}
+	}
+}

@@ -22,10 +22,21 @@ var (
 	undeclaredField = lazy.Regexp(`(?m)(?:\): |^  )(\.\S+): field not declared in schema$`)
 )
 
-// ServerMessage returns the API server's message in err on one line, or "". It can quote values.
+// secretError is the failure of a request for a Secret.
+type secretError struct{ error }
+
+func (e secretError) Unwrap() error { return e.error }
+
+func isSecretID(arg any) bool {
+	id, _ := arg.(manifest.ID)
+	return id.Kind == "Secret"
+}
+
+// ServerMessage returns the API server's message in err on one line, or "". It can quote values, so it is empty for a
+// RequestError about a Secret.
 func ServerMessage(err error) string {
 	var status apierrors.APIStatus
-	if !errors.As(err, &status) {
+	if !errors.As(err, &status) || errors.As(err, &secretError{}) {
 		return ""
 	}
 	return display.Truncate(messagePrefix().ReplaceAllString(display.OneLine(status.Status().Message), ""), maxServerMessage)

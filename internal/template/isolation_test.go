@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -42,6 +43,16 @@ func TestIsolation_Keeps(t *testing.T) {
 		}
 		if NewIsolation(nil, Family{}).Keeps(object(c.obsolete)) {
 			t.Errorf("%s is kept without a failure", c.obsolete)
+		}
+	}
+
+	child := object("TemplateInstance/zae/old")
+	family := NewFamily([]*templates.TemplateInstance{{}}, func(*templates.TemplateInstance) (manifest.Set, error) {
+		return manifest.Set{object("PersistentVolumeClaim/a/data")}, nil
+	})
+	for failed, want := range map[string]bool{"Secret/a/x": true, "Node//x": true, "Secret/b/x": false} {
+		if got := NewIsolation(sets.New(object(failed).QualifiedID()), family).Keeps(child); got != want {
+			t.Errorf("%s failed: keeps a child with data = %t, want %t", failed, got, want)
 		}
 	}
 }

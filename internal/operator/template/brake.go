@@ -87,10 +87,10 @@ func digest(r template.Removal, impact template.Impact) string {
 
 func (p *pass) describeHeld(r template.Removal, impact template.Impact) *v1alpha1.HeldPrune {
 	held := &v1alpha1.HeldPrune{
-		Digest: digest(r, impact), Count: len(r.Counted()), Nested: impact.Objects - len(r.Deletes), Data: p.listData(impact.Data),
+		Digest: digest(r, impact), Count: len(r.Counted()), Nested: impact.Objects - len(r.Deletes), Data: template.ListData(impact.Data, maxListed),
 	}
 	for i, o := range first(r.Counted(), maxListed) {
-		name := p.redact(o.QualifiedID().String())
+		name := o.QualifiedID().String()
 		if i >= len(r.Deletes) {
 			name = "fields of " + name
 		}

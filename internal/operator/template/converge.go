@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
-// converge applies the desired objects and prunes the rest. Every check precedes the first write.
+// converge applies the desired objects and prunes the rest. Every check precedes the first apply.
 func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {
 		if err := p.webhook.ready(ctx); err != nil {
@@ -28,7 +28,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	}
 	changes, err := p.dryRun(ctx)
 	if err != nil {
-		return err
+		return cmp.Or(p.revoke(ctx), err)
 	}
 	obsolete, err := p.classifyWithHandover(ctx, changes)
 	if err != nil {

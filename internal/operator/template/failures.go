@@ -112,7 +112,7 @@ func (p *pass) setFailures() {
 	s.FailedObjects, s.Failures, s.NeedsDeletion = len(p.failures), nil, nil
 	for _, f := range p.sortedFailures() {
 		if len(s.Failures) < maxFailures {
-			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: p.redact(f.id.String()), Reason: f.reason, Message: p.redact(f.message)})
+			s.Failures = append(s.Failures, v1alpha1.ObjectFailure{Object: f.id.String(), Reason: f.reason, Message: f.message})
 		}
 		if f.immutable && len(s.NeedsDeletion) < maxListed {
 			s.NeedsDeletion = append(s.NeedsDeletion, f.id.String())

@@ -76,5 +76,5 @@ func (p *pass) deferData(deletes manifest.Set) (due manifest.Set, _ *v1alpha1.Pe
 		poll = min(max(next, coalesceDelay), poll)
 	}
 	p.requeue(poll)
-	return due, &v1alpha1.PendingPrune{Data: *p.listData(waiting), DeleteAfter: metav1.NewTime(now.Add(next)).Rfc3339Copy()}, nil
+	return due, &v1alpha1.PendingPrune{Data: *template.ListData(waiting, maxListed), DeleteAfter: metav1.NewTime(now.Add(next)).Rfc3339Copy()}, nil
 }

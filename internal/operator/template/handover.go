@@ -54,15 +54,12 @@ func (p *pass) handOver(ctx context.Context) error {
 	if len(data) == 0 {
 		return nil
 	}
-	renderedElsewhere, unsettled, err := p.renderedElsewhere(ctx, data, nil)
+	others, err := p.consultOthers(ctx, data, nil)
 	if err != nil {
 		return err
 	}
-	p.unsettled = p.unsettled || unsettled
-	if p.unrendered, err = p.unrenderedRelative(ctx); err != nil {
-		return err
-	}
-	handed := template.HandedOver(obsolete, renderedElsewhere)
+	p.unsettled, p.unrendered = p.unsettled || others.unsettled, others.unrendered
+	handed := template.HandedOver(obsolete, others.rendered)
 	if err := p.orphan(ctx, handed); err != nil {
 		return err
 	}
@@ -71,38 +68,34 @@ func (p *pass) handOver(ctx context.Context) error {
 	return nil
 }
 
-// unrenderedRelative returns the key of an instance of the family that cannot render, or "". Any obsolete data may have
-// moved to it.
-func (p *pass) unrenderedRelative(ctx context.Context) (first string, _ error) {
-	instances, err := p.instances(ctx)
-	root := p.lineage(ctx, p.instance.Key(), p.instance.Parent())[0]
-	for i := range instances {
-		other := &instances[i]
-		if other.UID != p.instance.UID && other.DeletionTimestamp == nil && p.renderedBy(other).outdated &&
-			p.lineage(ctx, other.Key(), other.Parent())[0] == root {
-			first = min(cmp.Or(first, other.Key()), other.Key())
-		}
-	}
-	return first, err
+// otherInstances is what other instances have published about some obsolete data.
+type otherInstances struct {
+	rendered   sets.Set[manifest.ID] // the unversioned IDs of the data that they rendered last
+	unsettled  bool                  // one of them has changed since
+	unrendered string                // the key of one in the family that cannot render, and to which any data may have moved
 }
 
-// renderedElsewhere returns those of the unversioned IDs that other instances rendered last, and reports whether one of
-// these instances has changed since.
-func (p *pass) renderedElsewhere(ctx context.Context, ids sets.Set[manifest.ID], except sets.Set[types.UID]) (_ sets.Set[manifest.ID], unsettled bool, _ error) {
+// consultOthers reads each instance's result once, so that one that recovers meanwhile is not missed.
+func (p *pass) consultOthers(ctx context.Context, data sets.Set[manifest.ID], except sets.Set[types.UID]) (otherInstances, error) {
 	instances, err := p.instances(ctx)
-	found := sets.New[manifest.ID]()
+	out, root := otherInstances{rendered: sets.New[manifest.ID]()}, p.lineage(ctx, p.instance.Key(), p.instance.Parent())[0]
 	for i := range instances {
-		if other := &instances[i]; other.UID != p.instance.UID && other.DeletionTimestamp == nil && !except.Has(other.UID) {
-			rendered := p.renderedBy(other)
-			unsettled = unsettled || rendered.generation < other.Generation
-			for _, id := range rendered.ids {
-				if ids.Has(id.Unversioned()) {
-					found.Insert(id.Unversioned())
-				}
+		other := &instances[i]
+		if other.UID == p.instance.UID || other.DeletionTimestamp != nil || except.Has(other.UID) {
+			continue
+		}
+		result := p.renderedBy(other)
+		out.unsettled = out.unsettled || result.generation < other.Generation
+		if result.outdated && p.lineage(ctx, other.Key(), other.Parent())[0] == root {
+			out.unrendered = min(cmp.Or(out.unrendered, other.Key()), other.Key())
+		}
+		for _, id := range result.ids {
+			if data.Has(id.Unversioned()) {
+				out.rendered.Insert(id.Unversioned())
 			}
 		}
 	}
-	return found, unsettled, err
+	return out, err
 }
 
 // classifyWithHandover is like classify, but also sets the data that the removal would hand over in p.family, so that
@@ -122,18 +115,18 @@ func (p *pass) classifyWithHandover(ctx context.Context, changes *apply.Changese
 	} else if slices.ContainsFunc(changes.Changes, func(c apply.Change) bool { return c.ID.GVK().Group == instanceKind.Group }) {
 		return removal, nil // the children may stop rendering the data; their update triggers another pass
 	}
-	handed, unsettled, err := p.renderedElsewhere(ctx, data, p.family.Descendants(outdated))
-	if unsettled {
+	others, err := p.consultOthers(ctx, data, p.family.Descendants(outdated))
+	if others.unsettled {
 		p.requeue(time.Second)
 	}
-	if err != nil || unsettled {
+	if err != nil || others.unsettled {
 		return removal, err
 	}
 	if p.instance.Spec.Suspend {
 		nested, _ := template.FindResources(p.desired) // the dry run reports an invalid child
-		maps.Copy(handed, p.renderDescendants(ctx, nested, p.lineage(ctx, p.instance.Key(), p.instance.Parent())).Intersection(data))
+		maps.Copy(others.rendered, p.renderDescendants(ctx, nested, p.lineage(ctx, p.instance.Key(), p.instance.Parent())).Intersection(data))
 	}
-	p.family.HandedOver = handed
+	p.family.HandedOver = others.rendered
 	return p.classifyObjects(p.obsolete())
 }
 

@@ -16,8 +16,10 @@ import (
 	"zaentrum.io/zae/internal/testutil/tier"
 )
 
-// fieldsModel renders each name as a label, as an item of a list with keys, and as an item of an atomic list.
-const fieldsModel = `{apiVersion: v1, kind: ServiceAccount, metadata: {name: shared, ` + ownsFields + `,
+// fieldsModel renders each name as a label, as an item of a list with keys, and as an item of an atomic list. It also
+// overwrites the annotation level.
+const fieldsModel = `{apiVersion: v1, kind: ServiceAccount, metadata: {name: shared,
+    annotations: {templates.zaentrum.io/ownership: Fields, templates.zaentrum.io/overwrite: "true", level: rendered},
     labels: { {{ range .parameters.names }}{{ . }}: v, {{ end }} }},
   secrets: [{{ range .parameters.names }}{name: {{ . }} }, {{ end }}], imagePullSecrets: [{{ range .parameters.names }}{name: {{ . }} }, {{ end }}]}`
 
@@ -50,6 +52,7 @@ func TestPartial_MatchesModel(t *testing.T) {
 	}
 	applied = []string{"before"}
 	apply()
+	edit(func(a *corev1.ServiceAccount) { a.Annotations = map[string]string{"level": "admin"} })
 	rendered := map[string][]string{}
 	f.template("a", fieldsModel)
 	f.template("b", fieldsModel)
@@ -58,6 +61,7 @@ func TestPartial_MatchesModel(t *testing.T) {
 		names := slices.Concat(rendered["a"], rendered["b"])
 		for name := range rendered {
 			f.await(name, "Ready")
+			f.awaitField("rendered", accountKind, "shared", "metadata", "annotations", "level")
 		}
 		all := sortedSet(slices.Concat(names, applied, edited))
 		f.eventually([][]string{all, all, sortedSet(slices.Concat(names, others))}, func() any { return namesIn(f.sharedAccount()) })
@@ -84,6 +88,7 @@ func TestPartial_MatchesModel(t *testing.T) {
 		case 2: // drift
 			edit(func(a *corev1.ServiceAccount) {
 				delete(a.Labels, instance+"-1")
+				a.Annotations["level"] = "admin"
 				a.Secrets = slices.DeleteFunc(a.Secrets, func(r corev1.ObjectReference) bool { return r.Name == "both" })
 				a.ImagePullSecrets = slices.DeleteFunc(a.ImagePullSecrets, func(r corev1.LocalObjectReference) bool { return r.Name == instance+"-2" })
 			})
@@ -107,7 +112,7 @@ func TestPartial_MatchesModel(t *testing.T) {
 	}
 	clear(rendered)
 	settle()
-	f.equal(f.sharedAccount().Annotations, "map[]")
+	f.equal(slices.Collect(maps.Keys(f.sharedAccount().Annotations)), "[level]")
 }
 
 func (f *fixture) sharedAccount() *corev1.ServiceAccount {

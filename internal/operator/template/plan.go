@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/template"
 )
 
 // plan reports what converge would do.
@@ -26,7 +27,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	if err != nil {
 		return err
 	}
-	plan := &v1alpha1.Plan{Data: p.listData(impact.Data), Unchanged: p.countRendered()}
+	plan := &v1alpha1.Plan{Data: template.ListData(impact.Data, maxListed), Unchanged: p.countRendered()}
 	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
 	plan.Unchanged -= len(changes.Creates) + len(changes.Changes) + len(p.partial.patches) + len(missing) + len(p.failures)
 	add := func(action v1alpha1.Action, paths []string, ids ...manifest.ID) {
@@ -59,13 +60,6 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	}
 	add(v1alpha1.ActionCreate, nil, changes.Creates...)
 	plan.Changes = first(plan.Changes, maxListed)
-	for i := range plan.Changes {
-		c := &plan.Changes[i]
-		c.Namespace, c.Name = p.redact(c.Namespace), p.redact(c.Name)
-		for j := range c.Fields {
-			c.Fields[j] = p.redact(c.Fields[j])
-		}
-	}
 
 	message := fmt.Sprintf("suspended: %d to create, %d to update, %d to delete, %d to orphan", plan.Create, plan.Update, plan.Delete, plan.Orphan)
 	if plan.Replace > 0 {

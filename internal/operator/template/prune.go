@@ -92,6 +92,24 @@ func bindings(objects manifest.Set) manifest.Set {
 	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !template.IsBinding(o.ID()) })
 }
 
+// revoke prunes the bindings that have no successor, although a failure prevents the apply. It leaves a removal that needs
+// approval to a pass that can report it.
+func (p *pass) revoke(ctx context.Context) error {
+	if len(p.failures) == 0 {
+		return nil
+	}
+	removal, err := p.classify(ctx)
+	revoked := template.Removal{Deletes: template.Revocations(removal.Deletes, slices.Concat(p.desired, p.partial.desired), p.observed.Owned)}
+	if err != nil || len(revoked.Deletes) == 0 || p.status.Brake.Engaged {
+		return err
+	}
+	p.status.Brake.Baseline = p.baseline(removal.Deletes)
+	if p.brake().Holds(template.Impact{Objects: p.weigh(ctx, removal.Deletes)}, p.Now()) {
+		return nil
+	}
+	return p.deleteCounted(ctx, revoked)
+}
+
 // prune removes obsolete objects, unless the brake holds them. Data waits for its grace period.
 func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.HeldPrune, pending *v1alpha1.PendingPrune, _ error) {
 	impact, err := p.family.Impact(r.Deletes...)

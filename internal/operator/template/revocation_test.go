@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -53,6 +55,31 @@ func TestIsolation_NeverPostponesARevocation(t *testing.T) {
 	f.setTeam("left", "")
 	f.awaitGone(bindingKind, f.ns+"-left/blue")
 	f.awaitGone(configMapKind, f.ns+"-left/blue")
+}
+
+func TestFailure_PrunesOnlyBindingsWithoutASuccessor(t *testing.T) {
+	f := newFixture(t)
+	f.grantBindings()
+	for _, name := range []string{"left", "moved", "stays"} {
+		f.setTeam(name, "blue")
+	}
+	f.setTeam("taken", "")
+	f.apply(`{apiVersion: v1, kind: ConfigMap, metadata: {name: green, namespace: $NS-taken}}`)
+	f.start()
+	f.template("x", teamAccess)
+	f.instance("x", selectNamespaces)
+	f.await("x", "Ready", "6 objects")
+
+	f.setTeam("taken", "green")
+	f.await("x", "Failed", "green: already exists")
+	f.setTeam("moved", "red")
+	f.setTeam("left", "")
+	f.awaitGone(bindingKind, f.ns+"-left/blue")
+	f.await("x", "Failed", "green: already exists")
+	exists := func(kind schema.GroupVersionKind, name string) bool {
+		return f.field(kind, f.ns+"-"+name, "metadata", "uid") != nil
+	}
+	f.equal([]bool{exists(bindingKind, "moved/blue"), exists(bindingKind, "moved/red"), exists(configMapKind, "left/blue")}, "[true false true]")
 }
 
 func TestBrake_IgnoresTerminatingNamespaces(t *testing.T) {

@@ -17,10 +17,8 @@ import (
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/lastwrite"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/template"
 )
 
 // Limits that keep the status far below the size that etcd accepts.
@@ -66,8 +64,7 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 func (p *pass) serverReason(err error) string {
 	message := apply.ServerMessage(err)
 	_, described := apply.MissingPermission(err)
-	aboutSecret := strings.Contains(err.Error(), " "+secretKind.Kind+"/")
-	if message == "" || described || aboutSecret || !p.cluster.ShowMessages || strings.Contains(err.Error(), message) {
+	if message == "" || described || !p.cluster.ShowMessages || strings.Contains(err.Error(), message) {
 		return ""
 	}
 	return ": " + message
@@ -82,7 +79,7 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 		message += "; " + warning
 	}
 	s := p.status
-	s.Phase, s.Message, s.ObservedGeneration = phase, p.redact(message), p.instance.Generation
+	s.Phase, s.Message, s.ObservedGeneration = phase, message, p.instance.Generation
 	s.Plan, s.HeldPrune, s.PendingPrune, s.Conditions = nil, nil, nil, nil
 	p.setFailures()
 	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
@@ -145,17 +142,6 @@ func (p *pass) setHeld(held *v1alpha1.HeldPrune) {
 	p.status.HeldPrune = held
 }
 
-// listData returns nil if there is no data.
-func (p *pass) listData(data manifest.Set) *v1alpha1.DataList {
-	list := template.ListData(data, maxListed)
-	if list != nil {
-		for i, name := range list.Objects {
-			list.Objects[i] = p.redact(name)
-		}
-	}
-	return list
-}
-
 func describeData(data *v1alpha1.DataList) string {
 	names := first(data.Objects, 3)
 	text := "the data in " + strings.Join(names, ", ")
@@ -167,6 +153,7 @@ func describeData(data *v1alpha1.DataList) string {
 
 // writeStatus stores the status if it has changed, and records an event for a new problem or a recovery.
 func (p *pass) writeStatus(ctx context.Context) error {
+	p.redactStatus()
 	shrinkStatus(p.status, statusRoom(p.instance))
 	before, after := p.instance.Status, p.status
 	if equality.Semantic.DeepEqual(&before, after) {
@@ -199,11 +186,6 @@ func (p *pass) event(kind, reason, message string) {
 	p.instance.SetGroupVersionKind(instanceKind)
 	p.shard.Events().Eventf(p.instance, nil, kind, reason, "Reconcile", "%s", message)
 	p.Log.Info(message, "instance", p.instance.Key(), "reason", reason)
-}
-
-// redact removes secrets from a string that leaves the controller, and limits its length.
-func (p *pass) redact(s string) string {
-	return display.Truncate(p.parameters.Redact(s), maxMessage)
 }
 
 func first[S ~[]E, E any](items S, n int) S { return items[:min(len(items), n)] }

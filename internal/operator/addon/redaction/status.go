@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -12,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
+	"zaentrum.io/zae/internal/redact"
 )
 
 // safeFields lists the types, and the fields as Type.Field, that cannot hold a secret and are stored as they are.
@@ -57,7 +59,7 @@ func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		p.Workloads[i].Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(s.numbers, int64(port)) })
 	}
 	manifest, hasManifest := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]
-	rewrite(reflect.ValueOf(status), func(text string) string { return display.Fit(r.Line(text), statuslimit.MaxMessage) })
+	redact.Fields(status, func(text string) string { return display.Fit(r.Line(text), statuslimit.MaxMessage) }, exception)
 	if hasManifest {
 		p.Chart.Annotations[v1alpha1.ChartAnnotationManifest] = display.Visible(manifest) // registration needs all of it
 	}
@@ -66,56 +68,16 @@ func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 // checkedFields lists the fields that RedactStatus keeps or drops as a whole.
 var checkedFields = sets.New("Installation.Values", "PlanInput.ChartValue")
 
-// rewrite applies edit to the strings in v, and clears the values that it cannot search.
-func rewrite(v reflect.Value, edit func(string) string) {
-	if !v.IsValid() || v.IsZero() || safeFields.Has(v.Type().Name()) {
-		return
+func exception(name string, value reflect.Value, edit redact.Edit) redact.Edit {
+	switch {
+	case safeFields.Has(name), checkedFields.Has(name):
+		return nil
+	case strings.HasSuffix(name, ".Kind") && isKnownKind(value.String()): // any other kind comes from a template
+		return nil
+	case chartFields.Has(name):
+		return func(text string) string { return display.Fit(display.Visible(text), statuslimit.MaxChartText) }
 	}
-	switch v.Kind() {
-	case reflect.String:
-		v.SetString(edit(v.String()))
-	case reflect.Pointer:
-		rewrite(v.Elem(), edit)
-	case reflect.Struct:
-		rewriteFields(v, edit)
-	case reflect.Slice, reflect.Array:
-		if v.Type().Elem().Kind() == reflect.Uint8 {
-			v.SetZero()
-		}
-		for i := range v.Len() {
-			rewrite(v.Index(i), edit)
-		}
-	case reflect.Map:
-		edited := reflect.MakeMapWithSize(v.Type(), v.Len())
-		for key, value := range v.Seq2() {
-			edited.SetMapIndex(rewritten(key, edit), rewritten(value, edit))
-		}
-		v.Set(edited)
-	case reflect.Interface:
-		v.SetZero()
-	}
-}
-
-// rewritten is rewrite for a value that cannot be set.
-func rewritten(v reflect.Value, edit func(string) string) reflect.Value {
-	out := reflect.New(v.Type()).Elem()
-	out.Set(v)
-	rewrite(out, edit)
-	return out
-}
-
-func rewriteFields(v reflect.Value, edit func(string) string) {
-	for i := range v.NumField() {
-		field, value := v.Type().Field(i), v.Field(i)
-		switch name := v.Type().Name() + "." + field.Name; {
-		case !field.IsExported(), safeFields.Has(name), checkedFields.Has(name):
-		case field.Name == "Kind" && isKnownKind(value.String()): // any other kind comes from a template
-		case chartFields.Has(name):
-			rewrite(value, func(text string) string { return display.Fit(display.Visible(text), statuslimit.MaxChartText) })
-		default:
-			rewrite(value, edit)
-		}
-	}
+	return edit
 }
 
 // isKnownKind reports whether a chart may render the kind, or it stands for the chart itself.

@@ -243,7 +243,7 @@ func TestRewrite_CoversUndeclaredFields(t *testing.T) {
 	}
 	v := future{Text: new("secret"), Raw: runtime.RawExtension{Raw: []byte(`"secret"`)}}
 	fields.Fill(reflect.ValueOf(&v.Nested).Elem(), "secret")
-	rewrite(reflect.ValueOf(&v), func(string) string { return "x" })
+	redact.Fields(&v, func(string) string { return "x" }, exception)
 	got, err := json.Marshal(v)
 	if want := `{"Text":"x","Nested":[{"ByName":{"x":["x"]}}],"Raw":null}`; err != nil || string(got) != want {
 		t.Errorf("got %s, %v; want %s", got, err, want)
