@@ -65,13 +65,17 @@ func TestVersions_UsesRegistryConfig(t *testing.T) {
 			fmt.Fprintf(w, `{"tags":[%s"1.3.0"]}`, strings.Repeat(`"latest",`, 5000))
 			return
 		}
-		fmt.Fprint(w, `{"tags":["1.2.0","1.3.0"]}`)
+		more := ""
+		for i := 0; i < 600 && strings.Contains(r.URL.Path, "/many/"); i++ {
+			more += fmt.Sprintf(`,"2.0.%d"`, i)
+		}
+		fmt.Fprint(w, `{"tags":["1.2.0","1.3.0"`+more+`]}`)
 	}))
 	t.Cleanup(private.Close)
 	host := private.Listener.Addr().String()
 	allow := func(o *portal.Options) { o.LoopbackRegistries = []string{host} }
 	b := newFixture(t, allow)
-	for _, name := range []string{"example", "endless"} {
+	for _, name := range []string{"example", "endless", "many"} {
 		b.createAddon(name, v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: "oci://" + host + "/charts/" + name, Version: "1.2.0"}})
 	}
 	b.expectProblem(b.do(http.MethodGet, chartPath("example")+"/versions", nil), http.StatusUnprocessableEntity, "chart-not-found")
@@ -87,6 +91,10 @@ func TestVersions_UsesRegistryConfig(t *testing.T) {
 	b.expect(http.MethodGet, chartPath("endless")+"/versions", nil, http.StatusOK, &got)
 	if !slices.Contains(got.Newer, "1.3.0") || !strings.Contains(got.Note, "too many tags") {
 		t.Errorf("truncated list: got %+v", got)
+	}
+	b.expect(http.MethodGet, chartPath("many")+"/versions", nil, http.StatusOK, &got)
+	if len(got.Versions) != 500 || got.Versions[0] != "2.0.599" || !strings.Contains(got.Note, "500 of 602") {
+		t.Errorf("long list: got %d versions and the note %q", len(got.Versions), got.Note)
 	}
 }
 
