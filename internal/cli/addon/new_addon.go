@@ -16,8 +16,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if err != nil {
 		return err
 	}
-	// Isolating adopted objects would cut off their existing clients.
-	suggest := server != nil && server.AppsDomain != "" && o.adopt == "" && (ch.before == nil || ch.before.Route == nil)
+	suggest := server != nil && server.AppsDomain != "" && (ch.before == nil || ch.before.Route == nil)
 	offer := server != nil && ch.a.Interactive() && !o.yes && !o.dryRun && !o.planOnly
 	if suggest {
 		body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
@@ -36,6 +35,8 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	case suggest:
 		if s := v.Doc.Plan.SuggestedRoute; s.Isolated() || (s != nil && !o.route.needIsolation()) {
 			body.Route = s
+		} else if o.adopt != "" && o.route.empty() { // isolating adopted objects unasked would cut off their clients
+			body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteShared}
 		}
 		if body.Route, err = o.route.apply(body.Route); err != nil {
 			return err
