@@ -63,6 +63,23 @@ func (p *preflight) checkReferences(ctx context.Context) error {
 	return nil
 }
 
+// checkBackupSecret reports a repository without credentials. With operator.allNamespaces, the addons may be elsewhere.
+func (p *preflight) checkBackupSecret(ctx context.Context) error {
+	for _, o := range p.desired.Objects {
+		names := serverFlags(o.Tree)["--backup-secret"]
+		if len(names) == 0 || field(p.spec.Values, "operator.allNamespaces") == true {
+			continue
+		}
+		id := manifest.ID{APIVersion: "v1", Kind: "Secret", Namespace: p.Namespace, Name: names[0]}
+		live, err := get(ctx, p.Kube, id)
+		if err == nil && live == nil {
+			p.warn(id.String()+" does not exist", "create it with RESTIC_PASSWORD and the storage's credentials, or backups fail and upgrades wait")
+		}
+		return ignoreForbidden(err)
+	}
+	return nil
+}
+
 // externalReferences returns the Secrets and PVCs that the pods use and the chart does not create.
 func externalReferences(objects manifest.Set) (ids []manifest.ID) {
 	for _, o := range objects {
