@@ -95,8 +95,26 @@ func (r *taskRunner) poll(ctx context.Context, task *apitype.BackupTask, done fu
 	return err
 }
 
+// phaseTexts describe the phases of a task whose status has no message yet.
+var phaseTexts = map[v1alpha1.BackupPhase]string{
+	"":                          "waiting for the operator",
+	v1alpha1.BackupReading:      "reading the repository",
+	v1alpha1.BackupPlanned:      "planned",
+	v1alpha1.BackupPending:      "waiting for other tasks",
+	v1alpha1.BackupPreparing:    "opening the repository",
+	v1alpha1.BackupPrecopying:   "copying files while the addon runs",
+	v1alpha1.BackupStopping:     "stopping the addon",
+	v1alpha1.BackupSaving:       "saving the data",
+	v1alpha1.BackupRecording:    "recording the backup",
+	v1alpha1.BackupPruning:      "deleting expired backups",
+	v1alpha1.BackupProvisioning: "creating missing services and PVCs",
+	v1alpha1.BackupReplacing:    "replacing the data",
+	v1alpha1.BackupApplying:     "restoring the values and the spec",
+	v1alpha1.BackupStarting:     "starting the addon",
+}
+
 func progressText(task *apitype.BackupTask) string {
-	return cmp.Or(task.Status.Message, string(task.Status.Phase), "waiting for the operator")
+	return cmp.Or(task.Status.Message, phaseTexts[task.Status.Phase], string(task.Status.Phase))
 }
 
 // describe returns a noun phrase for a task, such as "backup of example".

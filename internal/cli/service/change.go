@@ -36,6 +36,9 @@ func (ch *change) run(ctx context.Context, ref servicesv1.Ref, send sendFunc) er
 		return withFlagHint(err)
 	}
 	if len(planned.Doc.Fields) == 0 && ch.outcome != outcomeDeleted {
+		if status := planned.Doc.Service.Status; status.Phase == servicesv1.PhaseBlocked && !ch.wait {
+			ch.a.Err.Printf("%s %s is still blocked: %s\n", ui.Style(ui.Changed, "warning:"), ref, status.Message)
+		}
 		return ch.finish(ctx, c, ref, planned.Doc, ui.EndUnchanged, "is up to date")
 	}
 	if e := ch.a.Err.Events; e != nil {
