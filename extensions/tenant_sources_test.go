@@ -95,7 +95,7 @@ func TestTenantSources_Namespaces(t *testing.T) {
 	}
 	argo := renderSource(t, "argocd", argoAlways+"\ntenants: {"+tenants+"}", input.String())
 	expect(t, argo["AppProject/a"], `"a-1"`, `"a-2"`, `["a-admins"],"name":"a-owner"`, "git.example.org/a", `"metadata":{"name"`)
-	expect(t, argo["zae-argocd-b"], "different values on the tenant's namespaces")
+	expect(t, argo["zae-argocd-b"], "different values on the tenant's namespaces, such as b-2")
 	expect(t, argo["TemplateInstance/zae-argocd-empty"], "the tenant has no members")
 	expect(t, argo, `the tenant name "Not_Valid" is not a DNS label`)
 	expect(t, []string{argo["zae-argocd-Not_Valid"], argo["zae-argocd-"]}, "[ ]")

@@ -53,6 +53,7 @@ project:
   namespaceResourceWhitelist: [{group: "*", kind: "*"}]
   namespaceResourceBlacklist: []
   syncWindows: []
+  # With tenants.source=namespaces, it is always true. A tenant's annotation still overrides it.
   onDeletePurge: false
 
 sync:
