@@ -156,7 +156,7 @@ func (p *planner) provision(s *services.Service) {
 		}
 		for _, o := range Desired(s) {
 			switch lost := o == Primary(s) && observedDatastore(s).LostAt != nil; {
-			case lost && s.Spec.AcceptDataLoss == s.Status.DataLossID:
+			case lost && s.Status.DataLossID != "" && s.Spec.AcceptDataLoss == s.Status.DataLossID:
 				p.add(Create, o, "without the data of the one that was deleted")
 			case lost:
 				p.add(Wait, o, "deleted outside zae")
