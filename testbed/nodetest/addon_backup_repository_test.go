@@ -31,6 +31,7 @@ func TestAddonBackup_Repository(t *testing.T) {
 		{"full", (*backupHarness).testFull},
 		{"lost database", (*backupHarness).testLostDatabase},
 		{"deleted PVC", (*backupHarness).testDeletedClaim},
+		{"failed restore", (*backupHarness).testFailedRestore},
 		{"shared database", (*backupHarness).testSharedDatabase},
 		{"external database", (*backupHarness).testExternalDatabase},
 		{"schedule", (*backupHarness).testSchedule},
@@ -154,6 +155,7 @@ func (b *backupHarness) testLostDatabase() {
 	}
 }
 
+// testDeletedClaim follows testFull, whose failed Job still mounts the PVC.
 func (b *backupHarness) testDeletedClaim() {
 	b.setEntries(7)
 	b.runTask(backUpLedger, "")
@@ -169,6 +171,32 @@ func (b *backupHarness) testDeletedClaim() {
 	b.run(0, "addon restore ledger --yes")
 	if got := b.entries(); got != 7 {
 		b.Errorf("the restored ledger has %d entries, want 7", got)
+	}
+}
+
+// testFailedRestore fails while it fills a new PVC. The Job's log must stay, and must not block the next restore.
+func (b *backupHarness) testFailedRestore() {
+	b.setEntries(3)
+	intact := b.runTask(backUpLedger, "").Backup.ID
+	damaged := b.runTask(backUpLedger, "").Backup.ID
+	b.kubectl("delete", "zaddon/ledger")
+	b.kubectl("wait", "--for=delete", "pvc/ledger", "--timeout=4m")
+	task := b.startTask("action: Restore, addon: ledger, backup: '" + damaged + "'")
+	b.awaitTask(task, "Planned")
+	b.runRestic("forget", "--unsafe-allow-remove-all", "--tag", "backup="+damaged+",part=pvc/ledger")
+	b.kubectl("patch", task, "--type=merge", "-p", `{"spec":{"confirmed":true}}`)
+	status := b.awaitTask(task, "Failed")
+	_, hint, found := strings.Cut(status.Message, "(see kubectl ")
+	if !found {
+		b.Fatalf("the restore names no log: %+v", status)
+	}
+	b.eventually("the task is cleaned up", func() bool { return b.get(task, ".metadata.finalizers") == "" })
+	if command, _, _ := strings.Cut(hint, ")"); b.kubectl(strings.Fields(command)...) == "" {
+		b.Errorf("kubectl %s prints nothing", command)
+	}
+	b.run(0, "addon restore ledger --yes --backup "+intact)
+	if got := b.entries(); got != 3 {
+		b.Errorf("the restored ledger has %d entries, want 3", got)
 	}
 }
 

@@ -25,6 +25,7 @@ import (
 	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/lenient"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // Addons is what backups need from the addon controller.
@@ -62,7 +63,8 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 	})
 	return c, errors.Join(
 		s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
-		b.WatchesRawSource(&source.Informer{Informer: c.tasks, Handler: &handler.EnqueueRequestForObject{}}).Complete(c),
+		b.WatchesRawSource(&source.Informer{Informer: c.tasks, Handler: &handler.EnqueueRequestForObject{}}).
+			Watches(resources.New(claimKind), handler.EnqueueRequestsFromMapFunc(c.tasksOfTerminating)).Complete(c),
 	)
 }
 
@@ -82,18 +84,11 @@ func (c *Controller) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if cached == nil {
 		return ctrl.Result{}, nil
 	}
-	if cached.Status.Phase.Finished() && len(cached.Finalizers) == 0 {
-		ttl := taskTTL
-		if cached.Spec.Action == v1alpha1.ActionList {
-			ttl = listTTL
-		}
-		if remaining := cached.Status.Since.Add(ttl).Sub(c.now()); remaining > 0 {
-			return ctrl.Result{RequeueAfter: remaining}, nil
-		}
-		return ctrl.Result{}, client.IgnoreNotFound(c.live.Delete(ctx, cached.DeepCopy(), client.Preconditions{UID: &cached.UID}))
-	}
 	if usable, _ := c.shard.Cache.Usable(); !usable {
 		return ctrl.Result{RequeueAfter: time.Second}, nil
+	}
+	if cached.Status.Phase.Finished() && len(cached.Finalizers) == 0 {
+		return (&run{Controller: c, task: cached}).expire(ctx)
 	}
 	// A cached phase may be over, and repeating it could stop the addon again.
 	r := &run{Controller: c, task: &v1alpha1.ZaentrumBackupTask{}}
@@ -105,4 +100,24 @@ func (c *Controller) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		ctrl.LoggerFrom(ctx).Info("backup task will be retried", "error", err.Error())
 	}
 	return ctrl.Result{RequeueAfter: r.pollInterval()}, nil
+}
+
+// expire deletes a finished task when it is due, and until then the Jobs that block the deletion of a PVC.
+func (r *run) expire(ctx context.Context) (ctrl.Result, error) {
+	ttl := taskTTL
+	if r.task.Spec.Action == v1alpha1.ActionList {
+		ttl = listTTL
+	}
+	remaining := r.task.Status.Since.Add(ttl).Sub(r.now())
+	if remaining <= 0 {
+		return ctrl.Result{}, client.IgnoreNotFound(r.live.Delete(ctx, r.task.DeepCopy(), client.Preconditions{UID: &r.task.UID}))
+	}
+	postponed, err := r.releaseClaims(ctx)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if postponed {
+		remaining = heldClaimRetry
+	}
+	return ctrl.Result{RequeueAfter: remaining}, nil
 }

@@ -157,17 +157,26 @@ func (r *run) runForResult(ctx context.Context, j job) (result, error) {
 
 // deleteJobs deletes the task's Jobs, except that failed ones stay for their logs unless they keep accumulating.
 func (r *run) deleteJobs(ctx context.Context) error {
-	var jobs batchv1.JobList
 	var pods corev1.PodList
-	if err := cmp.Or(r.list(ctx, &jobs, r.labels()), r.list(ctx, &pods, r.labels())); err != nil {
+	if err := r.list(ctx, &pods, r.labels()); err != nil {
+		return err
+	}
+	return r.deleteJobsIf(ctx, func(j *batchv1.Job) bool {
+		failed := slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool {
+			return p.Labels[batchv1.JobNameLabel] == j.Name && p.Status.Phase == corev1.PodFailed
+		})
+		return !failed || r.task.Status.Attempt > 2*maxAttempts
+	})
+}
+
+func (r *run) deleteJobsIf(ctx context.Context, matches func(*batchv1.Job) bool) error {
+	var jobs batchv1.JobList
+	if err := r.list(ctx, &jobs, r.labels()); err != nil {
 		return err
 	}
 	for i := range jobs.Items {
 		j := &jobs.Items[i]
-		failed := slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool {
-			return p.Labels[batchv1.JobNameLabel] == j.Name && p.Status.Phase == corev1.PodFailed
-		})
-		if failed && r.task.Status.Attempt <= 2*maxAttempts {
+		if !matches(j) {
 			continue
 		}
 		if err := r.live.Delete(ctx, j, client.PropagationPolicy(metav1.DeletePropagationBackground)); client.IgnoreNotFound(err) != nil {

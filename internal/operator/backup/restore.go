@@ -99,8 +99,8 @@ func (r *run) ensureClaim(ctx context.Context, v volume) error {
 		claim.Spec.StorageClassName = nil
 	}
 	err := r.live.Create(ctx, claim)
-	if apierrors.IsAlreadyExists(err) {
-		return waitf("waiting for the previous PVC %s to be deleted", v.Name)
+	if apierrors.IsAlreadyExists(err) { // an earlier attempt's Job may hold it
+		return cmp.Or(r.deleteJobsIf(ctx, mounts(v.Name)), waitf("waiting for the previous PVC %s to be deleted", v.Name))
 	}
 	return refused(err, v.part())
 }

@@ -248,7 +248,7 @@ func (r *run) setFinalizer(ctx context.Context, present bool) error {
 	return r.live.Patch(ctx, r.task, before)
 }
 
-// cleanUp starts the addon again and deletes the task's objects. A failed Job stays for its log until the task is deleted.
+// cleanUp starts the addon again and deletes the task's objects. A failed Job stays for its log; see expire.
 func (r *run) cleanUp(ctx context.Context) error {
 	if err := r.releaseStop(ctx); err != nil {
 		return err
