@@ -31,7 +31,7 @@ var catalog = []extension{
 	{
 		name: "vault", description: "an OpenBao or Vault Enterprise namespace per tenant", chart: "vault-bootstrap", tenantChart: "vault-tenant",
 		operator:    vaultConfigOperator,
-		teardown:    "All tenants lose access to Vault. The secrets in any data that the plan lists are deleted, unless the operator's Vault policy denies it.",
+		teardown:    "All tenants lose access to Vault. Their secrets are deleted, unless dataDeletionPolicy is Orphan or the operator's Vault policy denies it.",
 		deletesData: true,
 	},
 }
