@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/manifest"
 )
 
@@ -121,7 +122,7 @@ const drainGrace = 10 * time.Second
 // stillServes reports whether p is a pod of an old ReplicaSet that may still answer through a Service. A Deployment's
 // status does not count terminating pods.
 func (r rollout) stillServes(p *corev1.Pod, grace *gracePeriods) bool {
-	if r.replicaSet == "" || controller(p).Name == r.replicaSet || hasStopped(p) {
+	if r.replicaSet == "" || controller(p).Name == r.replicaSet || object.HasExited(p) {
 		return false
 	}
 	if p.DeletionTimestamp == nil { // the pod cache lags behind the Deployment

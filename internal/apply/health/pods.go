@@ -49,7 +49,7 @@ func SlimPod(p *corev1.Pod) *corev1.Pod {
 		unscheduled := c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse
 		if unscheduled || c.Type == corev1.DisruptionTarget {
 			kept.Reason, kept.Message = c.Reason, truncate(c.Message)
-		} else if c.Type != corev1.PodReady && !hasStopped(p) {
+		} else if c.Type != corev1.PodReady && !object.HasExited(p) {
 			continue
 		}
 		slim.Status.Conditions = append(slim.Status.Conditions, kept)
@@ -100,12 +100,8 @@ func filter(pods []*corev1.Pod, keep func(*corev1.Pod) bool) []*corev1.Pod {
 
 func isAddonPod(p *corev1.Pod) bool { return p.Labels[v1alpha1.LabelAddon] != "" }
 
-func hasStopped(p *corev1.Pod) bool {
-	return p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
-}
-
 // isActive reports whether p counts as a replica.
-func isActive(p *corev1.Pod) bool { return p.DeletionTimestamp == nil && !hasStopped(p) }
+func isActive(p *corev1.Pod) bool { return p.DeletionTimestamp == nil && !object.HasExited(p) }
 
 func isRunning(p *corev1.Pod) bool {
 	return isActive(p) && slices.ContainsFunc(p.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running != nil })
@@ -164,8 +160,8 @@ func containerStatuses(p *corev1.Pod) []corev1.ContainerStatus {
 // it crashed again, it lost readiness, or it stopped, which may complete a rollout or unblock a Job's replacement. before
 // is nil for a new pod, after for a deleted one.
 func PodChanged(before, after *corev1.Pod) bool {
-	wasTerminating := before != nil && before.DeletionTimestamp != nil && !hasStopped(before)
-	terminated := wasTerminating && (after == nil || hasStopped(after))
+	wasTerminating := before != nil && before.DeletionTimestamp != nil && !object.HasExited(before)
+	terminated := wasTerminating && (after == nil || object.HasExited(after))
 	jobPodStopped := object.ActiveJob(before) != "" && object.ActiveJob(after) == ""
 	return reportable(before) != reportable(after) || lostReadiness(before) != lostReadiness(after) || terminated || jobPodStopped
 }
@@ -177,7 +173,7 @@ func FinalState(deleted *corev1.Pod) *corev1.Pod {
 	if reportable(p) == (problem{}) {
 		return nil
 	}
-	if !hasStopped(p) {
+	if !object.HasExited(p) {
 		p.Status.Phase = corev1.PodFailed
 	}
 	return p

@@ -84,7 +84,7 @@ func deploymentOf(replicaSet string) string {
 // owns reports whether p belongs to the Deployment. Pods that stopped before its last change are history.
 func (r rollout) owns(p *corev1.Pod) bool {
 	ref := controller(p)
-	return ref.Kind == "ReplicaSet" && deploymentOf(ref.Name) == r.name && (!hasStopped(p) || !stoppedAt(p).Before(r.changed))
+	return ref.Kind == "ReplicaSet" && deploymentOf(ref.Name) == r.name && (!object.HasExited(p) || !stoppedAt(p).Before(r.changed))
 }
 
 // isCurrent reports whether one of the Deployment's pods belongs to the current ReplicaSet, or may belong to it.

@@ -57,9 +57,14 @@ func IsJob(o manifest.Object) bool { return Is(o, "batch", "Job") }
 // IsSecret reports whether tree is a Secret.
 func IsSecret(tree map[string]any) bool { return Is(manifest.Object{Tree: tree}, "", "Secret") }
 
+// HasExited reports whether all containers of a pod have terminated for good.
+func HasExited(p *corev1.Pod) bool {
+	return p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
+}
+
 // ActiveJob returns the name of the Job that controls p, or "" if there is none or p is nil or finished.
 func ActiveJob(p *corev1.Pod) string {
-	if p == nil || p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed {
+	if p == nil || HasExited(p) {
 		return ""
 	}
 	if ref := metav1.GetControllerOfNoCopy(p); ref != nil && ref.Kind == "Job" {

@@ -19,6 +19,9 @@ import (
 	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
+// cpuRequest is small, so that a backup can start on a node that is nearly full.
+const cpuRequest = "20m"
+
 //go:embed job.sh
 var script string
 
@@ -154,7 +157,7 @@ func (r *run) newPod(s podSettings, step string, tags []string, args ...string) 
 
 // scriptContainer adds a container that runs job.sh. The pointer is valid until the next one is added.
 func scriptContainer(pod *corev1.PodSpec, name, image string, args ...string) *corev1.Container {
-	c := operator.RestrictedContainer(name, image)
+	c := operator.RestrictedContainer(name, image, cpuRequest)
 	c.Command = append([]string{"sh", "-c", operator.EscapeVariables(script), "zae"}, args...)
 	c.VolumeMounts = []corev1.VolumeMount{{Name: name, MountPath: "/tmp"}}
 	setEnv(&c, "WORK", "/tmp")
@@ -186,7 +189,7 @@ func mount(pod *corev1.PodSpec, c *corev1.Container, variable, path string, sour
 
 // withResult makes a pod print the sealed result of its step.
 func (r *run) withResult(pod *corev1.PodSpec) *corev1.PodSpec {
-	c := operator.RestrictedContainer(containerResult, r.options.Image)
+	c := operator.RestrictedContainer(containerResult, r.options.Image, cpuRequest)
 	c.Args, c.Env = []string{SealCommand, "/tmp/result"}, []corev1.EnvVar{r.fromBlob(KeyVariable, blobKey)}
 	c.VolumeMounts = []corev1.VolumeMount{{Name: containerRestic, MountPath: "/tmp"}}
 	pod.InitContainers, pod.Containers = pod.Containers, []corev1.Container{c}

@@ -138,7 +138,7 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	pod.RestartPolicy, pod.AutomountServiceAccountToken, pod.EnableServiceLinks = corev1.RestartPolicyNever, new(false), new(false)
 	pod.TerminationGracePeriodSeconds = new(int64(1)) // the shell ignores SIGTERM, and a killed copy is rolled back
 	pod.Volumes = []corev1.Volume{{Name: "work", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
-	c := operator.RestrictedContainer("copy", pod.Containers[0].Image)
+	c := operator.RestrictedContainer("copy", pod.Containers[0].Image, "50m")
 	c.Command = []string{"sh", "-c", operator.EscapeVariables(copyScript), "copy", string(name)}
 	c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}}
 	c.Env = []corev1.EnvVar{
