@@ -12,7 +12,7 @@ RELEASER      := v2.15.1
 GORELEASER    := $(CACHE)/goreleaser-$(RELEASER)/goreleaser
 GOMOD         := v1.10.0
 CYCLONEDX     := $(CACHE)/cyclonedx-gomod-$(GOMOD)/cyclonedx-gomod
-HELM          := v3.22.1
+HELM          := $(shell awk '$$1 == "helm.sh/helm/v3" {print $$2}' go.mod)
 export ZAE_HELM ?= $(or $(shell command -v helm),$(CACHE)/helm-$(HELM)/helm)
 SERVERS       := $(CACHE)/servers
 HELM4         ?= $(CACHE)/helm4/bin/helm
@@ -29,8 +29,10 @@ MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle
 export ZAE_RELEASES := $(CACHE)
 releases       = $(patsubst %,$(CACHE)/zae-%/bin/zae,$(1))
 # Builds, tests, linters and tools use the same compiler flags, so that each dependency is compiled once.
+# No binary keeps its debug information. GOGC trades memory for CPU, only in the compiler and the linker.
+BUILD_FLAGS        := -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=400'
 export CGO_ENABLED := 0
-export GOFLAGS     := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
+export GOFLAGS     := $(filter-out $(BUILD_FLAGS),$(shell go env GOFLAGS)) $(BUILD_FLAGS)
 # golangci-lint runs vet.
 GOTEST        := go test -vet=off -timeout 45m
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
@@ -122,9 +124,10 @@ $(GOLANGCI_LINT):
 
 $(GORELEASER): FROM := github.com/goreleaser/goreleaser/v2@$(RELEASER)
 $(CYCLONEDX): FROM := github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@$(GOMOD)
-$(ZAE_HELM): FROM := helm.sh/helm/v3/cmd/helm@$(HELM)
+# Helm is a tool of this module, so that it shares the compiled Kubernetes libraries.
+$(ZAE_HELM): FROM := helm.sh/helm/v3/cmd/helm
 $(GORELEASER) $(CYCLONEDX) $(ZAE_HELM):
-	@echo "building $(@F) $(lastword $(subst @, ,$(FROM))), once"
+	@echo "building $(notdir $(@D)), once"
 	@mkdir -p $(@D)
 	@GOBIN=$(@D) go install $(FROM)
 
