@@ -34,7 +34,7 @@ BUILD_FLAGS        := -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=40
 export CGO_ENABLED := 0
 export GOFLAGS     := $(filter-out $(BUILD_FLAGS),$(shell go env GOFLAGS)) $(BUILD_FLAGS)
 # golangci-lint runs vet.
-GOTEST        := go test -vet=off -timeout 45m
+GOTEST        := go test -vet=off -timeout 45m -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
 E2E           := cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7

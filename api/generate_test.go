@@ -18,7 +18,8 @@ func TestGeneratedFilesAreCurrent(t *testing.T) {
 		"templates/v1alpha1": "../deploy/crds",
 	} {
 		dir := t.TempDir()
-		cmd := exec.CommandContext(t.Context(), "go", "tool", "controller-gen",
+		// go tool ignores the compiler flags in GOFLAGS, so it would compile the Kubernetes libraries a second time.
+		cmd := exec.CommandContext(t.Context(), "go", "run", "sigs.k8s.io/controller-tools/cmd/controller-gen",
 			"object", "paths=./"+pkg, "crd:crdVersions=v1", "output:crd:artifacts:config="+dir, "output:object:dir="+dir)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("controller-gen: %v\n%s", err, out)
