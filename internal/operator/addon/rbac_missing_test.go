@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -40,7 +42,7 @@ func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
 	role := inFile[rbacv1.Role](t, "operator.yaml", "Role")[0]
 	sample := []granted{
 		{"list", "zaentrumaddons.zaentrum.io"}, {"patch", "zaentrumaddons.zaentrum.io/status"}, {"get", "namespaces"},
-		{"create", "events.events.k8s.io"}, {"create", "leases.coordination.k8s.io"},
+		{"create", "events.events.k8s.io"}, {"create", "leases.coordination.k8s.io"}, {"delete", "zaentrumbackuptasks.zaentrum.io"},
 	}
 	for _, permission := range tier.Pick(sample, permissionsOf(role.Rules)) {
 		if strings.HasPrefix(permission.resource, "networkpolicies") || strings.HasPrefix(permission.resource, "zaentrumaddonpreviews") ||
@@ -62,13 +64,17 @@ func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
 	}
 }
 
-// runLifecycle installs, changes and deletes an addon. It returns true as soon as permission is denied and reported.
+// runLifecycle installs, changes and deletes an addon, and runs a backup task. It returns true as soon as permission is
+// denied and reported.
 func (l *rbacFixture) runLifecycle(permission granted) bool {
 	l.Helper()
 	text := permission.String() + " in namespace " + l.namespace
 	reported := func() bool {
 		if !l.requests.wasDenied(permission) {
 			return false
+		}
+		if isForBackups(permission) {
+			return l.logged(text)
 		}
 		switch reportedIn[permission] {
 		case "":
@@ -122,18 +128,38 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 	}) {
 		return true
 	}
+	task := &v1alpha1.ZaentrumBackupTask{ // it fails, because there is no repository, and then expires
+		ObjectMeta: metav1.ObjectMeta{Namespace: l.namespace, Name: "list"},
+		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Addon: "example"},
+	}
+	l.must(l.Create(l.Context(), task))
+	if l.waitDoneOrReported("list backups", reported, func() bool {
+		if !l.exists(task, task.Name) {
+			return true
+		}
+		if task.Status.Phase.Finished() {
+			l.clock.step(6 * time.Minute)
+			l.poke(task)
+		}
+		return false
+	}) {
+		return true
+	}
 	l.must(l.Delete(l.Context(), l.addon("example", "tiny", "0.1.0")))
 	return l.waitDoneOrReported("remove", reported, func() bool {
 		return apierrors.IsNotFound(l.Get(l.Context(), l.key("example"), &v1alpha1.ZaentrumAddon{}))
 	})
 }
 
-// poke triggers the Secret collector.
-func (h *fixture) poke(s *corev1.Secret) {
+func isForBackups(permission granted) bool {
+	return strings.HasPrefix(permission.resource, "zaentrumbackuptasks")
+}
+
+// poke triggers the controllers that watch an object.
+func (h *fixture) poke(o client.Object) {
 	h.Helper()
-	before := s.DeepCopy()
-	metav1.SetMetaDataAnnotation(&s.ObjectMeta, "example.org/poke", time.Now().String())
-	h.must(client.IgnoreNotFound(h.Patch(h.Context(), s, client.MergeFrom(before))))
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{"example.org/poke":%q}}}`, time.Now())
+	h.must(client.IgnoreNotFound(h.Patch(h.Context(), o, client.RawPatch(types.MergePatchType, patch))))
 }
 
 // assertReported expects a missing permission in the log and, unless it is optional, in /readyz.
@@ -148,7 +174,7 @@ func (l *rbacFixture) assertReported(permission granted) {
 		l.Errorf("%v permissions are missing, but readyz is %t: %s", counted, ready, output)
 	}
 	spares := []granted{{"watch", "pods"}, {"watch", "namespaces"}}
-	if spare := strings.HasPrefix(permission.resource, "events") || slices.Contains(spares, permission); spare != ready {
+	if spare := strings.HasPrefix(permission.resource, "events") || isForBackups(permission) || slices.Contains(spares, permission); spare != ready {
 		l.Errorf("readyz, without the permission to %s, says %t: %s", text, ready, output)
 	} else if !spare && !strings.Contains(output, text) {
 		l.Errorf("readyz does not name the permission to %s: %s", text, output)

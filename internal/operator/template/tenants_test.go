@@ -2,6 +2,7 @@ package template
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -147,6 +148,10 @@ func TestHelm_OneDownloadAndTeardownWithoutRegistry(t *testing.T) {
 	f.must(f.patch(templateKind, "child", "metadata: {finalizers: null}"))
 	f.must(f.delete(instanceKind, "parent"))
 	f.start() // with an empty chart cache
+	// Each child has its own timeout, in the order of deletion.
+	for _, name := range slices.Backward(slices.Sorted(slices.Values(children))) {
+		f.awaitGone(instanceKind, name)
+	}
 	f.awaitGone(instanceKind, "parent")
 	f.equal(len(f.list(configMapKind))+len(f.list(instanceKind)), 0)
 }
