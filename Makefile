@@ -34,11 +34,11 @@ BUILD_FLAGS        := -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=40
 export CGO_ENABLED := 0
 export GOFLAGS     := $(filter-out $(BUILD_FLAGS),$(shell go env GOFLAGS)) $(BUILD_FLAGS)
 # golangci-lint runs vet.
-GOTEST        := go test -vet=off -timeout 45m -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
+GOTEST         = go test -vet=off -timeout $(if $(ZAE_TEST_ALL),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
-E2E           := cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
-NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -parallel 8 $(if $(ZAE_TEST_ALL),-timeout 4h) -run '$(or $(RUN),.)'
+E2E            = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
+NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -parallel 8 -run '$(or $(RUN),.)'
 # Packages with concurrency. "make test" uses the race detector only where it is cheap.
 RACE_FAST     := $(patsubst %,./internal/%,client lastwrite session)
 RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client engine lastwrite operator portal session store telemetry worker)
@@ -46,7 +46,7 @@ RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client eng
 LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
-PAGE          ?= $(if $(NODE)$(filter test test-all test-node test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+PAGE          ?= $(if $(NODE)$(filter test test-all test-slow test-node test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
 PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json docs/openapi.yaml $(wildcard web/*.ts) \
 	-type f ! -name '*.test.*' ! -name '*.gen.ts' 2>/dev/null)
 
@@ -178,12 +178,14 @@ test: need need-browser lint page-check testbed $(ZAE_HELM) $(call releases,$(RE
 	$(E2E)
 	@[ -n "$${ZAE_UPSTREAM_CRDS:-}" ] || echo "NOTE: services and extensions were tested against schemaless CRDs; see ZAE_UPSTREAM_CRDS in docs/testing.md"
 
-.PHONY: test-all
-test-all: export ZAE_TEST_ALL := 1
-test-all: export PATH := $(PATH):$(SERVERS)/bin
-test-all: export RELEASE_ONLY := linux_$(shell go env GOARCH)
-test-all: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
-test-all: $(SERVERS)/bin/vault $(ZAE_HELM) $(call releases,$(OLD_RELEASES)) lint crosscheck verify-release test-race test test-node test-versions ## also run the slow tests and release checks
+.PHONY: test-all test-slow
+test-all test-slow: export ZAE_TEST_ALL := 1
+test-all test-slow: export PATH := $(PATH):$(SERVERS)/bin
+test-all: test-slow test-node ## run test-slow, and test-node with its slow tests
+
+test-slow: export RELEASE_ONLY := linux_$(shell go env GOARCH)
+test-slow: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
+test-slow: $(SERVERS)/bin/vault $(call releases,$(OLD_RELEASES)) lint crosscheck verify-release test-race test test-versions ## also run the slow tests and release checks that need no root
 
 .PHONY: test-node
 test-node: need-browser bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some

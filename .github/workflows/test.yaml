@@ -5,7 +5,7 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: "17 3 * * 1" # runs make test-all
+    - cron: "17 3 * * 1" # runs both halves of make test-all
 
 permissions:
   contents: read
@@ -46,11 +46,13 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring
-      - run: make ${{ github.event_name == 'schedule' && 'test-all' || 'test' }}
+      - run: make ${{ github.event_name == 'schedule' && 'test-slow' || 'test' }}
 
   test-node:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 60 }}
+    env:
+      ZAE_TEST_ALL: ${{ github.event_name == 'schedule' && '1' || '' }}
     # The node is built from Debian's packages, and needs root and the host's cgroup tree.
     container:
       image: debian:12
