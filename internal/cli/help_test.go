@@ -172,7 +172,12 @@ func exampleScript(example string) string {
 	if usesCharts.MatchString(example) {
 		setup = exampleCharts + setup
 	}
-	return setup + mode + "\n-- dialogue --\n" + dialogue.String() + exampleFiles
+	files := exampleFiles
+	if strings.Contains(example, " --role ") { // needs a domain and an isolated addon
+		setup += "serves /api/portal/addon-charts available.json\n"
+		files = strings.Replace(files, `"generation": 4,`, `"generation": 4, "route": {"mode": "Isolated"}, "deployedRoute": {"mode": "Isolated"},`, 1)
+	}
+	return setup + mode + "\n-- dialogue --\n" + dialogue.String() + files
 }
 
 // testedElsewhere matches the examples that need their own fixtures. Here they are only parsed.
@@ -219,6 +224,8 @@ worker: {logLevel: debug}
 t0ken-c4n4ry
 -- p.json --
 {"plan": {"chart": {"name": "example"}, "objects": [], "changes": {}}}
+-- available.json --
+{"available": true, "appsDomain": "apps.example.org"}
 -- frames.json --
 [{"phase": "Ready", "registered": true}]
 -- a.json --

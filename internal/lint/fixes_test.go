@@ -240,7 +240,8 @@ func fixes() map[string][]step {
 			one(secret, "name: upgrade", "name: upgrade-login"),
 			one(settings, "name: upgrade", "name: upgrade-settings"),
 			{
-				{schema, `"level":`, `"old": { "type": "string" }, "level":`},
+				{schema, `"level":`, `"old": { "type": "string", "default": "a" }, "level":`},
+				{defaults, "level: info\n", "level: info\nold: a\n"},
 				{settings, "  LEVEL:", "  OLD: {{ .Values.old | default \"none\" | quote }}\n  LEVEL:"},
 			},
 			one(defaults, "level: info\n", "level: info\naddress: here\n"),
@@ -252,6 +253,16 @@ func fixes() map[string][]step {
 
 // against maps a chart to its --against version. The downgrade fixes only version-not-raised.
 var against = map[string]string{"upgrade/2.0.0": "upgrade/1.0.0", "upgrade/1.0.0": "upgrade/2.0.0"}
+
+// intended lists the differences from the --against version that remain after the fixes. They only hold automatic updates.
+var intended = map[string][]string{"upgrade/2.0.0": {
+	"object-removed Chart.yaml ConfigMap/upgrade is no longer rendered",
+	"object-removed Chart.yaml Secret/upgrade is no longer rendered",
+	"field-changed templates/claim.yaml PersistentVolumeClaim/upgrade-data changes",
+	"field-changed templates/primary.yaml Deployment/upgrade is added",
+	"object-added templates/secret.yaml Secret/upgrade-login is added",
+	"object-added templates/settings.yaml ConfigMap/upgrade-settings is added",
+}}
 
 // apply edits the files in place.
 func (e edit) apply(t *testing.T, files map[string]string) {
@@ -285,7 +296,7 @@ func sourceOfFiles(t *testing.T, name string, files map[string]string) lint.Sour
 	return src
 }
 
-// Each suggested fix must remove a finding and add none, until the chart is clean.
+// Each suggested fix must remove a finding and add none, until only intended differences are left.
 func TestFixes_ResolveFindings(t *testing.T) {
 	t.Parallel()
 	pool := newPool(t)
@@ -310,6 +321,9 @@ func TestFixes_ResolveFindings(t *testing.T) {
 			for file, text := range extraOf(t, examples+"lint/"+name) {
 				files[file] = string(text)
 			}
+			unintended := func(ids []string) []string {
+				return slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return slices.Contains(intended[name], id) })
+			}
 			found := identities(check(t, pool, sourceOfFiles(t, name, files), o))
 			for i, s := range steps {
 				for _, e := range s {
@@ -317,17 +331,17 @@ func TestFixes_ResolveFindings(t *testing.T) {
 				}
 				rep := check(t, pool, sourceOfFiles(t, name, files), o)
 				left := identities(rep)
-				if len(left) >= len(found) {
+				if len(unintended(left)) >= len(unintended(found)) {
 					t.Errorf("step %d fixes nothing:\n%s", i, lines(rep))
 				}
-				for _, id := range left {
+				for _, id := range unintended(left) {
 					if !slices.Contains(found, id) {
 						t.Errorf("step %d introduces %s", i, id)
 					}
 				}
 				found = left
 			}
-			if len(found) > 0 && name != "upgrade/1.0.0" {
+			if !slices.Equal(found, intended[name]) && name != "upgrade/1.0.0" {
 				t.Errorf("left: %s", strings.Join(found, "\n"))
 			}
 		})
