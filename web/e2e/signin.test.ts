@@ -62,7 +62,7 @@ test('signs a duplicated tab in separately', async () => {
   await copy.close()
   const before = tokens(v)
   await eventually('the first one is renewed', () => Promise.resolve(tokens(v) > before), 60_000)
-  await v.waitForIdle()
+  await v.waitForIdle(6000) // the token is then due for a refresh, which the unloading page must not start
   await waitVisible(v.row('tiny'))
   // A reload is not a duplicate.
   await v.page.reload()

@@ -89,6 +89,18 @@ describe('Session', () => {
     expect(session.getSnapshot()).toEqual({ state: 'in', userName: 'ada', sub: 's' })
   })
 
+  it('does not use the refresh token while the page unloads', async () => {
+    stored(600)
+    const renewals = provider(() => Response.json({ access_token: 'second', refresh_token: 'again2', token_type: 'Bearer', expires_in: 300 }))
+    const session = new Session(config)
+    await session.start(pageUrl)
+    window.dispatchEvent(new Event('pagehide'))
+    expect(await session.renew()).toBe('first')
+    expect(renewals()).toBe(0)
+    window.dispatchEvent(new Event('pageshow'))
+    expect(await session.renew()).toBe('second')
+  })
+
   it('withholds a token that is about to expire', async () => {
     stored(600)
     const session = new Session(config)

@@ -88,6 +88,8 @@ export class Session implements TokenSource {
   private readonly tab = new TabLock(this.store)
   /** The provider itself ended the session, as opposed to the API rejecting a token. */
   private endedByProvider = false
+  /** Set between pagehide and pageshow. */
+  private unloading = false
   private user: User | null = null
   private renewing: Promise<RefreshResult> | undefined
   private listeners = new Set<() => void>()
@@ -134,7 +136,7 @@ export class Session implements TokenSource {
 
   /** Restores the session or completes a sign-in. After a redirect, returns the path to navigate to. */
   async start(href: string = window.location.href): Promise<string | undefined> {
-    window.addEventListener('pagehide', () => this.tab.release())
+    window.addEventListener('pagehide', this.onPageHide)
     window.addEventListener('pageshow', this.onPageShow)
     const route = routeOf(new URL(href).pathname)
     if (route.page === 'signed-out') {
@@ -274,8 +276,14 @@ export class Session implements TokenSource {
     }
   }
 
+  private readonly onPageHide = () => {
+    this.unloading = true
+    this.tab.release()
+  }
+
   /** Reloads a page restored from the back/forward cache if the session changed in the meantime. */
   private readonly onPageShow = (e: PageTransitionEvent) => {
+    this.unloading = false
     if (!e.persisted) return
     const { current } = this
     if (current.state === 'in' && !this.user) return // already shown as expired
@@ -341,6 +349,8 @@ export class Session implements TokenSource {
   private async requestRefresh(): Promise<RefreshResult> {
     const held = this.user
     if (!held?.refresh_token) return 'over'
+    // Unloading aborts requests, which are then retried. The provider would rotate the token, and no page would store it.
+    if (this.unloading) return 'unavailable'
     try {
       const user = await this.manager.signinSilent()
       if (this.user !== held) {
