@@ -40,6 +40,9 @@ func (h *harness) startServices(args ...string) *stack.Operator {
 	h.Helper()
 	controller := h.startController(&servicesLock, h.StartServices, args...)
 	h.Cleanup(func() {
+		if h.Failed() {
+			h.Log(h.kubectl("get", "capabilities,capabilityrequests", "-o", "custom-columns=:.kind,:.metadata.name,:.status.provenance,:.status.message"))
+		}
 		h.kubectl("delete", "zaddon,postgresclusters", "--all", "--timeout="+waitTimeout.String())
 		h.waitOperatorsAbsent()
 	})
