@@ -56,7 +56,11 @@ func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
 			h.grant(withoutOwner(role.Rules, permission))
 			h.bind(h.namespace)
 			l := c.operate(h, config, permission.verb == "list", operator.Options{Namespaces: []string{h.namespace}, LeaderElection: true})
-			if !l.runLifecycle(permission) {
+			run := l.runLifecycle
+			if isForBackups(permission) {
+				run = l.runBackupTask
+			}
+			if !run(permission) {
 				t.Errorf("the lifecycle succeeded without permission to %s; is it needed?", permission)
 			}
 			l.assertReported(permission)
@@ -64,17 +68,13 @@ func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
 	}
 }
 
-// runLifecycle installs, changes and deletes an addon, and runs a backup task. It returns true as soon as permission is
-// denied and reported.
+// runLifecycle installs, changes and deletes an addon. It returns true as soon as permission is denied and reported.
 func (l *rbacFixture) runLifecycle(permission granted) bool {
 	l.Helper()
 	text := permission.String() + " in namespace " + l.namespace
 	reported := func() bool {
 		if !l.requests.wasDenied(permission) {
 			return false
-		}
-		if isForBackups(permission) {
-			return l.logged(text)
 		}
 		switch reportedIn[permission] {
 		case "":
@@ -128,12 +128,25 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 	}) {
 		return true
 	}
-	task := &v1alpha1.ZaentrumBackupTask{ // it fails, because there is no repository, and then expires
+	l.must(l.Delete(l.Context(), l.addon("example", "tiny", "0.1.0")))
+	return l.waitDoneOrReported("remove", reported, func() bool {
+		return apierrors.IsNotFound(l.Get(l.Context(), l.key("example"), &v1alpha1.ZaentrumAddon{}))
+	})
+}
+
+// runBackupTask is like runLifecycle, for a task that fails because there is no repository, and then expires.
+func (l *rbacFixture) runBackupTask(permission granted) bool {
+	l.Helper()
+	task := &v1alpha1.ZaentrumBackupTask{
 		ObjectMeta: metav1.ObjectMeta{Namespace: l.namespace, Name: "list"},
 		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Addon: "example"},
 	}
 	l.must(l.Create(l.Context(), task))
-	if l.waitDoneOrReported("list backups", reported, func() bool {
+	reported := func() bool {
+		_, ready := l.ready() // a watch can be denied before the other caches have synced
+		return ready && l.requests.wasDenied(permission) && l.logged(permission.String()+" in namespace "+l.namespace)
+	}
+	return l.waitDoneOrReported("list backups", reported, func() bool {
 		if !l.exists(task, task.Name) {
 			return true
 		}
@@ -142,12 +155,6 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 			l.poke(task)
 		}
 		return false
-	}) {
-		return true
-	}
-	l.must(l.Delete(l.Context(), l.addon("example", "tiny", "0.1.0")))
-	return l.waitDoneOrReported("remove", reported, func() bool {
-		return apierrors.IsNotFound(l.Get(l.Context(), l.key("example"), &v1alpha1.ZaentrumAddon{}))
 	})
 }
 
