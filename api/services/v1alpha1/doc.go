@@ -5,4 +5,4 @@
 // +groupName=services.zaentrum.io
 package v1alpha1
 
-//go:generate go tool controller-gen object paths=. crd:crdVersions=v1 output:crd:artifacts:config=../../../deploy/crds/services
+//go:generate go run sigs.k8s.io/controller-tools/cmd/controller-gen object paths=. crd:crdVersions=v1 output:crd:artifacts:config=../../../deploy/crds/services
