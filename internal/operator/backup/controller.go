@@ -64,7 +64,7 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 	return c, errors.Join(
 		s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
 		b.WatchesRawSource(&source.Informer{Informer: c.tasks, Handler: &handler.EnqueueRequestForObject{}}).
-			Watches(resources.New(claimKind), handler.EnqueueRequestsFromMapFunc(c.tasksOfTerminating)).Complete(c),
+			Watches(resources.New(resources.ClaimKind), handler.EnqueueRequestsFromMapFunc(c.tasksOfTerminating)).Complete(c),
 	)
 }
 

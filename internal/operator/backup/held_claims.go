@@ -17,8 +17,6 @@ import (
 // Kubernetes does not delete a PVC while any pod mounts it, even one that has exited. So a failed Job, which is kept for
 // its log, has to be deleted when its PVC is.
 
-var claimKind = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
-
 // heldClaimRetry is how often the cache is checked while a Job is allowed to hold a PVC.
 const heldClaimRetry = 2 * time.Second
 
@@ -34,7 +32,7 @@ func (c *Controller) tasksOfTerminating(_ context.Context, claim client.Object) 
 
 // releaseClaims deletes the Jobs of a finished task that mount a Terminating PVC. It reports whether it has postponed that.
 func (r *run) releaseClaims(ctx context.Context) (postponed bool, _ error) {
-	claims, err := resources.ListCached(ctx, r.shard.Cache, addonKey(r.task), claimKind, client.UnsafeDisableDeepCopy)
+	claims, err := resources.ListCached(ctx, r.shard.Cache, addonKey(r.task), resources.ClaimKind, client.UnsafeDisableDeepCopy)
 	var names []string
 	for i := range claims {
 		switch claim := &claims[i]; {

@@ -55,7 +55,7 @@ var Kinds = []schema.GroupVersionKind{
 	corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
 	SecretKind,
 	corev1.SchemeGroupVersion.WithKind("ConfigMap"),
-	corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim"),
+	ClaimKind,
 	corev1.SchemeGroupVersion.WithKind("Service"),
 	appsv1.SchemeGroupVersion.WithKind("Deployment"),
 	batchv1.SchemeGroupVersion.WithKind("Job"),
@@ -63,6 +63,9 @@ var Kinds = []schema.GroupVersionKind{
 
 // SecretKind is the kind of Secrets.
 var SecretKind = corev1.SchemeGroupVersion.WithKind("Secret")
+
+// ClaimKind is the kind of PVCs.
+var ClaimKind = corev1.SchemeGroupVersion.WithKind("PersistentVolumeClaim")
 
 // DataKinds returns the kinds that a chart may render and that hold data.
 func DataKinds() []schema.GroupVersionKind {
