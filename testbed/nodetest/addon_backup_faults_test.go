@@ -32,7 +32,9 @@ var (
 )
 
 func TestAddonBackup_SurvivesKilledController(t *testing.T) {
-	testFault(t, (*backupHarness).killOperator, slices.Concat(backupPhases, restorePhases))
+	if failed := testFault(t, (*backupHarness).killOperator, slices.Concat(backupPhases, restorePhases)); len(failed) > 0 {
+		t.Errorf("the next controller did not complete these tasks: %+v", failed)
+	}
 }
 
 func TestAddonBackup_SurvivesKilledJob(t *testing.T) {
@@ -43,8 +45,9 @@ func TestAddonBackup_SurvivesKilledNode(t *testing.T) {
 	testFault(t, (*backupHarness).killNode, slices.Concat(backupPhases, restorePhases))
 }
 
-// testFault injects a fault in each of the phases of a backup and of a restore, on a node of its own.
-func testFault(t *testing.T, inject func(b *backupHarness, task string), phases []string) {
+// testFault injects a fault in each of the phases of a backup and of a restore, on a node of its own. It returns the
+// tasks that failed.
+func testFault(t *testing.T, inject func(b *backupHarness, task string), phases []string) (failed []taskStatus) {
 	tier.Slow(t)
 	b := withBackups(newNode(t), t.TempDir())
 	b.addLedger()
@@ -61,7 +64,9 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 				t.Fatalf("{%s} ended before the phase %s: %+v", spec, remaining[0], status)
 			}
 			want := old
-			if status.Phase == "Succeeded" && strings.Contains(spec, "Restore") {
+			if status.Phase != "Succeeded" {
+				failed = append(failed, status)
+			} else if strings.Contains(spec, "Restore") {
 				want = restored
 			}
 			if got := b.entries(); got != want {
@@ -80,6 +85,7 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 		t.Errorf("the ledger has %d entries, want %d", got, old)
 	}
 	b.runRestic("check", "--no-lock", "--read-data")
+	return failed
 }
 
 // runWithFaults injects a fault in each of the phases until the task has finished, and returns how many it has reached.

@@ -83,7 +83,10 @@ func (r *run) awaitTurn(ctx context.Context) error {
 	} else if err := r.putBlob(ctx, blobChart, archive.Bytes); err != nil {
 		return err
 	}
-	return r.storeRecord(ctx, current)
+	if err := r.storeRecord(ctx, blobDraft, current); err != nil || current.stops() {
+		return err
+	}
+	return r.storeRecord(ctx, blobCurrent, current)
 }
 
 const leftOutChart = "chart archive"
@@ -110,7 +113,7 @@ func (r *run) prepare(ctx context.Context) error {
 
 // precopy copies the files while the addon runs, so that only changes are left for the time that it is stopped.
 func (r *run) precopy(ctx context.Context) error {
-	rec, err := r.requireRecord(ctx, blobCurrent)
+	rec, err := r.requireRecord(ctx, blobDraft)
 	if err != nil {
 		return err
 	}
@@ -132,7 +135,7 @@ func (r *run) stopAndCapture(ctx context.Context) error {
 	if err := r.stop(ctx); err != nil {
 		return err
 	}
-	earlier, err := r.requireRecord(ctx, blobCurrent)
+	earlier, err := r.requireRecord(ctx, blobDraft)
 	if err != nil {
 		return err
 	}
@@ -150,7 +153,7 @@ func (r *run) stopAndCapture(ctx context.Context) error {
 	if slices.Contains(earlier.Backup.LeftOut, leftOutChart) {
 		current.Backup.LeftOut = append(current.Backup.LeftOut, leftOutChart)
 	}
-	return r.storeRecord(ctx, current)
+	return r.storeRecord(ctx, blobCurrent, current)
 }
 
 func (r *run) save(ctx context.Context) error {

@@ -12,6 +12,7 @@ import (
 
 // A task keeps what is secret or too large for its status in blobs. Each is split over Secrets of the task.
 const (
+	blobDraft   = "draft.json"  // the record from before the addon was stopped
 	blobCurrent = "record.json" // the record that the task saves
 	blobTarget  = "target.json" // the record that it restores
 	blobChart   = "chart.tgz"
@@ -26,7 +27,7 @@ func (r *run) chunkName(blob string, i int) string {
 	return r.objectMeta(fmt.Sprintf("%s.%03d", blob, i)).Name
 }
 
-// putBlob replaces a blob. A step that is interrupted here runs again, so no other step reads a partial one.
+// putBlob replaces a blob, but not atomically. An interrupted step runs again, so it must not read a blob that it writes.
 func (r *run) putBlob(ctx context.Context, blob string, data []byte) error {
 	for i := 0; i <= len(data)/chunkSize; i++ {
 		s := &corev1.Secret{ObjectMeta: r.objectMeta(""), Data: map[string][]byte{chunkKey: data[i*chunkSize : min(len(data), (i+1)*chunkSize)]}}

@@ -82,10 +82,10 @@ func (r *run) requireRecord(ctx context.Context, blob string) (*record, error) {
 	return rec, err
 }
 
-func (r *run) storeRecord(ctx context.Context, rec *record) error {
+func (r *run) storeRecord(ctx context.Context, blob string, rec *record) error {
 	data, err := json.MarshalIndent(rec, "", "  ")
 	if err != nil {
 		return err
 	}
-	return r.putBlob(ctx, blobCurrent, data)
+	return r.putBlob(ctx, blob, data)
 }

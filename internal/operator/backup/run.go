@@ -167,11 +167,11 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 		canUndo: status.Backup != nil && (!r.in(v1alpha1.BackupStarting) || status.Plan.DeployedVersion != ""),
 	}
 	if failed == nil && r.in(v1alpha1.BackupPending, v1alpha1.BackupPreparing) {
-		current, err := r.loadRecord(ctx, blobCurrent)
+		draft, err := r.loadRecord(ctx, blobDraft)
 		if err != nil {
 			return err
 		}
-		s.hasState, s.stops = current != nil, current != nil && current.stops()
+		s.hasState, s.stops = draft != nil, draft != nil && draft.stops()
 	}
 	phase, undo := next(s)
 	// After a later failure that is not undone, the PVCs are complete and the addon needs them.
