@@ -38,7 +38,7 @@ GOTEST         = go test -vet=off -timeout $(if $(ZAE_TEST_ALL),4h,45m) -toolexe
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
 E2E            = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
-NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -parallel 8 -run '$(or $(RUN),.)'
+NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
 # Packages with concurrency. "make test" uses the race detector only where it is cheap.
 RACE_FAST     := $(patsubst %,./internal/%,client lastwrite session)
 RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client engine lastwrite operator portal session store telemetry worker)

@@ -50,7 +50,7 @@ func (n *Node) startCluster(ctx context.Context, b *boot, started time.Time) err
 
 func (n *Node) firstPrograms() []program {
 	return []program{
-		{Name: "etcd", Args: []string{n.programs.Etcd, "--data-dir=/var/lib/etcd", "--log-level=warn"}},
+		{Name: "etcd", Args: []string{n.programs.Etcd, "--data-dir=/var/lib/etcd", "--log-level=warn", "--unsafe-no-fsync"}},
 		{Name: "kube-apiserver", Args: append([]string{
 			n.programs.APIServer,
 			"--etcd-servers=http://127.0.0.1:2379",

@@ -182,7 +182,7 @@ func (b *backupHarness) startTask(spec string, labels ...string) string {
 // awaitTask waits until a task is in a phase or has finished.
 func (b *backupHarness) awaitTask(task, phase string) (status taskStatus) {
 	b.Helper()
-	for deadline := time.Now().Add(20 * time.Minute); time.Now().Before(deadline); time.Sleep(50 * time.Millisecond) {
+	for deadline := time.Now().Add(20 * time.Minute); time.Now().Before(deadline); time.Sleep(200 * time.Millisecond) {
 		text, err := b.Reader.JSONPath(b.ctx, b.Namespace, task, ".status")
 		if err == nil && json.Unmarshal([]byte(text), &status) == nil && slices.Contains([]string{phase, "Succeeded", "Failed"}, status.Phase) {
 			return status

@@ -63,6 +63,7 @@ spec:
 
 // Each broken version also replaces the PVC, so the data survives only if nothing is pruned before the verdict.
 func TestAtomic_RollsBackWithDataIntact(t *testing.T) {
+	keepShared(t)
 	t.Parallel()
 	for _, test := range []struct{ fault, timeout, reason string }{
 		{"crash", "1m", "cannot open the database"},

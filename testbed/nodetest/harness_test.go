@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -30,7 +29,7 @@ type harness struct {
 // service that the test creates, and disturb no others.
 func newHarness(t *testing.T) *harness {
 	t.Helper()
-	t.Parallel()
+	awaitSharedSlot(t)
 	r, err := shared()
 	return wrap(t, r, err)
 }
@@ -51,15 +50,10 @@ func newNode(t *testing.T) *harness {
 	return newNodeWith(t, node.Options{})
 }
 
-// nodeSlots limits the tests with a node of their own, since even an idle node needs a part of a core.
-var nodeSlots = make(chan struct{}, max(2, runtime.NumCPU()))
-
 func newNodeWith(t *testing.T, o node.Options) *harness {
 	t.Helper()
 	needNode(t)
-	t.Parallel()
-	nodeSlots <- struct{}{}
-	t.Cleanup(func() { <-nodeSlots })
+	awaitNodeSlot(t)
 	n, err := startNode(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)

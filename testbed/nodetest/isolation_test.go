@@ -40,7 +40,7 @@ func TestNode_CleansUpAfterAKill(t *testing.T) {
 		runPodUntilKilled(t)
 		return
 	}
-	t.Parallel()
+	awaitNodeSlot(t)
 	h := &harness{T: t, ctx: t.Context()}
 	before := hostState(t)
 	owner := exec.CommandContext(h.ctx, os.Args[0], "-test.run=^"+t.Name()+"$")

@@ -6,10 +6,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"zaentrum.io/zae/testbed"
@@ -21,8 +23,8 @@ var (
 	zae      string
 	scratch  string
 	existing = os.Getenv("ZAE_TEST_CLUSTER") != ""
-	// stopShared is set once a test has started the shared node.
-	stopShared = func() error { return nil }
+	// sharedNode is set while the shared node runs.
+	sharedNode atomic.Pointer[node.Node]
 )
 
 func TestMain(m *testing.M) {
@@ -48,18 +50,23 @@ func run(m *testing.M) (err error) {
 			return err
 		}
 	}
+	// Tests wait for each other, so only their slots may limit how many run.
+	flag.Parse()
+	if err := flag.Set("test.parallel", "1000"); err != nil {
+		return err
+	}
 	m.Run()
 	return stopShared()
 }
 
-// sharedNode is started by the first test that needs it.
-var sharedNode = sync.OnceValues(func() (*node.Node, error) {
-	n, err := startNode(context.Background(), node.Options{})
-	if err == nil {
-		stopShared = n.Stop
+func stopShared() error {
+	n := sharedNode.Swap(nil)
+	if n == nil {
+		return nil
 	}
-	return n, err
-})
+	shared = sync.OnceValues(startShared) // for the next round of -count
+	return n.Stop()
+}
 
 func startNode(ctx context.Context, o node.Options) (*node.Node, error) {
 	o.Progress = os.Stderr
@@ -67,15 +74,18 @@ func startNode(ctx context.Context, o node.Options) (*node.Node, error) {
 }
 
 // shared is the installation that most tests use.
-var shared = sync.OnceValues(func() (*stack.Real, error) {
+var shared = sync.OnceValues(startShared)
+
+func startShared() (*stack.Real, error) {
 	ctx := context.Background()
 	if existing {
 		return attachExisting(ctx)
 	}
-	n, err := sharedNode()
+	n, err := startNode(ctx, node.Options{})
 	if err != nil {
 		return nil, err
 	}
+	sharedNode.Store(n)
 	r, err := onNode(ctx, n, "zaentrum")
 	if err != nil {
 		return nil, err
@@ -89,7 +99,7 @@ var shared = sync.OnceValues(func() (*stack.Real, error) {
 		return nil, err
 	}
 	return r, r.Install(ctx, slices.Concat(services, apps, smallInstallation)...)
-})
+}
 
 // smallInstallation lets several installations and their addons fit the allocatable CPU of a two-core node.
 var smallInstallation = []string{"--set", "operator.replicas=1,services.replicas=1"}

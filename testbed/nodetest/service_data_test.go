@@ -10,6 +10,7 @@ import (
 // TestServiceData uses two databases: the one that survives a foreground deletion becomes the target of the migrations.
 func TestServiceData(t *testing.T) {
 	needNode(t)
+	keepShared(t)
 	r, err := shared()
 	h := wrap(t, r, err) // not parallel yet, because it stops the services controller
 	h.own("postgresclusters/source", "postgresclusters/kept", "secret/target", "svc/no-server", "namespace/aliases")
@@ -30,7 +31,7 @@ func TestServiceData(t *testing.T) {
 	keptPassword := h.connectionKey("kept", "password")
 
 	h.retainInForeground()
-	t.Parallel()
+	t.Parallel() // without waiting for a slot, because its time limit is running
 	h.migrateWithVerification(keptPassword)
 }
 

@@ -1,0 +1,42 @@
+package nodetest
+
+import (
+	"sync"
+	"testing"
+)
+
+// The tests of the shared node run first, and those with a node of their own after it has stopped. Each node gets an equal
+// share of the CPU, so other nodes would starve the many tests of the shared one.
+var (
+	sharedUsers sync.WaitGroup
+	sharedSlots = make(chan struct{}, 6)
+	nodeSlots   = make(chan struct{}, 4)
+)
+
+// keepShared keeps the shared node running until the test ends. Call it before the test becomes parallel.
+func keepShared(t *testing.T) {
+	sharedUsers.Add(1)
+	t.Cleanup(sharedUsers.Done)
+}
+
+// awaitSharedSlot marks the test as parallel, and waits until the shared node has room for it.
+func awaitSharedSlot(t *testing.T) {
+	keepShared(t)
+	t.Parallel()
+	occupy(t, sharedSlots)
+}
+
+// awaitNodeSlot marks the test as parallel, and waits until it may start a node.
+func awaitNodeSlot(t *testing.T) {
+	t.Parallel()
+	sharedUsers.Wait()
+	if err := stopShared(); err != nil {
+		t.Error(err)
+	}
+	occupy(t, nodeSlots)
+}
+
+func occupy(t *testing.T, slots chan struct{}) {
+	slots <- struct{}{}
+	t.Cleanup(func() { <-slots })
+}
