@@ -31,6 +31,13 @@ it('debounces edits', () => {
   expect(sent).toEqual([{ values: { other: 1, a: { b: 'hey' } } }])
 })
 
+it.each(['check', 'select'] as const)('passes on a %s at once', (control) => {
+  const e = new EditBuffer()
+  e.rebase(base({}))
+  e.edit('input-c', ['c'], control, undefined, { value: true })
+  expect(sent).toEqual([{ values: { c: true } }])
+})
+
 it('flushes on blur and skips no-op edits', () => {
   const e = new EditBuffer()
   e.rebase(base({ c: 'x' }))

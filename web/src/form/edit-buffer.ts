@@ -64,7 +64,7 @@ export interface EditContext {
 /** How long typing must pause before the text is passed on. */
 export const debounceMs = 700
 
-/** Holds edits until the values include them. Passes them on after a debounce or on blur. */
+/** Holds edits until the values include them. Passes on a choice at once, and text after a debounce or on blur. */
 export class EditBuffer {
   private edits: Edits = new Map()
   private readonly listeners = new Set<() => void>()
@@ -111,7 +111,8 @@ export class EditBuffer {
     next.set(id, { keys, control, draft, result, flushed: false })
     this.set(next)
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.flush(), debounceMs)
+    if (control === 'check' || control === 'select') this.flush()
+    else this.timer = setTimeout(() => this.flush(), debounceMs)
   }
 
   /** Tracks the focused field. */
