@@ -10,7 +10,7 @@ import (
 var (
 	sharedUsers sync.WaitGroup
 	sharedSlots = make(chan struct{}, 6)
-	nodeSlots   = make(chan struct{}, 4)
+	nodeSlots   = make(chan struct{}, 3)
 )
 
 // keepShared keeps the shared node running until the test ends. Call it before the test becomes parallel.

@@ -33,6 +33,7 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	if err != nil {
 		return err
 	}
+	fmt.Fprintln(stdout, "building and pushing the images and charts")
 	if _, err := r.PushCloudNativePG(ctx); err != nil {
 		return err
 	}
