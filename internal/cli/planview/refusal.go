@@ -81,7 +81,9 @@ func (v *View) inputHints(problem addonplan.ValuesError, shown map[string]bool) 
 
 // inputHint explains which flag sets an input and what it accepts.
 func (v *View) inputHint(in inputs.Input) string {
-	switch {
+	switch b, bound := v.Doc.SecretRefs[in.Path].Binding(v.Doc.Name, in.Path); {
+	case bound && in.Type != inputs.TypeString && !in.Secret:
+		return in.Path + " is bound to " + b.Source() + ", and a bound value is a string; set it as a plain value instead"
 	case v.FromFile && in.Secret:
 		return "set " + in.Path + " through spec.valuesFrom, from a Secret that exists in the cluster"
 	case v.FromFile:

@@ -39,6 +39,14 @@ func TestRefusal(t *testing.T) {
 	}
 }
 
+func TestInputHint_BoundInteger(t *testing.T) {
+	t.Parallel()
+	doc := &apitype.AddonChart{Name: "notes", SecretRefs: map[string]apitype.SecretRef{"db.port": {Name: "zaentrum-addon-notes-bind.postgres.main", Key: "port"}}}
+	if got := New(doc, nil, nil).inputHint(inputs.Input{Path: "db.port", Type: inputs.TypeInteger}); !strings.Contains(got, "bound to postgres/main:port") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestPrint_Comparison(t *testing.T) {
 	t.Parallel()
 	tag := v1alpha1.Difference{ID: "image-tag", Harmless: true, Message: "a new tag"}

@@ -43,7 +43,7 @@ var exitCodes = map[int32]failure{
 	22:             {v1alpha1.BackupUnreachable, "the repository is unreachable"},
 	exitNoSnapshot: {v1alpha1.BackupNotFound, "the repository has no such backup of this addon; list them with zae addon backups, and restore one with --backup"},
 	30:             {v1alpha1.BackupDatabaseFailed, "cannot connect to the database"},
-	31:             {v1alpha1.BackupDatabaseFailed, "cannot dump the database"},
+	31:             {v1alpha1.BackupDatabaseFailed, "cannot dump the database, for example because the service's user may not read a table"},
 	32:             {v1alpha1.BackupDatabaseFailed, "the database rejected the dump, for example because it lacks an extension or disk space"},
 }
 
