@@ -2822,6 +2822,13 @@ components:
       description: 'Removal is the response to GET /api/portal/addon-charts/{name}/removal:
         what deleting the addon would delete.'
       properties:
+        deletedServices:
+          description: The bound services, as KIND/NAME, that are being deleted and
+            lose their data with their last consumer. If there is one, keepData is
+            refused.
+          items:
+            type: string
+          type: array
         generation:
           description: Pass this to DELETE, so that it fails if the addon has changed.
           type: integer
@@ -2851,8 +2858,8 @@ components:
             type: string
           type: array
         services:
-          description: The services that the addon is bound to. Removal deletes neither
-            them nor the addon's data in them.
+          description: The services that the addon is bound to, and whose data is
+            kept.
           items:
             $ref: '#/components/schemas/KeptService'
           type: array

@@ -108,8 +108,11 @@ type Removal struct {
 	Incomplete bool `json:"incomplete,omitempty"`
 	// What the deletion does to the addon's data and values. Omitted by servers that do not support keepData.
 	Impact *RemovalImpact `json:"impact,omitempty"`
-	// The services that the addon is bound to. Removal deletes neither them nor the addon's data in them.
+	// The services that the addon is bound to, and whose data is kept.
 	Services []KeptService `json:"services,omitempty"`
+	// The bound services, as KIND/NAME, that are being deleted and lose their data with their last consumer. If there is one,
+	// keepData is refused.
+	DeletedServices []string `json:"deletedServices,omitempty"`
 }
 
 // KeptService is a service that outlives an addon.

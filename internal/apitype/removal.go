@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 // PathKept is the endpoint that lists what removed addons left.
@@ -52,6 +54,15 @@ func RemovalOf(addon *AddonChart, claims, keptSecrets []string) (Removal, Remova
 	impact := addon.valuesImpact(keptSecrets)
 	impact.LosesVolumes = len(removal.PVCs) > 0 || (!complete && addon.LastAppliedChart != nil)
 	return removal, impact
+}
+
+// CheckKeepData refuses to keep the data of an addon that has DeletedServices.
+func CheckKeepData(deletedServices []string) error {
+	if len(deletedServices) == 0 {
+		return nil
+	}
+	return fault.New(fault.Deleting, "cannot keep the data: service %s %s", deletedServices[0], serviceplan.PendingLoss).
+		WithHint("to keep its datastore, first run: zae service update %s --deletion-policy Retain", deletedServices[0])
 }
 
 // mayHaveRun reports whether objects of the addon may have been applied.

@@ -7,10 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
@@ -139,26 +137,5 @@ func TestGetAndList_URLAndSetup(t *testing.T) {
 	b.run()
 	for _, path := range []string{chartPath("example"), apitype.PathAddons} {
 		b.eventually("the first tile is in "+path, func() error { return b.bodyContains(path, `"url":"/portal/app/example/first","hasSetup":true`) })
-	}
-}
-
-func TestRemoval_ListsKeptServices(t *testing.T) {
-	t.Parallel()
-	b := newServicesFixture(t)
-	b.changeService(http.MethodPost, apitype.PathServices, `{"kind":"postgres","name":"main"}`, http.StatusAccepted)
-	binding := servicesv1.Binding{Path: "url", Service: servicesv1.Ref{Kind: servicesv1.KindPostgres, Name: "main"}, Key: servicesv1.KeyURI}
-	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart(), ValuesFrom: []v1alpha1.ValuesSource{binding.ValuesSource("example")}})
-	for _, want := range []apitype.KeptService{
-		{Service: "postgres/main", Note: "the addon's data stays in it", DeleteCommand: "zae service delete postgres/main"},
-		{Service: "postgres/main", Note: "the addon's data stays in it, and is accessible to addon/wiki", UsedBy: []string{"addon/wiki"}},
-	} {
-		service := b.postgres()
-		service.Status.UsedBy = append([]string{"addon/example"}, want.UsedBy...)
-		b.must(b.cluster.Status().Update(t.Context(), service))
-		var got apitype.Removal
-		b.expect(http.MethodGet, chartPath("example")+"/removal", nil, http.StatusOK, &got)
-		if diff := cmp.Diff([]apitype.KeptService{want}, got.Services); diff != "" {
-			t.Error(diff)
-		}
 	}
 }

@@ -33,6 +33,14 @@ func DataToDelete(s *services.Service) []services.ObjectReference {
 	return slices.DeleteFunc(Orphans(s), func(o services.ObjectReference) bool { return !IsData(o) || HandsOver(s, o) })
 }
 
+// PendingLoss describes a service for which LosesDataOnceUnused is true.
+const PendingLoss = "is being deleted, and loses its data with its last consumer"
+
+// LosesDataOnceUnused reports whether a service is being deleted, and only its consumers can still hold its data.
+func LosesDataOnceUnused(s *services.Service) bool {
+	return s.DeletionTimestamp != nil && !s.Spec.DeletionProtection && len(DataToDelete(s)) > 0
+}
+
 // PrimaryOf returns the primary object that an object of s was created for, which may be the object itself.
 func PrimaryOf(s *services.Service, o services.ObjectReference) services.ObjectReference {
 	name := strings.TrimSuffix(o.Name, "-auth")

@@ -112,6 +112,18 @@ func TestMiniflux_FromCLI(t *testing.T) {
 		t.Errorf("the users who signed in are %q, want %q", got, want)
 	}
 	t.Log(h.run(1, "addon upgrade miniflux --mode shared --yes", "the plan is refused", "the chart asks for the isolated mode"))
+
+	// Only the addon now holds the deletion of its database.
+	h.Cleanup(func() { h.kubectl("delete", "--ignore-not-found", "--wait=false", "clusters.postgresql.cnpg.io/miniflux") })
+	h.kubectl("delete", "postgresclusters/miniflux", "--wait=false")
+	const retain = "service update postgres/miniflux --deletion-policy Retain"
+	t.Log(h.run(1, "addon remove miniflux --keep-data --yes", retain))
+	h.run(0, retain+" --yes")
+	t.Log(h.run(0, "addon remove miniflux --keep-data --yes", "kept service postgres/miniflux"))
+	h.eventually("the service is deleted", func() bool { return h.get("postgresclusters/miniflux", ".metadata.uid") == "" })
+	if got := h.psql("miniflux", "select count(*) from users where username = 'viewer'"); got != "1" {
+		t.Errorf("the retained database has the user %s times", got)
+	}
 }
 
 func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {

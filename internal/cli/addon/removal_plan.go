@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 // removal is the server's description of a removal, and what the user chose to keep.
@@ -48,6 +49,9 @@ func loadRemoval(ctx context.Context, c *client.Client, doc *apitype.AddonChart,
 		l.keepData = *o.KeepData
 	}
 	l.keepValues = o.KeepValues || l.keepData
+	if err := apitype.CheckKeepData(l.DeletedServices); err != nil && l.keepData {
+		return nil, err
+	}
 	return l, context.Cause(ctx)
 }
 
@@ -68,7 +72,7 @@ func keptSecrets(ctx context.Context, c *client.Client, name string) (names []st
 
 // losesData reports whether something irreplaceable is deleted.
 func (l *removal) losesData() bool {
-	return (l.LosesVolumes && !l.keepData) || (l.LosesKeys && !l.keepValues)
+	return (l.LosesVolumes && !l.keepData) || (l.LosesKeys && !l.keepValues) || len(l.DeletedServices) > 0
 }
 
 // claims returns the PVCs that are deleted and those that are kept.
@@ -102,6 +106,9 @@ func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 	deleted, kept := l.claims()
 	for _, o := range deleted {
 		t.Row(ui.Style(ui.Bad, o.String()), "its data may be lost")
+	}
+	for _, id := range l.DeletedServices {
+		t.Row(ui.Style(ui.Bad, "service "+id), "it "+serviceplan.PendingLoss)
 	}
 	if !l.keepValues {
 		l.addValuesRows(&t)
@@ -165,13 +172,14 @@ type removalPreview struct {
 	SecretInputs    []string              `json:"secretInputs,omitempty"`
 	GeneratedValues []string              `json:"generatedValues,omitempty"`
 	KeptServices    []apitype.KeptService `json:"keptServices,omitempty"`
+	DeletedServices []string              `json:"deletedServices,omitempty"`
 }
 
 // printDryRun prints the removal in the -o format, or calls table.
 func (l *removal) printDryRun(a *cmdutil.App, f cmdutil.Format, name string, table func()) error {
 	deleted, kept := l.claims()
 	doc := removalPreview{
-		Name: name, DryRun: true, Incomplete: l.Incomplete && l.LosesVolumes,
+		Name: name, DryRun: true, Incomplete: l.Incomplete && l.LosesVolumes, DeletedServices: l.DeletedServices,
 		Objects: append([]v1alpha1.ObjectRef{}, slices.Concat(deleted, l.Objects)...), KeptData: kept, KeptServices: l.Services,
 	}
 	if !l.keepValues {

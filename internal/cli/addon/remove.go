@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/serviceplan"
 )
 
 type removeOptions struct {
@@ -45,7 +46,7 @@ zaentrum.io/keep-data; pass --keep-data=false to delete such an addon's data.
 zae first lists what will be deleted. If that includes data, you must type the addon's name to
 confirm. Afterwards, zae prints the command to add the addon again.
 
-Services that the addon is bound to are kept, with its data in them.
+Services that the addon is bound to are kept, with its data in them, unless they are being deleted.
 
 An addon that was registered by address is only unregistered and keeps running.`,
 		Example: `  zae addon remove example --keep-values
@@ -114,6 +115,9 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	} else {
 		for _, claim := range deletedClaims {
 			a.Err.Printf("deleting %s; its data may be lost\n", claim)
+		}
+		for _, id := range l.DeletedServices {
+			a.Err.Printf("service %s %s\n", id, serviceplan.PendingLoss)
 		}
 		l.printIncomplete(a.Err, name)
 	}

@@ -34,6 +34,17 @@ func newBindings(a *v1alpha1.ZaentrumAddon) (refs []services.Ref) {
 	return refs
 }
 
+// droppedBindings returns the services that the deployed revision binds and the spec does not.
+func droppedBindings(a *v1alpha1.ZaentrumAddon) (refs []services.Ref) {
+	for _, b := range services.Bindings(a) {
+		inSpec := slices.ContainsFunc(a.Spec.ValuesFrom, func(src v1alpha1.ValuesSource) bool { return src.Name == b.Service.BindingSecretName(a.Name) })
+		if !inSpec && !slices.Contains(refs, b.Service) {
+			refs = append(refs, b.Service)
+		}
+	}
+	return refs
+}
+
 func (r *reconciler) getService(ctx context.Context, namespace string, ref services.Ref) (*services.Service, error) {
 	u := resources.New(ref.Kind.GVK())
 	if err := r.live.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, u); err != nil {
@@ -66,7 +77,7 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 	return nil
 }
 
-// bindingWarnings reports the newly bound services that are missing, not ready or already in use.
+// bindingWarnings reports the newly bound services that are missing, not ready or already in use, and the unbound ones.
 func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input) (warnings []string) {
 	for _, ref := range newBindings(a) {
 		warn := func(format string, args ...any) {
@@ -91,6 +102,13 @@ func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAd
 			warn("is also used by %s: all consumers share its credentials and data, and a restore affects them all; prefer one service per addon",
 				display.JoinFirst(others, 10))
 		}
+	}
+	for _, ref := range droppedBindings(a) {
+		text := "service " + ref.String() + " is no longer bound"
+		if service, err := r.getService(ctx, a.Namespace, ref); err == nil && serviceplan.LosesDataOnceUnused(service) {
+			text += "; it " + serviceplan.PendingLoss
+		}
+		warnings = append(warnings, text)
 	}
 	return warnings
 }

@@ -13,15 +13,22 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// boundExample creates a Ready service with these consumers, and returns a suspended addon that binds it.
-func (h *fixture) boundExample(usedBy ...any) *v1alpha1.ZaentrumAddon {
-	h.Helper()
+func (h *fixture) mainService() *unstructured.Unstructured {
 	service := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{}}}
 	service.SetGroupVersionKind(services.KindPostgres.GVK())
 	service.SetNamespace(h.namespace)
 	service.SetName("main")
+	service.SetFinalizers([]string{services.Finalizer})
+	return service
+}
+
+// boundExample creates a Ready service with these consumers, and returns a suspended addon that binds it.
+func (h *fixture) boundExample(usedBy ...any) *v1alpha1.ZaentrumAddon {
+	h.Helper()
+	service := h.mainService()
 	h.must(h.Create(h.Context(), service))
-	service.Object["status"] = map[string]any{"phase": "Ready", "usedBy": usedBy}
+	applied := services.Applied{Target: services.Target{Mode: services.ModeManaged}, Objects: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+	service.Object["status"] = map[string]any{"phase": "Ready", "usedBy": usedBy, "applied": applied}
 	h.must(h.Status().Update(h.Context(), service))
 	a := h.addon("example", "example", "1.2.0")
 	binding := services.Binding{Path: "database.url", Service: services.Ref{Kind: services.KindPostgres, Name: "main"}, Key: services.KeyURI}
@@ -62,6 +69,27 @@ func TestBinding_SharedServiceAndMissingSecret(t *testing.T) {
 			t.Errorf("warnings: %q", p.Warnings)
 		}
 	}
+}
+
+func TestBinding_PlanReportsUnboundService(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	a := h.boundExample("addon/example")
+	a.Spec.Suspend = false
+	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
+	h.must(h.Create(t.Context(), a))
+	h.waitPhase("example", v1alpha1.PhaseInstalling)
+	a.Spec.ValuesFrom[0].Name = v1alpha1.ValuesObjectPrefix("example") + "own"
+	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
+	expectWarning := func(want string) {
+		t.Helper()
+		if got := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan.Warnings; !slices.Contains(got, want) {
+			t.Errorf("warnings: %q, want %q", got, want)
+		}
+	}
+	expectWarning("service postgres/main is no longer bound")
+	h.must(h.Delete(t.Context(), h.mainService()))
+	expectWarning("service postgres/main is no longer bound; it is being deleted, and loses its data with its last consumer")
 }
 
 func TestBinding_OwnServiceNeedNotExistInAPreview(t *testing.T) {

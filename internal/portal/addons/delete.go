@@ -133,6 +133,11 @@ func (s *Service) deleteAddon(ctx context.Context, name string, d deletion) (res
 		if err := checkGeneration(&r.Addon, d.generation); err != nil {
 			return nil, err
 		}
+		if keep.data {
+			if err := s.checkServicesKept(ctx, &r.Addon); err != nil {
+				return nil, err
+			}
+		}
 		if keep.record(r) {
 			r.SetTrace(ctx) // deletion increments the generation
 			if err := s.Cluster.Save(ctx, r); cluster.IsWriteConflict(err) {

@@ -1,14 +1,18 @@
 package addons
 
 import (
+	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/services"
+	"zaentrum.io/zae/internal/serviceplan"
 	"zaentrum.io/zae/internal/store"
 )
 
@@ -31,35 +35,54 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 	}
 	out, impact := apitype.RemovalOf(&doc, addon.Status.VolumeClaims, kept)
 	impact.KeepData = addon.KeepsData()
-	out.ValuesSecrets, out.Impact, out.Services = deleted, &impact, s.keptServices(c, addon)
+	out.ValuesSecrets, out.Impact = deleted, &impact
+	out.Services, out.DeletedServices, _ = s.boundServices(c.Ctx, addon) // the notes report a failure
 	out.Rows, err = s.Store.Rows(c.Ctx, c.Name, store.SourceChart)
 	return out, err
 }
 
-// keptServices describes the services that an addon is bound to. Failing to read them must not prevent a removal.
-func (s *Service) keptServices(c *httpx.Call, addon *v1alpha1.ZaentrumAddon) (kept []apitype.KeptService) {
-	var ids []string
+// boundServices divides the services that an addon is bound to by what happens to their data. One that cannot be read is
+// listed as kept, with a note, and the error is returned too.
+func (s *Service) boundServices(ctx context.Context, addon *v1alpha1.ZaentrumAddon) (kept []apitype.KeptService, deleted []string, unread error) {
+	refs := map[string]servicesv1.Ref{}
 	for _, binding := range servicesv1.Bindings(addon) {
-		ids = append(ids, binding.Service.String())
+		refs[binding.Service.String()] = binding.Service
 	}
-	if len(ids) == 0 {
-		return nil
-	}
-	slices.Sort(ids)
-	all, err := (&services.Handlers{Cluster: s.Cluster}).List(c, httpx.Empty{})
-	for _, id := range slices.Compact(ids) {
-		item := apitype.KeptService{Service: id, Note: "the addon's data stays in it"}
-		if i := slices.IndexFunc(all.Services, func(s apitype.Service) bool { return s.ID() == id }); i >= 0 {
-			item.UsedBy = slices.DeleteFunc(all.Services[i].Status.UsedBy, func(user string) bool { return user == "addon/"+addon.Name })
-			if len(item.UsedBy) > 0 {
-				item.Note += ", and is accessible to " + strings.Join(item.UsedBy, ", ")
-			} else {
-				item.DeleteCommand = "zae service delete " + id
-			}
-		} else if err == nil {
-			continue // it does not exist
+	for _, id := range slices.Sorted(maps.Keys(refs)) {
+		switch service, err := (&services.Handlers{Cluster: s.Cluster}).Read(ctx, refs[id]); {
+		case fault.CodeOf(err) == fault.NotFound:
+		case err != nil:
+			kept, unread = append(kept, apitype.KeptService{Service: id, Note: noteDataStays + " unless it is being deleted, which could not be checked"}), err
+		case serviceplan.LosesDataOnceUnused(service):
+			deleted = append(deleted, id)
+		default:
+			kept = append(kept, keptService(service, addon.Name))
 		}
-		kept = append(kept, item)
+	}
+	return kept, deleted, unread
+}
+
+const noteDataStays = "the addon's data stays in it"
+
+func keptService(s *servicesv1.Service, addon string) apitype.KeptService {
+	kept := apitype.KeptService{Service: s.Ref().String(), Note: noteDataStays}
+	kept.UsedBy = slices.DeleteFunc(s.Status.UsedBy, func(user string) bool { return user == serviceplan.AddonPrefix+addon })
+	switch {
+	case s.DeletionTimestamp != nil:
+		kept.Note = "it is being deleted, but the addon's data stays in its datastore"
+	case len(kept.UsedBy) > 0:
+		kept.Note += ", and is accessible to " + strings.Join(kept.UsedBy, ", ")
+	default:
+		kept.DeleteCommand = "zae service delete " + kept.Service
 	}
 	return kept
+}
+
+// checkServicesKept fails unless the addon's services are known to keep their data, or the API has no access to services.
+func (s *Service) checkServicesKept(ctx context.Context, addon *v1alpha1.ZaentrumAddon) error {
+	_, deleted, err := s.boundServices(ctx, addon)
+	if err != nil && fault.CodeOf(err) != fault.Unavailable {
+		return err
+	}
+	return apitype.CheckKeepData(deleted)
 }

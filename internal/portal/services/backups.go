@@ -59,7 +59,7 @@ func (h *Handlers) RequestBackup(c *httpx.Call, _ httpx.Empty) (out apitype.Back
 }
 
 func (h *Handlers) requestBackup(ctx context.Context, ref servicesv1.Ref) (out apitype.BackupRequest, _ error) {
-	s, err := h.get(ctx, ref)
+	s, err := h.Read(ctx, ref)
 	switch {
 	case err != nil:
 		return out, err

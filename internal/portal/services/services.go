@@ -48,14 +48,15 @@ func (h *Handlers) Get(c *httpx.Call, _ httpx.Empty) (apitype.Service, error) {
 	if err != nil {
 		return apitype.Service{}, err
 	}
-	s, err := h.get(c.Ctx, ref)
+	s, err := h.Read(c.Ctx, ref)
 	if err != nil {
 		return apitype.Service{}, err
 	}
 	return document(s), nil
 }
 
-func (h *Handlers) get(ctx context.Context, ref servicesv1.Ref) (*servicesv1.Service, error) {
+// Read returns a service from the Kubernetes API.
+func (h *Handlers) Read(ctx context.Context, ref servicesv1.Ref) (*servicesv1.Service, error) {
 	u := h.object(ref)
 	switch err := h.Cluster.API.Get(ctx, client.ObjectKeyFromObject(u), u); {
 	case cluster.IsObjectMissing(err):

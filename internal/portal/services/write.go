@@ -154,7 +154,7 @@ func (m mutation) onlyAffectsDeletion() bool {
 // referenceWarnings reports references to missing services. They are not errors, so services can be created in any order.
 func (h *Handlers) referenceWarnings(ctx context.Context, desired *servicesv1.Service) (warnings []string) {
 	for _, ref := range desired.References() {
-		if _, err := h.get(ctx, ref); fault.CodeOf(err) == fault.NotFound {
+		if _, err := h.Read(ctx, ref); fault.CodeOf(err) == fault.NotFound {
 			warnings = append(warnings, "service "+ref.String()+" does not exist; this service is blocked until you create it")
 		}
 	}
@@ -163,7 +163,7 @@ func (h *Handlers) referenceWarnings(ctx context.Context, desired *servicesv1.Se
 
 // current reads the service that m applies to. It is nil for a creation.
 func (h *Handlers) current(ctx context.Context, m mutation) (*servicesv1.Service, error) {
-	s, err := h.get(ctx, m.ref)
+	s, err := h.Read(ctx, m.ref)
 	switch {
 	case m.verb == verbCreate && fault.CodeOf(err) == fault.NotFound:
 		return nil, nil

@@ -318,6 +318,18 @@ it('says that a removal keeps the bound services', async () => {
   expect(link.closest('p')?.textContent).toBe(`Kept: postgres/feeds; ${note}. Nothing else uses it, so you can delete it afterwards.`)
 })
 
+it('requires the name if a removal lets a service lose its data', async () => {
+  server.put('feeds')
+  server.always('GET /addon-charts/feeds/removal', async (request) => {
+    const removal = (await server.handle(request).json()) as { impact: object }
+    return json({ ...removal, impact: { ...removal.impact, losesVolumes: false, losesKeys: false }, deletedServices: ['postgres/feeds'] })
+  })
+  visit(server, { page: 'remove', name: 'feeds' })
+  const link = await screen.findByRole('link', { name: 'postgres/feeds' })
+  expect(link.closest('li')?.textContent).toContain('loses its data')
+  expect(screen.queryByLabelText(/permanently deletes data/)).not.toBeNull()
+})
+
 it('offers Open first in the list, and Setup only with a checklist', async () => {
   server.put('feeds', { url: 'https://feeds.apps.example.org/' })
   server.always('GET /template-instances', () => problem(503, 'unavailable', 'templates are not available'))

@@ -77,7 +77,7 @@ function RemoveChart({
   if (!removal || !impact) return listing.error ? <ErrorNotice error={listing.error} onRetry={listing.reload} /> : <Skeleton label="Loading" />
   const keepData = dataChecked ?? impact.keepData
   const keepValues = valuesChecked || keepData
-  const data = (impact.losesVolumes && !keepData) || (impact.losesKeys && !keepValues)
+  const data = (impact.losesVolumes && !keepData) || (impact.losesKeys && !keepValues) || removal.deletedServices !== undefined
   const deleting = doc.deleting === true
 
   const submit = async (e: SyntheticEvent) => {
@@ -197,6 +197,11 @@ function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal
         {(keepData ? [] : pvcs).map((pvc) => (
           <li key={pvc} className="bad-text">
             <span className="mono">{pvc}</span>: its data may be deleted
+          </li>
+        ))}
+        {removal.deletedServices?.map((service) => (
+          <li key={service} className="bad-text">
+            <Link to={{ page: 'service', ...parseServiceId(service) }}>{service}</Link>: it is being deleted, and loses its data with its last consumer
           </li>
         ))}
         {removal.incomplete && impact.losesVolumes && !keepData ? (
