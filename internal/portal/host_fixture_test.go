@@ -209,6 +209,9 @@ func (b *fixture) hold(addon, target string, headers ...string) openStream {
 }
 
 func (s openStream) echoes() error {
+	if err := s.SetDeadline(time.Now().Add(2 * time.Minute)); err != nil { // that of raw includes the idle time
+		return err
+	}
 	if _, err := io.WriteString(s, "ping\n"); err != nil {
 		return err
 	}
