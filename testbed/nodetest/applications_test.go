@@ -114,7 +114,9 @@ func TestMiniflux_FromCLI(t *testing.T) {
 	t.Log(h.run(1, "addon upgrade miniflux --mode shared --yes", "the plan is refused", "the chart asks for the isolated mode"))
 
 	// Only the addon now holds the deletion of its database.
-	h.Cleanup(func() { h.kubectl("delete", "--ignore-not-found", "--wait=false", "clusters.postgresql.cnpg.io/miniflux") })
+	h.Cleanup(func() {
+		h.kubectl("delete", "--ignore-not-found", "--wait=false", "clusters.postgresql.cnpg.io/miniflux")
+	})
 	h.kubectl("delete", "postgresclusters/miniflux", "--wait=false")
 	const retain = "service update postgres/miniflux --deletion-policy Retain"
 	t.Log(h.run(1, "addon remove miniflux --keep-data --yes", retain))
