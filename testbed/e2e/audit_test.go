@@ -3,6 +3,7 @@ package e2e
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
@@ -38,7 +39,8 @@ type auditEvent struct {
 }
 
 func (r auditEvent) credential() string {
-	return strings.Join(r.User.Extra["authentication.kubernetes.io/credential-id"], "")
+	// Before Kubernetes 1.30, a token has no ID.
+	return cmp.Or(strings.Join(r.User.Extra["authentication.kubernetes.io/credential-id"], ""), "JTI=")
 }
 
 func (r auditEvent) String() string {
