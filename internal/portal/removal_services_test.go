@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
@@ -77,7 +78,16 @@ func TestRemoval_ServiceCannotBeRead(t *testing.T) {
 	t.Parallel()
 	for status, removed := range map[int32]bool{http.StatusServiceUnavailable: false, http.StatusForbidden: true} {
 		b := newBoundFixture(t)
+		// The service that is read last is always forbidden.
+		addon := b.addon("example")
+		patch := client.MergeFrom(addon.DeepCopy())
+		other := servicesv1.Binding{Path: "other", Service: servicesv1.Ref{Kind: servicesv1.KindPostgres, Name: "other"}, Key: servicesv1.KeyURI}
+		addon.Spec.ValuesFrom = append(addon.Spec.ValuesFrom, other.ValuesSource("example"))
+		b.must(b.cluster.Patch(t.Context(), addon, patch))
 		b.transport.intercept(func(r *http.Request) *http.Response {
+			if strings.HasSuffix(r.URL.Path, "/postgresclusters/other") {
+				return failure(http.StatusForbidden, "")
+			}
 			if !strings.Contains(r.URL.Path, "/postgresclusters/") {
 				return nil
 			}

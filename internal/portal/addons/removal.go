@@ -42,7 +42,7 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 }
 
 // boundServices divides the services that an addon is bound to by what happens to their data. One that cannot be read is
-// listed as kept, with a note, and the error is returned too.
+// listed as kept, with a note, and the error is returned too unless the API has no access to the service.
 func (s *Service) boundServices(ctx context.Context, addon *v1alpha1.ZaentrumAddon) (kept []apitype.KeptService, deleted []string, unread error) {
 	refs := map[string]servicesv1.Ref{}
 	for _, binding := range servicesv1.Bindings(addon) {
@@ -52,7 +52,10 @@ func (s *Service) boundServices(ctx context.Context, addon *v1alpha1.ZaentrumAdd
 		switch service, err := (&services.Handlers{Cluster: s.Cluster}).Read(ctx, refs[id]); {
 		case fault.CodeOf(err) == fault.NotFound:
 		case err != nil:
-			kept, unread = append(kept, apitype.KeptService{Service: id, Note: noteDataStays + " unless it is being deleted, which could not be checked"}), err
+			kept = append(kept, apitype.KeptService{Service: id, Note: noteDataStays + " unless it is being deleted, which could not be checked"})
+			if fault.CodeOf(err) != fault.Unavailable {
+				unread = err
+			}
 		case serviceplan.LosesDataOnceUnused(service):
 			deleted = append(deleted, id)
 		default:
@@ -69,7 +72,7 @@ func keptService(s *servicesv1.Service, addon string) apitype.KeptService {
 	kept.UsedBy = slices.DeleteFunc(s.Status.UsedBy, func(user string) bool { return user == serviceplan.AddonPrefix+addon })
 	switch {
 	case s.DeletionTimestamp != nil:
-		kept.Note = "it is being deleted, but the addon's data stays in its datastore"
+		kept.Note = "it is being deleted, but the addon's data stays in its datastore; once the service is gone, adopt the datastore to use it again"
 	case len(kept.UsedBy) > 0:
 		kept.Note += ", and is accessible to " + strings.Join(kept.UsedBy, ", ")
 	default:
@@ -81,7 +84,7 @@ func keptService(s *servicesv1.Service, addon string) apitype.KeptService {
 // checkServicesKept fails unless the addon's services are known to keep their data, or the API has no access to services.
 func (s *Service) checkServicesKept(ctx context.Context, addon *v1alpha1.ZaentrumAddon) error {
 	_, deleted, err := s.boundServices(ctx, addon)
-	if err != nil && fault.CodeOf(err) != fault.Unavailable {
+	if err != nil {
 		return err
 	}
 	return apitype.CheckKeepData(deleted)
