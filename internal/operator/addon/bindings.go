@@ -22,27 +22,22 @@ import (
 // bindingGrace is how long a new spec waits for the services controller to create its binding Secrets.
 const bindingGrace = 30 * time.Second
 
-// newBindings returns the services that the spec binds and the deployed revision does not.
-func newBindings(a *v1alpha1.ZaentrumAddon) (refs []services.Ref) {
-	for _, src := range a.Spec.ValuesFrom {
-		deployed := len(a.Status.History) > 0 &&
-			slices.ContainsFunc(a.Status.History[0].ValuesFrom, func(d v1alpha1.ValuesSource) bool { return d.Name == src.Name })
-		if b, ok := services.BindingOf(a.Name, src); ok && !deployed && !slices.Contains(refs, b.Service) {
-			refs = append(refs, b.Service)
+// bindingChanges returns the services that only the spec binds, and those that only the deployed revision binds.
+func bindingChanges(a *v1alpha1.ZaentrumAddon) (added, dropped []services.Ref) {
+	difference := func(sources, others []v1alpha1.ValuesSource) (refs []services.Ref) {
+		for _, src := range sources {
+			inBoth := slices.ContainsFunc(others, func(other v1alpha1.ValuesSource) bool { return other.Name == src.Name })
+			if b, ok := services.BindingOf(a.Name, src); ok && !inBoth && !slices.Contains(refs, b.Service) {
+				refs = append(refs, b.Service)
+			}
 		}
+		return refs
 	}
-	return refs
-}
-
-// droppedBindings returns the services that the deployed revision binds and the spec does not.
-func droppedBindings(a *v1alpha1.ZaentrumAddon) (refs []services.Ref) {
-	for _, b := range services.Bindings(a) {
-		inSpec := slices.ContainsFunc(a.Spec.ValuesFrom, func(src v1alpha1.ValuesSource) bool { return src.Name == b.Service.BindingSecretName(a.Name) })
-		if !inSpec && !slices.Contains(refs, b.Service) {
-			refs = append(refs, b.Service)
-		}
+	var deployed []v1alpha1.ValuesSource
+	if len(a.Status.History) > 0 {
+		deployed = a.Status.History[0].ValuesFrom
 	}
-	return refs
+	return difference(a.Spec.ValuesFrom, deployed), difference(deployed, a.Spec.ValuesFrom)
 }
 
 func (r *reconciler) getService(ctx context.Context, namespace string, ref services.Ref) (*services.Service, error) {
@@ -64,7 +59,8 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 		s.generation, s.generationSeenAt = a.Generation, r.now()
 	}
 	remaining := bindingGrace - r.now().Sub(s.generationSeenAt)
-	for _, ref := range newBindings(a) {
+	added, _ := bindingChanges(a)
+	for _, ref := range added {
 		secret := client.ObjectKey{Namespace: a.Namespace, Name: ref.BindingSecretName(a.Name)}
 		if remaining <= 0 || !apierrors.IsNotFound(r.client.Get(ctx, secret, resources.New(resources.SecretKind))) {
 			continue
@@ -79,7 +75,8 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 
 // bindingWarnings reports the newly bound services that are missing, not ready or already in use, and the unbound ones.
 func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input) (warnings []string) {
-	for _, ref := range newBindings(a) {
+	added, dropped := bindingChanges(a)
+	for _, ref := range added {
 		warn := func(format string, args ...any) {
 			warnings = append(warnings, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
 		}
@@ -103,9 +100,13 @@ func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAd
 				display.JoinFirst(others, 10))
 		}
 	}
-	for _, ref := range droppedBindings(a) {
+	for _, ref := range dropped {
 		text := "service " + ref.String() + " is no longer bound"
-		if service, err := r.getService(ctx, a.Namespace, ref); err == nil && serviceplan.LosesDataOnceUnused(service) {
+		switch service, err := r.getService(ctx, a.Namespace, ref); {
+		case apierrors.IsNotFound(err) || meta.IsNoMatchError(err):
+		case err != nil:
+			text += fmt.Sprintf("; it cannot be read (%s), so it is unknown whether it is being deleted", reasonOf(err))
+		case serviceplan.LosesDataOnceUnused(service):
 			text += "; it " + serviceplan.PendingLoss
 		}
 		warnings = append(warnings, text)
