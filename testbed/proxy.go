@@ -94,6 +94,9 @@ func CredentialID(kubeconfig string) (string, error) {
 		if err := json.Unmarshal(text, &claims); err != nil {
 			return "", fmt.Errorf("%s: token: %w", kubeconfig, err)
 		}
+		if claims.ID == "" { // before Kubernetes 1.30
+			return "", nil
+		}
 		return "JTI=" + claims.ID, nil
 	}
 	return "", errors.New(kubeconfig + " has no token")

@@ -3,7 +3,6 @@ package e2e
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
@@ -39,8 +38,7 @@ type auditEvent struct {
 }
 
 func (r auditEvent) credential() string {
-	// Before Kubernetes 1.30, a token has no ID.
-	return cmp.Or(strings.Join(r.User.Extra["authentication.kubernetes.io/credential-id"], ""), "JTI=")
+	return strings.Join(r.User.Extra["authentication.kubernetes.io/credential-id"], "")
 }
 
 func (r auditEvent) String() string {

@@ -114,15 +114,17 @@ func TestMiniflux_FromCLI(t *testing.T) {
 	t.Log(h.run(1, "addon upgrade miniflux --mode shared --yes", "the plan is refused", "the chart asks for the isolated mode"))
 
 	// Only the addon now holds the deletion of its database.
-	h.Cleanup(func() {
-		h.kubectl("delete", "--ignore-not-found", "--wait=false", "clusters.postgresql.cnpg.io/miniflux")
-	})
+	const datastore = "clusters.postgresql.cnpg.io/miniflux"
+	h.Cleanup(func() { h.kubectl("delete", "--ignore-not-found", "--wait=false", datastore) })
 	h.kubectl("delete", "postgresclusters/miniflux", "--wait=false")
 	const retain = "service update postgres/miniflux --deletion-policy Retain"
 	t.Log(h.run(1, "addon remove miniflux --keep-data --yes", retain))
 	h.run(0, retain+" --yes")
 	t.Log(h.run(0, "addon remove miniflux --keep-data --yes", "kept service postgres/miniflux"))
 	h.eventually("the service is deleted", func() bool { return h.get("postgresclusters/miniflux", ".metadata.uid") == "" })
+	if since := h.get(datastore, ".metadata.deletionTimestamp"); since != "" {
+		t.Errorf("the retained database is being deleted since %s", since)
+	}
 	if got := h.psql("miniflux", "select count(*) from users where username = 'viewer'"); got != "1" {
 		t.Errorf("the retained database has the user %s times", got)
 	}

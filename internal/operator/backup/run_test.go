@@ -21,7 +21,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 )
 
-// The real node's tests kill the controller once in each phase. This one interrupts a backup at each of its writes.
+// The real node's tests kill the controller once in each phase. This one fails each create and delete before Recording.
 func TestBackup_ResumesAfterFailedWrite(t *testing.T) {
 	for _, live := range []bool{false, true} {
 		for failing, writes := 1, 1; failing <= writes; failing++ {
