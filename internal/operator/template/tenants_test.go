@@ -2,6 +2,7 @@ package template
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -55,6 +56,16 @@ func TestTenants_Lifecycle(t *testing.T) {
 	acme, sibling := tenants[0], tenants[1]
 	f.useTenants(tenants, 1)
 	f.addNamespace("infra-logs", acme)
+	var accepted journal // the API server refuses to watch a new kind until its own cache is ready
+	f.options.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) {
+			response, err := next.RoundTrip(r)
+			if err == nil && response.StatusCode != http.StatusTooManyRequests {
+				fmt.Fprint(&accepted, r.URL.RequestURI())
+			}
+			return response, err
+		})
+	})
 	stop := f.start()
 	f.apply(f.file("testdata/projects.yaml"))
 	for _, name := range append([]string{"parent"}, tenants...) {
@@ -63,7 +74,8 @@ func TestTenants_Lifecycle(t *testing.T) {
 	f.awaitDestinations(acme, 1)
 
 	t.Log("each source and each rendered kind has one watch")
-	requests := f.idle()
+	f.idle()
+	requests := accepted.take()
 	for _, resource := range []string{"tenants", "namespaces", "integrationconfigs", "appprojects"} {
 		f.equal(len(matching(requests, "/"+resource+"?", "watch=true")), 1)
 	}
