@@ -31,7 +31,7 @@ func (c *sharedCharts) FetchFromRepository(ctx context.Context, repository, name
 		return c.fetcher.FetchFromRepository(ctx, repository, name, version, digest)
 	})
 	if errors.Is(err, operator.ErrFetchPending) {
-		return nil, waitingError("waiting for the registry of chart " + name)
+		return nil, loadingError{waitingError("waiting for the registry of chart " + name)}
 	}
 	return archive, err
 }

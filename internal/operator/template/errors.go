@@ -14,6 +14,11 @@ type waitingError string
 
 func (e waitingError) Error() string { return string(e) }
 
+// loadingError is a wait for something that the controller must load again after a restart.
+type loadingError struct{ waitingError }
+
+func (e loadingError) Unwrap() error { return e.waitingError }
+
 // reasonError carries the reason for the Ready condition.
 type reasonError struct {
 	error

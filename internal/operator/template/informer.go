@@ -100,7 +100,7 @@ func (c *scopeCache) wait(ctx context.Context, kind string) error {
 	case <-time.After(time.Until(c.started.Add(syncWait))):
 	}
 	if !async.IsClosed(c.settled) {
-		return waitingError("waiting for the " + kind + " cache to sync")
+		return loadingError{waitingError("waiting for the " + kind + " cache to sync")}
 	}
 	return ptr.Deref(c.err.Load(), nil)
 }

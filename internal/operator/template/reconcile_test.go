@@ -3,7 +3,9 @@ package template
 import (
 	"encoding/base64"
 	"fmt"
+	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -250,4 +252,44 @@ func TestSource_NamespacedGrantSuffices(t *testing.T) {
 	f.grant(f.ns+"-other", "watch", "serviceaccounts")
 	f.await("x", "Ready", "1 object")
 	f.idle()
+}
+
+func TestRestart_SlowCacheKeepsStatus(t *testing.T) {
+	f := newFixture(t)
+	f.template("x", configMaps)
+	f.instance("x", literal("a"))
+	stop := f.start()
+	f.await("x", "Ready")
+	f.idle()
+	stop()
+
+	var listing, late atomic.Bool
+	restarted, served := time.Now(), make(chan struct{})
+	f.options.Now = func() time.Time {
+		if late.Load() {
+			return restarted.Add(loadGrace)
+		}
+		return restarted
+	}
+	f.options.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) {
+			if strings.HasSuffix(r.URL.Path, "/configmaps") {
+				listing.Store(true)
+				select {
+				case <-served:
+				case <-r.Context().Done():
+				}
+			}
+			return next.RoundTrip(r)
+		})
+	})
+	f.requests.take()
+	f.start()
+	f.eventually(true, func() any { return listing.Load() })
+	time.Sleep(syncWait)
+	f.equal(matching(f.idle(), "PATCH"), "[]")
+	late.Store(true)
+	f.await("x", "Pending", "waiting for the ConfigMap cache")
+	close(served)
+	f.await("x", "Ready")
 }

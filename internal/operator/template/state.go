@@ -29,6 +29,7 @@ type instanceState struct {
 	grace      graceTimers
 	brake      v1alpha1.BrakeStatus // a copy, in case the status is lost
 	failures   int
+	loadBy     time.Time // the end of loadGrace; zero once a pass has had an outcome
 
 	published atomic.Pointer[renderedIDs] // the only field that other instances read, apart from uid
 }
@@ -44,6 +45,7 @@ func (r *reconciler) stateOf(instance *v1alpha1.TemplateInstance) *instanceState
 	r.forget(key)
 	s := &instanceState{
 		uid:        instance.UID,
+		loadBy:     r.Now().Add(loadGrace),
 		patched:    map[manifest.ID]appliedFields{},
 		records:    map[manifest.ID]fieldRecord{},
 		subscriber: r.watches.newSubscriber(func() { r.queue.AddAfter(reconcile.Request{NamespacedName: key}, coalesceDelay) }),

@@ -28,6 +28,9 @@ const (
 	maxMessage = 1000 // an event's note is limited to 1 KiB
 )
 
+// loadGrace is how long an unchanged instance keeps its status while a restarted controller loads caches and charts.
+const loadGrace = 30 * time.Second
+
 // report writes the outcome of a pass to the status. It returns the delay before a retry, or 0 if none is needed.
 func (p *pass) report(ctx context.Context, err error) time.Duration {
 	if errors.Is(err, errFinalized) || ctx.Err() != nil {
@@ -35,9 +38,14 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	}
 	limit := p.MaxRetryDelay
 	waiting, isWaiting := errors.AsType[waitingError](err)
+	if _, loading := errors.AsType[loadingError](err); !loading || p.status.ObservedGeneration != p.instance.Generation {
+		p.state.loadBy = time.Time{}
+	}
 	switch {
 	case isWaiting:
-		p.setPhase(v1alpha1.PhasePending, "Waiting", waiting.Error())
+		if keepsStatus := p.Now().Before(p.state.loadBy); !keepsStatus {
+			p.setPhase(v1alpha1.PhasePending, "Waiting", waiting.Error())
+		}
 		if p.instance.DeletionTimestamp == nil { // these retries read only caches
 			limit = min(limit, failedPullTTL/2)
 		}
