@@ -99,9 +99,9 @@ func TestRecipe_PullSecret(t *testing.T) {
 	if lines := strings.Count(recipe, "\n"); lines > 25 {
 		t.Errorf("the recipe has %d lines, want at most 25", lines)
 	}
+	awaitCopies("first-password") // before the status, so that each namespace has its own timeout
 	status := f.await("pull-secret", "Failed", fmt.Sprintf("applied %d of %d objects", 2*len(namespaces)-1, 2*len(namespaces)), conflict+"/regcred: already exists")
 	f.equal([]any{status.FailedObjects, status.Failures[0].Object, status.Conditions[0].Reason}, []any{1, "Secret/" + conflict + "/regcred", reasonConflict})
-	awaitCopies("first-password")
 
 	t.Log("the conflict delays neither a rotation nor a revocation")
 	f.apply(source("second-password"))
