@@ -56,7 +56,12 @@ func (c *Cluster) disownContent(ctx context.Context, u *unstructured.Unstructure
 		}
 		if delete(fields, "f:metadata"); len(fields) > 0 {
 			patch := fmt.Appendf(nil, `[{"op": "test", "path": "%s/manager", "value": %q}, %s]`, entry, manager, change)
-			err := c.Client.Patch(ctx, u, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(manager))
+			disowned := u.DeepCopy()
+			err := c.Client.Patch(ctx, disowned, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(manager))
+			// This patch has no lock. Another writer's change must not pass for the result of the caller's patch.
+			if err == nil && len(ChangedFields(u.Object, disowned.Object)) == 0 {
+				*u = *disowned
+			}
 			if classify(err) == refused { // the entries have changed; the next patch tries again
 				return nil
 			}

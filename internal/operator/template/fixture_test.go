@@ -116,17 +116,22 @@ func newFixture(tb testing.TB) *fixture {
 
 	config = rest.CopyConfig(config)
 	config.Impersonate.UserName = "system:serviceaccount:" + f.ns + ":" + Name
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return roundTripper(func(r *http.Request) (*http.Response, error) {
-			fmt.Fprintf(&f.requests, "%s %s", r.Method, r.URL.RequestURI())
-			return next.RoundTrip(r)
-		})
-	})
 	f.options = Options{Namespace: f.ns, MaxRetryDelay: 500 * time.Millisecond, Options: operator.Options{
 		Config: config, MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(&f.logs, true),
 	}}
+	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
+		fmt.Fprintf(&f.requests, "%s %s", r.Method, r.URL.RequestURI())
+		return next.RoundTrip(r)
+	})
 	f.grant("", allVerbs, "configmaps")
 	return f
+}
+
+// intercept handles the requests of the controllers that are started later.
+func (f *fixture) intercept(handle func(r *http.Request, next http.RoundTripper) (*http.Response, error)) {
+	f.options.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return roundTripper(func(r *http.Request) (*http.Response, error) { return handle(r, next) })
+	})
 }
 
 // start runs a controller until stop is called or the test ends.

@@ -4,11 +4,14 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"net/http"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -137,4 +140,25 @@ func namesIn(a *corev1.ServiceAccount) [][]string {
 		slices.Sort(list)
 	}
 	return names
+}
+
+// A patch takes two requests, and the second one changes only managedFields.
+func TestPartial_RestoresDriftBetweenItsRequests(t *testing.T) {
+	f := newFixture(t)
+	f.grant("", "list watch patch", "serviceaccounts")
+	const account = `{apiVersion: v1, kind: ServiceAccount, metadata: {name: shared, labels: {a: b}}, imagePullSecrets: [{name: %s}]}`
+	f.must(f.applyAs("applier", fmt.Sprintf(account, "before")))
+	drift := sync.OnceValue(func() error { return f.applyAs("applier", fmt.Sprintf(account, "theirs"), client.ForceOwnership) })
+	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
+		if r.Header.Get("Content-Type") == string(types.JSONPatchType) && strings.HasSuffix(r.URL.Path, "/shared") {
+			if err := drift(); err != nil {
+				return nil, err
+			}
+		}
+		return next.RoundTrip(r)
+	})
+	f.template("a", fieldsModel)
+	f.instance("a", literal("ours"))
+	f.start()
+	f.awaitField("[map[name:theirs] map[name:ours]]", accountKind, "shared", "imagePullSecrets")
 }

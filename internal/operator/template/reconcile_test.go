@@ -271,17 +271,15 @@ func TestRestart_SlowCacheKeepsStatus(t *testing.T) {
 		}
 		return restarted
 	}
-	f.options.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return roundTripper(func(r *http.Request) (*http.Response, error) {
-			if strings.HasSuffix(r.URL.Path, "/configmaps") {
-				listing.Store(true)
-				select {
-				case <-served:
-				case <-r.Context().Done():
-				}
+	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
+		if strings.HasSuffix(r.URL.Path, "/configmaps") {
+			listing.Store(true)
+			select {
+			case <-served:
+			case <-r.Context().Done():
 			}
-			return next.RoundTrip(r)
-		})
+		}
+		return next.RoundTrip(r)
 	})
 	f.requests.take()
 	f.start()

@@ -57,14 +57,12 @@ func TestTenants_Lifecycle(t *testing.T) {
 	f.useTenants(tenants, 1)
 	f.addNamespace("infra-logs", acme)
 	var accepted journal // the API server refuses to watch a new kind until its own cache is ready
-	f.options.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return roundTripper(func(r *http.Request) (*http.Response, error) {
-			response, err := next.RoundTrip(r)
-			if err == nil && response.StatusCode != http.StatusTooManyRequests {
-				fmt.Fprint(&accepted, r.URL.RequestURI())
-			}
-			return response, err
-		})
+	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
+		response, err := next.RoundTrip(r)
+		if err == nil && response.StatusCode != http.StatusTooManyRequests {
+			fmt.Fprint(&accepted, r.URL.RequestURI())
+		}
+		return response, err
 	})
 	stop := f.start()
 	f.apply(f.file("testdata/projects.yaml"))
