@@ -12,25 +12,17 @@ import (
 // httpd serves its pod's name on port 8080.
 const httpd = `echo $HOSTNAME > /tmp/index.html; trap exit TERM; httpd -f -p 8080 -h /tmp & wait`
 
-// connects reports whether a pod gets an answer from the primary port of a Service. It fails the test unless the
-// alternative is a refused connection.
-func (h *harness) connects(pod, service string) bool {
-	h.Helper()
-	// Static BusyBox cannot resolve names.
-	out := h.exec(pod, "timeout 20 wget -qO- http://"+h.get("service/"+service, ".spec.clusterIP")+"/ 2>&1 || true")
-	if !strings.HasPrefix(out, service) && !strings.Contains(out, "Connection refused") {
-		h.Fatalf("request from %s to %s: %s", pod, service, out)
-	}
-	return strings.HasPrefix(out, service)
-}
-
-// waitConnections waits until exactly those pods that are mapped to true can connect to a Service. The policy
-// controller applies changes asynchronously.
+// waitConnections waits until a Service answers the pods that are mapped to true, and the others' connections are refused.
+// Policies are applied asynchronously, and a new Service has no route until kube-proxy has seen it.
 func (h *harness) waitConnections(service string, want map[string]bool) {
 	h.Helper()
+	// Static BusyBox cannot resolve names.
+	request := "timeout 20 wget -qO- http://" + h.get("service/"+service, ".spec.clusterIP") + "/ 2>&1 || true"
 	h.eventually(fmt.Sprintf("the connections to %s are %v", service, want), func() bool {
 		for pod, allowed := range want {
-			if h.connects(pod, service) != allowed {
+			out := h.exec(pod, request)
+			if allowed && !strings.HasPrefix(out, service) || !allowed && !strings.Contains(out, "Connection refused") {
+				h.Logf("request from %s to %s: %s", pod, service, out)
 				return false
 			}
 		}
