@@ -21,8 +21,11 @@ func (h *harness) waitConnections(service string, want map[string]bool) {
 	h.eventually(fmt.Sprintf("the connections to %s are %v", service, want), func() bool {
 		for pod, allowed := range want {
 			out := h.exec(pod, request)
-			if allowed && !strings.HasPrefix(out, service) || !allowed && !strings.Contains(out, "Connection refused") {
-				h.Logf("request from %s to %s: %s", pod, service, out)
+			answered, refused := strings.HasPrefix(out, service), strings.Contains(out, "Connection refused")
+			if !answered && !refused && !strings.Contains(out, "No route to host") {
+				h.Fatalf("request from %s to %s: %s", pod, service, out)
+			}
+			if allowed && !answered || !allowed && !refused {
 				return false
 			}
 		}
