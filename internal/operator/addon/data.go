@@ -12,7 +12,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	marks "zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -122,12 +121,8 @@ func everReferenced(a *v1alpha1.ZaentrumAddon, secret string) bool {
 // dataDeletionRequested reports whether the addon's deletion includes its dependents. It reads from the API server,
 // because keep-data may have been set, or the finalizer removed, after the cached version.
 func (r *reconciler) dataDeletionRequested(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {
-	current := resources.Metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))
-	if err := r.live.Get(ctx, client.ObjectKeyFromObject(a), current); err != nil {
+	if err := r.checkCurrent(ctx, a); err != nil {
 		return false, client.IgnoreNotFound(err)
-	}
-	if current.ResourceVersion != a.ResourceVersion {
-		return false, fault.New(fault.Conflict, "the cached addon is out of date")
 	}
 	if slices.Contains(a.Finalizers, metav1.FinalizerOrphanDependents) {
 		return false, nil

@@ -21,6 +21,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/informer"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/charts"
@@ -136,6 +137,18 @@ func (r *reconciler) getAddon(ctx context.Context, key types.NamespacedName) (*v
 		return nil, result, err
 	}
 	return a, ctrl.Result{}, nil
+}
+
+// checkCurrent returns a conflict if the API server has a newer version of the addon.
+func (r *reconciler) checkCurrent(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	current := resources.Metadata(v1alpha1.GroupVersion.WithKind(v1alpha1.KindZaentrumAddon))
+	if err := r.live.Get(ctx, client.ObjectKeyFromObject(a), current); err != nil {
+		return err
+	}
+	if current.ResourceVersion != a.ResourceVersion {
+		return fault.New(fault.Conflict, "the cached addon is out of date")
+	}
+	return nil
 }
 
 // planAndApply resolves the addon's inputs, plans it and, unless it is suspended, applies the plan. It adds the secret

@@ -59,6 +59,10 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if err != nil || !remaining {
 		return starting, err
 	}
+	// Addons and Secrets are cached separately, so a may lack a change that was made before the stop ended.
+	if err := r.checkCurrent(ctx, a); err != nil {
+		return nil, err
+	}
 	o, err := r.planAndApply(ctx, a, known)
 	if err != nil {
 		return nil, err

@@ -2,7 +2,9 @@ package addon_test
 
 import (
 	"fmt"
+	"net/http"
 	"strings"
+	"sync"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -90,7 +92,14 @@ func TestStop_NeverResumesWithTheOldConnection(t *testing.T) {
 	}
 	old := checksum()
 	h.requestStop("a")
-	h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true })
+	// The addon is suspended after a reconcile has read it, which has the same effect as a cache that lags.
+	suspend := sync.OnceFunc(func() { h.change("example", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true }) })
+	h.api.hook(func(r *http.Request) *http.Response {
+		if resourcePath(r) == "deployments" {
+			suspend()
+		}
+		return nil
+	})
 	h.edit(&corev1.Secret{}, stoppedSecret, fmt.Sprintf(`{"metadata":{"annotations":{%q:null,%q:"new"}},"stringData":{"database.url":"%s-new"}}`,
 		v1alpha1.AnnotationStop, v1alpha1.AnnotationRevision, canary))
 	h.waitMessage("example", v1alpha1.PhasePlanned, "stays stopped until its spec is applied")
