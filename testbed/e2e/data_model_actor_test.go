@@ -21,6 +21,8 @@ type actor struct {
 	name   string
 	random *rand.Rand
 	serial int
+	// killing is true during an operation that may be interrupted by a kill of the controller.
+	killing bool
 	// leftovers are the objects that zae no longer manages. Their data stays protected until the user deletes them.
 	leftovers []leftover
 

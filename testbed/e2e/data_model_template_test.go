@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"slices"
+	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -52,6 +53,7 @@ func weight(entries []store) int {
 // instanceSubject models these rules:
 //   - Data that an instance no longer renders may be deleted after the grace period.
 //   - If that makes more than 10 recent deletions and more than half of the objects, none is deleted without an approval.
+//   - An approval covers one exact set. If the controller is killed after deleting a part, the rest may need another.
 //   - Deleting the instance deletes its data, unless the cascade mode is orphan.
 //   - Data that existed before the instance adopted it is never deleted, nor is a Namespace with an orphaned PVC.
 type instanceSubject struct {
@@ -180,7 +182,18 @@ func (s *instanceSubject) restoreMost() {
 
 func (s *instanceSubject) approve() {
 	s.allow(dataOf(s.dropped...)...)
-	s.zae("template approve %s --yes --kubeconfig %s -n %s", s.instance, bed.Kubeconfig, s.h.Namespace)
+	approve := func() {
+		s.zae("template approve %s --yes --kubeconfig %s -n %s", s.instance, bed.Kubeconfig, s.h.Namespace)
+	}
+	approved := heldCount(s.get(s.object()))
+	approve()
+	if s.killing {
+		s.await(s.object(), "has acted on the approval", func(o *unstructured.Unstructured) bool { return heldCount(o) < approved })
+		if rest := heldCount(s.get(s.object())); rest > 0 {
+			s.h.Logf("%s holds %d of %d approved deletions again", s.instance, rest, approved)
+			approve()
+		}
+	}
 	s.mostRecent += weight(s.dropped)
 	s.awaitDeleted(dataOf(s.dropped...)...)
 	s.braked, s.dropped, s.fewestRecent = false, nil, 0
@@ -207,6 +220,11 @@ func (s *instanceSubject) kubectlDelete() {
 
 func isHeld(o *unstructured.Unstructured) bool {
 	return observed(o) && fieldOf(o, "status.heldPrune") != ""
+}
+
+func heldCount(o *unstructured.Unstructured) int {
+	count, _ := strconv.Atoi(fieldOf(o, "status.heldPrune.count")) // missing if nothing is held
+	return count
 }
 
 func (s *instanceSubject) settle() {

@@ -198,7 +198,9 @@ func (a *actor) step(s subject, fault string) {
 	}
 	chosen := oneOf(a.random, weighted...)
 	a.note("%s (controller %s)", chosen.name, fault)
+	a.killing = fault == "killed"
 	chosen.do()
+	a.killing = false
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.operations++

@@ -16,6 +16,7 @@ import (
 	"strconv"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -104,6 +105,35 @@ func (f *fixture) spawn(killAfter int64) (cmd *exec.Cmd, exited <-chan struct{})
 func envInt(name string, fallback int) int {
 	n, _ := strconv.Atoi(os.Getenv(name))
 	return cmp.Or(n, fallback)
+}
+
+func TestKills_HoldTheRestOfAnApprovedDeletion(t *testing.T) {
+	f, _ := newDataFixture(t)
+	stop := f.start()
+	names := numbered("v", 12)
+	f.template("x", pvcs)
+	f.instance("x", literal(names...))
+	f.await("x", "Ready")
+	f.instance("x", literal(names[0]))
+	held := f.await("x", "deleting 11 objects needs approval").HeldPrune
+	stop()
+	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	_, exited := f.spawn(6)
+	select {
+	case <-exited:
+	case <-time.After(2 * time.Minute):
+		t.Fatal("the controller did not act on the approval")
+	}
+
+	rest := f.alive(pvcKind)
+	if len(rest) == 1 || len(rest) == len(names) {
+		t.Fatalf("the kill did not interrupt the deletion: %v remain", rest)
+	}
+	f.start()
+	held = f.await("x", "deleting "+countObjects(len(rest)-1)+" needs approval").HeldPrune
+	f.equal(f.alive(pvcKind), rest)
+	f.annotate(instanceKind, "x", v1alpha1.AnnotationApprovePrune, held.Digest)
+	f.awaitAlive(pvcKind, names[:1])
 }
 
 // Each round changes the tenants and kills the controller after a random write, so the next round starts from
