@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/access"
 )
 
 // deploy sets the status of a revision that differs from the previous one only in its values.
@@ -68,6 +69,29 @@ func TestRegistration_StateFollowsDeployedRevision(t *testing.T) {
 		b.setStatus("example", deploy(revision, v1alpha1.PhaseReady))
 		if got := b.waitForState(step.state); got != step.version {
 			t.Errorf("revision %d is %s with manifest version %s, want %s", revision, step.state, got, step.version)
+		}
+	}
+}
+
+func TestRegistration_StateFollowsMode(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t, withAppsDomain, resolving(map[string]*primary{"example": newPrimary(t, manifestVersion("1"))}))
+	b.run()
+	b.createAddon("example", v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()})
+	b.setStatus("example", deploy(1, v1alpha1.PhaseReady))
+	b.waitForState(apitype.RegistrationSucceeded)
+
+	for _, route := range []v1alpha1.Route{{Mode: v1alpha1.RouteIsolated}, {Mode: v1alpha1.RouteShared}} {
+		b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
+			a.Status.Phase, a.Status.Route = v1alpha1.PhaseInstalling, &v1alpha1.RouteStatus{Route: route}
+		})
+		b.waitForState(apitype.RegistrationPending)
+		b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Phase = v1alpha1.PhaseReady })
+		b.waitForState(apitype.RegistrationSucceeded)
+		apps, err := b.db.Apps(t.Context())
+		b.must(err)
+		if len(apps) != 1 || access.IsHostURL(apps[0].BaseURL) != route.Isolated() {
+			t.Errorf("the apps in the mode %s are %+v", route.Mode, apps)
 		}
 	}
 }

@@ -31,5 +31,9 @@ func deployedRevision(addon *v1alpha1.ZaentrumAddon) string {
 	if len(status.History) == 0 {
 		return fmt.Sprintf("%s/generation-%d/%s", addon.UID, status.ObservedGeneration, digest)
 	}
-	return fmt.Sprintf("%s/revision-%d/%s", addon.UID, status.History[0].Revision, digest)
+	revision := fmt.Sprintf("%s/revision-%d/%s", addon.UID, status.History[0].Revision, digest)
+	if addon.DeployedRoute().Isolated() { // a change of mode moves the addon, but adds nothing to the history
+		revision += "/isolated"
+	}
+	return revision
 }
