@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/store"
 )
 
@@ -32,7 +33,7 @@ func deployedRevision(addon *v1alpha1.ZaentrumAddon) string {
 		return fmt.Sprintf("%s/generation-%d/%s", addon.UID, status.ObservedGeneration, digest)
 	}
 	revision := fmt.Sprintf("%s/revision-%d/%s", addon.UID, status.History[0].Revision, digest)
-	if addon.DeployedRoute().Isolated() { // a change of mode moves the addon, but adds nothing to the history
+	if access.Isolated(addon) { // a change of mode moves the addon, but adds nothing to the history
 		revision += "/isolated"
 	}
 	return revision
