@@ -44,9 +44,9 @@ type fakePortal struct {
 	freed  chan struct{}
 	// signalled holds a value once zae has been sent a signal.
 	signalled chan struct{}
-	serves    map[string]string   // canned GET responses by path
-	scripted  map[string][]string // see cmdResponds
-	issuer    *issuertest.Issuer  // may be nil
+	serves    map[string]string     // canned GET responses by path
+	scripted  map[string]*responses // see cmdResponds
+	issuer    *issuertest.Issuer    // may be nil
 }
 
 type fakePlan struct {
@@ -68,7 +68,7 @@ type fakeAddon struct {
 
 func newFakePortal() *fakePortal {
 	p := &fakePortal{addons: map[string]*fakeAddon{}, plans: map[string]fakePlan{}, serves: map[string]string{}, sends: map[string]int{}, freed: make(chan struct{}), signalled: make(chan struct{}, 1)}
-	p.scripted = map[string][]string{}
+	p.scripted = map[string]*responses{}
 	p.srv = httptest.NewServer(p)
 	return p
 }
@@ -316,7 +316,7 @@ func (p *fakePortal) route(w http.ResponseWriter, r *http.Request, body []byte) 
 	addon := p.chartAddon(name)
 	switch {
 	case p.scripted[r.Method+" "+r.URL.Path] != nil:
-		p.serveScripted(w, r.Method+" "+r.URL.Path)
+		p.scripted[r.Method+" "+r.URL.Path].serve(w, r)
 	case r.Method == "GET" && p.serves[r.URL.Path] != "":
 		writeJSON(w, http.StatusOK, json.RawMessage(p.serves[r.URL.Path]))
 	case r.Method == "GET" && r.URL.Path == apitype.PathAddons:

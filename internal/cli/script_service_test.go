@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/testutil/clustertest"
 	"zaentrum.io/zae/internal/testutil/tier"
 	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/trace"
 )
 
 // responds METHOD PATH RESPONSE... sets the responses to a route below /api/portal, one per request. The last one
@@ -34,13 +36,22 @@ func cmdResponds(ts *testscript.TestScript, _ bool, args []string) {
 	p := portalOf(ts)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.scripted[args[0]+" /api/portal"+args[1]] = queue
+	p.scripted[args[0]+" /api/portal"+args[1]] = &responses{queue: queue, earlier: slices.Clone(p.traces)}
 }
 
-func (p *fakePortal) serveScripted(w http.ResponseWriter, route string) {
-	queue := p.scripted[route]
-	if len(queue) > 1 {
-		p.scripted[route] = queue[1:]
+type responses struct {
+	queue []string
+	// earlier identifies the commands that ran before the queue was set. A command can exit with a poll in flight, which
+	// must not consume a response that is meant for the next command.
+	earlier []trace.Context
+}
+
+func (s *responses) serve(w http.ResponseWriter, r *http.Request) {
+	here, _ := trace.Parse(r.Header.Get(trace.HeaderParent))
+	late := slices.ContainsFunc(s.earlier, func(c trace.Context) bool { return c.Trace == here.Trace })
+	queue := s.queue
+	if len(queue) > 1 && !late {
+		s.queue = queue[1:]
 	}
 	if json.Valid([]byte(queue[0])) {
 		writeJSON(w, http.StatusOK, json.RawMessage(queue[0]))
