@@ -40,8 +40,8 @@ ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed asset
 E2E            = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
 NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
 # Packages with concurrency. "make test" uses the race detector only where it is cheap.
-RACE_FAST     := $(patsubst %,./internal/%,client lastwrite session)
-RACE_ALL      := $(patsubst %,./internal/%/...,apply capability chart client engine lastwrite operator portal session store telemetry worker)
+RACE_FAST     := $(patsubst %,./internal/%,client kube/lastwrite login)
+RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/apply kube/lastwrite login operator portal render/worker service/capability telemetry)
 # These take longest, so they start first and the others run while they wait.
 LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
@@ -239,7 +239,7 @@ soak: testbed bin/zae ## run random changes and faults over all three controller
 
 .PHONY: bench
 bench: ## run the engine benchmarks
-	go test -run '^$$' -bench . -benchmem -count 6 ./internal/engine/...
+	go test -run '^$$' -bench . -benchmem -count 6 ./internal/addon/engine/...
 
 $(CACHE)/helm4/bin/helm:
 	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/helm4 kubernetes-helm=4,$(error install micromamba or set HELM4 to a Helm 4 binary))

@@ -12,7 +12,7 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/extension"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 const argoInstall = "install argocd --zae-tenancy "

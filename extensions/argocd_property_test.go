@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // argoGroups maps a group to its form in a project, or to "" if it must be refused.

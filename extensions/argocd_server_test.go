@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 // argoServer is a real argocd-server on loopback, without a repository server or Dex.

@@ -25,8 +25,8 @@ import (
 	controller "zaentrum.io/zae/internal/operator/template"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // cluster is the package's API server with the template controller, which runs under its shipped RBAC. Tests that use

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 //go:embed */Chart.yaml */values.* */zae-tenancy.yaml all:*/templates all:*/files

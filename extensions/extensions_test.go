@@ -11,8 +11,8 @@ import (
 	"zaentrum.io/zae/extensions"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/extension"
-	"zaentrum.io/zae/internal/testutil/charttest"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 func TestEmbeddedCharts_PassHelmLint(t *testing.T) {

@@ -22,11 +22,11 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	templatecmd "zaentrum.io/zae/internal/cli/template"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/workertest"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/workertest"
 )
 
 // home is the namespace of the controller and the releases.

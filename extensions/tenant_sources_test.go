@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/cli/template"
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 const capsuleTenants = `

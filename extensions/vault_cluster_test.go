@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 const (

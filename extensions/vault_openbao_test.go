@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
-	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/service/capability"
 )
 
 // realOperator is a vault-config-operator process that writes to one OpenBao server.

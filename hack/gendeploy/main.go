@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/deploy"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 )
 
 const exampleValues = `

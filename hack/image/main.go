@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 
 	"zaentrum.io/zae/hack/epoch"
-	"zaentrum.io/zae/internal/image"
+	"zaentrum.io/zae/internal/cli/image"
 )
 
 func main() {

@@ -9,8 +9,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Paths of the API.

@@ -14,7 +14,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
 )
 

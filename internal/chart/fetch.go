@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/trust"
 )
 
 // DefaultTimeout is the default time limit for one fetch.

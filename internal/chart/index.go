@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // Public indexes reach tens of megabytes, and decoding takes many times that in memory. An index is therefore decoded

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/net/http/httpproxy"
 
-	"zaentrum.io/zae/internal/netguard"
+	"zaentrum.io/zae/internal/base/netguard"
 )
 
 // ProxyOptions select an HTTP proxy. A proxy resolves names itself, so it must block forbidden addresses too.

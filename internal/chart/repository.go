@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 var chartNamePattern = lazy.Regexp(`^[A-Za-z0-9][A-Za-z0-9._-]{0,249}$`)

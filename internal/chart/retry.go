@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 
-	"zaentrum.io/zae/internal/trust"
+	"zaentrum.io/zae/internal/chart/trust"
 )
 
 // Media types of signatures in an OCI registry.

@@ -17,9 +17,9 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
-	"zaentrum.io/zae/internal/netguard"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/trust"
 )
 
 // UnverifiedError is the cause of a fault with the code Unverified. It holds the refused archive, for a caller that has

@@ -12,9 +12,9 @@ import (
 	"github.com/google/go-containerregistry/pkg/registry"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/testutil/signtest"
-	"zaentrum.io/zae/internal/trust"
+	"zaentrum.io/zae/internal/test/signtest"
 )
 
 // pushSigned pushes version 1.2.0 of a chart, with the signature that sign returns for its digest.

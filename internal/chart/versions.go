@@ -9,8 +9,8 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 const (

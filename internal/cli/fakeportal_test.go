@@ -20,10 +20,10 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/session/issuertest"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/login/issuertest"
+	"zaentrum.io/zae/internal/telemetry/trace"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // fakePortal fakes the API server and operator. It looks plans up by version and replays scripted statuses for a

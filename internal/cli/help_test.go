@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 func allCommands(t *testing.T) []*cobra.Command {

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/serve"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 // Process is the environment that Main runs in.

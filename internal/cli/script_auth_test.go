@@ -19,8 +19,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"zaentrum.io/zae/internal/session"
-	"zaentrum.io/zae/internal/session/issuertest"
+	"zaentrum.io/zae/internal/login"
+	"zaentrum.io/zae/internal/login/issuertest"
 )
 
 // signInEnv lists the variables that sign-in and the test doubles read.
@@ -38,12 +38,12 @@ func testWait(name string, usual time.Duration) time.Duration {
 
 // testKeyring selects a keyring by TEST_KEYRING: "system", a directory for a fake, or none. This keeps tests out of the
 // developer's keyring.
-func testKeyring() session.Keyring {
+func testKeyring() login.Keyring {
 	switch where := os.Getenv("TEST_KEYRING"); where {
 	case "":
 		return nil
 	case "system":
-		return session.SystemKeyring(os.LookupEnv)
+		return login.SystemKeyring(os.LookupEnv)
 	default:
 		return fakeKeyring{where}
 	}
@@ -79,7 +79,7 @@ func (k fakeKeyring) Get(account string) (string, error) {
 	}
 	text, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return "", session.ErrNoItem
+		return "", login.ErrNoItem
 	}
 	return string(text), err
 }
@@ -107,7 +107,7 @@ func (k fakeKeyring) Delete(account string) error {
 	}
 	err = os.Remove(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return session.ErrNoItem
+		return login.ErrNoItem
 	}
 	return err
 }

@@ -25,10 +25,10 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/testutil/workertest"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/telemetry/trace"
+	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/workertest"
 )
 
 var update = flag.Bool("update", false, "update the expected output of scripts")

@@ -8,7 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/test/charttest"
 )
 
 // BenchmarkStart compares the median startup times of zae and helm. Runs alternate so that load affects both equally.

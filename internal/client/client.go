@@ -27,7 +27,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 const (

@@ -13,9 +13,9 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 // traceID keeps a server from passing off arbitrary text as a trace id.

@@ -5,8 +5,8 @@ import (
 	"net/url"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 // Instance is a normalized server URL, usable as a map key.

@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
 )
 

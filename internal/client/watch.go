@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
 )
 

@@ -1,6 +1,6 @@
 package fault
 
-import "zaentrum.io/zae/internal/display"
+import "zaentrum.io/zae/internal/base/display"
 
 const maxListed = 8
 

@@ -15,11 +15,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	applyobject "zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/engine/decorate"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/addon/engine/decorate"
+	applyobject "zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 var thorough = flag.Bool("thorough", false, "try every edge-case value instead of a sample")

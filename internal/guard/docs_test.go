@@ -12,10 +12,10 @@ import (
 
 	"k8s.io/pod-security-admission/api"
 
-	applyobject "zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/engine/decorate"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/addon/engine/decorate"
+	applyobject "zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 var update = flag.Bool("update", false, "regenerate the list in docs/rules.md")

@@ -10,7 +10,7 @@ package guard
 import (
 	"slices"
 
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // Facts is the input to the rules.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // Notices inform the admin before an install and block nothing. They also cover permitted use of platform resources.

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // Rules for objects of every kind.

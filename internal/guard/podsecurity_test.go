@@ -17,8 +17,8 @@ import (
 	"k8s.io/pod-security-admission/api"
 	"k8s.io/pod-security-admission/policy"
 
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // newestPolicy is the newest version of the Pod Security profiles that this module is built with.

@@ -1,6 +1,6 @@
 package guard
 
-import "zaentrum.io/zae/internal/lazy"
+import "zaentrum.io/zae/internal/base/lazy"
 
 const maxQuantity = 64
 

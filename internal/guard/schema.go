@@ -18,8 +18,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // schemaError is a place where an object does not match the schema of its kind.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 // value is a path in an object and the data at that path. raw is nil for a missing field, so rules can chain lookups

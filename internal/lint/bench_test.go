@@ -12,9 +12,9 @@ import (
 
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/report"
-	"zaentrum.io/zae/internal/testutil/charttest"
-	"zaentrum.io/zae/internal/testutil/workertest"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/workertest"
 )
 
 // BenchmarkLintProcess compares zae addon lint with helm lint plus helm template. The runs are interleaved so that

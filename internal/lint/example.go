@@ -2,9 +2,9 @@ package lint
 
 import (
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Defaults returns the chart's default values, including those of subcharts. It runs without resource limits, so

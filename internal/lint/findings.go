@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // collector deduplicates findings across renders.

@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // edit replaces the only occurrence of from in a file. An empty from replaces the file; if to is also empty, deletes

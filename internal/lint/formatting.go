@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 var (

@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // checkGuardrails runs the operator's guardrails on rendered objects.

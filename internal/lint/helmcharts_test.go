@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/rules"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // helmCharts returns the test charts in Helm's module.

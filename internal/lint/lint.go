@@ -10,14 +10,14 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/lint/static"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Worker inspects and renders charts. *worker.Pool implements it.

@@ -14,16 +14,16 @@ import (
 	"testing"
 	"time"
 
+	"zaentrum.io/zae/internal/addon/compare"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/compare"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/lint"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/testutil/workertest"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/workertest"
 )
 
 const examples = "../../examples/"

@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 // maxLocateRenders limits the renders spent on locating findings.

@@ -7,10 +7,10 @@ import (
 	"unicode/utf8"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 func TestMarkers_PreserveOutput(t *testing.T) {
@@ -19,7 +19,7 @@ func TestMarkers_PreserveOutput(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dirs = append(dirs, "../../examples/example/1.2.0", "../../examples/example/1.3.0", "../../examples/tiny", "../scaffold/chart")
+	dirs = append(dirs, "../../examples/example/1.2.0", "../../examples/example/1.3.0", "../../examples/tiny", "../cli/scaffold/chart")
 	compared, found := 0, 0
 	for _, dir := range dirs {
 		archive, err := chart.ReadLocal(dir)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/compare"
+	"zaentrum.io/zae/internal/addon/compare"
 	"zaentrum.io/zae/internal/lint/explore"
 )
 

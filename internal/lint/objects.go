@@ -7,12 +7,12 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/refs"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/values"
 )
 

@@ -7,11 +7,11 @@ import (
 	"maps"
 	"slices"
 
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
 )
 
 // coverage is the set of fields that a scenario renders.

@@ -10,12 +10,12 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // trial is a probe value for an input.

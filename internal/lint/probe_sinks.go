@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/lazy"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render"
 )
 

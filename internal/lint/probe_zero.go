@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // zeroChoices returns a choice for each input that has a nonzero value and that the schema allows to be "" or 0.

@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/static"
-	"zaentrum.io/zae/internal/manifest"
 	"zaentrum.io/zae/internal/render"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 const (

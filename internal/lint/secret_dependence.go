@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // minSecretLength is the shortest secret to search for. Shorter ones would match by accident.

@@ -6,21 +6,21 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/addon/compare"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/compare"
-	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/lint/static"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // loadPrevious loads the chart passed with --against and returns its input space.

@@ -19,8 +19,8 @@ import (
 	discovery "k8s.io/client-go/kubernetes/typed/discovery/v1"
 	"k8s.io/client-go/rest"
 
-	"zaentrum.io/zae/internal/async"
-	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/kube/informer"
 )
 
 // APIServerGuard tracks the Kubernetes API server's addresses, from which charts must not be fetched: the

@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/kube/apply"
 )
 
 // Cache is a manager cache that does not block startup when RBAC keeps an informer from syncing, so that reconcilers

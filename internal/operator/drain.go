@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 )
 
 // drainTimeout is how long shutdown waits for in-flight writes. It is well below the default pod grace period.

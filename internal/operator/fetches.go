@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 )

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/leaderelection"
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
-	"zaentrum.io/zae/internal/fence"
+	"zaentrum.io/zae/internal/kube/fence"
 )
 
 // A standby replica takes over once the Lease has not been renewed for leaseDuration. The leader steps down if it

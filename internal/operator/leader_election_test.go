@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 
-	"zaentrum.io/zae/internal/fence"
+	"zaentrum.io/zae/internal/kube/fence"
 )
 
 // lease is a fake lock.

@@ -1,7 +1,7 @@
 package operator
 
 import (
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/kube/apply"
 )
 
 // Permission is an RBAC permission that a controller needs.

@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
 // RestrictedContainer returns a container for one of zae's own Jobs that passes the restricted Pod Security level.

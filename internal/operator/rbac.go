@@ -18,8 +18,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/kube/apply"
 )
 
 // RBAC tracks the permissions that a shard is missing, so that they are reported instead of silently retried. It

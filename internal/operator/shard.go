@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"zaentrum.io/zae/internal/async"
-	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/kube/lenient"
 )
 
 // Shard runs a controller in one namespace, or cluster-wide. Each shard has its own cache, permissions and Lease, so

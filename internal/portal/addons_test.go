@@ -18,11 +18,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 func TestCreate_SuspendsAndStoresSecrets(t *testing.T) {

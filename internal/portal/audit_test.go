@@ -17,9 +17,9 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/portal/audit"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/testutil/postgrestest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/test/postgrestest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 func (b *fixture) audit(query string) apitype.Audit {

@@ -20,9 +20,9 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/portal/registration"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/testutil/postgrestest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/test/postgrestest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // replica is a portal-api with its own connections to the cluster and the database.

@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/test/charttest"
 )
 
 // deployed records the spec as a new Ready revision.

@@ -36,12 +36,12 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/portal/auth"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/postgrestest"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/postgrestest"
 )
 
 // server is the shared API server. Each test gets its own namespace and a portal-api bound to the shipped Role.

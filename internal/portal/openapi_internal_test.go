@@ -24,7 +24,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 var update = flag.Bool("update", false, "regenerate docs/openapi.yaml")
@@ -111,7 +111,7 @@ func newOpenAPIGenerator(t *testing.T) *openAPIGenerator {
 	t.Helper()
 	d := &openAPIGenerator{t: t, schemas: map[string]any{}, names: map[string]reflect.Type{}}
 	d.reflect = &jsonschema.Reflector{Anonymous: true, Mapper: d.special, Namer: d.name}
-	for _, dir := range []string{"../apitype", "../inputs", "../plan", "../serviceplan", "../../api/v1alpha1", "../../api/services/v1alpha1"} {
+	for _, dir := range []string{"../apitype", "../values/inputs", "../addon/plan", "../service/serviceplan", "../../api/v1alpha1", "../../api/services/v1alpha1"} {
 		if err := d.reflect.AddGoComments("zaentrum.io/zae/internal/portal", dir, jsonschema.WithFullComment()); err != nil {
 			t.Fatal(err)
 		}

@@ -18,13 +18,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/proxy"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/appmanifest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 const (

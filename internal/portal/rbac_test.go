@@ -28,8 +28,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // permissionsOf flattens rules into strings of the form "verb resource.group [name]".

@@ -24,8 +24,8 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	apiclient "zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/serviceplan"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 const mainPath = apitype.PathServices + "/postgres/main"

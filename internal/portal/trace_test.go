@@ -9,7 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 const traceID = "4bf92f3577b34da6a3ce929d0e0e4736"

@@ -15,7 +15,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/test/charttest"
 )
 
 func TestVersions_FromRegistry(t *testing.T) {

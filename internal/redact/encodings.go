@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 // Encodings returns the ways in which a template or an error may show a whole secret: verbatim, escaped, in hex and in

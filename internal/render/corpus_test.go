@@ -16,9 +16,9 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 var corpus = flag.String("charts", "", "directory of charts to compare with the helm on PATH")

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 // costly lists functions that can exhaust time or memory, which only a worker limits.

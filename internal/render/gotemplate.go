@@ -7,7 +7,7 @@ import (
 	"text/template"
 	"text/template/parse"
 
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // GoTemplate is a parsed standalone Go template, in which reading a missing key or printing nil is an error. It is not

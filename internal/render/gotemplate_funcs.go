@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/yaml"
 
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // nilCheck is the name under which checkNotNil is registered.

@@ -25,9 +25,9 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // helmObjects returns the objects that Helm would install, as sorted JSON without test hooks.

@@ -10,8 +10,8 @@ import (
 	"helm.sh/helm/v3/pkg/lint"
 	"helm.sh/helm/v3/pkg/lint/support"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 

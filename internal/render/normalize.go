@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // stringMaps are the maps in which the API server reads null as "".

@@ -11,8 +11,8 @@ import (
 	"helm.sh/helm/v3/pkg/releaseutil"
 
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // Each case is a construct that helm install accepts, taken through rendering and the guardrails.

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/manifest"
 	layers "zaentrum.io/zae/internal/values"
 )
 

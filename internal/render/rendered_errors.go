@@ -7,7 +7,7 @@ import (
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 	layers "zaentrum.io/zae/internal/values"
 )
 

@@ -6,7 +6,7 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Schema returns the chart's schema, including those of its subcharts that have secret or generated inputs.

@@ -14,7 +14,7 @@ import (
 
 	"helm.sh/helm/v3/pkg/chartutil"
 
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // moduleDir returns a dependency's directory in the module cache.

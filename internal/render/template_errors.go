@@ -7,8 +7,8 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/lazy"
 	layers "zaentrum.io/zae/internal/values"
 )
 

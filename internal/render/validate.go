@@ -5,9 +5,9 @@ import (
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/base/display"
 	layers "zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Validate checks values against the schemas of the chart and its enabled subcharts and returns sorted errors. As in

@@ -11,8 +11,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/apply"
 )
 
 // Log keys shared by several packages.

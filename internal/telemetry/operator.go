@@ -7,11 +7,11 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 // stepFetch is measured outside the engine, because a fetch can outlive its reconcile.

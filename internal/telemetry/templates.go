@@ -7,8 +7,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 var (

@@ -21,7 +21,7 @@ import (
 	oteltrace "go.opentelemetry.io/otel/trace"
 
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 // Tracing exports spans over OTLP/HTTP. A nil *Tracing is valid and exports nothing.

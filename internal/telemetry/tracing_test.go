@@ -15,11 +15,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/telemetry/otlptest"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

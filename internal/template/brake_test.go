@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func TestBrake_CountsOverTheWindow(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	kjson "sigs.k8s.io/json"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
 )
 

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // Size limits that keep a status far below etcd's object size limit, in bytes.

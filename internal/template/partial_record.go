@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // fieldRecord describes the fields that one instance owns. It holds no values, except for the keys of list items.

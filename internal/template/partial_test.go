@@ -6,8 +6,8 @@ import (
 	"reflect"
 	"testing"
 
-	"zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func decodeOne(t *testing.T, text string) manifest.Object {

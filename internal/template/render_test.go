@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 func configMap(name, value string) string {

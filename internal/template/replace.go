@@ -8,8 +8,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
-	"zaentrum.io/zae/internal/lazy"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // FieldManager is the field manager of the objects that the controller applies.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/values"
 )

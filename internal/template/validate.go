@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/apply/ignore"
+	"zaentrum.io/zae/internal/kube/apply/ignore"
 )
 
 // Validate checks a Template. It repeats the main rules of the CRD, because files do not pass through an API server.

@@ -22,7 +22,7 @@ const (
 )
 
 // renderStopped covers the memory, CPU and time limits, since any of them may be hit first on a busy machine. The tests
-// of internal/worker distinguish them.
+// of internal/render/worker distinguish them.
 const renderStopped = "rendering the chart was stopped"
 
 // renderTimedOut is accepted for any chart, because the machine may be slow.

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 type addOptions struct {

@@ -11,7 +11,7 @@ import (
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // dryRun prints the plan for a request without storing anything. It fails if the plan is refused.

@@ -9,8 +9,8 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/login"
 	serverauth "zaentrum.io/zae/internal/portal/auth"
-	"zaentrum.io/zae/internal/session"
 )
 
 // verdict is the server's response to a new token.
@@ -50,11 +50,11 @@ func testToken(ctx context.Context, a *cmdutil.App, i client.Instance, s *signed
 // locateRole searches the claims that the server does not receive for the admin role, and returns the values that make
 // the server use them.
 func (s *signedIn) locateRole(ctx context.Context, me apitype.Me) string {
-	sent, _ := session.ParseClaims(s.AccessToken)
+	sent, _ := login.ParseClaims(s.AccessToken)
 	if s.provider == nil || serverauth.FindClaim(sent.All, me.AdminRole) != "" {
 		return ""
 	}
-	id, _ := session.ParseClaims(session.IDToken(s.response))
+	id, _ := login.ParseClaims(login.IDToken(s.response))
 	source, name, claim := apitype.ClaimsFromIDToken, "the ID token", serverauth.FindClaim(id.All, me.AdminRole)
 	if claim == "" && s.ClaimsFrom != apitype.ClaimsFromUserInfo {
 		source, name, claim = apitype.ClaimsFromUserInfo, "the userinfo response", serverauth.FindClaim(s.provider.UserInfo(ctx, s.response), me.AdminRole)

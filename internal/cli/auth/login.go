@@ -15,15 +15,15 @@ import (
 	"golang.org/x/oauth2"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/configfile"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/session"
+	"zaentrum.io/zae/internal/login"
 )
 
 type loginOptions struct {
@@ -97,7 +97,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if o.issuer != "" && !strings.HasPrefix(o.issuer, "https://") && !strings.HasPrefix(o.issuer, "http://") {
 		return fault.New(fault.Usage, "--issuer must be a URL, such as https://media.example.org/auth/realms/zaentrum")
 	}
-	if _, err := session.ParseRedirectURI(o.redirectURI); err != nil {
+	if _, err := login.ParseRedirectURI(o.redirectURI); err != nil {
 		return fault.New(fault.Usage, "--redirect-uri: %s", err)
 	}
 	if a.Token() != "" {
@@ -163,19 +163,19 @@ func renewalHint(s *signedIn) string {
 
 // signedIn is a new session. provider and response are nil for a token from stdin.
 type signedIn struct {
-	session.Session
-	provider *session.Provider
+	login.Session
+	provider *login.Provider
 	response *oauth2.Token
 }
 
-func newLoginResult(i client.Instance, sess session.Session, location session.Location) loginResult {
+func newLoginResult(i client.Instance, sess login.Session, location login.Location) loginResult {
 	doc := loginResult{
 		Instance: i.String(), Source: "keyring", File: location.File, Issuer: sess.Issuer, Client: sess.ClientID, Renewed: sess.RefreshToken != "",
 	}
 	if location.File != "" {
 		doc.Source = "file"
 	}
-	if c, ok := session.ParseClaims(sess.AccessToken); ok {
+	if c, ok := login.ParseClaims(sess.AccessToken); ok {
 		doc.User = cmp.Or(c.User, c.Name, c.Email)
 	}
 	if !sess.Expiry.IsZero() {
@@ -186,7 +186,7 @@ func newLoginResult(i client.Instance, sess session.Session, location session.Lo
 }
 
 // locationText describes where a session is stored and, for a file, why.
-func locationText(a *cmdutil.App, location session.Location) string {
+func locationText(a *cmdutil.App, location login.Location) string {
 	switch {
 	case location.File == "":
 		return "the system keyring"
@@ -218,12 +218,12 @@ func signInSettings(ctx context.Context, a *cmdutil.App, i client.Instance, o lo
 	return auth, nil
 }
 
-func signIn(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, o loginOptions) (*signedIn, error) {
+func signIn(ctx context.Context, a *cmdutil.App, b login.TokenSource, i client.Instance, o loginOptions) (*signedIn, error) {
 	auth, err := signInSettings(ctx, a, i, o)
 	if err != nil {
 		return nil, err
 	}
-	p, err := session.Discover(ctx, b.HTTP, auth.Issuer, auth.ClientID)
+	p, err := login.Discover(ctx, b.HTTP, auth.Issuer, auth.ClientID)
 	if err != nil {
 		return nil, err
 	}
@@ -234,7 +234,7 @@ func signIn(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client
 		return nil, err
 	}
 	a.Err.Redactor.Add(response.AccessToken)
-	token, err := session.Bearer(response, auth.ClaimsFrom)
+	token, err := login.Bearer(response, auth.ClaimsFrom)
 	if err != nil {
 		return nil, err
 	}
@@ -248,7 +248,7 @@ func signIn(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client
 }
 
 // authorize chooses the browser or device flow and prints the reason.
-func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where string, o loginOptions) (*oauth2.Token, error) {
+func authorize(ctx context.Context, a *cmdutil.App, p *login.Provider, where string, o loginOptions) (*oauth2.Token, error) {
 	browser, why := a.Browser()
 	switch {
 	case o.device:
@@ -261,7 +261,7 @@ func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where s
 	case browser != nil:
 		a.Err.Printf("signing in to %s with a browser: %s\n", where, why)
 		token, err := browserFlow(ctx, a, p, browser, o.redirectURI)
-		if !errors.Is(err, session.ErrNoBrowser) || !p.SupportsDevice() {
+		if !errors.Is(err, login.ErrNoBrowser) || !p.SupportsDevice() {
 			return token, err
 		}
 		a.Err.Printf("falling back to a device code: %s\n", fault.From(err).Message)
@@ -271,8 +271,8 @@ func authorize(ctx context.Context, a *cmdutil.App, p *session.Provider, where s
 	return deviceFlow(ctx, a, p)
 }
 
-func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, browser cmdutil.Opener, redirectURI string) (*oauth2.Token, error) {
-	options := session.BrowserOptions{
+func browserFlow(ctx context.Context, a *cmdutil.App, p *login.Provider, browser cmdutil.Opener, redirectURI string) (*oauth2.Token, error) {
+	options := login.BrowserOptions{
 		Timeout: a.Timing.Browser, RedirectURI: redirectURI,
 		Open: func(address string) <-chan error {
 			a.Err.Printf("\n  if no browser opens, visit this URL on this machine:\n  %s\n\n", address)
@@ -298,12 +298,12 @@ func browserFlow(ctx context.Context, a *cmdutil.App, p *session.Provider, brows
 	return renewable, err
 }
 
-func deviceFlow(ctx context.Context, a *cmdutil.App, p *session.Provider) (*oauth2.Token, error) {
+func deviceFlow(ctx context.Context, a *cmdutil.App, p *login.Provider) (*oauth2.Token, error) {
 	var running sync.WaitGroup
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	return p.DeviceLogin(ctx, func(device session.Prompt) {
+	return p.DeviceLogin(ctx, func(device login.Prompt) {
 		code := device.Code
 		if a.Err.TTY { // keep piped output parsable
 			code = spaced(code)
@@ -337,7 +337,7 @@ func countdown(ctx context.Context, a *cmdutil.App, expires time.Time) {
 const maxTokenText = 64 << 10
 
 // signInWithToken reads a token from stdin.
-func signInWithToken(ctx context.Context, a *cmdutil.App, b session.TokenSource, i client.Instance, _ loginOptions) (*signedIn, error) {
+func signInWithToken(ctx context.Context, a *cmdutil.App, b login.TokenSource, i client.Instance, _ loginOptions) (*signedIn, error) {
 	text, err := readToken(ctx, a)
 	token := strings.TrimSpace(text)
 	none := fault.New(fault.Usage, "no token on stdin").WithHint("zae login --token-stdin < token.txt")
@@ -352,7 +352,7 @@ func signInWithToken(ctx context.Context, a *cmdutil.App, b session.TokenSource,
 		return nil, fault.New(fault.Usage, "the token on stdin contains invalid characters").WithHint(tokenAlone)
 	}
 	a.Err.Printf("signing in to %s with the token from stdin\n", i)
-	claims, _ := session.ParseClaims(token)
+	claims, _ := login.ParseClaims(token)
 	if !claims.Expires.IsZero() && !claims.Expires.After(a.Process.Now()) {
 		return nil, fault.New(fault.Unauthenticated, "the token expired at %s", claims.Expires.UTC().Format(time.RFC3339)).
 			WithHint("pass a valid token, or sign in without --token-stdin")

@@ -10,7 +10,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/session"
+	"zaentrum.io/zae/internal/login"
 )
 
 // NewLogout returns the zae logout command.
@@ -82,7 +82,7 @@ func runLogoutAll(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error
 	if len(sessions) == 0 {
 		a.Err.Printf("not signed in to any server\n")
 	}
-	instances := cmdutil.Names(sessions, func(s session.Session) string { return s.Instance })
+	instances := cmdutil.Names(sessions, func(s login.Session) string { return s.Instance })
 	slices.Sort(instances)
 	instances = slices.Compact(instances)
 	var first error
@@ -105,7 +105,7 @@ func noteEnvToken(a *cmdutil.App) {
 }
 
 // signOut deletes and revokes the sessions of one server.
-func signOut(ctx context.Context, a *cmdutil.App, b session.TokenSource, instance string) (logoutResult, error) {
+func signOut(ctx context.Context, a *cmdutil.App, b login.TokenSource, instance string) (logoutResult, error) {
 	removed, err := b.Store.Delete(ctx, instance)
 	doc := logoutResult{Instance: instance, SignedOut: len(removed) > 0}
 	if err != nil {
@@ -124,13 +124,13 @@ func signOut(ctx context.Context, a *cmdutil.App, b session.TokenSource, instanc
 }
 
 // revoke revokes a session at the issuer. On failure it also prints a note.
-func revoke(ctx context.Context, a *cmdutil.App, b session.TokenSource, s session.Session) error {
+func revoke(ctx context.Context, a *cmdutil.App, b login.TokenSource, s login.Session) error {
 	if s.RefreshToken == "" && s.AccessToken == "" {
 		return fault.New(fault.Unauthenticated, "cannot revoke the session for %s: it is no longer in the keyring", s.Instance)
 	}
 	ctx, cancel := context.WithTimeout(ctx, revokeTimeout)
 	defer cancel()
-	p, err := session.Discover(ctx, b.HTTP, s.Issuer, s.ClientID)
+	p, err := login.Discover(ctx, b.HTTP, s.Issuer, s.ClientID)
 	if err == nil && !p.SupportsRevocation() {
 		a.Err.Printf("note: session deleted locally; issuer %s does not support revocation, so it remains valid until it expires\n", s.Issuer)
 		return fault.New(fault.Unavailable, "issuer %s does not support revocation", s.Issuer)

@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/session"
+	"zaentrum.io/zae/internal/login"
 )
 
 type whoamiOptions struct {
@@ -136,7 +136,7 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 }
 
 func (w *identity) setClaims(token string) {
-	c, ok := session.ParseClaims(token)
+	c, ok := login.ParseClaims(token)
 	if !ok {
 		return
 	}
@@ -157,7 +157,7 @@ func (w *identity) setState(err error, hasToken bool, now time.Time) error {
 		return fault.New(fault.Unauthenticated, "the token expired at %s", w.Expires.UTC().Format(time.RFC3339))
 	case err == nil:
 		w.State = stateValid
-	case errors.Is(err, session.ErrExpired), hasToken && f.Code == fault.Unauthenticated && expired:
+	case errors.Is(err, login.ErrExpired), hasToken && f.Code == fault.Unauthenticated && expired:
 		w.State = stateExpired
 	case f.Code == fault.Unauthenticated && hasToken:
 		w.State = stateRefused

@@ -11,13 +11,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 const chartHelp = `CHART is a chart directory, an archive (.tgz), oci://registry/path/chart or the https:// URL of an

@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/scaffold"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/scaffold"
 	"zaentrum.io/zae/internal/values"
 )
 

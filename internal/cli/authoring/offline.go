@@ -17,19 +17,19 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // offlineFlags are shared by the commands that run the operator's checks without a cluster.

@@ -13,17 +13,17 @@ import (
 	"github.com/spf13/pflag"
 	"go.uber.org/goleak"
 
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/engine/decorate"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/charttest"
-	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/workertest"
 	"zaentrum.io/zae/internal/values"
 )
 

@@ -12,19 +12,19 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/engine/decorate"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/engine/decorate"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // NewPlan returns the zae addon plan command.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zaentrum.io/zae/internal/atomicfile"
+	"zaentrum.io/zae/internal/base/atomicfile"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
 )
 

@@ -9,14 +9,14 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // mask replaces Secret data. It is invalid base64, so masked output cannot be applied by mistake.

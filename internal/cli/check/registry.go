@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -15,7 +16,6 @@ import (
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/plan"
 )
 
 // defaultFetch is the default --timeout. It exceeds the operator's own registry timeout.

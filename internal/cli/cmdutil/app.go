@@ -16,9 +16,9 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/session"
-	"zaentrum.io/zae/internal/trace"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/login"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 // Process is the environment that the CLI runs in.
@@ -34,7 +34,7 @@ type Process struct {
 	CacheDir func() (string, error)
 	Now      func() time.Time
 	// Keyring overrides the system keyring. It is called only when a session is needed.
-	Keyring func() session.Keyring
+	Keyring func() login.Keyring
 }
 
 // Timing holds the intervals and timeouts that tests override.
@@ -60,7 +60,7 @@ var DefaultTiming = Timing{
 	Poll: client.DefaultPoll, PollList: client.DefaultPollList, Tick: time.Second,
 	Degraded: 5 * time.Second, Registration: 30 * time.Second,
 	WriteGrace: 5 * time.Second, Revert: 30 * time.Second,
-	Keyring: session.KeyringTimeout, Browser: 5 * time.Minute,
+	Keyring: login.KeyringTimeout, Browser: 5 * time.Minute,
 	Versions: 3 * time.Second, Completion: 250 * time.Millisecond, PlanNotice: 2 * time.Second,
 }
 

@@ -1,6 +1,6 @@
 package cmdutil
 
-import "zaentrum.io/zae/internal/lazy"
+import "zaentrum.io/zae/internal/base/lazy"
 
 // AnnotationCatalogArg marks a command whose first argument can be a chart in the catalog.
 const AnnotationCatalogArg = "catalog-argument"

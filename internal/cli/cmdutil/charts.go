@@ -10,7 +10,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 // RegisterLoopback adds --allow-loopback-registry.

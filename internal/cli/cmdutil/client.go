@@ -8,13 +8,13 @@ import (
 	"slices"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/cli/configfile"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/session"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/login"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 // Instance returns the selected server.
@@ -84,18 +84,18 @@ func (a *App) clientOptions(i client.Instance) client.Options {
 }
 
 // Sessions returns the stored sessions, which are renewed on use.
-func (a *App) Sessions() (session.TokenSource, error) {
+func (a *App) Sessions() (login.TokenSource, error) {
 	dir, err := a.configDir()
 	if err != nil {
-		return session.TokenSource{}, err
+		return login.TokenSource{}, err
 	}
-	store, err := a.withKeyring(session.NewStore(dir))
+	store, err := a.withKeyring(login.NewStore(dir))
 	if err != nil {
-		return session.TokenSource{}, err
+		return login.TokenSource{}, err
 	}
-	return session.TokenSource{
+	return login.TokenSource{
 		Store: store, HTTP: a.web(), Now: a.Process.Now, Grace: a.Timing.WriteGrace,
-		OnFileFallback: func(to session.Location) {
+		OnFileFallback: func(to login.Location) {
 			a.Err.Printf("note: the renewed session was saved to %s (system keyring: %s)\n", to.File, to.FallbackReason)
 		},
 		OnSaveError: func(instance string, why error) {
@@ -112,7 +112,7 @@ func (a *App) Sessions() (session.TokenSource, error) {
 }
 
 // withKeyring applies the sessions setting to a store, without contacting the keyring.
-func (a *App) withKeyring(s *session.Store) (*session.Store, error) {
+func (a *App) withKeyring(s *login.Store) (*login.Store, error) {
 	where, _, err := a.Setting(configfile.KeySessions)
 	if err != nil {
 		return nil, err
@@ -129,15 +129,15 @@ func (a *App) withKeyring(s *session.Store) (*session.Store, error) {
 }
 
 // Keyring returns the keyring for sessions, or nil if there is none.
-func (a *App) Keyring() session.Keyring {
+func (a *App) Keyring() login.Keyring {
 	if a.Process.Keyring != nil {
 		return a.Process.Keyring()
 	}
-	return session.SystemKeyring(a.Process.Env)
+	return login.SystemKeyring(a.Process.Env)
 }
 
-func (a *App) web() session.HTTPConfig {
-	return session.HTTPConfig{Transport: a.roundTripper(), Safe: client.SafeScheme, Debug: a.debugHook(), Timeout: a.Timing.Request}
+func (a *App) web() login.HTTPConfig {
+	return login.HTTPConfig{Transport: a.roundTripper(), Safe: client.SafeScheme, Debug: a.debugHook(), Timeout: a.Timing.Request}
 }
 
 // Connect returns an authenticated client. It fetches the token immediately, so that a command fails before it prompts
@@ -176,7 +176,7 @@ func CheckEnvToken(token string) error {
 }
 
 // SessionToken returns the access token of the stored session.
-func SessionToken(ctx context.Context, b session.TokenSource, i client.Instance) (string, error) {
+func SessionToken(ctx context.Context, b login.TokenSource, i client.Instance) (string, error) {
 	token, err := b.Token(ctx, i.String())
 	if err == nil && !client.ValidToken(token) {
 		return "", fault.New(fault.Unauthenticated, "the stored token for %s contains invalid characters", i).

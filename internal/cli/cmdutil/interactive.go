@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Interactive reports whether the user can be prompted.

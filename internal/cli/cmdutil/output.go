@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 // Format is the value of -o. The zero value is a table.

@@ -13,16 +13,16 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/authoring"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/discovery"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/template"
 	"zaentrum.io/zae/internal/client"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 const maxCompletions = 500

@@ -15,11 +15,11 @@ import (
 	"github.com/gofrs/flock"
 	"github.com/spf13/viper"
 
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 // Keys in config.yaml. The environment variable ZAE_<KEY> overrides each setting.

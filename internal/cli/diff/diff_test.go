@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 const addonFile = `apiVersion: zaentrum.io/v1alpha1

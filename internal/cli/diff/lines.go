@@ -8,8 +8,8 @@ import (
 	"github.com/pmezard/go-difflib/difflib"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 )
 
 const contextLines = 3

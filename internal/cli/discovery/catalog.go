@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 const (

@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 )
 
 // NewDiscover returns the zae discover command.

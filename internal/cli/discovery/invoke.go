@@ -11,12 +11,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/session"
-	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/login"
 )
 
 const (
@@ -56,7 +56,7 @@ func invoke(ctx context.Context, a *cmdutil.App, s *Service, command *appmanifes
 		return err
 	}
 	c, err := a.Connect(ctx)
-	if errors.Is(err, session.ErrNoSession) { // the command may be public
+	if errors.Is(err, login.ErrNoSession) { // the command may be public
 		c = a.AnonymousClient(i)
 	} else if err != nil {
 		return err

@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
-	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // Flags are the flags of a command that an addon declares.

@@ -15,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/service/capability"
 )
 
 // operator is the third-party controller whose objects an extension renders.

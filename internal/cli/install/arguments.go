@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/cli/serve"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // checkArguments runs each server's own checks on the arguments of its Deployment. With SQLite, the working pod is

@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/deploy"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func runExport(ctx context.Context, a *cmdutil.App, o *installOptions) error {

@@ -14,8 +14,8 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/image"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/image"
 )
 
 // imagePush implements --push-image. The image is built first, because the plan needs its digest, and is pushed after

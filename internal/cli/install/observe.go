@@ -10,8 +10,8 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/helmrelease"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
 )
 

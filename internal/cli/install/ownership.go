@@ -9,10 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/helmrelease"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // ownership is the relation between an object of the chart and the live object with its name.

@@ -12,8 +12,8 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/helmrelease"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // alternatives lists, by object name, the ways to resolve a conflict with an object that a platform usually has.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // checkTakeOver fails if the values disable an object in --take-over, which would then be left unchanged.

@@ -18,8 +18,8 @@ import (
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 const (

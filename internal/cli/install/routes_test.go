@@ -23,9 +23,9 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/portal/auth"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 // newPreflight renders the chart with the values for a cluster that has the objects.

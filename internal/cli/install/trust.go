@@ -3,10 +3,10 @@ package install
 import (
 	"encoding/json"
 
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/trust"
 )
 
 // checkTrustPolicy rejects a policy that would keep every new pod from starting, and warns about each catalog source

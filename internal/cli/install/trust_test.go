@@ -9,8 +9,8 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"zaentrum.io/zae/internal/testutil/signtest"
-	"zaentrum.io/zae/internal/trust"
+	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/test/signtest"
 )
 
 func TestExport_TrustPolicy(t *testing.T) {

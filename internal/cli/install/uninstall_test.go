@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/clustertest"
 )
 
 func TestMain(m *testing.M) {

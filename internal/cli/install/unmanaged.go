@@ -10,11 +10,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/helmrelease"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // otherUsers returns the Deployments outside the release that need the CRDs of an API group.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/compare"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/compare"
-	"zaentrum.io/zae/internal/display"
 )
 
 // maxPerKind limits the printed differences of one kind. The JSON output has all of them.

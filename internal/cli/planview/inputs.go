@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/inputs"
-	addonplan "zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 func (v *View) printInputs(p *ui.Printer) {

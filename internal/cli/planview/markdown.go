@@ -5,12 +5,12 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/inputs"
-	addonplan "zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Markdown summarizes a plan for a pull request. show sanitizes text; chart content is never interpreted as markup.

@@ -3,9 +3,9 @@ package planview
 import (
 	"cmp"
 
+	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
-	addonplan "zaentrum.io/zae/internal/plan"
 )
 
 // opKeep counts the objects that have no row.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/manifest"
-	addonplan "zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // PrintTemplateChanges prints one row per change in the plan of a template instance.

@@ -14,12 +14,12 @@ import (
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/client"
-	"zaentrum.io/zae/internal/inputs"
-	addonplan "zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // View presents an addon's plan in comparison with what is deployed.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 )
 
 func (v *View) printNotices(p *ui.Printer) {

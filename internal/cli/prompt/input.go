@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // NewQuestion returns the prompt for an input.

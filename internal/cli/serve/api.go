@@ -22,9 +22,9 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/web"
 )
 

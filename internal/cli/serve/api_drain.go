@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 )
 
 // delayShutdown returns a context that is done delay after stop. Kubernetes sends SIGTERM while it is still removing the

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 func TestDelayShutdown_StartsAtStop(t *testing.T) {

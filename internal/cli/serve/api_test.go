@@ -14,9 +14,9 @@ import (
 
 	"go.uber.org/goleak"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 // fileFlags name files in a pod, which CheckArgs cannot read.

@@ -15,10 +15,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/validate/content"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/trust"
 )
 
 // runController runs one controller until ctx is canceled.

@@ -10,12 +10,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"zaentrum.io/zae/internal/capability"
-	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator/service"
 	"zaentrum.io/zae/internal/operator/service/license"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/connection"
 )
 
 // servicesOptions holds the flags of the services controller.

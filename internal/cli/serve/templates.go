@@ -14,8 +14,8 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/template"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/worker"
 )
 
 type templatesOptions struct {

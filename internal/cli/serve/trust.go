@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/trust"
 )
 
 // registerTrustPolicy adds --trust-policy. The file is read while the flags are parsed, so a process never starts with

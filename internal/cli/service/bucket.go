@@ -13,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/pgarchive"
+	"zaentrum.io/zae/internal/service/pgarchive"
 )
 
 // listBucket prints the archives in a destination. If service is set, it omits those of other services.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/testutil/s3test"
+	"zaentrum.io/zae/internal/test/s3test"
 )
 
 func TestBackups_ListsABucketWithoutAServer(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/service/capability"
 )
 
 type scanOptions struct {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // canonicalTime converts the times that PostgreSQL and date print to RFC 3339 in UTC. It returns "" for any other text,

@@ -21,10 +21,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/workertest"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/workertest"
 )
 
 // kubeconfig returns a --kubeconfig argument for config, with zaentrum as the namespace.

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/charttest"
 )
 
 func TestExample_MatchesGoldenFiles(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/worker"
 )
 
 // rendererFlags are shared by the commands that render.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/template"
 )
 

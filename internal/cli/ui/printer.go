@@ -13,8 +13,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/term"
 
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // Printer writes to a stream, removing control characters and secrets from format arguments. It is safe for concurrent

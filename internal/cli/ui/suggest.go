@@ -3,7 +3,7 @@ package ui
 import (
 	"strings"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 // Nearest returns the closest candidate within two edits of word, or "".

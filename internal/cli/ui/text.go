@@ -8,8 +8,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/display"
 )
 
 // EscapeControls escapes as \uXXXX the control characters that JSON allows unescaped.

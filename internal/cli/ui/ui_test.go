@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func TestNearest(t *testing.T) {

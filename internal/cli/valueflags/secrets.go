@@ -9,12 +9,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/prompt"
-	"zaentrum.io/zae/internal/display"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // secretFiles reads the --secret-values files, whose keys may be nested or dotted. owner maps each path that another

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 const (

@@ -13,9 +13,9 @@ import (
 	"helm.sh/helm/v3/pkg/strvals"
 
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 const (

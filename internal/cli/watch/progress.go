@@ -8,8 +8,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
-	"zaentrum.io/zae/internal/display"
 )
 
 // Progress prints an addon's progress: redrawn in place on a terminal, otherwise one line or event per change.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Assignment sets a value at a path.

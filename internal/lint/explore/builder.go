@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // builder derives sample values for lists, maps and unions from the schema document. Callers must validate them.

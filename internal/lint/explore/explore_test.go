@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 func spaceOf(t *testing.T, schema string, defaults map[string]any) *Space {

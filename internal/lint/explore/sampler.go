@@ -10,10 +10,10 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // Sampler creates deterministic sample values that satisfy a schema.

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // ValueSet holds a scenario's values, split into plain, secret and generated ones.

@@ -4,8 +4,8 @@ import (
 	"maps"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/report"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // objectIndex holds the objects of one render and the findings about them.

@@ -3,8 +3,8 @@ package refs
 import (
 	"strconv"
 
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/source"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // node is a field of an object. Missing fields are nodes too, so lookups can be chained without checks.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/rules"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // checkProbePorts reports named ports that a probe or hook uses but its own container does not declare.

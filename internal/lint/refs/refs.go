@@ -6,9 +6,9 @@ import (
 	"cmp"
 	"fmt"
 
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
-	"zaentrum.io/zae/internal/manifest"
 )
 
 // Check returns the broken references among objects. Findings quote a name only if isLiteral accepts it, because any

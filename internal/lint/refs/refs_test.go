@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // findingsIn returns the severity, rule and path of each broken reference in a manifest.

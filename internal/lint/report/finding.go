@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
 )

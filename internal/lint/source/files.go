@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/lazy"
 )
 
 // Well-known chart files.

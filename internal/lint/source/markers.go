@@ -8,8 +8,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/render"
 )
 

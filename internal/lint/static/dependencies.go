@@ -5,11 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // checkConditions reports dependency conditions that name no boolean. Helm ignores them and enables the dependency.

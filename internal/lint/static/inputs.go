@@ -6,12 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // maxInputPath is the platform's limit on the length of an input path.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // parsedValue is a value that a template passes to a parsing function.

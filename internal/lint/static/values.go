@@ -7,10 +7,10 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // isExternal reports whether a path belongs to the platform or to subcharts.

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/test/clustertest"
 )
 
 func denies(g *operator.APIServerGuard, addr string) bool {

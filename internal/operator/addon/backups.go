@@ -7,9 +7,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/operator/addon/charts"
-	"zaentrum.io/zae/internal/operator/backup"
+	"zaentrum.io/zae/internal/operator/addonbackup"
 )
 
 // awaitBackup holds a change of chart until the addon is backed up. An automatic rollback must not depend on the
@@ -36,8 +36,8 @@ func (r *reconciler) heldOutcome(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 }
 
 // backupSources returns what the backup controller needs from this one. It runs concurrently, and so uses no addon state.
-func (r *reconciler) backupSources(fetcher charts.Fetcher) backup.Addons {
-	return backup.Addons{Fetch: fetcher.Fetch, DeployedSpec: func(ctx context.Context, a *v1alpha1.ZaentrumAddon) (spec v1alpha1.ZaentrumAddonSpec, err error) {
+func (r *reconciler) backupSources(fetcher charts.Fetcher) addonbackup.Addons {
+	return addonbackup.Addons{Fetch: fetcher.Fetch, DeployedSpec: func(ctx context.Context, a *v1alpha1.ZaentrumAddon) (spec v1alpha1.ZaentrumAddonSpec, err error) {
 		a = a.DeepCopy()
 		r.loadDeployedValues(ctx, a)
 		spec, known := a.DeployedSpec()

@@ -12,11 +12,11 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/operator/addon/resources"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // bindingGrace is how long a new spec waits for the services controller to create its binding Secrets.

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/compare"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/addon/compare"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // deployedRenderTimeout limits the render of the deployed chart, so that a slow registry cannot block a plan that

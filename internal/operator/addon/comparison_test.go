@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/testutil/signtest"
+	"zaentrum.io/zae/internal/test/signtest"
 )
 
 func TestComparison_InPreviewsAndPlans(t *testing.T) {

@@ -25,9 +25,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
@@ -35,7 +35,7 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/secretgc"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
-	"zaentrum.io/zae/internal/operator/backup"
+	"zaentrum.io/zae/internal/operator/addonbackup"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
 )
@@ -59,7 +59,7 @@ type Options struct {
 	// Prober checks whether their NetworkPolicies are enforced. It must be nil outside the pod network.
 	Prober *netpol.Prober
 	// Backups is optional.
-	Backups backup.Options
+	Backups addonbackup.Options
 
 	Workers       int           // concurrent reconciles per shard; default 8
 	Resync        time.Duration // longest time between reconciles of an addon; default 5m
@@ -148,7 +148,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if r.policies, err = netpol.New(mgr, s.Namespace); err != nil {
 		return nil, err
 	}
-	if r.backups, err = backup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, r.backupSources(c.Fetcher), c.Now); err != nil {
+	if r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, r.backupSources(c.Fetcher), c.Now); err != nil {
 		return nil, err
 	}
 	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, References: references}

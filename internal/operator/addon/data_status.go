@@ -7,10 +7,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // setOwned records the PVCs among objects, except those that await adoption, and which of the objects that were pending

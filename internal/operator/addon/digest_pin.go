@@ -9,10 +9,10 @@ import (
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/charts"
-	"zaentrum.io/zae/internal/plan"
 )
 
 // resolvedChart is what a chart reference currently points to.

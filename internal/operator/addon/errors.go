@@ -11,13 +11,13 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/health"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
-	"zaentrum.io/zae/internal/operator/backup"
+	"zaentrum.io/zae/internal/operator/addonbackup"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -39,7 +39,7 @@ func (r *reconciler) outcomeOfError(ctx context.Context, a *v1alpha1.ZaentrumAdd
 	if wait, ok := errors.AsType[*engine.Waiting](err); ok {
 		return &outcome{waiting: wait.Reason, retryAfter: wait.After}, nil
 	}
-	if hold, ok := errors.AsType[*backup.Hold](err); ok {
+	if hold, ok := errors.AsType[*addonbackup.Hold](err); ok {
 		o, err := r.heldOutcome(ctx, a, hold.Reason, hold.Message)
 		if err == nil {
 			o.retryAfter = slowRetry // no event reports that a failed backup may be tried again

@@ -36,18 +36,18 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/testutil/charttest"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/workertest"
-	"zaentrum.io/zae/internal/trust"
+	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/workertest"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
 )
 
 // renderPool is shared by all operators, because starting worker processes is expensive.

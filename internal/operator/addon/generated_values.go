@@ -15,14 +15,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
-	"zaentrum.io/zae/internal/plan"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // generator returns a function that reads the addon's stored generated values and creates any that are missing. Writes

@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/inputs"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 )
 

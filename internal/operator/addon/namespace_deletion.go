@@ -5,7 +5,7 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/kube/informer"
 )
 
 // watchNamespace detects the deletion of the watched namespace. Five seconds later Kubernetes deletes its contents in

@@ -3,8 +3,8 @@ package addon
 import (
 	"time"
 
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // lastRender caches the output of a chart that renders differently each time. Without it, each apply would trigger a

@@ -9,11 +9,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply/health"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
-	"zaentrum.io/zae/internal/plan"
 )
 
 // Condition reasons.

@@ -15,9 +15,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/operator/backup"
+	"zaentrum.io/zae/internal/operator/addonbackup"
 )
 
 var update = flag.Bool("update", false, "regenerate the permissions table in docs/permissions.md")
@@ -26,7 +26,7 @@ func TestPermissions_Documented(t *testing.T) {
 	type row struct{ verb, what, without string }
 	var order []row
 	resources := map[row][]string{}
-	for _, n := range operator.RequiredPermissions(addonController{Options{Backups: backup.Options{Repository: "s3:example"}}}, true) {
+	for _, n := range operator.RequiredPermissions(addonController{Options{Backups: addonbackup.Options{Repository: "s3:example"}}}, true) {
 		r := row{n.Verb, n.Purpose, n.Impact}
 		if resources[r] == nil {
 			order = append(order, r)

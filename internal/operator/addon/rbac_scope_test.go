@@ -13,8 +13,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // bind binds the fixture's Role to the service account in namespace, and waits until that takes effect.

@@ -19,17 +19,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/kube/informer"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
-	"zaentrum.io/zae/internal/operator/backup"
+	"zaentrum.io/zae/internal/operator/addonbackup"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
 )
@@ -42,7 +42,7 @@ type reconciler struct {
 	namespace *informer.Informer[*corev1.Namespace] // nil if cluster-wide
 	policies  *netpol.Policies
 	probes    *probeRunner
-	backups   *backup.Controller
+	backups   *addonbackup.Controller
 	apps      values.Apps
 	format    statuspatch.Format
 	charts    charts.Fetcher

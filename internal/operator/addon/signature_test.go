@@ -14,8 +14,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/testutil/signtest"
-	"zaentrum.io/zae/internal/trust"
+	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/test/signtest"
 )
 
 func (h *fixture) sign(s *signtest.Signer, chart, version string) {

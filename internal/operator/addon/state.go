@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/contention"
 	"zaentrum.io/zae/internal/operator/addon/drift"

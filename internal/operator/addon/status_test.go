@@ -11,7 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
-	"zaentrum.io/zae/internal/testutil/fields"
+	"zaentrum.io/zae/internal/test/fields"
 )
 
 func TestSummarizeSecrets_KeepsNewest(t *testing.T) {

@@ -14,10 +14,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/health"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/health"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // maxSteadyResyncs is how many resyncs may skip rendering. The periodic full reconcile catches anything missed.

@@ -14,11 +14,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/charts"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
 )
 
 // counting wraps the worker and the fetcher to count calls and inject failures.

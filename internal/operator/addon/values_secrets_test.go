@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/addon/plan"
 )
 
 // waitDriftCorrected edits a ConfigMap and waits until a reconcile reverts it.

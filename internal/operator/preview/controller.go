@@ -19,10 +19,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/informer"
-	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/kube/informer"
+	"zaentrum.io/zae/internal/kube/lenient"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 )

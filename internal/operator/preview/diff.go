@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 const (

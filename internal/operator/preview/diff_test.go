@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func TestDiff(t *testing.T) {

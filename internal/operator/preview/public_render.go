@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/engine/decorate"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/engine"
-	"zaentrum.io/zae/internal/engine/decorate"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/worker"
 )
 
 // placeholders are tried in order, because a template may require a secret to have a certain format. They are

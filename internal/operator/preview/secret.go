@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/engine"
+	"zaentrum.io/zae/internal/addon/engine"
 )
 
 var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")

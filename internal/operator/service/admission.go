@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/operator/service/license"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // licenseKey is the key of the token in the license Secret.

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/serviceplan"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/test/charttest"
 )
 
 // BenchmarkServices runs the zae binary with 50 or 500 managed services beside 2,000 unrelated Deployments. Select a

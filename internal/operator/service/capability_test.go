@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/capability"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 const (

@@ -8,11 +8,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/operator/service/capabilities"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // desiredCapability returns the operator that the spec needs, or "".

@@ -9,11 +9,11 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/capability"
-	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // connect publishes the connection Secret and waits for the datastore.

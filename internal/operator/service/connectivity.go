@@ -4,9 +4,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/service/connection"
 )
 
 // monitorConnection checks the published connection for as long as its datastore is ready.

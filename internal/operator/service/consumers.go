@@ -11,7 +11,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // consumers are the users of a service.

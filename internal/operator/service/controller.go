@@ -26,14 +26,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/capability"
-	"zaentrum.io/zae/internal/connection"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/service/capabilities"
 	"zaentrum.io/zae/internal/operator/service/monitor"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/telemetry"
 )
 

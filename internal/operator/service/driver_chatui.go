@@ -6,10 +6,10 @@ import (
 	"strconv"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/capability"
-	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/connection"
 )
 
 var chatUIDriver = driver{

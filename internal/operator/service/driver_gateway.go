@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/service/connection"
 )
 
 // envRevision restarts a gateway when the connection of its database changes.

@@ -10,10 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
-	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/restore"
 	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/service/connection"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -43,7 +43,7 @@ func postgresSpec(in input, _ string) tree {
 		spec = values.Overlay(spec, tree{"storage": tree{"size": size, "resizeInUseVolumes": false}})
 	}
 	if in.postgres.archive != "" {
-		backup.AddArchive(spec, in.postgres.archive)
+		archive.AddArchive(spec, in.postgres.archive)
 	}
 	if in.postgres.restore != nil {
 		restore.AddBootstrap(spec, in.Name, in.postgres.restore)
@@ -117,13 +117,13 @@ func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
 		return c.Name == "postgres" && running != "" && version != "" && running != version
 	})
 	plugins, _ := d.field("spec.plugins").([]any)
-	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == backup.Sidecar })
+	hasSidecar := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == archive.Sidecar })
 	switch {
 	case d.stringField("spec.bootstrap.recovery.source") == restore.Source:
 	case hasSidecar:
 		outdated = outdated || (len(plugins) == 0 && d.field("spec.replica") == nil) || restore.TrustsSource(pod, d.Name)
 	default:
-		outdated = outdated || backup.ArchiveOf(d.object) != ""
+		outdated = outdated || archive.Of(d.object) != ""
 	}
 	return ready && !outdated && pod.DeletionTimestamp == nil
 }

@@ -10,10 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	addons "zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/values"
 )
 

@@ -15,7 +15,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/test/clustertest"
 )
 
 const upstreamKinds = "Cluster KeeperCluster ClickHouseCluster Redis RedisReplication LiteLLMInstance"

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"testing"
 
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 var finalizerTests = map[string]func(*fixture){

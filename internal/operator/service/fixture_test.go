@@ -18,15 +18,15 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/service"
+	"zaentrum.io/zae/internal/service/capability"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/s3test"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/s3test"
+	"zaentrum.io/zae/internal/test/upstreamtest"
 )
 
 // cluster is the state that a top-level test shares with its subtests.

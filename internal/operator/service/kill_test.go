@@ -15,9 +15,9 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/capability"
-	"zaentrum.io/zae/internal/serviceplan"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/serviceplan"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // fakeKill makes the API server see a killed process: one write is applied but its response is lost, and no later

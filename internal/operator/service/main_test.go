@@ -22,9 +22,9 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
-	"zaentrum.io/zae/internal/testutil/workertest"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/workertest"
 )
 
 const (

@@ -12,10 +12,10 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // bookkeeping returns the annotations that zae sets on an upstream resource.
@@ -53,7 +53,7 @@ func (p *pass) handOver(ctx context.Context, o services.ObjectReference) error {
 	if live == nil || !p.Owns(live) {
 		return err
 	}
-	backup.ClearStop(live)
+	archive.ClearStop(live)
 	annotations := live.GetAnnotations()
 	maps.DeleteFunc(annotations, func(name, _ string) bool { return slices.Contains(p.bookkeeping(), name) })
 	live.SetAnnotations(annotations)

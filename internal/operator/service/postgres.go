@@ -9,13 +9,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
-	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/restore"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // This file connects the reconciler to the processes that only PostgreSQL has.
@@ -24,7 +24,7 @@ func (p *pass) copier() datacopy.Copier {
 	return datacopy.Copier{Scope: p.Scope, Addons: p.consumers.addons}
 }
 
-func (p *pass) backups() backup.Manager { return backup.Manager{Scope: p.Scope} }
+func (p *pass) backups() archive.Manager { return archive.Manager{Scope: p.Scope} }
 
 func (p *pass) restorer() restore.Restorer { return restore.Restorer{Manager: p.backups()} }
 
@@ -95,8 +95,8 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	outgoing := backedUp != "" && !primary.Is(services.ObjectReference{Kind: serviceplan.KindCluster, Name: backedUp})
 	if outgoing {
 		cluster, err := p.ownedCluster(ctx, backedUp)
-		if archive := backup.ArchiveOf(cluster); archive != "" {
-			err = p.backups().Reconcile(ctx, cluster, archive, false)
+		if name := archive.Of(cluster); name != "" {
+			err = p.backups().Reconcile(ctx, cluster, name, false)
 		}
 		if err != nil {
 			return err
@@ -109,17 +109,17 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	if cluster == nil {
 		return cmp.Or(result, err)
 	}
-	if backup.ClearStop(cluster) { // its deletion was called off
+	if archive.ClearStop(cluster) { // its deletion was called off
 		err := p.UpdateObject(ctx, cluster)
 		return cmp.Or[error](err, result, pending.Waiting("DatastoreNotReady", "restarting Cluster/%s", cluster.GetName()))
 	}
-	archive := backup.ArchiveOf(cluster)
+	archiveName := archive.Of(cluster)
 	switch {
-	case backedUp == "" || archive == "":
+	case backedUp == "" || archiveName == "":
 	case outgoing:
 		err = p.backups().PrepareIncoming(ctx, cluster)
 	default:
-		err = p.backups().Reconcile(ctx, cluster, archive, result == nil)
+		err = p.backups().Reconcile(ctx, cluster, archiveName, result == nil)
 	}
 	if err == nil && serviceplan.Restoring(p.Service) {
 		err = p.restorer().Advance(ctx, cluster, nil)
@@ -127,7 +127,7 @@ func (p *pass) reconcileBackups(ctx context.Context, result error) error {
 	if err = cmp.Or(err, result); err != nil {
 		return err
 	}
-	if err := p.backups().Prune(ctx, cluster.GetName(), archive); err != nil {
+	if err := p.backups().Prune(ctx, cluster.GetName(), archiveName); err != nil {
 		return err
 	}
 	if record := p.Service.Status.Applied; backedUp == "" && len(record.Orphans) == 0 {

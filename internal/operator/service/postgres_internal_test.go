@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/archive"
 )
 
 func TestPostgresImage(t *testing.T) {
@@ -33,7 +33,7 @@ func TestCheckInstances(t *testing.T) {
 			Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}},
 		}
 	}
-	plain, withPlugin := pod("mirror/pg:17.5", "bootstrap"), pod("pg:17.5", backup.Sidecar)
+	plain, withPlugin := pod("mirror/pg:17.5", "bootstrap"), pod("pg:17.5", archive.Sidecar)
 	for name, tc := range map[string]struct {
 		instances int64
 		archive   bool
@@ -51,7 +51,7 @@ func TestCheckInstances(t *testing.T) {
 	} {
 		spec := tree{"instances": tc.instances, "imageName": "pg:17.5"}
 		if tc.archive {
-			backup.AddArchive(spec, "a")
+			archive.AddArchive(spec, "a")
 		}
 		d := &datastore{object: &unstructured.Unstructured{Object: tree{"spec": spec, "status": tree{"readyInstances": int64(len(tc.pods))}}}}
 		if got := fmt.Sprint(checkInstances(d, tc.pods)); !strings.Contains(got, tc.want) {

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 

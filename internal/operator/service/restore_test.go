@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"zaentrum.io/zae/internal/testutil/s3test"
+	"zaentrum.io/zae/internal/test/s3test"
 )
 
 var lastCommit = time.Date(2026, 1, 31, 14, 5, 0, 123456000, time.UTC)

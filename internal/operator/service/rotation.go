@@ -14,11 +14,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // These annotations are written to the datastore's Secret together with a new password.

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // checkRefused requests a rotation, and checks that it is refused without changing the phase or the password.

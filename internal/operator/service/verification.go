@@ -8,10 +8,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
-	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/pending"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // checkReplacement returns nil if next is known to work and to be independent of the datastores that the migration
@@ -58,7 +58,7 @@ func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _
 			return nil, err
 		}
 		// A Cluster that is shut down to archive its last writes was verified before, and can no longer be asked.
-		shutDown := d != nil && d.object != nil && d.object.GetAnnotations()[backup.AnnotationStoppedAt] != ""
+		shutDown := d != nil && d.object != nil && d.object.GetAnnotations()[archive.AnnotationStoppedAt] != ""
 		if d != nil && !d.deleting && !shutDown {
 			replaced = append(replaced, d)
 		}

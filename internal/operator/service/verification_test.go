@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/testutil/postgrestest"
+	"zaentrum.io/zae/internal/test/postgrestest"
 )
 
 // fakeDial resolves only the names that tests have registered, so that the controller reaches nothing but loopback.

@@ -15,9 +15,9 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/kube/informer"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // compact drops the fields that are never read from the cache.

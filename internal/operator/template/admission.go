@@ -15,11 +15,11 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	addonv1alpha1 "zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/ignore"
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/ignore"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // admit allows or denies an update or delete of an object managed with sync: strict. The webhook's match conditions

@@ -17,11 +17,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/helmrelease"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/testutil/clustertest"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/test/clustertest"
 )
 
 // BenchmarkConvergence compares the controller with kubectl apply --server-side of the same children and AppProjects.

@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 )
 
 // cacheInitRetries retries a request sooner than the API server asks while its watch cache for a kind initializes. That

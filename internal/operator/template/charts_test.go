@@ -6,8 +6,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"zaentrum.io/zae/internal/testutil/charttest"
-	"zaentrum.io/zae/internal/testutil/signtest"
+	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/signtest"
 )
 
 func TestHelm_TrustPolicyKeepsDeployedChartMaintained(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	controllerevent "sigs.k8s.io/controller-runtime/pkg/event"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/operator"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply"
 )
 
 // waitingError ends a pass without failing the instance.

@@ -31,15 +31,15 @@ import (
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/testutil/clustertest"
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/testutil/upstreamtest"
-	"zaentrum.io/zae/internal/testutil/workertest"
-	"zaentrum.io/zae/internal/trust"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/test/clustertest"
+	"zaentrum.io/zae/internal/test/tier"
+	"zaentrum.io/zae/internal/test/upstreamtest"
+	"zaentrum.io/zae/internal/test/workertest"
 )
 
 func TestMain(m *testing.M) {

@@ -16,10 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/async"
-	"zaentrum.io/zae/internal/informer"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/informer"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // scope identifies an informer. An empty namespace or name matches all.

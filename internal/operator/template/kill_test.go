@@ -24,12 +24,12 @@ import (
 	"k8s.io/client-go/rest"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/testutil/tier"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 const processEnv = "ZAE_TEST_TEMPLATE_CONTROLLER"

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 // fieldsModel renders each name as a label, as an item of a list with keys, and as an item of an atomic list. It also

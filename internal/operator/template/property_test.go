@@ -11,8 +11,8 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 var bindingKind = rbacv1.SchemeGroupVersion.WithKind("RoleBinding")

@@ -10,9 +10,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/apply/ignore"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/ignore"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/template"
 )

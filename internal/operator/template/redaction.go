@@ -5,7 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/redact"
 )
 

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/internal/lastwrite"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/lastwrite"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // releasable returns the obsolete partial objects that no failure could explain, split by whether they lose fields.

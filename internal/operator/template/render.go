@@ -16,12 +16,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/apply/ignore"
-	"zaentrum.io/zae/internal/apply/object"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/manifest"
+	"zaentrum.io/zae/internal/kube/apply/ignore"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/template"
-	"zaentrum.io/zae/internal/worker"
 )
 
 func (r *reconciler) checkTrusted(what, namespace string) error {

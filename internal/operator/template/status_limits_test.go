@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 func TestStatus_FitsALargeInstance(t *testing.T) {

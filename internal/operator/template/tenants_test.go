@@ -9,9 +9,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/testutil/charttest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 var (

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
+	"zaentrum.io/zae/internal/kube/apply"
 )
 
 // watches runs one informer per scope for as long as the scope has a subscriber.

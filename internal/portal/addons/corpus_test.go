@@ -14,9 +14,9 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	schema "zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/values"
+	schema "zaentrum.io/zae/internal/values/inputs"
 )
 
 // corpusDir holds schemas shared with the settings page's tests. Each has an input (addon.json) and the resulting API

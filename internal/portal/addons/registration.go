@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"slices"
 
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 // Registration is a chart addon's registration status.

@@ -12,8 +12,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/services"
-	"zaentrum.io/zae/internal/serviceplan"
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // Removal serves GET /api/portal/addon-charts/{name}/removal. The API cannot read the objects, so it uses the status.

@@ -8,9 +8,9 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
-	schema "zaentrum.io/zae/internal/inputs"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	schema "zaentrum.io/zae/internal/values/inputs"
 )
 
 // chartInputs returns the planned chart's inputs and groups, or nil without a usable schema. The schema is untrusted,

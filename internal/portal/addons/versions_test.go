@@ -8,7 +8,7 @@ import (
 
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/testutil/charttest"
+	"zaentrum.io/zae/internal/test/charttest"
 )
 
 func TestVersionCache_ExpiryAndEviction(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 // User returns the name of the caller, or else their subject.

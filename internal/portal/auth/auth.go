@@ -17,7 +17,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/session"
+	"zaentrum.io/zae/internal/login"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -106,7 +106,7 @@ func New(a Config, now func() time.Time, tracing *telemetry.Tracing) (*Authentic
 	if a.ClaimsFrom != "" && a.ClaimsFrom != apitype.ClaimsFromAccessToken && !a.usesIDTokens() {
 		return nil, errors.New("portal: the source of claims must be access-token, id-token or userinfo")
 	}
-	if _, err := session.ParseRedirectURI(a.CLIRedirectURI); err != nil {
+	if _, err := login.ParseRedirectURI(a.CLIRedirectURI); err != nil {
 		return nil, fmt.Errorf("portal: %w", err)
 	}
 	return &Authenticator{Config: a, issuer: newIssuer(a, now, tracing)}, nil

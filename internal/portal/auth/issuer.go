@@ -16,10 +16,10 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 const (

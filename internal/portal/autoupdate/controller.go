@@ -13,9 +13,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/kube/informer"
 	"zaentrum.io/zae/internal/portal/addons"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"

@@ -14,7 +14,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lastwrite"
+	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/util/retry"
 
-	"zaentrum.io/zae/internal/apply/object"
+	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
 // DeclaredFields returns the top-level spec fields that an external manager applies, client-side or server-side.

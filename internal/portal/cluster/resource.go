@@ -18,8 +18,8 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lenient"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/kube/lenient"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 // Resource is a ZaentrumAddon with a typed view. Writes use Object, which preserves fields unknown to this release.

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/informer"
-	"zaentrum.io/zae/internal/lenient"
+	"zaentrum.io/zae/internal/kube/informer"
+	"zaentrum.io/zae/internal/kube/lenient"
 )
 
 // Watch is the addon informer that registration, event streams and List share.

@@ -8,7 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
 )
 

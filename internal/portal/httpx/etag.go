@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // ETags is a parsed If-Match header. nil matches any tag.

@@ -20,7 +20,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/values"
 )
 

@@ -14,8 +14,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/apply/object"
-	"zaentrum.io/zae/internal/display"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
 // errNoTimestamp means that the kubelet sent an error message in place of a log, which it does with status 200.

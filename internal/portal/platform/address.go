@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // Registered is the response to registering an addon by address.

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"zaentrum.io/zae/internal/netguard"
+	"zaentrum.io/zae/internal/base/netguard"
 )
 
 const (

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"strings"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // mount is where an app is served: below the portal, as its API, which requires a token, or its console, which does

@@ -12,14 +12,14 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 const (

@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/klog/v2"
 
-	"zaentrum.io/zae/internal/fence"
+	"zaentrum.io/zae/internal/kube/fence"
 	"zaentrum.io/zae/internal/portal/cluster"
 )
 

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/proxy"
-	"zaentrum.io/zae/internal/store/appmanifest"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 )
 
 const (

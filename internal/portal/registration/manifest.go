@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/portal/access"
-	"zaentrum.io/zae/internal/store/appmanifest"
 )
 
 // manifestOf returns the manifest that an addon's chart declares, or else the one that it serves at address. An isolated

@@ -18,16 +18,16 @@ import (
 	"k8s.io/client-go/util/workqueue"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/async"
+	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/kube/informer"
 	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
-	"zaentrum.io/zae/internal/store"
-	"zaentrum.io/zae/internal/store/appmanifest"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/trace"
+	"zaentrum.io/zae/internal/telemetry/trace"
 	"zaentrum.io/zae/internal/values"
 )
 

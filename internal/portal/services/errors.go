@@ -8,8 +8,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/lazy"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )

@@ -24,7 +24,7 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/memo"
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/values"
 )
 

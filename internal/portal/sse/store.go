@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"zaentrum.io/zae/internal/store"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 // Observe wraps db so that registration changes made through it are published immediately.

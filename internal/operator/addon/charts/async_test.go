@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/engine"
 	"zaentrum.io/zae/internal/fault"
 )
 

@@ -12,9 +12,9 @@ import (
 	"golang.org/x/time/rate"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
-	"zaentrum.io/zae/internal/manifest"
-	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 const (

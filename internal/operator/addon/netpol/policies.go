@@ -20,9 +20,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/informer"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/informer"
 )
 
 // Policies reads and writes the addons' policies. It has its own informer, so that addons without a policy work even if

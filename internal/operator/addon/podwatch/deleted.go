@@ -6,7 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apply/health"
+	"zaentrum.io/zae/internal/kube/apply/health"
 )
 
 const maxDeletedPods = 256

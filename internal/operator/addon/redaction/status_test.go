@@ -13,8 +13,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/redact"
-	"zaentrum.io/zae/internal/testutil/fields"
-	"zaentrum.io/zae/internal/worker"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/test/fields"
 )
 
 // notRedacted lists the status fields that are exempt from redaction, with the reason.

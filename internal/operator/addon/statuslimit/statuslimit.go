@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/plan"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 // MaxMessage keeps messages readable. The API would allow 32 KiB.

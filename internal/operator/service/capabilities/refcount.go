@@ -10,9 +10,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/capability"
 	"zaentrum.io/zae/internal/operator/service/scope"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/capability"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // InUse asks the API server whether a service or request needs a capability directly. It guards every uninstall.

@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/capability"
+	"zaentrum.io/zae/internal/service/capability"
 )
 
 // listRequests returns the CapabilityRequests that ask for a capability, each as "request/NAME".

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/connection"
-	"zaentrum.io/zae/internal/testutil/postgrestest"
-	"zaentrum.io/zae/internal/testutil/tier"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/test/postgrestest"
+	"zaentrum.io/zae/internal/test/tier"
 )
 
 const canary = "c4n4ry"

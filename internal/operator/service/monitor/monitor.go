@@ -10,9 +10,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/async"
-	"zaentrum.io/zae/internal/connection"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/operator/service/scope"
+	"zaentrum.io/zae/internal/service/connection"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // Error ends a reconcile with a condition. The reconcile is retried only if Cause is set; otherwise a watch

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 )
 
@@ -36,7 +36,7 @@ func AddBootstrap(spec upstream.Tree, cluster string, status *services.RestoreSt
 	spec["bootstrap"] = upstream.Tree{"recovery": recovery}
 	sources, _ := spec["externalClusters"].([]any)
 	spec["externalClusters"] = append(sources, upstream.Tree{"name": Source, "plugin": upstream.Tree{
-		"name": backup.Plugin, "parameters": upstream.Tree{"barmanObjectName": restoreStoreName(cluster), "serverName": status.Archive},
+		"name": archive.Plugin, "parameters": upstream.Tree{"barmanObjectName": restoreStoreName(cluster), "serverName": status.Archive},
 	}})
 }
 

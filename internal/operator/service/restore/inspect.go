@@ -9,7 +9,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/upstream"
-	"zaentrum.io/zae/internal/pgarchive"
+	"zaentrum.io/zae/internal/service/pgarchive"
 )
 
 // inspectTimeout is less than the timeout of a reconcile.

@@ -16,11 +16,11 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
-	"zaentrum.io/zae/internal/operator/service/backup"
+	"zaentrum.io/zae/internal/operator/service/archive"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/connection"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 const (
@@ -31,7 +31,7 @@ const (
 )
 
 // Restorer runs the restore of one service.
-type Restorer struct{ backup.Manager }
+type Restorer struct{ archive.Manager }
 
 type state struct {
 	requested  bool // the spec still has the restore
@@ -121,11 +121,11 @@ func (p Restorer) follow(ctx context.Context, cluster *unstructured.Unstructured
 		return nil
 	}
 	p.RequeueWithin(poll)
-	cause := p.Diagnose(ctx, "", pods[last].Name, pods[last].CreationTimestamp.Time, recoveryJob, backup.Sidecar)
-	if cause == backup.CauseTargetNotReached && status.End != nil {
+	cause := p.Diagnose(ctx, "", pods[last].Name, pods[last].CreationTimestamp.Time, recoveryJob, archive.Sidecar)
+	if cause == archive.CauseTargetNotReached && status.End != nil {
 		cause = "recovery stopped before the end of the archive, because a WAL file is missing or cannot be read"
 	}
-	if last > 0 && cause != backup.CauseNoBackup && cause != backup.CauseTargetNotReached {
+	if last > 0 && cause != archive.CauseNoBackup && cause != archive.CauseTargetNotReached {
 		return pending.Waiting("Restoring", "retrying the restore from archive %s after a failure: %s", status.Archive, cause)
 	}
 	return failure(status.Archive, "%s; %s", cause, startOver)

@@ -16,10 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/connection"
-	"zaentrum.io/zae/internal/display"
-	"zaentrum.io/zae/internal/helmrelease"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/service/connection"
 )
 
 const (

@@ -15,7 +15,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
-	"zaentrum.io/zae/internal/serviceplan"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // AnnotationRevision on a Secret changes with its data. It is random, so it reveals nothing about the data.

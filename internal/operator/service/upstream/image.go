@@ -3,7 +3,7 @@ package upstream
 import (
 	"strings"
 
-	"zaentrum.io/zae/internal/lazy"
+	"zaentrum.io/zae/internal/base/lazy"
 )
 
 // SplitImage returns the repository and the tag of an image. It drops a digest.

@@ -1,0 +1,130 @@
+package compare
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/kube/manifest"
+)
+
+const podSpec = "spec.template.spec."
+
+// container is a container or init container of a workload.
+type container struct {
+	path, image string
+	tree        any
+}
+
+func containers(o manifest.Object) (all []container) {
+	for _, list := range []string{"initContainers", "containers"} {
+		for _, tree := range get[[]any](o.Tree, "spec", "template", "spec", list) {
+			all = append(all, container{podSpec + list + "[" + get[string](tree, "name") + "]", get[string](tree, "image"), tree})
+		}
+	}
+	return all
+}
+
+func hasContainer(o manifest.Object, path string) bool {
+	return slices.ContainsFunc(containers(o), func(c container) bool { return c.path == path })
+}
+
+// containerField returns the pattern of a change relative to its container, or "" if it is not in one.
+func containerField(ch change) string {
+	for _, list := range []string{"initContainers[].", "containers[]."} {
+		if field, ok := strings.CutPrefix(ch.pattern, podSpec+list); ok {
+			return field
+		}
+	}
+	return ""
+}
+
+func isImage(ch change) bool { return containerField(ch) == "image" }
+
+// parseImage splits an image reference. The repository omits Docker Hub's optional prefixes.
+func parseImage(image string) (repository, tag, digest string) {
+	repository, digest, _ = strings.Cut(image, "@")
+	if i := strings.LastIndexByte(repository, ':'); i > strings.LastIndexByte(repository, '/') {
+		repository, tag = repository[:i], repository[i+1:]
+	}
+	// Without its prefix, docker.io/example.org/app would name another registry.
+	if short, ok := strings.CutPrefix(repository, "docker.io/"); ok {
+		if first, _, nested := strings.Cut(short, "/"); !nested || (first != "localhost" && !strings.ContainsAny(first, ".:")) {
+			repository = short
+		}
+	}
+	if official, ok := strings.CutPrefix(repository, "library/"); ok && !strings.Contains(official, "/") {
+		repository = official
+	}
+	return repository, tag, digest
+}
+
+// imageChange returns the ID for replacing a container's image.
+func imageChange(from, to string) string {
+	before, _, _ := parseImage(from)
+	switch after, tag, digest := parseImage(to); {
+	case before != after:
+		return ImageRepository
+	case digest == "" && cmp.Or(tag, "latest") == "latest":
+		return FieldChanged // what it runs would change without any update
+	}
+	return ImageTag
+}
+
+// checkNewContainers reports added containers whose repository the previous version does not use.
+func (c *comparer) checkNewContainers(p pair, used map[string]bool) {
+	for _, added := range containers(p.after) {
+		if repository, _, _ := parseImage(added.image); !used[repository] && !hasContainer(p.before, added.path) {
+			c.add(Finding{ID: ImageRepository, Object: p.ref(), Path: added.path + ".image", To: added.image, Problem: "runs " + added.image + ", from a new repository"})
+		}
+	}
+}
+
+// mount is where a container mounts a PVC.
+type mount struct{ container, claim, at string }
+
+func mounts(o manifest.Object) (all []mount) {
+	claims := map[string]string{}
+	for _, volume := range get[[]any](o.Tree, "spec", "template", "spec", "volumes") {
+		claims[get[string](volume, "name")] = get[string](volume, "persistentVolumeClaim", "claimName")
+	}
+	for _, c := range containers(o) {
+		for _, m := range slices.Concat(get[[]any](c.tree, "volumeMounts"), get[[]any](c.tree, "volumeDevices")) {
+			at := get[string](m, "mountPath") + get[string](m, "devicePath")
+			for _, field := range []string{"subPath", "subPathExpr"} {
+				if sub := get[string](m, field); sub != "" {
+					at += " (" + field + " " + sub + ")"
+				}
+			}
+			if claim := claims[get[string](m, "name")]; claim != "" {
+				all = append(all, mount{c.path, claim, at})
+			}
+		}
+	}
+	return all
+}
+
+// compareMounts reports the PVCs that a workload no longer mounts in the same place.
+func (c *comparer) compareMounts(p pair) {
+	mountsBefore, mountsAfter := mounts(p.before), mounts(p.after)
+	for _, before := range mountsBefore {
+		renamed := !hasContainer(p.after, before.container)
+		f := Finding{ID: MountChanged, Object: p.ref(), Path: before.container + ".volumeMounts", From: before.at}
+		kept := false
+		for _, after := range mountsAfter {
+			if after.claim != before.claim || (after.container != before.container && !renamed) {
+				continue
+			}
+			kept = kept || after.at == before.at
+			if !slices.Contains(mountsBefore, after) {
+				f.To = after.at
+			}
+		}
+		if f.Problem = "PVC " + before.claim + " is no longer mounted at " + f.From; f.To != "" {
+			f.Problem = "PVC " + before.claim + " moves from " + f.From + " to " + f.To
+		}
+		if !kept {
+			c.add(f)
+		}
+	}
+}

@@ -1,0 +1,33 @@
+package engine
+
+import (
+	"slices"
+
+	"zaentrum.io/zae/internal/addon/compare"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values/inputs"
+)
+
+// VersionOf returns the part of a compare.Version that does not depend on values.
+func VersionOf(c *worker.Chart) *compare.Version {
+	schema, _ := inputs.DescribeWithOutline(c.Schema, c.ValuesOutline) // a chart with an invalid schema does not render
+	return &compare.Version{Chart: c.Facts, Truncated: c.Truncated, Deprecated: c.Deprecated, Schema: schema}
+}
+
+// Version returns the checked chart for a comparison with another version. It returns nil for nil.
+func (c *Checked) Version() *compare.Version {
+	if c == nil {
+		return nil
+	}
+	v := VersionOf(c.Chart)
+	v.OtherTag, v.Unsupported = c.otherTag, c.unsupported
+	v.States, v.Values, v.Generated, v.Objects = c.Inputs, c.spec, c.generated, c.rendered
+	v.Warnings = slices.DeleteFunc(slices.Concat(c.Findings, c.Notices), isRefusal)
+	if c.Route != nil {
+		v.Route = &c.Route.Route
+	}
+	if c.Taint != nil {
+		v.SecretNumbers = c.Taint.Numbers
+	}
+	return v
+}

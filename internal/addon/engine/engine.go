@@ -1,0 +1,307 @@
+// Package engine is the addon pipeline that the operator and the CLI share:
+//
+//   - Check: fetch, merge and validate values, render, run the guardrails. Needs no cluster.
+//   - Preview or Prepare: observe the cluster, dry-run and compute the plan. Writes nothing.
+//   - Converge: apply what Prepare returned, prune and assess health.
+//
+// The caller passes each stage's result to the next. A refused plan is a result, not an error. The engine never waits for
+// the cluster; the caller runs it again on watch events.
+package engine
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
+)
+
+// Fetcher fetches chart archives. *chart.Fetcher implements it.
+type Fetcher interface {
+	Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error)
+}
+
+// Generator returns a value for each generated input, by dotted path. It must store new values before it returns.
+type Generator func(ctx context.Context, wanted []inputs.Input) (map[string]string, error)
+
+// Request describes the addon to process.
+type Request struct {
+	Name      string // also the release name
+	Namespace string
+	Chart     v1alpha1.ChartSource
+	Platform  *v1alpha1.Zaentrum
+	Route     *v1alpha1.Route // spec.route
+	Apps      values.Apps
+	// Deployed lists the digests of archives that are used even if the trust policy refuses them.
+	Deployed []string
+
+	Spec map[string]any // spec.values
+	From []values.From  // spec.valuesFrom, resolved, in order
+	// FromErrors are the errors from resolving spec.valuesFrom.
+	FromErrors values.Errors
+	// Generated is called for generated inputs that have no value. They are not known before the chart is fetched.
+	Generated Generator
+	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
+	// it.
+	Verbatim bool
+	// Jobs are the runs recorded in the addon's status.
+	Jobs []v1alpha1.JobRun
+	// Components are the components recorded in the addon's status.
+	Components []v1alpha1.Component
+	// UID and Workloads are the UID and the live Deployments and Jobs of an existing addon. Engine.render uses them to
+	// detect a legacy values checksum.
+	UID       types.UID
+	Workloads manifest.Set
+	// Adopt is the value of the annotation zaentrum.io/adopt.
+	Adopt string
+	// Annotations are the addon's. They hold its restart and rerun requests.
+	Annotations map[string]string
+	// Atomic is the atomic request that applies to this spec, or nil. It limits what is pruned.
+	Atomic *v1alpha1.AtomicRequest
+	// KeptClaims lists the PVCs, as NAME=SIZE with the rendered size, that stay as they are if they are larger. With
+	// Reverts, every PVC does.
+	KeptClaims []string
+	Reverts    bool
+	// Legacy lists the digests of the archives with which an earlier release deployed the request.
+	Legacy []string
+}
+
+// Checked is the result of Check.
+type Checked struct {
+	Chart *worker.Chart
+	// Stale, if not empty, explains why a cached archive was used instead of the registry's.
+	Stale string
+	// Checksum is the hash of the merged values.
+	Checksum string
+	// Inputs records the source of each input's value.
+	Inputs []v1alpha1.PlanInput
+	// ValuesErrors are sorted and never quote an input's value.
+	ValuesErrors values.Errors
+	Warnings     []string
+	// Taint describes the parts of the objects that derive from secrets, if any.
+	Taint *worker.Taint
+	// Nondeterministic is set if the chart renders differently each time.
+	Nondeterministic bool
+	// Retryable is set if rendering was aborted for a reason that may be temporary, such as a busy machine.
+	Retryable bool
+	// PartOf is the value of the label app.kubernetes.io/part-of.
+	PartOf string
+	// Route is the planned route, and SuggestedRoute the chart's. Either may be nil.
+	Route          *v1alpha1.RouteStatus
+	SuggestedRoute *v1alpha1.Route
+	// Objects are the rendered, undecorated objects; nil if there are values errors.
+	Objects manifest.Set
+	// Findings come from the guardrails. Notices are informational and never block.
+	Findings []guard.Finding
+	Notices  []guard.Finding
+
+	// For Version.
+	rendered    manifest.Set // Objects, before a plan adjusts them to the cluster
+	spec        map[string]any
+	generated   map[string]string
+	otherTag    string
+	unsupported bool
+}
+
+// Blocked reports whether a values error or a guardrail prevents applying.
+func (c *Checked) Blocked() bool {
+	return len(c.ValuesErrors) > 0 || slices.ContainsFunc(c.Findings, isRefusal)
+}
+
+func isRefusal(f guard.Finding) bool { return f.Level == guard.Refuse }
+
+// Waiting is returned when work cannot continue yet. It is not a failure; the caller should retry within After.
+type Waiting struct {
+	Reason string
+	After  time.Duration
+}
+
+// Error describes what is being waited for.
+func (w *Waiting) Error() string { return w.Reason }
+
+// deletionPollInterval is how often to check on terminating foreign objects, whose deletion might not trigger a watch
+// event.
+const deletionPollInterval = time.Second
+
+// Worker loads and renders charts. *worker.Pool implements it with isolated processes.
+type Worker interface {
+	Inspect(ctx context.Context, a *chart.Archive) (*worker.Chart, error)
+	Render(ctx context.Context, a *chart.Archive, j worker.Job) (*worker.Result, error)
+}
+
+// Engine runs the pipeline. It is safe for concurrent use on different addons. Check does not need Cluster.
+type Engine struct {
+	Fetch   Fetcher
+	Worker  Worker
+	Cluster *apply.Cluster
+	// AllowRules are the guardrails that warn instead of refusing.
+	AllowRules guard.AllowList
+	// ServerVersion, if set, returns the cluster's Kubernetes version, or "" if it is unknown.
+	ServerVersion func(context.Context) string
+	// Now defaults to time.Now.
+	Now func() time.Time
+	// OnStep, if set, is called when a step starts; the function it returns is called when the step ends.
+	OnStep func(context.Context, Step) (end func(error))
+}
+
+// Step names a pipeline step in metrics and traces. The Fetcher measures fetches itself, because they are shared and
+// can outlive a call.
+type Step string
+
+// The steps.
+const (
+	StepInspect Step = "inspect"  // load the chart and read its schema, in a worker
+	StepRender  Step = "render"   // merge and validate values, and render, in a worker
+	StepObserve Step = "observe"  // read the live objects
+	StepDryRun  Step = "rehearse" // the value is a published metric label and must not change
+	StepApply   Step = "apply"
+	StepPrune   Step = "prune"
+)
+
+// Steps are all steps, in order.
+var Steps = []Step{StepInspect, StepRender, StepObserve, StepDryRun, StepApply, StepPrune}
+
+func (e *Engine) step(ctx context.Context, s Step) (end func(error)) {
+	if e.OnStep == nil {
+		return func(error) {}
+	}
+	return e.OnStep(ctx, s)
+}
+
+// Check fetches, renders and validates the chart without a cluster. It returns an error if the chart cannot be fetched
+// or loaded, or the platform's values cannot be derived.
+func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
+	platform, err := values.Platform(r.Platform)
+	if err != nil {
+		return nil, err
+	}
+	route := r.routeFacts(platform)
+	if r.Route.Isolated() {
+		platform = cmp.Or(r.Apps, values.ExampleApps(route.PortalHost, r.Namespace)).Isolate(platform, r.Name) // without a domain, the plan is blocked
+	}
+	archive, err := e.fetch(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	c, versionWarnings, err := e.inspect(ctx, r, archive)
+	if err != nil {
+		return nil, err
+	}
+	c = withSignature(c, archive.Signature)
+	out := &Checked{
+		Chart: c, Stale: archive.Stale, ValuesErrors: slices.Clone(r.FromErrors), PartOf: stringAt(platform, "partOf"),
+	}
+	generated, err := e.generated(ctx, r, c.Inputs)
+	if err != nil {
+		return nil, err
+	}
+	end := e.step(ctx, StepRender)
+	result, err := e.render(ctx, r, archive, worker.Job{
+		Name: r.Name, Namespace: r.Namespace, Spec: r.Spec, From: r.From, Generated: generated, Platform: platform,
+		ValidateOnly: len(r.FromErrors) > 0, // rendering would report the missing values again
+		Verbatim:     r.Verbatim,
+		Taint:        true,
+	})
+	end(err)
+	var over *worker.Overrun
+	switch {
+	case errors.As(err, &over):
+		out.Retryable = over.Retryable
+		result = &worker.Result{ValuesErrors: values.Errors{{Message: "rendering the chart was stopped: " + over.Message}}}
+	case err != nil:
+		return nil, err
+	}
+	out.Checksum, out.Inputs, out.Taint = result.Checksum, result.Inputs, result.Taint
+	out.Nondeterministic = len(result.Warnings) > 0
+	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)
+	for _, variation := range result.Warnings {
+		out.Warnings = append(out.Warnings, variation.String())
+	}
+	out.Warnings = slices.Concat(out.Warnings, result.Leaks, result.Notes, c.Notes, versionWarnings)
+	if out.Taint != nil && out.Taint.Omitted > 0 {
+		out.Warnings = append(out.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", out.Taint.Omitted))
+	}
+	out.ValuesErrors = append(out.ValuesErrors, result.ValuesErrors...)
+	if len(out.ValuesErrors) == 0 {
+		out.Objects, out.rendered = result.Objects, result.Objects
+	}
+	out.spec, out.generated, out.unsupported = r.Spec, generated, len(versionWarnings) > 0
+	if chart.IsOtherVersion(r.Chart, c.Facts.Version) {
+		out.otherTag = r.Chart.Version
+	}
+	out.ValuesErrors = out.ValuesErrors.Sorted()
+	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
+	facts.Route = route
+	out.setRoutes(route)
+	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
+	return out, nil
+}
+
+// inspectError converts a worker.Overrun into a fault and returns other errors unchanged.
+func inspectError(src v1alpha1.ChartSource, err error) error {
+	var over *worker.Overrun
+	if !errors.As(err, &over) {
+		return err
+	}
+	return fault.New(fault.Overrun, "chart %s: loading was aborted: %s", src.Ref, over.Message).WithCause(err)
+}
+
+// generated returns values for the generated inputs that the user did not set.
+func (e *Engine) generated(ctx context.Context, r Request, in []inputs.Input) (map[string]string, error) {
+	layers := values.Layers{Spec: r.Spec, From: r.From}
+	var wanted []inputs.Input
+	for _, input := range in {
+		if input.Generate != "" && !layers.IsSet(input.Path) {
+			wanted = append(wanted, input)
+		}
+	}
+	if len(wanted) == 0 || r.Generated == nil {
+		return nil, nil
+	}
+	generated, err := r.Generated(ctx, wanted)
+	if err != nil {
+		return nil, fmt.Errorf("generated values: %w", err)
+	}
+	return generated, nil
+}
+
+// Facts builds the input for the guardrails. If rendered is false, only the chart's metadata is checked.
+func Facts(addon, namespace string, c *worker.Chart, objects manifest.Set, platform map[string]any, rendered bool) guard.Facts {
+	f := guard.Facts{
+		Addon: addon, Namespace: namespace,
+		Chart: guard.ChartFacts{
+			APIVersion: c.APIVersion, Type: c.Type, Annotations: c.Facts.Annotations, CRDs: c.CRDs,
+			ManifestError: manifestError(addon, c.Facts.Annotations),
+		},
+		Objects: objects, NotRendered: !rendered,
+	}
+	f.VPN = stringAt(platform, "vpn", "proxy") != ""
+	f.MediaClaim = stringAt(platform, "media", "claimName")
+	f.EventsTLSSecret = stringAt(platform, "events", "tlsSecret")
+	list, _ := platform["imagePullSecrets"].([]any)
+	for _, item := range list {
+		if name, ok := item.(string); ok {
+			f.ImagePullSecrets = append(f.ImagePullSecrets, name)
+		}
+	}
+	return f
+}
+
+func stringAt(tree map[string]any, path ...string) string {
+	v, _ := values.Get(tree, path)
+	s, _ := v.(string)
+	return s
+}

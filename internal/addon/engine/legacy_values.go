@@ -1,0 +1,68 @@
+package engine
+
+import (
+	"context"
+	"maps"
+	"reflect"
+	"slices"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine/decorate"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values"
+)
+
+// render renders a chart. Earlier zae versions ignored the platform's spec.vpn and spec.tls, so they computed a
+// different values checksum. An addon that is deployed with that checksum keeps it until its values change or those
+// fields affect its objects; otherwise upgrading zae would roll every pod and rerun every Job.
+func (e *Engine) render(ctx context.Context, r Request, archive *chart.Archive, job worker.Job) (_ *worker.Result, err error) {
+	job.Legacy = r.isLegacy(archive)
+	if len(r.Workloads)+len(r.Jobs) > 0 && !r.Route.Isolated() {
+		if job.LegacyPlatform, err = values.LegacyPlatform(r.Platform); err != nil {
+			return nil, err
+		}
+	}
+	current, err := e.Worker.Render(ctx, archive, job)
+	for _, key := range []string{"vpn", "url"} {
+		if err == nil && forbidsKey(current.ValuesErrors, key) {
+			job.Platform = maps.Clone(job.Platform)
+			delete(job.Platform, key)
+			current, err = e.Worker.Render(ctx, archive, job)
+		}
+	}
+	if err != nil || len(current.ValuesErrors) > 0 || !r.deployedWith(current.LegacyChecksum, current.Objects) {
+		return current, err
+	}
+	sameMeaning := stringAt(job.Platform, "vpn", "proxy") == "" && job.Platform["issuer"] == job.LegacyPlatform["issuer"]
+	job.Platform = job.LegacyPlatform
+	legacy, err := e.Worker.Render(ctx, archive, job)
+	if err != nil || len(legacy.ValuesErrors) == 0 && (sameMeaning || reflect.DeepEqual(legacy.Objects, current.Objects)) {
+		return legacy, err
+	}
+	return current, nil
+}
+
+// forbidsKey reports whether a values error is about a key under zaentrum. A schema that predates the key rejects it if
+// it allows no additional properties.
+func forbidsKey(valuesErrors values.Errors, key string) bool {
+	return slices.ContainsFunc(valuesErrors, func(e values.Error) bool { return e.Path == v1alpha1.PlatformKey+"."+key })
+}
+
+// deployedWith reports whether a live workload, or the recorded run of a rendered Job, has the values checksum.
+func (r Request) deployedWith(checksum string, rendered manifest.Set) bool {
+	hasChecksum := func(o manifest.Object) bool {
+		return stringAt(o.Tree, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationValuesChecksum) == checksum
+	}
+	hasRun := func(o manifest.Object) bool {
+		if o.ID().Kind != "Job" {
+			return false
+		}
+		run := decorate.RunID(o, Decoration(apply.Owner{Name: r.Name, UID: r.UID}, "", checksum))
+		return slices.ContainsFunc(r.Jobs, func(j v1alpha1.JobRun) bool { return j.Run == run })
+	}
+	recorded := Request{Jobs: r.Jobs} // a pending rerun is not part of a recorded run
+	return checksum != "" && (slices.ContainsFunc(r.Workloads, hasChecksum) || slices.ContainsFunc(recorded.withRestarts(rendered, nil), hasRun))
+}

@@ -1,0 +1,63 @@
+package engine
+
+import (
+	"fmt"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/render/worker"
+)
+
+// routeFacts describes the request's route. It needs the platform's own values, before they are set for an isolated addon.
+func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
+	facts := guard.RouteFacts{Spec: r.Route, PortalHost: stringAt(platform, "hostname"), Issuer: stringAt(platform, "issuer")}
+	if r.Apps.Enabled() {
+		facts.URL = r.Apps.URL(r.Name)
+	}
+	return facts
+}
+
+// setRoutes records the planned route and the one that the chart suggests.
+func (c *Checked) setRoutes(route guard.RouteFacts) {
+	if route.Spec != nil {
+		c.Route = &v1alpha1.RouteStatus{Route: *route.Spec.DeepCopy()}
+		if route.Spec.Isolated() {
+			c.Route.URL = route.URL
+		}
+	}
+	// Such a chart may refuse to render, and its own message is hidden.
+	if !route.Spec.Isolated() && plan.ParseMode(c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationMode]) == v1alpha1.RouteIsolated {
+		warning := "the chart asks for the isolated mode, and may not work in the shared one"
+		if route.URL == "" {
+			warning += "; to use it, set apps.domain in zae's chart"
+		}
+		c.Warnings = append(c.Warnings, warning)
+	}
+	if route.URL == "" {
+		return
+	}
+	var invalid []plan.InvalidSuggestion
+	c.SuggestedRoute, invalid = plan.SuggestedRoute(c.Chart.Facts.Annotations)
+	for _, suggestion := range invalid {
+		c.Warnings = append(c.Warnings, suggestion.String())
+	}
+}
+
+// manifestError explains why the manifest that a chart declares cannot be registered, or returns "".
+func manifestError(addon string, annotations map[string]string) string {
+	if len(annotations[v1alpha1.ChartAnnotationManifest]) > worker.MaxManifestBytes {
+		return fmt.Sprintf("it is larger than %d KiB; serve the manifest instead", worker.MaxManifestBytes>>10)
+	}
+	if _, declared := annotations[v1alpha1.ChartAnnotationManifest]; declared {
+		switch m, err := appmanifest.Declared(addon, annotations); {
+		case err != nil:
+			return fault.From(err).Message
+		case m.Service != addon:
+			return "service must be the addon's name, " + addon + "; omit it"
+		}
+	}
+	return ""
+}

@@ -1,0 +1,78 @@
+package apply
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"zaentrum.io/zae/internal/kube/apply/object"
+)
+
+// lastApplied is kubectl's copy of an object. For a Secret it includes the data.
+const lastApplied = corev1.LastAppliedConfigAnnotation
+
+// Compact returns a cache transform that shrinks unstructured objects in place. It stores managed fields as JSON (a
+// fifth of the memory), drops kubectl's last-applied annotation, and replaces a Secret's data with digests unless its
+// name starts with keep.
+func Compact(keep string) func(any) (any, error) {
+	return func(o any) (any, error) {
+		u, ok := o.(*unstructured.Unstructured)
+		if !ok {
+			return o, nil
+		}
+		// The transform can run again on an object that is already cached and shared, so skip writes that change
+		// nothing.
+		metadata := object.Map(u.Object["metadata"])
+		if annotations := object.Map(metadata["annotations"]); annotations[lastApplied] != nil {
+			delete(annotations, lastApplied)
+		}
+		if object.IsSecret(u.Object) && !strings.HasPrefix(u.GetName(), keep) && !digested(u.Object) {
+			u.Object["data"] = digests(u.Object)
+		}
+		list, _ := metadata["managedFields"].([]any)
+		for _, e := range list {
+			entry := object.Map(e)
+			if object.Map(entry["fieldsV1"]) == nil {
+				continue
+			}
+			if text, ok := fieldsJSON(entry); ok {
+				entry["fieldsV1"] = text
+			}
+		}
+		return o, nil
+	}
+}
+
+// digestPrefix cannot occur in base64 data.
+const digestPrefix = "sha256:"
+
+// digests returns a Secret's data with each base64 value replaced by its digest. It is idempotent.
+func digests(secret map[string]any) any {
+	data := object.Map(secret["data"])
+	if data == nil {
+		return secret["data"]
+	}
+	out := make(map[string]any, len(data))
+	for key, value := range data {
+		out[key] = value
+		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestPrefix) {
+			if plain, err := base64.StdEncoding.DecodeString(text); err == nil {
+				sum := sha256.Sum256(plain)
+				out[key] = digestPrefix + base64.StdEncoding.EncodeToString(sum[:])
+			}
+		}
+	}
+	return out
+}
+
+func digested(secret map[string]any) bool {
+	for _, value := range object.Map(secret["data"]) {
+		if text, ok := value.(string); ok && !strings.HasPrefix(text, digestPrefix) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,56 @@
+package object
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
+)
+
+// The annotations by which Helm recognizes the objects of a release.
+const (
+	HelmReleaseName      = "meta.helm.sh/release-name"
+	HelmReleaseNamespace = "meta.helm.sh/release-namespace"
+)
+
+// helmHook is the annotation that makes an object a Helm hook.
+const helmHook = "helm.sh/hook"
+
+// fluxRelease labels the objects of a release that Flux keeps reconciling.
+const fluxRelease = "helm.toolkit.fluxcd.io/name"
+
+// Origin is where an ownerless object comes from. The zero value means that the object cannot be adopted.
+type Origin struct {
+	Kept        bool   // it is data that a removed addon of the same name kept
+	Restored    bool   // it has the addon's labels, as after a restore from a backup
+	HelmRelease string // the release that installed it
+	HelmHook    bool   // it is a hook of an unknown release
+}
+
+// OriginOf returns the origin under which the owner could adopt an object.
+func (o Owner) OriginOf(id manifest.ID, m metav1.Object) Origin {
+	labels, annotations := m.GetLabels(), m.GetAnnotations()
+	addon := labels[v1alpha1.LabelAddon]
+	switch {
+	case len(m.GetOwnerReferences()) > 0, m.GetDeletionTimestamp() != nil, labels[fluxRelease] != "", o.Controls(id, m):
+	case addon != "" && addon != o.Name:
+	case addon != "" && labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy:
+		kept := id.IsDataKind() && annotations[v1alpha1.AnnotationOwner] == v1alpha1.OwnerKept
+		return Origin{Kept: kept, Restored: !kept}
+	case labels[v1alpha1.LabelManagedBy] == "Helm" && annotations[HelmReleaseNamespace] == o.Namespace:
+		return Origin{HelmRelease: annotations[HelmReleaseName]}
+	case annotations[helmHook] != "" && slices.Contains(o.Hooks, id):
+		return Origin{HelmRelease: o.Adopt.HelmRelease}
+	case annotations[helmHook] != "":
+		return Origin{HelmHook: true}
+	}
+	return Origin{}
+}
+
+// Adopts reports whether an object is the owner's kept data, or has the origin that the user asked to adopt.
+func (o Owner) Adopts(id manifest.ID, m metav1.Object) bool {
+	origin := o.OriginOf(id, m)
+	return origin.Kept || (origin != Origin{} && origin == o.Adopt)
+}

@@ -1,0 +1,146 @@
+package apply
+
+import (
+	"context"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/lastwrite"
+	"zaentrum.io/zae/internal/kube/manifest"
+)
+
+// Prune removes owned objects that are no longer desired, in reverse apply order, and returns them. It deletes only
+// objects that the owner controls and that have the OwnerLabel and PruneLabels. Call it after a complete Apply.
+func (c *Cluster) Prune(ctx context.Context, o Owner, desired []manifest.ID, obs *Observation) ([]manifest.ID, error) {
+	var pruned []manifest.ID
+	for _, obj := range slices.Backward(c.Obsolete(o, desired, obs)) {
+		id := c.id(obj)
+		deleted, err := c.disown(ctx, o, obj, func(u client.Object) error { return c.removeOrRelease(ctx, o, id, u) })
+		if err != nil {
+			return pruned, err
+		}
+		if deleted {
+			pruned = append(pruned, id)
+		}
+	}
+	return pruned, nil
+}
+
+// Obsolete returns the objects that Prune would delete or release.
+func (c *Cluster) Obsolete(o Owner, desired []manifest.ID, obs *Observation) manifest.Set {
+	skip := make(map[manifest.ID]bool, len(desired))
+	for _, id := range desired {
+		skip[id.Unversioned()] = true
+	}
+	var out manifest.Set
+	for _, obj := range obs.Owned {
+		if id := c.id(obj); !skip[id.Unversioned()] && c.prunable(o, id, obj.Unstructured()) {
+			skip[id.Unversioned()] = true
+			out = append(out, obj)
+		}
+	}
+	return out
+}
+
+// pruneTries limits the attempts to delete or release an object that keeps changing.
+const pruneTries = 5
+
+// disown deletes or releases a prunable object with send, and reports whether the owner lost it.
+func (c *Cluster) disown(ctx context.Context, o Owner, live manifest.Object, send func(client.Object) error) (bool, error) {
+	id, u := c.id(live), client.Object(live.Unstructured())
+	for try := 1; ; try++ {
+		if !c.prunable(o, id, u) {
+			return false, nil
+		}
+		err := send(u)
+		if err == nil {
+			return true, nil
+		}
+		if fault.CodeOf(err) != fault.Conflict || try == pruneTries {
+			return false, err
+		}
+		// The object changed, so check its labels and owner again.
+		head := &metav1.PartialObjectMetadata{}
+		head.SetGroupVersionKind(id.GVK())
+		err = c.Live.Get(ctx, client.ObjectKeyFromObject(u), head)
+		if apierrors.IsNotFound(err) {
+			return true, nil
+		}
+		if err != nil {
+			return false, RequestError(err, "get %s", id)
+		}
+		u = head
+	}
+}
+
+func (c *Cluster) removeOrRelease(ctx context.Context, o Owner, id manifest.ID, u client.Object) error {
+	if c.Ownership != nil {
+		released := u.DeepCopyObject().(client.Object)
+		if orphan, err := c.Ownership.Release(released); err != nil {
+			return fault.New(fault.Invalid, "%s: %s", id, err)
+		} else if orphan {
+			return c.patchMetadata(ctx, o, id, u, released)
+		}
+	}
+	return c.remove(ctx, o, id, u, true)
+}
+
+// Keep releases an owned data object, so that Prune skips it and an owner of the same name can take it back.
+func (c *Cluster) Keep(ctx context.Context, o Owner, live manifest.Object) error {
+	_, err := c.disown(ctx, o, live, func(u client.Object) error {
+		kept := u.DeepCopyObject().(client.Object)
+		object.MarkData(kept, v1alpha1.OwnerKept)
+		return c.patchMetadata(ctx, o, c.id(live), u, kept)
+	})
+	return err
+}
+
+// ConfirmKept turns the kept data that a healthy revision uses into ordinary data, which Prune deletes.
+func (c *Cluster) ConfirmKept(ctx context.Context, o Owner, desired []manifest.ID, live manifest.Set) error {
+	for _, obj := range live {
+		id, u := c.id(obj), obj.Unstructured()
+		if !object.WasKept(id, u) || !c.controls(o, id, u) || !slices.Contains(desired, id) {
+			continue
+		}
+		confirmed := u.DeepCopy()
+		unstructured.RemoveNestedField(confirmed.Object, "metadata", "annotations", v1alpha1.AnnotationKept)
+		if err := c.patchMetadata(ctx, o, id, u, confirmed); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *Cluster) patchMetadata(ctx context.Context, o Owner, id manifest.ID, before, after client.Object) error {
+	err := c.Client.Patch(ctx, after, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}), client.FieldOwner(c.FieldManager))
+	switch {
+	case err == nil, apierrors.IsNotFound(err):
+		c.state(o.UID).writes.Record(id, write{Write: lastwrite.Of(after)})
+		return nil
+	case apierrors.IsConflict(err):
+		return conflictError(id)
+	default:
+		return RequestError(err, "update the metadata of %s", id)
+	}
+}
+
+func (c *Cluster) prunable(o Owner, id manifest.ID, u client.Object) bool {
+	labels := u.GetLabels()
+	for k, v := range c.PruneLabels {
+		if labels[k] != v {
+			return false
+		}
+	}
+	return labels[c.OwnerLabel] == c.labelValue(o) &&
+		c.controls(o, id, u) &&
+		c.manages(id.GVK()) &&
+		!c.reserved(id.Name) &&
+		u.GetDeletionTimestamp() == nil
+}

@@ -1,0 +1,245 @@
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/Masterminds/semver/v3"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/kube/informer"
+)
+
+// This file has what starts backups, and what the addon controller asks about them. Its exported methods accept a nil
+// Controller, and send no request while nothing is due.
+
+func (c *Controller) enabled() bool { return c != nil && c.options.Repository != "" }
+
+// Source enqueues an addon when the phase of one of its tasks changes.
+func (c *Controller) Source() source.Source {
+	return source.Func(func(_ context.Context, queue queue) error {
+		_, err := c.tasks.AddEventHandler(informer.Handler[*v1alpha1.ZaentrumBackupTask](func(before, after *v1alpha1.ZaentrumBackupTask) {
+			t := cmp.Or(after, before)
+			if t.Spec.Action != v1alpha1.ActionList && (before == nil || after == nil || before.Status.Phase != after.Status.Phase) {
+				queue.Add(reconcile.Request{NamespacedName: addonKey(t)})
+			}
+		}))
+		return err
+	})
+}
+
+type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// tasksOf returns the cached tasks of an addon, oldest first.
+func (c *Controller) tasksOf(a *v1alpha1.ZaentrumAddon) []*v1alpha1.ZaentrumBackupTask {
+	tasks := slices.DeleteFunc(c.tasks.ByIndex(indexAddon, client.ObjectKeyFromObject(a).String()), func(t *v1alpha1.ZaentrumBackupTask) bool {
+		return t.Spec.Action == v1alpha1.ActionList || cmp.Or(t.Status.AddonUID, a.UID) != a.UID
+	})
+	slices.SortFunc(tasks, func(a, b *v1alpha1.ZaentrumBackupTask) int {
+		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
+	})
+	return tasks
+}
+
+// Summary returns the next status.backups. It builds on the stored one, which outlives the tasks.
+func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
+	if !c.enabled() {
+		return nil
+	}
+	s := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).DeepCopy()
+	s.Task = ""
+	keepNewer := func(kept **v1alpha1.Backup, b *v1alpha1.Backup) {
+		if *kept == nil || (*kept).Time.Before(&b.Time) {
+			*kept = b.DeepCopy()
+		}
+	}
+	for _, t := range c.tasksOf(a) {
+		switch status := t.Status; {
+		case t.Spec.Action == v1alpha1.ActionBackup && status.Backup != nil:
+			if keepNewer(&s.Last, status.Backup); status.Backup.Cause == v1alpha1.CauseUpgrade {
+				keepNewer(&s.BeforeUpgrade, status.Backup)
+			}
+		case t.Spec.Action == v1alpha1.ActionRestore && status.Phase == v1alpha1.BackupSucceeded:
+			keepNewer(&s.Last, &status.Plan.Backup)
+		case t.Spec.Action == v1alpha1.ActionBackup && status.Phase == v1alpha1.BackupFailed && !status.Since.Before(s.FailedAt):
+			s.FailedAt, s.Error = status.Since.DeepCopy(), status.Error
+		}
+		if !t.Status.Phase.Finished() && t.Status.Phase != v1alpha1.BackupReading && t.Status.Phase != v1alpha1.BackupPlanned {
+			s.Task = cmp.Or(s.Task, t.Name)
+		}
+	}
+	if s.Last != nil && s.FailedAt != nil && !s.Last.Time.Before(s.FailedAt) {
+		s.FailedAt, s.Error = nil, ""
+	}
+	switch next := c.options.nextRun(c.now()); {
+	case s.Last != nil:
+		s.DueAt = c.options.nextRun(later(s.Last.Time, a.CreationTimestamp))
+	case next == nil || s.DueAt == nil || next.Before(s.DueAt):
+		s.DueAt = next
+	}
+	return s
+}
+
+func later(a, b metav1.Time) time.Time {
+	if a.Before(&b) {
+		return b.Time
+	}
+	return a.Time
+}
+
+// Hold is why a change of chart version may not be applied yet.
+type Hold struct{ Reason, Message string }
+
+func (h *Hold) Error() string { return h.Message }
+
+// upgradeRetry is how soon a failed backup is tried again while a change waits for it.
+const upgradeRetry = time.Hour
+
+// AwaitBackup returns nil once the addon may change its chart. Until then it returns a *Hold, and starts the backup.
+func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	if !c.enabled() || len(a.Status.History) == 0 {
+		return nil
+	}
+	hold := &Hold{v1alpha1.ReasonWaitingForBackup, "the new version is applied once the addon is backed up"}
+	var running bool
+	var failed *v1alpha1.ZaentrumBackupTask
+	for _, t := range c.tasksOf(a) {
+		status, current := t.Status, t.Status.Generation == a.Generation
+		switch {
+		case status.Phase == v1alpha1.BackupApplying, status.Phase == v1alpha1.BackupStarting: // a restore has backed it up
+			return nil
+		case t.Spec.Action == v1alpha1.ActionSkip && current && status.Phase == v1alpha1.BackupSucceeded:
+			return nil
+		case t.Spec.Action != v1alpha1.ActionBackup:
+		case current && status.Backup != nil && status.Backup.Revision == a.Status.History[0].Revision &&
+			(status.Backup.Cause == v1alpha1.CauseUpgrade || status.Backup.Cause == v1alpha1.CauseDowngrade):
+			return nil
+		case !status.Phase.Finished():
+			running = true
+		case current && status.Phase == v1alpha1.BackupFailed && status.Since.Add(upgradeRetry).After(c.now()):
+			failed = t
+		}
+	}
+	if failed != nil && !running {
+		return &Hold{v1alpha1.ReasonBackupFailed, fmt.Sprintf("the new version waits for a backup, which failed: %s; retry with zae addon backup %s, or add --skip",
+			failed.Status.Error, a.Name)}
+	}
+	if !running {
+		key := fmt.Sprint(a.Generation, a.Status.History[0].Revision, c.now().Truncate(upgradeRetry).Unix())
+		if err := c.createTask(ctx, a, v1alpha1.CauseUpgrade, key); err != nil {
+			return &Hold{v1alpha1.ReasonBackupFailed, "the new version waits for a backup, which cannot be started: " + err.Error()}
+		}
+	}
+	return hold
+}
+
+// Effects describes the backup before a change of chart, for its plan.
+func (c *Controller) Effects(a *v1alpha1.ZaentrumAddon) []string {
+	if !c.enabled() {
+		return nil
+	}
+	deployed := &v1alpha1.ZaentrumAddon{ObjectMeta: a.ObjectMeta, Status: a.Status}
+	effect, hasData := "backs up the addon first", len(a.Status.VolumeClaims) > 0
+	var leftOut []string
+	for _, b := range services.Bindings(deployed) {
+		if b.Service.Kind == services.KindPostgres {
+			hasData = true
+		} else if !slices.Contains(leftOut, b.Service.String()) {
+			leftOut = append(leftOut, b.Service.String())
+		}
+	}
+	if hasData && a.Annotations[v1alpha1.AnnotationLiveBackup] != "true" {
+		effect += ", and stops it for that"
+	}
+	if len(leftOut) > 0 {
+		effect += "; the backup leaves out " + strings.Join(leftOut, ", ")
+	}
+	return []string{effect}
+}
+
+// upgradeIsBackingUp reports whether the backup before a change is running, in which case the addon may report its stop.
+func (r *run) upgradeIsBackingUp() bool {
+	return slices.ContainsFunc(r.tasksOf(r.addon), func(t *v1alpha1.ZaentrumBackupTask) bool {
+		return t.Spec.Cause == v1alpha1.CauseUpgrade && !t.Status.Phase.Finished()
+	})
+}
+
+// cause returns why the task takes a backup. Any backup that a change is waiting for counts as taken for that change.
+func (r *run) cause() v1alpha1.BackupCause {
+	if r.restores() {
+		return v1alpha1.CauseRestore
+	}
+	if r.task.Spec.Cause != v1alpha1.CauseUpgrade && r.addon.BackupWait() == "" {
+		return cmp.Or(r.task.Spec.Cause, v1alpha1.CauseRequest)
+	}
+	deployed, err := semver.NewVersion(r.addon.DeployedVersion())
+	desired, desiredErr := semver.NewVersion(r.addon.Spec.Chart.Version)
+	if err == nil && desiredErr == nil && desired.LessThan(deployed) {
+		return v1alpha1.CauseDowngrade
+	}
+	return v1alpha1.CauseUpgrade
+}
+
+// createTask starts a backup, once per key.
+func (c *Controller) createTask(ctx context.Context, a *v1alpha1.ZaentrumAddon, cause v1alpha1.BackupCause, key string) error {
+	t := &v1alpha1.ZaentrumBackupTask{Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: a.Name, Cause: cause}}
+	t.Namespace, t.Name = a.Namespace, fmt.Sprintf("%s-%.4x", a.Name, sha256.Sum256([]byte(string(a.UID)+key)))
+	return client.IgnoreAlreadyExists(c.live.Create(ctx, t))
+}
+
+const scheduleInterval = 5 * time.Second
+
+// runSchedule starts the backups that are due, one at a time per namespace, so that a request never waits for all of them.
+func (c *Controller) runSchedule(ctx context.Context) error {
+	for c.enabled() && c.options.Schedule != "" && async.Sleep(ctx, scheduleInterval) {
+		var addons v1alpha1.ZaentrumAddonList
+		if usable, _ := c.shard.Cache.Usable(); !usable || !c.tasks.Current() || c.shard.Cache.List(ctx, &addons, client.UnsafeDisableDeepCopy) != nil {
+			continue
+		}
+		busy := map[string]bool{}
+		for _, t := range c.tasks.List() {
+			// A task that waits for its own addon must not delay the others.
+			blocked := t.Status.Phase == v1alpha1.BackupPending && c.now().Sub(t.Status.Since.Time) > time.Minute
+			busy[t.Namespace] = busy[t.Namespace] || t.Spec.Cause == v1alpha1.CauseSchedule && !t.Status.Phase.Finished() && !blocked
+		}
+		for i := range addons.Items {
+			a := &addons.Items[i]
+			if due := c.dueAt(a); due != nil && !busy[a.Namespace] {
+				busy[a.Namespace] = true
+				if err := c.createTask(ctx, a, v1alpha1.CauseSchedule, due.UTC().String()); err != nil {
+					ctrl.LoggerFrom(ctx).Info("cannot start a scheduled backup", "addon", a.Name, "error", err.Error())
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// dueAt returns the scheduled time for which a backup must start now, or nil. A failed one waits for the next such time.
+func (c *Controller) dueAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
+	if a.Status.Backups == nil || a.Status.Backups.DueAt == nil || a.Status.Backups.DueAt.After(c.now()) || a.Status.LastAppliedChart == nil || a.DeletionTimestamp != nil {
+		return nil
+	}
+	s := c.Summary(a)
+	due := s.DueAt
+	if s.FailedAt != nil && !s.FailedAt.Before(due) {
+		due = c.options.nextRun(s.FailedAt.Time)
+	}
+	if due == nil || due.After(c.now()) || s.Task != "" {
+		return nil
+	}
+	return due
+}

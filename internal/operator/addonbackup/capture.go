@@ -1,0 +1,204 @@
+package addonbackup
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
+)
+
+// capture describes the current state of the addon. For a restore, it includes what exists of the target's data, even if
+// the addon is not installed or no longer uses it. earlier supplies the users of workloads that have since been stopped.
+func (r *run) capture(ctx context.Context, target, earlier *record) (*record, error) {
+	rec := &record{Format: recordFormat, Backup: v1alpha1.Backup{
+		ID: r.id(), Addon: r.task.Spec.Addon, Time: metav1.NewTime(r.now()), Cause: r.cause(),
+	}}
+	var claims []string
+	var refs []services.Ref
+	if a := r.addon; a != nil && a.Status.LastAppliedChart != nil {
+		spec, err := r.addons.DeployedSpec(ctx, a)
+		if err != nil {
+			return nil, failf(v1alpha1.BackupUnavailable, "%v", err)
+		}
+		rec.Addon = v1alpha1.ZaentrumAddon{ObjectMeta: portable(a), Spec: spec}
+		rec.Addon.UID, rec.Addon.Generation, rec.Digest = a.UID, a.Generation, a.Status.LastAppliedChart.Digest
+		rec.Backup.Version, rec.Backup.Revision = a.DeployedVersion(), a.Status.History[0].Revision
+		rec.Backup.Live = !r.restores() && (r.task.Spec.Live || a.Annotations[v1alpha1.AnnotationLiveBackup] == "true")
+		claims = slices.Clone(a.Status.VolumeClaims)
+	} else {
+		rec.Addon, rec.Digest, rec.Backup.Version = *target.Addon.DeepCopy(), target.Digest, target.Backup.Version
+		rec.Addon.UID = ""
+	}
+	for _, b := range services.Bindings(&rec.Addon) {
+		refs = append(refs, b.Service)
+	}
+	known := slices.Clone(cmp.Or(earlier, &record{}).Volumes)
+	if target != nil {
+		known = append(known, target.Volumes...)
+		for _, v := range target.Volumes {
+			claims = append(claims, v.Name)
+		}
+		for i := range target.Services {
+			refs = append(refs, target.Services[i].Ref())
+		}
+	}
+	if earlier != nil {
+		rec.Backup.Cause, rec.Backup.Live = earlier.Backup.Cause, earlier.Backup.Live
+	}
+	if err := r.captureValues(ctx, rec); err != nil {
+		return nil, err
+	}
+	if err := r.captureVolumes(ctx, rec, slices.Compact(slices.Sorted(slices.Values(claims))), known); err != nil {
+		return nil, err
+	}
+	slices.SortFunc(refs, func(a, b services.Ref) int { return cmp.Compare(a.String(), b.String()) })
+	return rec, r.captureServices(ctx, rec, slices.Compact(refs))
+}
+
+// settings are the annotations of zae that an admin sets. The others describe one object's past.
+var settings = []string{
+	v1alpha1.AnnotationKeepValues, v1alpha1.AnnotationKeepData, v1alpha1.AnnotationLiveBackup, v1alpha1.AnnotationAutoUpdate,
+	chart.AnnotationOrigins,
+}
+
+// portable returns the metadata with which an object can be created again.
+func portable(o metav1.Object) metav1.ObjectMeta {
+	annotations := maps.Clone(o.GetAnnotations())
+	maps.DeleteFunc(annotations, func(key, _ string) bool {
+		return key == corev1.LastAppliedConfigAnnotation || strings.Contains(key, "zaentrum.io/") && !slices.Contains(settings, key)
+	})
+	return metav1.ObjectMeta{Name: o.GetName(), Labels: o.GetLabels(), Annotations: annotations}
+}
+
+// captureValues adds the generated values and the objects in valuesFrom. Bindings are left to the services controller.
+func (r *run) captureValues(ctx context.Context, rec *record) error {
+	addon := rec.Addon.Name
+	reads := func(kind v1alpha1.ValuesSourceKind, name string) bool {
+		return slices.ContainsFunc(rec.Addon.Spec.ValuesFrom, func(src v1alpha1.ValuesSource) bool {
+			_, bound := services.BindingOf(addon, src)
+			return src.Kind == kind && src.Name == name && !bound && strings.HasPrefix(name, v1alpha1.ValuesObjectPrefix(addon))
+		})
+	}
+	var secrets corev1.SecretList
+	var configMaps corev1.ConfigMapList
+	for _, list := range []client.ObjectList{&secrets, &configMaps} {
+		if err := r.list(ctx, list, map[string]string{v1alpha1.LabelAddon: addon}); err != nil {
+			return err
+		}
+	}
+	var found []string
+	for _, s := range secrets.Items {
+		if s.Name == v1alpha1.GeneratedSecretName(addon) || reads(v1alpha1.ValuesFromSecret, s.Name) {
+			s.ObjectMeta = portable(&s)
+			rec.Secrets, found = append(rec.Secrets, s), append(found, "Secret/"+s.Name)
+		}
+	}
+	for _, c := range configMaps.Items {
+		if reads(v1alpha1.ValuesFromConfigMap, c.Name) {
+			c.ObjectMeta = portable(&c)
+			rec.ConfigMaps, found = append(rec.ConfigMaps, c), append(found, "ConfigMap/"+c.Name)
+		}
+	}
+	for _, src := range rec.Addon.Spec.ValuesFrom {
+		if id := string(src.Kind) + "/" + src.Name; !r.restores() && !src.Optional && reads(src.Kind, src.Name) && !slices.Contains(found, id) {
+			return failf(v1alpha1.BackupUnavailable, "%s, which has values of the addon, does not exist", id)
+		}
+	}
+	return nil
+}
+
+func (r *run) captureVolumes(ctx context.Context, rec *record, claims []string, known []volume) error {
+	for _, name := range claims {
+		claim, err := r.getClaim(ctx, name)
+		switch {
+		case err != nil:
+			return err
+		case r.restores() && (claim == nil || terminating(claim) && r.addon == nil):
+			continue
+		case claim == nil, terminating(claim):
+			return failf(v1alpha1.BackupUnavailable, "PVC %s does not exist or is being deleted", name)
+		}
+		v := volume{Name: name, Empty: claim.Spec.VolumeName == "", Spec: corev1.PersistentVolumeClaimSpec{
+			AccessModes: claim.Spec.AccessModes, Resources: claim.Spec.Resources, StorageClassName: claim.Spec.StorageClassName, VolumeMode: claim.Spec.VolumeMode,
+		}}
+		v.DefaultClass = !slices.ContainsFunc(claim.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
+			return e.Manager == v1alpha1.FieldManager && e.FieldsV1 != nil && bytes.Contains(e.FieldsV1.GetRawBytes(), []byte(`"f:storageClassName"`))
+		})
+		if v.Pod, err = r.workloadSettings(ctx, name); err != nil {
+			return err
+		}
+		if i := slices.IndexFunc(known, func(k volume) bool { return k.Name == name }); i >= 0 && v.Pod.UnknownUser {
+			v.Pod = known[i].Pod
+		}
+		switch {
+		case v.Spec.VolumeMode != nil && *v.Spec.VolumeMode == corev1.PersistentVolumeBlock:
+			v.Empty, rec.Backup.LeftOut = true, append(rec.Backup.LeftOut, v.part())
+		case !v.Empty:
+			rec.Backup.Data = append(rec.Backup.Data, v.part())
+		}
+		rec.Volumes = append(rec.Volumes, v)
+	}
+	return nil
+}
+
+// getClaim returns a PVC of the addon, or one that is being deleted, or nil if there is none.
+func (r *run) getClaim(ctx context.Context, name string) (*corev1.PersistentVolumeClaim, error) {
+	claim := &corev1.PersistentVolumeClaim{}
+	switch found, err := r.get(ctx, name, claim); {
+	case !found:
+		return nil, err
+	case !terminating(claim) && claim.Labels[v1alpha1.LabelAddon] != r.task.Spec.Addon:
+		return nil, failf(v1alpha1.BackupUnavailable, "PVC %s exists and does not belong to the addon", name)
+	}
+	return claim, nil
+}
+
+// terminating reports whether a PVC is being deleted. It may still have files, but no Job can mount it.
+func terminating(claim *corev1.PersistentVolumeClaim) bool { return claim.DeletionTimestamp != nil }
+
+func (r *run) captureServices(ctx context.Context, rec *record, refs []services.Ref) error {
+	for _, ref := range refs {
+		if ref.Kind != services.KindPostgres {
+			rec.Backup.LeftOut = append(rec.Backup.LeftOut, ref.String())
+			continue
+		}
+		s, err := r.getService(ctx, ref)
+		switch {
+		case err != nil:
+			return err
+		case r.restores() && (s == nil || s.Status.Binding == nil):
+			continue
+		case s == nil:
+			return failf(v1alpha1.BackupUnavailable, "service %s does not exist", ref)
+		}
+		s.ObjectMeta, s.Status = portable(s), services.ServiceStatus{Datastore: s.Status.Datastore}
+		rec.Services, rec.Backup.Data = append(rec.Services, *s), append(rec.Backup.Data, ref.String())
+	}
+	return nil
+}
+
+// getService returns nil if the service or its kind does not exist.
+func (r *run) getService(ctx context.Context, ref services.Ref) (*services.Service, error) {
+	u := &unstructured.Unstructured{}
+	u.SetGroupVersionKind(ref.Kind.GVK())
+	found, err := r.get(ctx, ref.Name, u)
+	if meta.IsNoMatchError(err) {
+		return nil, nil
+	}
+	if !found {
+		return nil, err
+	}
+	return services.FromUnstructured(u)
+}

@@ -1,0 +1,123 @@
+// Package addonbackup backs up and restores whole addons. restic stores the data and PostgreSQL's tools dump it, in Jobs; this
+// package only coordinates them.
+//
+// A ZaentrumBackupTask holds the state of one run, and each phase is stored before it has any effect. Every PVC and
+// database becomes a snapshot of its own. A last snapshot, the record, holds the resources, and a backup exists only once
+// it has a record. Start reading at next.
+package addonbackup
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	toolscache "k8s.io/client-go/tools/cache"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/kube/informer"
+	"zaentrum.io/zae/internal/kube/lenient"
+	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/resources"
+)
+
+// Addons is what backups need from the addon controller.
+type Addons struct {
+	// DeployedSpec returns the spec of the deployed revision, with its complete values and chart URL.
+	DeployedSpec func(context.Context, *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error)
+	Fetch        func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)
+}
+
+// Controller runs the tasks of one shard.
+type Controller struct {
+	options Options
+	addons  Addons
+	shard   *operator.Shard
+	live    client.Client
+	pods    corev1client.PodsGetter
+	tasks   *informer.Informer[*v1alpha1.ZaentrumBackupTask]
+	now     func() time.Time
+}
+
+const indexAddon = "addon"
+
+// Setup registers the controller. It has a single worker, so two tasks never decide at once which of them may start.
+func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now func() time.Time) (*Controller, error) {
+	pods, err := corev1client.NewForConfigAndClient(s.Manager.GetConfig(), s.Manager.GetHTTPClient())
+	if err != nil {
+		return nil, err
+	}
+	c := &Controller{options: o, addons: addons, shard: s, live: s.Live, pods: pods, now: now}
+	c.tasks = informer.New(lenient.ListWatch(s.Live, s.Namespace, &v1alpha1.ZaentrumBackupTaskList{}), informer.Options[*v1alpha1.ZaentrumBackupTask]{
+		Name: "zaentrumbackuptasks",
+		Indexers: toolscache.Indexers{indexAddon: func(t any) ([]string, error) {
+			return []string{addonKey(t.(*v1alpha1.ZaentrumBackupTask)).String()}, nil
+		}},
+	})
+	return c, errors.Join(
+		s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
+		b.WatchesRawSource(&source.Informer{Informer: c.tasks, Handler: &handler.EnqueueRequestForObject{}}).
+			Watches(resources.New(resources.ClaimKind), handler.EnqueueRequestsFromMapFunc(c.tasksOfTerminating)).Complete(c),
+	)
+}
+
+func addonKey(t *v1alpha1.ZaentrumBackupTask) client.ObjectKey {
+	return client.ObjectKey{Namespace: t.Namespace, Name: t.Spec.Addon}
+}
+
+// How long a finished task is kept.
+const (
+	listTTL = 10 * time.Minute
+	taskTTL = 24 * time.Hour
+)
+
+// Reconcile advances a task as far as it can, and deletes it when it has expired.
+func (c *Controller) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	cached := c.tasks.Get(req.Namespace, req.Name)
+	if cached == nil {
+		return ctrl.Result{}, nil
+	}
+	if usable, _ := c.shard.Cache.Usable(); !usable {
+		return ctrl.Result{RequeueAfter: time.Second}, nil
+	}
+	if cached.Status.Phase.Finished() && len(cached.Finalizers) == 0 {
+		return (&run{Controller: c, task: cached}).expire(ctx)
+	}
+	// A cached phase may be over, and repeating it could stop the addon again.
+	r := &run{Controller: c, task: &v1alpha1.ZaentrumBackupTask{}}
+	if err := c.live.Get(ctx, req.NamespacedName, r.task); err != nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
+	// Errors are retried at the same pace, because a backoff would extend the addon's downtime.
+	if err := r.advance(ctx); err != nil && ctx.Err() == nil {
+		ctrl.LoggerFrom(ctx).Info("backup task will be retried", "error", err.Error())
+	}
+	return ctrl.Result{RequeueAfter: r.pollInterval()}, nil
+}
+
+// expire deletes a finished task when it is due, and until then the Jobs that block the deletion of a PVC.
+func (r *run) expire(ctx context.Context) (ctrl.Result, error) {
+	ttl := taskTTL
+	if r.task.Spec.Action == v1alpha1.ActionList {
+		ttl = listTTL
+	}
+	remaining := r.task.Status.Since.Add(ttl).Sub(r.now())
+	if remaining <= 0 {
+		return ctrl.Result{}, client.IgnoreNotFound(r.live.Delete(ctx, r.task.DeepCopy(), client.Preconditions{UID: &r.task.UID}))
+	}
+	postponed, err := r.releaseClaims(ctx)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	if postponed {
+		remaining = heldClaimRetry
+	}
+	return ctrl.Result{RequeueAfter: remaining}, nil
+}

@@ -1,0 +1,91 @@
+package addonbackup
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// recordFormat changes when an earlier zae would misread a record.
+const recordFormat = 1
+
+// record is everything in a backup except the data and the chart archive. It is stored as record.json.
+type record struct {
+	Format int             `json:"format"`
+	Backup v1alpha1.Backup `json:"backup"`
+	// Addon has the spec of the deployed revision, and Digest is that of its chart archive.
+	Addon      v1alpha1.ZaentrumAddon `json:"addon"`
+	Digest     string                 `json:"digest"`
+	Secrets    []corev1.Secret        `json:"secrets,omitempty"`
+	ConfigMaps []corev1.ConfigMap     `json:"configMaps,omitempty"`
+	Volumes    []volume               `json:"volumes,omitempty"`
+	// Services are the bound PostgreSQL services, with their status.
+	Services []services.Service `json:"services,omitempty"`
+}
+
+// volume is a PVC, with what a pod needs to use its files as the workload does.
+type volume struct {
+	Name string                           `json:"name"`
+	Spec corev1.PersistentVolumeClaimSpec `json:"spec"`
+	// DefaultClass is true if the cluster chose the class, in which case another cluster chooses its own.
+	DefaultClass bool `json:"defaultClass,omitempty"`
+	// Empty is true if the PVC was not bound yet, and so is not part of the data.
+	Empty bool        `json:"empty,omitempty"`
+	Pod   podSettings `json:"pod"`
+}
+
+const claimPrefix = "pvc/"
+
+func (v volume) part() string { return claimPrefix + v.Name }
+
+// stops reports whether the addon is stopped for the backup. A restore stops it in any case.
+func (rec *record) stops() bool {
+	return rec.Backup.Cause == v1alpha1.CauseRestore || !rec.Backup.Live && len(rec.Backup.Data) > 0
+}
+
+// decodeRecord reads a record of an addon. It refuses one whose restore would write objects that are not the addon's.
+func decodeRecord(data []byte, addon string) (*record, error) {
+	rec := &record{}
+	if err := json.Unmarshal(data, rec); err != nil || rec.Format != recordFormat {
+		return nil, failf(v1alpha1.BackupUnavailable, "the backup's record.json is damaged, or was written by a newer zae")
+	}
+	foreign := func(name string) bool { return !strings.HasPrefix(name, v1alpha1.ValuesObjectPrefix(addon)) }
+	if rec.Addon.Name != addon || slices.ContainsFunc(rec.Secrets, func(s corev1.Secret) bool { return foreign(s.Name) }) ||
+		slices.ContainsFunc(rec.ConfigMaps, func(c corev1.ConfigMap) bool { return foreign(c.Name) }) ||
+		slices.ContainsFunc(rec.Services, func(s services.Service) bool { return s.Kind != services.KindPostgres }) {
+		return nil, failf(v1alpha1.BackupUnavailable, "the backup's record.json has objects that do not belong to addon %s", addon)
+	}
+	return rec, nil
+}
+
+// loadRecord returns nil if the blob does not exist.
+func (r *run) loadRecord(ctx context.Context, blob string) (*record, error) {
+	data, err := r.getBlob(ctx, blob)
+	if len(data) == 0 {
+		return nil, err
+	}
+	return decodeRecord(data, r.task.Spec.Addon)
+}
+
+// requireRecord is loadRecord for a blob that an earlier phase has stored.
+func (r *run) requireRecord(ctx context.Context, blob string) (*record, error) {
+	rec, err := r.loadRecord(ctx, blob)
+	if rec == nil && err == nil {
+		return nil, failf(v1alpha1.BackupInterrupted, "Secret %s was deleted", r.chunkName(blob, 0))
+	}
+	return rec, err
+}
+
+func (r *run) storeRecord(ctx context.Context, blob string, rec *record) error {
+	data, err := json.MarshalIndent(rec, "", "  ")
+	if err != nil {
+		return err
+	}
+	return r.putBlob(ctx, blob, data)
+}

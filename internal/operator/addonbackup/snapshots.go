@@ -1,0 +1,159 @@
+package addonbackup
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// snapshot is an entry of "restic snapshots --json". Its host is the namespace, and its tags describe the backup, so that
+// listing reads nothing else.
+type snapshot struct {
+	ID      string    `json:"id"`
+	Time    time.Time `json:"time"`
+	Host    string    `json:"hostname"`
+	Tags    []string  `json:"tags"`
+	Summary struct {
+		Bytes int64 `json:"total_bytes_processed"`
+	} `json:"summary"`
+}
+
+// The tags of a snapshot. Those that end in "=" have a value.
+const (
+	tagAll    = "zae"
+	tagAddon  = "addon="
+	tagBackup = "backup="
+	tagPart   = "part=" // a PVC, a database, partPrecopy or partRecord
+
+	// These are only on records.
+	tagUID      = "uid="
+	tagCause    = "cause="
+	tagVersion  = "version="
+	tagRevision = "revision="
+	tagData     = "data="
+	tagLeftOut  = "left-out="
+	tagLive     = "live"
+	tagDefault  = "default" // may be restored without naming it
+
+	partPrecopy = "precopy"
+	partRecord  = "record"
+)
+
+func (s snapshot) values(tag string) (values []string) {
+	for _, t := range s.Tags {
+		if value, ok := strings.CutPrefix(t, tag); ok {
+			values = append(values, value)
+		}
+	}
+	return values
+}
+
+func (s snapshot) value(tag string) string {
+	if values := s.values(tag); len(values) > 0 {
+		return values[0]
+	}
+	return ""
+}
+
+func partTags(addon, id, part string) []string {
+	return []string{tagAll, tagAddon + addon, tagBackup + id, tagPart + part}
+}
+
+func recordTags(rec *record) []string {
+	b := rec.Backup
+	tags := append(partTags(b.Addon, b.ID, partRecord), tagUID+string(rec.Addon.UID), tagCause+string(b.Cause),
+		tagVersion+strings.ReplaceAll(b.Version, ",", " "), tagRevision+strconv.FormatInt(b.Revision, 10))
+	for _, data := range b.Data {
+		tags = append(tags, tagData+data)
+	}
+	for _, item := range b.LeftOut {
+		tags = append(tags, tagLeftOut+item)
+	}
+	if b.Live {
+		tags = append(tags, tagLive)
+	}
+	if b.Cause != v1alpha1.CauseRestore {
+		tags = append(tags, tagDefault)
+	}
+	return tags
+}
+
+// stored is a complete backup in the repository.
+type stored struct {
+	v1alpha1.Backup
+	uid string
+}
+
+// completeBackups returns the backups of a namespace that have a record and all of its data, newest first, and the IDs of
+// those that have lost data.
+func completeBackups(snapshots []snapshot, namespace string) (complete []stored, damaged []string) {
+	sizes := map[[2]string]int64{}
+	for _, s := range snapshots {
+		if s.Host == namespace {
+			sizes[[2]string{s.value(tagBackup), s.value(tagPart)}] = s.Summary.Bytes
+		}
+	}
+	for _, s := range snapshots {
+		id := s.value(tagBackup)
+		if s.Host != namespace || s.value(tagPart) != partRecord || slices.ContainsFunc(complete, func(b stored) bool { return b.ID == id }) {
+			continue
+		}
+		b := stored{uid: s.value(tagUID), Backup: v1alpha1.Backup{
+			ID: id, Addon: s.value(tagAddon), Time: metav1.NewTime(s.Time), Cause: v1alpha1.BackupCause(s.value(tagCause)),
+			Version: s.value(tagVersion), Live: slices.Contains(s.Tags, tagLive), Data: s.values(tagData), LeftOut: s.values(tagLeftOut),
+		}}
+		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown
+		whole := true
+		for _, part := range b.Data {
+			size, found := sizes[[2]string{id, part}]
+			b.Bytes, whole = b.Bytes+size, whole && found
+		}
+		if whole {
+			complete = append(complete, b)
+		} else {
+			damaged = append(damaged, id)
+		}
+	}
+	slices.SortStableFunc(complete, func(a, b stored) int { return b.Time.Compare(a.Time.Time) })
+	return complete, damaged
+}
+
+// abandonedAfter is how long data without a record stays. Another cluster may be about to write that record.
+const abandonedAfter = 48 * time.Hour
+
+// expiredSnapshots returns the snapshots of an addon to delete. Only backups of this installation of the addon expire, so
+// an empty successor never displaces the data of a removed addon or a lost cluster.
+func expiredSnapshots(snapshots []snapshot, a *v1alpha1.ZaentrumAddon, expiry, now time.Time) (ids []string) {
+	complete, damaged := completeBackups(snapshots, a.Namespace)
+	own := slices.DeleteFunc(slices.Clone(complete), func(b stored) bool { return b.uid != string(a.UID) })
+	expired := map[string]bool{}
+	for _, b := range own {
+		expired[b.ID] = b.Time.Time.Before(expiry)
+	}
+	keepNewest := func(matches func(stored) bool) {
+		if i := slices.IndexFunc(own, matches); i >= 0 {
+			expired[own[i].ID] = false
+		}
+	}
+	keepNewest(func(b stored) bool { return b.Cause != v1alpha1.CauseRestore })
+	keepNewest(func(b stored) bool { return b.Cause == v1alpha1.CauseUpgrade })
+	if earlier := a.Status.History[min(1, len(a.Status.History)):]; len(earlier) > 0 {
+		if i := slices.IndexFunc(earlier, func(r v1alpha1.Installation) bool { return r.Ready }); i >= 0 {
+			keepNewest(func(b stored) bool { return b.Revision == earlier[i].Revision })
+		}
+	}
+	for _, s := range snapshots {
+		id := s.value(tagBackup)
+		recorded := slices.Contains(damaged, id) || slices.ContainsFunc(complete, func(b stored) bool { return b.ID == id })
+		unused := recorded && s.value(tagPart) == partPrecopy || !recorded && now.Sub(s.Time) > abandonedAfter
+		if s.Host == a.Namespace && s.value(tagAddon) == a.Name && (expired[id] || unused) {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids
+}

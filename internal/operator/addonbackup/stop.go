@@ -1,0 +1,80 @@
+package addonbackup
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
+)
+
+// stopRequest returns the empty values Secret that keeps the addon stopped while it exists, even if the addon is created
+// later. That of a restore has no owner, so that garbage collection cannot start the addon on half of the data.
+func (r *run) stopRequest() *corev1.Secret {
+	s := &corev1.Secret{ObjectMeta: r.objectMeta("")}
+	s.Name = v1alpha1.ValuesObjectPrefix(r.task.Spec.Addon) + "stop-" + r.id()
+	s.Labels = map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon}
+	s.Annotations = map[string]string{v1alpha1.AnnotationStop: strings.ToLower(string(r.task.Spec.Action)) + "/" + r.task.Name + ":" + r.id()}
+	if r.restores() {
+		s.OwnerReferences = nil
+	}
+	return s
+}
+
+// IsStopRequest reports whether a values Secret is only a task's request to stop the addon.
+func IsStopRequest(s metav1.Object) bool {
+	return strings.HasPrefix(s.GetName(), v1alpha1.ValuesObjectPrefix(s.GetLabels()[v1alpha1.LabelAddon])+"stop-") && s.GetAnnotations()[v1alpha1.AnnotationStop] != ""
+}
+
+// stop requests the stop, and waits until it has taken effect.
+func (r *run) stop(ctx context.Context) error {
+	if r.task.Status.StoppedAt == nil {
+		r.task.Status.StoppedAt = new(metav1.NewTime(r.now()))
+	}
+	if stopped, err := r.isStopped(ctx); stopped || err != nil {
+		return err
+	}
+	if err := r.live.Create(ctx, r.stopRequest()); client.IgnoreAlreadyExists(err) != nil {
+		return err
+	}
+	return waitf("stopping the addon")
+}
+
+// checkStopped fails if the addon could have written since it was stopped.
+func (r *run) checkStopped(ctx context.Context) error {
+	if stopped, err := r.isStopped(ctx); stopped || err != nil {
+		return err
+	}
+	return failf(v1alpha1.BackupInterrupted, "the addon was started while its data was being copied")
+}
+
+// isStopped reports whether the operator has acknowledged the request, and the addon's pods are gone.
+func (r *run) isStopped(ctx context.Context) (bool, error) {
+	s := &corev1.Secret{}
+	if found, err := r.get(ctx, r.stopRequest().Name, s); !found {
+		return false, err
+	}
+	if r.addon != nil && s.Annotations[v1alpha1.AnnotationStopped] != s.Annotations[v1alpha1.AnnotationStop] {
+		return false, nil
+	}
+	pods, err := r.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
+	return len(pods) == 0 && err == nil, err
+}
+
+func (r *run) releaseStop(ctx context.Context) error {
+	if r.task.Spec.Action != v1alpha1.ActionBackup && !r.restores() {
+		return nil
+	}
+	return client.IgnoreNotFound(r.live.Delete(ctx, r.stopRequest()))
+}
+
+func (r *run) activePods(ctx context.Context, labels map[string]string) ([]corev1.Pod, error) {
+	var pods corev1.PodList
+	err := r.list(ctx, &pods, labels)
+	return slices.DeleteFunc(pods.Items, operator.HasExited), err
+}

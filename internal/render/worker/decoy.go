@@ -1,0 +1,104 @@
+package worker
+
+import (
+	"encoding/json"
+	"regexp"
+	"strings"
+
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/redact"
+)
+
+// structuralPatterns match the structural parts of a secret, which a decoy keeps: URL schemes and PEM markers.
+var structuralPatterns = []func() *regexp.Regexp{
+	lazy.Regexp(`^[A-Za-z][A-Za-z0-9+.-]*://`),
+	lazy.Regexp(`-----(BEGIN|END) [A-Z0-9 ]+-----`),
+}
+
+// fieldNames matches JSON keys, escapes and literals.
+var fieldNames = lazy.Regexp(`"(?:[^"\\]|\\.)*"\s*:|\\u[0-9a-fA-F]{4}|\\.|\b(?:true|false|null)\b`)
+
+// lineNames matches the keys of line-based configuration files.
+var lineNames = lazy.Regexp(`(?m)^[ \t-]*[A-Za-z_][A-Za-z0-9_.-]*[ \t]*(?::(?:[ \t]|$)|=)`)
+
+// decoy is a stand-in for a secret in the same format. Each non-structural letter or digit can be replaced with
+// another of its class.
+type decoy struct {
+	secret     []rune
+	structural []bool // structural positions
+	replaced   []bool // replaced positions
+}
+
+func newDecoy(secret string) *decoy {
+	l := &decoy{secret: []rune(secret)}
+	l.structural, l.replaced = make([]bool, len(l.secret)), make([]bool, len(l.secret))
+	patterns := structuralPatterns
+	switch trimmed := strings.TrimSpace(secret); {
+	case (strings.HasPrefix(trimmed, "{") || strings.HasPrefix(trimmed, "[")) && json.Valid([]byte(secret)):
+		patterns = append(patterns[:len(patterns):len(patterns)], fieldNames)
+	case strings.Contains(trimmed, "\n"):
+		patterns = append(patterns[:len(patterns):len(patterns)], lineNames)
+	}
+	index := make(map[int]int, len(l.secret)) // byte offset to rune index
+	n := 0
+	for at := range secret {
+		index[at] = n
+		n++
+	}
+	index[len(secret)] = n
+	for _, p := range patterns {
+		for _, found := range p().FindAllStringIndex(secret, -1) {
+			for i := index[found[0]]; i < index[found[1]]; i++ {
+				l.structural[i] = true
+			}
+		}
+	}
+	return l
+}
+
+// changeable returns the positions that can be replaced.
+func (l *decoy) changeable() []int {
+	var out []int
+	for i, r := range l.secret {
+		if !l.structural[i] && redact.Substitute(r) != r {
+			out = append(out, i)
+		}
+	}
+	return out
+}
+
+func (l *decoy) change(positions []int, to bool) {
+	for _, i := range positions {
+		l.replaced[i] = to
+	}
+}
+
+// text returns the secret with the current replacements.
+func (l *decoy) text() string {
+	out := make([]rune, len(l.secret))
+	for i, r := range l.secret {
+		if out[i] = r; l.replaced[i] {
+			out[i] = redact.Substitute(r)
+		}
+	}
+	return string(out)
+}
+
+// minKept is the shortest secret fragment to search for; shorter ones match by accident.
+const minKept = 4
+
+// kept returns the fragments that are neither replaced nor structural.
+func (l *decoy) kept() []string {
+	var out []string
+	from := 0
+	for i := range len(l.secret) + 1 {
+		if i < len(l.secret) && !l.structural[i] && !l.replaced[i] {
+			continue
+		}
+		if i-from >= minKept {
+			out = append(out, string(l.secret[from:i]))
+		}
+		from = i + 1
+	}
+	return out
+}

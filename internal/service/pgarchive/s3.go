@@ -1,0 +1,186 @@
+package pgarchive
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/lazy"
+)
+
+// The keys of a Secret for an object store, which are also the AWS CLI's environment variables.
+const (
+	KeyAccessKeyID     = "AWS_ACCESS_KEY_ID"
+	KeySecretAccessKey = "AWS_SECRET_ACCESS_KEY"
+	KeySessionToken    = "AWS_SESSION_TOKEN"
+	KeyRegion          = "AWS_REGION"
+	KeyDefaultRegion   = "AWS_DEFAULT_REGION"
+	KeyCA              = "ca.crt"
+)
+
+const (
+	requestTimeout = 30 * time.Second
+	maxDocument    = 4 << 20
+)
+
+// ErrNoBucket means that the bucket of the destination does not exist.
+var ErrNoBucket = errors.New("the bucket does not exist")
+
+var errNotFound = errors.New("a file is missing from the archive")
+
+// Store is a backup destination in an S3-compatible object store. Its errors quote neither credentials nor responses.
+type Store struct {
+	endpoint, bucket, prefix, region string
+	secret                           func(key string) string
+	client                           *http.Client
+}
+
+// Open prepares requests to a destination. secret returns the value of a Key constant, or "". The store takes over transport.
+func Open(storage services.ObjectStorage, secret func(key string) string, transport *http.Transport) (*Store, error) {
+	location, ok := strings.CutPrefix(storage.Destination, "s3://")
+	bucket, prefix, _ := strings.Cut(strings.TrimSuffix(location, "/")+"/", "/")
+	if !ok || bucket == "" {
+		return nil, errors.New("the destination must have the form s3://BUCKET[/PATH]")
+	}
+	if ca := secret(KeyCA); ca != "" {
+		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
+		if !transport.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(ca)) {
+			return nil, errors.New("the CA bundle has no PEM certificate")
+		}
+	}
+	transport.DisableKeepAlives, transport.DisableCompression = true, true
+	return &Store{
+		endpoint: strings.TrimSuffix(storage.Endpoint, "/"), bucket: bucket, prefix: prefix, secret: secret,
+		region: cmp.Or(secret(KeyRegion), secret(KeyDefaultRegion), "us-east-1"),
+		client: &http.Client{
+			Transport: transport, Timeout: requestTimeout,
+			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		},
+	}, nil
+}
+
+var regionName = lazy.Regexp(`^[-a-z0-9]+$`)
+
+// do sends a request for a key of the bucket. The caller closes the body.
+func (s *Store) do(ctx context.Context, method, key string, query url.Values, body []byte) (io.ReadCloser, error) {
+	for redirected := false; ; redirected = true {
+		if s.endpoint == "" && !regionName().MatchString(s.region) {
+			return nil, errors.New("invalid region")
+		}
+		path := "/" + s.bucket + "/" + strings.ReplaceAll(escape(url.QueryEscape(key)), "%2F", "/")
+		address := cmp.Or(s.endpoint, "https://s3."+s.region+".amazonaws.com") + path
+		request, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(body))
+		if err != nil {
+			return nil, errors.New("invalid endpoint")
+		}
+		request.URL.RawQuery = escape(query.Encode())
+		s.sign(request, body, time.Now())
+		response, err := s.client.Do(request)
+		if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
+			return nil, errors.New("the endpoint's certificate is not trusted")
+		}
+		if err != nil {
+			return nil, errors.New("cannot connect to the endpoint")
+		}
+		if response.StatusCode == http.StatusOK {
+			return response.Body, nil
+		}
+		_ = response.Body.Close()
+		switch region := response.Header.Get("X-Amz-Bucket-Region"); {
+		case region != "" && region != s.region && !redirected:
+			s.region = region
+		case response.StatusCode == http.StatusNotFound && key != "" && method == http.MethodGet:
+			return nil, errNotFound
+		case response.StatusCode == http.StatusNotFound:
+			return nil, ErrNoBucket
+		case response.StatusCode == http.StatusForbidden, response.StatusCode == http.StatusUnauthorized:
+			return nil, errors.New("the object store rejected the credentials, or they lack a permission for the bucket")
+		default:
+			return nil, fmt.Errorf("the object store returned HTTP status %d", response.StatusCode)
+		}
+	}
+}
+
+// escape converts query escaping to the form that is signed.
+func escape(encoded string) string { return strings.ReplaceAll(encoded, "+", "%20") }
+
+// sign adds an AWS Signature Version 4.
+func (s *Store) sign(r *http.Request, body []byte, now time.Time) {
+	stamp, payload := now.UTC().Format("20060102T150405Z"), fmt.Sprintf("%x", sha256.Sum256(body))
+	names, headers := "host", "host:"+r.URL.Host+"\n"
+	for _, h := range [][2]string{{"x-amz-content-sha256", payload}, {"x-amz-date", stamp}, {"x-amz-security-token", s.secret(KeySessionToken)}} {
+		if h[1] != "" {
+			r.Header.Set(h[0], h[1])
+			names, headers = names+";"+h[0], headers+h[0]+":"+h[1]+"\n"
+		}
+	}
+	canonical := strings.Join([]string{r.Method, r.URL.EscapedPath(), r.URL.RawQuery, headers, names, payload}, "\n")
+	parts := []string{stamp[:8], s.region, "s3", "aws4_request"}
+	credential := strings.Join(parts, "/")
+	signature := []byte("AWS4" + s.secret(KeySecretAccessKey))
+	for _, part := range append(parts, fmt.Sprintf("AWS4-HMAC-SHA256\n%s\n%s\n%x", stamp, credential, sha256.Sum256([]byte(canonical)))) {
+		mac := hmac.New(sha256.New, signature)
+		mac.Write([]byte(part))
+		signature = mac.Sum(nil)
+	}
+	r.Header.Set("Authorization", fmt.Sprintf("AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%x", s.secret(KeyAccessKeyID), credential, names, signature))
+}
+
+// readDocument reads a small response.
+func (s *Store) readDocument(ctx context.Context, key string, query url.Values) ([]byte, error) {
+	body, err := s.do(ctx, http.MethodGet, key, query, nil)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = body.Close() }()
+	data, err := io.ReadAll(io.LimitReader(body, maxDocument))
+	if err != nil {
+		return nil, errors.New("the object store's response is incomplete")
+	}
+	return data, nil
+}
+
+// list returns the sorted names in a directory of the destination that start with prefix. dir is empty or ends with a slash.
+func (s *Store) list(ctx context.Context, dir, prefix string) (names []string, _ error) {
+	query := url.Values{"list-type": {"2"}, "delimiter": {"/"}, "prefix": {s.prefix + dir + prefix}}
+	for {
+		data, err := s.readDocument(ctx, "", query)
+		if err != nil {
+			return nil, err
+		}
+		var page struct {
+			XMLName               xml.Name `xml:"ListBucketResult"`
+			Files                 []string `xml:"Contents>Key"`
+			Dirs                  []string `xml:"CommonPrefixes>Prefix"`
+			IsTruncated           bool
+			NextContinuationToken string
+		}
+		if xml.Unmarshal(data, &page) != nil || (page.IsTruncated && page.NextContinuationToken == "") {
+			return nil, errors.New("the endpoint's response is not a complete S3 listing")
+		}
+		for _, key := range slices.Concat(page.Files, page.Dirs) {
+			if name := strings.TrimSuffix(strings.TrimPrefix(key, s.prefix+dir), "/"); name != "" {
+				names = append(names, name)
+			}
+		}
+		if !page.IsTruncated {
+			slices.Sort(names)
+			return names, nil
+		}
+		query.Set("continuation-token", page.NextContinuationToken)
+	}
+}

@@ -1,0 +1,80 @@
+package serviceplan_test
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+func TestCopyAndRotation(t *testing.T) {
+	const (
+		managed  = "mode: managed"
+		external = "mode: external, external: {secretName: theirs}"
+		copying  = ", copyData: true"
+		copied   = "stop notes, copy %s, start notes"
+	)
+	failed := func(s *services.Service) { s.Status.Copy = &services.CopyStatus{Phase: services.CopyFailed} }
+	kind := func(k services.Kind) func(*services.Service) { return func(s *services.Service) { s.Kind = k } }
+	for name, test := range map[string]struct {
+		published, from, to string // from defaults to published
+		edit                func(*services.Service)
+		want                string // part of the steps and warnings, or of the refusal
+		absent              string
+	}{
+		"out":                     {published: managed, to: external + copying, want: fmt.Sprintf(copied, "theirs") + ", delete main", absent: "not copied"},
+		"back":                    {published: external, to: managed + copying, want: "create main, " + fmt.Sprintf(copied, "main")},
+		"between managed":         {published: managed, to: "managed: {name: new}" + copying, want: "addons are stopped for the whole copy"},
+		"to the same Cluster":     {published: managed, to: "mode: adopt, adopt: {name: main}" + copying, want: "hand-over main", absent: "stop"},
+		"added to a held change":  {published: managed, from: external, to: external + copying, want: "copy theirs"},
+		"removed from a held one": {published: managed, from: external + copying, to: external, want: "data is not copied"},
+		"reverted":                {published: managed, from: external + copying, to: managed + copying, want: "update main", absent: "stop"},
+		"retried":                 {published: managed, from: external + copying, to: external + copying + ", copyAttempt: 1", edit: failed, want: "copy theirs"},
+		"failed and not retried":  {published: managed, from: external + copying, to: external + copying + ", skipVerify: true", edit: failed, absent: "stop"},
+		"between external":        {published: external, to: "mode: external, external: {secretName: other}" + copying, want: "refused: cannot copy between two external"},
+		"of another kind":         {published: managed, to: external + copying, edit: kind(services.KindRedis), want: "refused: zae copies the data of postgres services only"},
+		"with a gateway": {published: managed, to: external + copying, want: "refused: gateway/llm uses the database",
+			edit: func(s *services.Service) { s.Status.UsedBy = []string{"gateway/llm"} }},
+		"after the switch": {published: external, to: external + copying, want: "too late to copy; to keep Cluster/main",
+			edit: func(s *services.Service) {
+				s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+			}},
+		"back to the old data": {published: external, to: managed, want: "Cluster/main still has its old data",
+			edit: func(s *services.Service) {
+				s.Status.Applied = &services.Applied{Orphans: []services.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+			}},
+
+		"rotation during a migration": {published: managed, from: external, to: external + ", passwordRevision: 1", want: "being created or migrated"},
+		"rotation":                    {published: managed, to: managed + ", passwordRevision: 1", want: "rotate main-app, restart notes", absent: "update"},
+		"rotation of Redis":           {published: managed, to: "passwordRevision: 1", edit: kind(services.KindRedis), want: "rotate main-redis-auth, restart main-redis"},
+		"rotation of Meilisearch":     {published: managed, to: "passwordRevision: 1", edit: kind(services.KindMeilisearch), want: "every API key"},
+		"rotation of an external":     {published: external, to: external + ", passwordRevision: 1", want: "zae never modifies Secret/theirs"},
+		"rotation and migration":      {published: external, to: managed + ", passwordRevision: 1", want: "while the service is being created or migrated"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			published, current, desired := postgres(t, test.published), postgres(t, cmp.Or(test.from, test.published)), postgres(t, test.to)
+			current.Status.UsedBy = []string{"addon/notes"}
+			if test.edit != nil {
+				test.edit(current)
+			}
+			published.Kind, desired.Kind = current.Kind, current.Kind
+			current.Status.Applied = cmp.Or(current.Status.Applied, &services.Applied{Objects: serviceplan.Desired(published)})
+			current.Status.Applied.Target = serviceplan.Target(published)
+			plan := serviceplan.Compute(current, desired, nil)
+			var parts []string
+			for _, step := range plan.Steps {
+				parts = append(parts, string(step.Action)+" "+step.Name)
+			}
+			got := strings.Join(append(parts, plan.Warnings...), ", ")
+			if err := cmp.Or(serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
+				got = "refused: " + err.Error()
+			}
+			if !strings.Contains(got, test.want) || (test.absent != "" && strings.Contains(got, test.absent)) {
+				t.Errorf("got %q, want %q and not %q", got, test.want, test.absent)
+			}
+		})
+	}
+}

@@ -1,0 +1,99 @@
+package serviceplan_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+func describe(plan serviceplan.Plan) string {
+	var steps []string
+	for _, step := range plan.Steps {
+		if step.Kind != serviceplan.KindCapability {
+			steps = append(steps, string(step.Action)+" "+step.Name)
+		}
+	}
+	return strings.Join(steps, ", ")
+}
+
+func TestCompute_NamesTheDataOfEveryKind(t *testing.T) {
+	for _, test := range []struct {
+		kind       services.Kind
+		spec, want string
+	}{
+		{services.KindPostgres, "mode: managed", "[Cluster/main]"},
+		{services.KindClickHouse, "mode: managed", "[ClickHouseCluster/main KeeperCluster/main Secret/main-clickhouse-auth]"},
+		{services.KindRedis, "type: standalone", "[Redis/main-redis Secret/main-redis-auth]"},
+		{services.KindRedis, "type: replication", "[RedisReplication/main-redis-repl Secret/main-redis-repl-auth]"},
+		{services.KindMeilisearch, "mode: managed", "[HelmRelease/main-meilisearch Secret/main-meilisearch-auth]"},
+		{services.KindChatUI, "gatewayRef: {name: llm}", "[HelmRelease/main-librechat Secret/main-librechat-auth]"},
+		{services.KindGateway, "postgresRef: {name: db}", "[]"},
+	} {
+		s := postgres(t, test.spec)
+		s.Kind = test.kind
+		if got := fmt.Sprint(serviceplan.Compute(s, nil, nil).Data); got != test.want {
+			t.Errorf("%s: got %s, want %s", test.kind, got, test.want)
+		}
+		for _, o := range serviceplan.Desired(s) {
+			if got := serviceplan.PrimaryOf(s, o); got != serviceplan.Primary(s) {
+				t.Errorf("the primary object of %s is %s, want %s", o, got, serviceplan.Primary(s))
+			}
+		}
+	}
+}
+
+func TestCompute_KeepsKeys(t *testing.T) {
+	gateway, search := postgres(t, "postgresRef: {name: db}"), postgres(t, "mode: managed")
+	gateway.Kind, search.Kind = services.KindGateway, services.KindMeilisearch
+	search.Status.Applied = &services.Applied{TakenOver: []string{"HelmRelease/main-meilisearch"}}
+	for s, want := range map[*services.Service]string{
+		gateway: "delete main-gateway, keep db-postgres-gateway-key",
+		search:  "keep main-meilisearch, hand-over main-meilisearch-auth",
+	} {
+		if plan := serviceplan.Compute(s, nil, nil); describe(plan) != want || plan.DeletesData {
+			t.Errorf("got %+v, want %s", plan, want)
+		}
+	}
+	if !serviceplan.IsData(serviceplan.GatewayKey(gateway)) {
+		t.Error("the gateway's key is not classified as data")
+	}
+}
+
+func TestCompute_DeletionProtection(t *testing.T) {
+	const on, external = "deletionProtection: true, ", "mode: external, external: {secretName: theirs}"
+	for _, test := range []struct {
+		from, to, want string
+		protected      bool
+	}{
+		{on, "", "delete main", true},
+		{on, on + external, "use theirs, delete main", true},
+		{on, external, "use theirs, delete main", false},
+		{on + "deletionPolicy: Retain", "", "hand-over main", false},
+		{on, on + "managed: {instances: 2}", "update main", false},
+		// A migration is pending.
+		{external, on + external, "use theirs, wait main", false},
+		{on + external, external, "use theirs, delete main", false},
+		{on + external + ", deletionPolicy: Retain", on + external, "use theirs, delete main", true},
+		{on + "managed: {name: held}", on, "update main", false},
+	} {
+		current := postgres(t, test.from)
+		current.Status.Applied = &services.Applied{Objects: []services.ObjectReference{{Kind: serviceplan.KindCluster, Name: "main"}}}
+		current.Status.Conditions = []metav1.Condition{{Type: services.ConditionReady, Reason: services.ReasonDeletionProtected}}
+		if plan := serviceplan.Compute(current, postgres(t, test.to), nil); describe(plan) != test.want || plan.Protected != test.protected {
+			t.Errorf("%+v: got %+v", test, plan)
+		}
+	}
+}
+
+func TestCompute_RevertOfHeldMigrationHasNoWarning(t *testing.T) {
+	current, desired := postgres(t, "mode: external, external: {secretName: theirs}"), postgres(t, "mode: managed")
+	current.Status.Applied = &services.Applied{Target: serviceplan.Target(desired), Orphans: serviceplan.Desired(desired)}
+	if plan := serviceplan.Compute(current, desired, nil); len(plan.Warnings) > 0 || plan.DeletesData {
+		t.Errorf("got %+v", plan)
+	}
+}
