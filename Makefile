@@ -1,4 +1,4 @@
-# "make help" lists the targets. docs/testing.md describes the test tiers.
+# "make help" lists the targets. docs/development/testing.md describes the test tiers.
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
@@ -176,7 +176,7 @@ test: need need-browser lint page-check testbed $(ZAE_HELM) $(call releases,$(RE
 	ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(RACE_FAST)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 	$(E2E)
-	@[ -n "$${ZAE_UPSTREAM_CRDS:-}" ] || echo "NOTE: services and extensions were tested against schemaless CRDs; see ZAE_UPSTREAM_CRDS in docs/testing.md"
+	@[ -n "$${ZAE_UPSTREAM_CRDS:-}" ] || echo "NOTE: services and extensions were tested against schemaless CRDs; see ZAE_UPSTREAM_CRDS in docs/development/testing.md"
 
 .PHONY: test-all test-slow
 test-all test-slow: export ZAE_TEST_ALL := 1
@@ -194,7 +194,7 @@ test-node: need-browser bin/zae ## run the tests with real pods on a one-node cl
 
 .PHONY: test-cluster
 test-cluster: export ZAE_TEST_CLUSTER := 1
-test-cluster: bin/zae ## run the tests with real pods on your own installation; see docs/testing.md
+test-cluster: bin/zae ## run the tests with real pods on your own installation; see docs/development/testing.md
 	$(NODE_TESTS)
 
 .PHONY: test-race

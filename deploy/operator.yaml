@@ -11,7 +11,7 @@ metadata:
   name: zae-operator
   labels:
     app.kubernetes.io/component: role # select by this label to apply the Role to more namespaces
-# docs/permissions.md explains each permission.
+# docs/reference/permissions.md explains each permission.
 rules:
   - apiGroups: [zaentrum.io]
     resources: [zaentrumaddons]

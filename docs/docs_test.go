@@ -34,12 +34,12 @@ var (
 func TestReference_IsUpToDate(t *testing.T) {
 	want := reference()
 	if *update {
-		if err := os.WriteFile("commands.md", []byte(want), 0o644); err != nil {
+		if err := os.WriteFile("reference/commands.md", []byte(want), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if readPages(t)["docs/commands.md"] != want {
-		t.Error("docs/commands.md is out of date; run go test ./docs -update")
+	if readPages(t)["docs/reference/commands.md"] != want {
+		t.Error("docs/reference/commands.md is out of date; run go test ./docs -update")
 	}
 }
 
@@ -48,6 +48,15 @@ func TestPages_ReferencesExist(t *testing.T) {
 	for name, text := range pages {
 		for _, problem := range append(brokenLinks(pages, name, text), unknownUsage(text)...) {
 			t.Errorf("%s: %s", name, problem)
+		}
+	}
+}
+
+func TestIndex_ListsEveryPage(t *testing.T) {
+	pages := readPages(t)
+	for name := range pages {
+		if page, ok := strings.CutPrefix(name, "docs/"); ok && page != "README.md" && !strings.Contains(pages["docs/README.md"], "]("+page+")") {
+			t.Errorf("docs/README.md does not list %s", page)
 		}
 	}
 }

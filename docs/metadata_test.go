@@ -52,7 +52,7 @@ func TestMetadataKeys(t *testing.T) {
 
 func TestMetadata_EveryKeyIsDocumented(t *testing.T) {
 	repo := os.DirFS("..")
-	page, err := fs.ReadFile(repo, "docs/metadata.md")
+	page, err := fs.ReadFile(repo, "docs/reference/metadata.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestMetadata_EveryKeyIsDocumented(t *testing.T) {
 			isPrefix := strings.HasSuffix(key, "/")
 			found := strings.Contains(documented, "`"+key+"`") || (isPrefix && strings.Contains(documented, "`"+key))
 			if !found && key != modulePath {
-				t.Errorf("%s uses %s. In docs/metadata.md, add a row to the table for the objects that carry it: start with "+
+				t.Errorf("%s uses %s. In docs/reference/metadata.md, add a row to the table for the objects that carry it: start with "+
 					"\"| `%[2]s` |\", and fill in the table's other columns, such as its type (L, A or F), writer and meaning", name, key)
 			}
 		}

@@ -4384,7 +4384,7 @@ components:
       type: http
 info:
   description: Requests to /api/portal/apps/{key}/… are proxied to the app and are
-    not described here. See docs/api.md for events, idempotency and limits.
+    not described here. See docs/reference/api.md for events, idempotency and limits.
   license:
     identifier: Apache-2.0
     name: Apache-2.0

@@ -41,7 +41,7 @@ func TestVault_CatalogEnablesDriftDetection(t *testing.T) {
 	expect(t, operatorEnv(t), "ENABLE_DRIFT_DETECTION=true", "SYNC_PERIOD_SECONDS=600")
 }
 
-// startRealOperator prepares the root namespace as docs/vault.md describes, and starts the operator.
+// startRealOperator prepares the root namespace as docs/tenants/vault.md describes, and starts the operator.
 func startRealOperator(c vaultCluster, root vaultClient) realOperator {
 	policy := c.awaitObject("policy.hcl", vaultRef("v1", "ConfigMap", vaultRelease, "zae-vault-operator-policy"))
 	root.must(http.MethodPut, "sys/auth/kubernetes", map[string]any{"type": "kubernetes"})

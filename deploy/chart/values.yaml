@@ -12,7 +12,7 @@ compat: ""
 privateCA: ""
 # A Secret of type kubernetes.io/dockerconfigjson for chart registries, in each component's namespace.
 registrySecret: ""
-# An HTTP proxy for chart pulls; see docs/registries.md.
+# An HTTP proxy for chart pulls; see docs/operate/registries.md.
 fetchProxy:
   url: ""
   # Hosts that bypass it, as in NO_PROXY.
@@ -61,7 +61,7 @@ api:
   extraArgs: []
   extraEnv: []
 
-# Applications on their own hosts; see docs/applications.md.
+# Applications on their own hosts; see docs/addons/access.md.
 apps:
   # The addon NAME is served at NAME.DOMAIN, such as notes.apps.example.org. Add a port if the URLs need one.
   domain: ""
@@ -70,7 +70,7 @@ apps:
   # How long a sign-in lasts. The default is 8h.
   sessionLifetime: ""
 
-# Backups of whole addons; see docs/addon-backups.md.
+# Backups of whole addons; see docs/addons/backups.md.
 addonBackups:
   # A restic repository, such as s3:https://s3.example.org/BUCKET. Without one, nothing is backed up.
   repository: ""
@@ -94,7 +94,7 @@ catalog:
   # How often to check for newer chart versions, such as 6h or 1d. The default is 15m. 0 turns off the check and automatic updates.
   updateInterval: ""
 
-# The trust policy for chart signatures; see docs/signatures.md. Without rules, nothing is verified.
+# The trust policy for chart signatures; see docs/operate/signatures.md. Without rules, nothing is verified.
 trust:
   rules: []
   # The content of Sigstore's trusted_root.json, for keyless signers. Pass it with --set-file.
@@ -126,7 +126,7 @@ templates:
   extraArgs: []
   extraEnv: []
 
-# Each value sets the zae serve-api flag of the same name. An empty value keeps the flag's default. See docs/providers.md.
+# Each value sets the zae serve-api flag of the same name. An empty value keeps the flag's default. See docs/operate/providers.md.
 signIn:
   scopes: []
   clientId: ""

@@ -1,4 +1,4 @@
-# Prometheus alerting rules. See docs/monitoring.md for runbooks.
+# Prometheus alerting rules. See docs/operate/monitoring.md for runbooks.
 groups:
   - name: zae
     rules:

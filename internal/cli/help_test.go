@@ -89,13 +89,13 @@ var withoutFormats = regexp.MustCompile(`^zae (completion .*|extension values|he
 
 func TestExitCodes_MatchDocs(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../docs/scripting.md")
+	text, err := os.ReadFile("../../docs/reference/scripting.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for exit, means := range exitCodes {
 		if row := fmt.Sprintf("| %d | %s |", exit, strings.ReplaceAll(means, "|", `\|`)); !strings.Contains(string(text), row+"\n") {
-			t.Errorf("docs/scripting.md has no line %s", row)
+			t.Errorf("docs/reference/scripting.md has no line %s", row)
 		}
 	}
 }

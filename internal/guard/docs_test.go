@@ -18,12 +18,12 @@ import (
 	"zaentrum.io/zae/internal/test/tier"
 )
 
-var update = flag.Bool("update", false, "regenerate the list in docs/rules.md")
+var update = flag.Bool("update", false, "regenerate the list in docs/reference/rules.md")
 
-// documented compares a generated section of docs/rules.md with want.
+// documented compares a generated section of docs/reference/rules.md with want.
 func documented(t *testing.T, part, want string) {
 	t.Helper()
-	const file = "../../docs/rules.md"
+	const file = "../../docs/reference/rules.md"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -68,7 +68,7 @@ func asAddon(tb testing.TB, dir string) *chart.Archive {
 	return marked
 }
 
-// Pins the non-guardrail findings for third-party charts. Known false positives are listed in docs/rules.md.
+// Pins the non-guardrail findings for third-party charts. Known false positives are listed in docs/reference/rules.md.
 func TestCheck_HelmTestCharts(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()

@@ -177,7 +177,7 @@ func TestRules_AreComplete(t *testing.T) {
 
 func TestDocumentedRules_Markdown(t *testing.T) {
 	t.Parallel()
-	file := "../../docs/rules.md"
+	file := "../../docs/reference/rules.md"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -195,7 +195,7 @@ func TestDocumentedRules_Markdown(t *testing.T) {
 		return
 	}
 	if old != rulesMarkdown() {
-		t.Error("docs/rules.md is not current: go test ./internal/lint -run Documented -update")
+		t.Error("docs/reference/rules.md is not current: go test ./internal/lint -run Documented -update")
 	}
 }
 

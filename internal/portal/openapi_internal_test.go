@@ -31,7 +31,7 @@ var update = flag.Bool("update", false, "regenerate docs/openapi.yaml")
 
 const openAPIFile = "../../docs/openapi.yaml"
 
-// docs/openapi.yaml and the error table in docs/api.md are generated from the routes and types.
+// docs/openapi.yaml and the error table in docs/reference/api.md are generated from the routes and types.
 func TestOpenAPI_IsUpToDate(t *testing.T) {
 	t.Parallel()
 	db, err := store.Open(t.Context(), store.InMemory)
@@ -50,12 +50,12 @@ func TestOpenAPI_IsUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	checkGolden(t, openAPIFile, func(string) string { return string(got) })
-	checkGolden(t, "../../docs/api.md", func(text string) string {
+	checkGolden(t, "../../docs/reference/api.md", func(text string) string {
 		const begin, end = "<!-- codes: begin -->\n", "<!-- codes: end -->\n"
 		before, rest, found := strings.Cut(text, begin)
 		_, after, ends := strings.Cut(rest, end)
 		if !found || !ends {
-			t.Fatal("docs/api.md has no markers for the error table")
+			t.Fatal("docs/reference/api.md has no markers for the error table")
 		}
 		return before + begin + tableOfCodes(s.routes()) + end + after
 	})
@@ -218,7 +218,7 @@ func (d *openAPIGenerator) document(routes []route) map[string]any {
 			"title": "portal-api", "version": "1",
 			"summary": "Manage the addons, services and registered apps of a zaentrum platform.",
 			"description": "Requests to /api/portal/apps/{key}/… are proxied to the app and are not described here. " +
-				"See docs/api.md for events, idempotency and limits.",
+				"See docs/reference/api.md for events, idempotency and limits.",
 			"license": map[string]any{"name": "Apache-2.0", "identifier": "Apache-2.0"},
 		},
 		"servers": []any{map[string]any{"url": "/", "description": "This server."}},

@@ -13,26 +13,26 @@ import (
 // installationGuides run in this order on one empty cluster, like that of "testbed up --run-pods". Its third-party
 // operators are stand-ins, and neither Argo CD nor Vault runs.
 var installationGuides = []guide{
-	{page: "docs/getting-started.md", from: tryTheInstallation, after: steps{"addon add": deploys("1.2.0")}},
-	{page: "docs/servers.md", setup: func(s *shell) {
+	{page: "docs/start/try-locally.md", from: tryTheInstallation, after: steps{"addon add": deploys("1.2.0")}},
+	{page: "docs/operate/servers.md", setup: func(s *shell) {
 		// The garbage collector needs up to 30 seconds to discover addons, so the removal starts early.
 		s.run("zae addon remove example")
 		s.apply(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: zae-backup},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
 	}, after: steps{"kubectl create job": leaves("job/before-upgrade", ".status.succeeded", "1")}},
-	{page: "docs/services.md", setup: func(s *shell) { deletes("deploy/example")(s, "") }, after: steps{
+	{page: "docs/services/databases.md", setup: func(s *shell) { deletes("deploy/example")(s, "") }, after: steps{
 		"service status": func(s *shell, output string) {
 			prints("Ready", "example")(s, output)
-			s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services.md", "PostgresCluster")))
+			s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services/databases.md", "PostgresCluster")))
 			s.run("kubectl apply --dry-run=server --validate=strict -f manifests.yaml")
 		},
 		"addon remove":   deletes("zaddon/example"),
 		"service delete": deletes("clusters.postgresql.cnpg.io/main"),
 	}},
-	{page: "docs/capabilities.md", after: steps{"capability list": prints("cloudnative-pg")}},
-	{page: "docs/templates.md", setup: func(s *shell) {
+	{page: "docs/services/operators.md", after: steps{"capability list": prints("cloudnative-pg")}},
+	{page: "docs/tenants/templates.md", setup: func(s *shell) {
 		s.must(os.CopyFS(s.dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "templates"))))
-		s.write("recipe.yaml", yamlBlock(s, "docs/templates.md", "pull-secret"))
+		s.write("recipe.yaml", yamlBlock(s, "docs/tenants/templates.md", "pull-secret"))
 		s.apply(`---
 {apiVersion: v1, kind: Namespace, metadata: {name: pulls, labels: {example.com/pull-secret: "true"}}}
 ---
@@ -46,23 +46,23 @@ var installationGuides = []guide{
 		"delete -f templates.yaml":   deletes("resourcequota/tenant -n acme-prod"),
 		"apply -f recipe.yaml":       leaves("serviceaccount/default -n pulls", ".imagePullSecrets[0].name", "regcred"),
 	}},
-	{page: "docs/templates-reference.md"},
-	{page: "docs/argocd.md", setup: func(s *shell) {
+	{page: "docs/reference/templates.md"},
+	{page: "docs/tenants/argocd.md", setup: func(s *shell) {
 		s.installArgoCRDs()
 		s.kubectl("create", "namespace", "argocd")
 	}, after: steps{
 		"kubectl wait":        leaves("appproject/acme -n argocd", ".spec.destinations[*].namespace", "acme-dev"),
 		"extension uninstall": leaves("appproject/acme -n argocd", ".metadata.name", "acme"),
 	}},
-	{page: "docs/vault.md", setup: func(s *shell) {
-		request := yamlBlock(s, "docs/capabilities.md", "CapabilityRequest")
+	{page: "docs/tenants/vault.md", setup: func(s *shell) {
+		request := yamlBlock(s, "docs/services/operators.md", "CapabilityRequest")
 		s.apply(strings.Replace(request, "[external-secrets]", "[external-secrets, vault-config-operator]", 1))
 		s.kubectl("wait", "--for=condition=Ready", "--timeout=2m", "capability/external-secrets", "capability/vault-config-operator")
 	}, after: steps{
 		"annotate serviceaccount": leaves("configmap/vault-config-web -n acme-dev", ".data.VAULT_NAMESPACE", "acme"),
 		"extension uninstall":     leaves("secretenginemounts/acme-kv -n zae-vault", ".metadata.name", "acme-kv"),
 	}},
-	{page: "deploy/README.md", setup: func(s *shell) {
+	{page: "docs/operate/install.md", setup: func(s *shell) {
 		image := s.kubectl("get", "deploy/zae-api", "-o", "jsonpath={..image}")
 		s.write("values.yaml", s.read("testbed-values.yaml")+"image: "+image+"\n")
 	}, after: steps{

@@ -111,7 +111,7 @@ func installExampleWithToken(s *shell) {
 
 const tryTheInstallation = "## Try the installation"
 
-var gettingStarted = guide{page: "docs/getting-started.md", until: tryTheInstallation, setup: installExample, after: steps{
+var gettingStarted = guide{page: "docs/start/try-locally.md", until: tryTheInstallation, setup: installExample, after: steps{
 	"addon upgrade":            workers("3"),
 	"addon rollback":           workers("1"),
 	"kubectl delete configmap": leaves("configmap/example-settings", ".metadata.name", "example-settings"),
@@ -124,33 +124,33 @@ var addonGuides = []guide{
 	{page: "README.md", setup: func(s *shell) {
 		s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
 	}},
-	{page: "docs/addons.md", after: steps{
+	{page: "docs/addons/install.md", after: steps{
 		"addon add":       workers("2"),
 		"--version 1.3.0": deploys("1.3.0"),
 		"--plan-only":     workers("2"),
 		"addon install":   workers("3"),
 		"--kept":          prints("example-data"),
 	}},
-	{page: "docs/values.md", setup: func(s *shell) {
+	{page: "docs/addons/values.md", setup: func(s *shell) {
 		installExample(s)
 		s.apply(`{apiVersion: v1, kind: Secret, metadata: {name: kept, labels: {zaentrum.io/addon: example, zaentrum.io/keep: "true"}}}`)
 	}, after: steps{
 		"-f values.yaml":        workers("3"),
 		"kubectl delete secret": deletes("secret/kept"),
 	}},
-	{page: "docs/rollback.md", setup: installExample, after: steps{
+	{page: "docs/addons/upgrade.md", setup: installExample, after: steps{
 		"--atomic":                deploys("1.3.0"),
 		"addon diff":              prints("ConfigMap/example-legacy"),
 		"rollback example --wait": deploys("1.2.0"),
 		"--revision 2":            deploys("1.3.0"),
 	}},
-	{page: "docs/previews.md", setup: installExample, after: steps{"addon diff": workers("1")}},
-	{page: "docs/catalog.md", after: steps{
+	{page: "docs/addons/previews.md", setup: installExample, after: steps{"addon diff": workers("1")}},
+	{page: "docs/addons/catalog.md", after: steps{
 		"addon outdated": prints("1.3.0"),
 		"upgrade --all":  deploys("1.3.0"),
 		"auto-update":    prints("^1.2"),
 	}},
-	{page: "docs/debugging.md", setup: installExample, after: steps{
+	{page: "docs/addons/troubleshoot.md", setup: installExample, after: steps{
 		"addon restart": func(s *shell, _ string) {
 			// The annotation further down needs a later time, in whole seconds.
 			s.eventually("a second has passed", func() bool {
@@ -160,8 +160,8 @@ var addonGuides = []guide{
 		},
 		"kubectl annotate": leaves("deploy/example-worker", ".metadata.generation", "3"),
 	}},
-	{page: "docs/status.md", setup: installExample},
-	{page: "docs/gitops.md", setup: installExample, after: steps{
+	{page: "docs/reference/status.md", setup: installExample},
+	{page: "docs/addons/gitops.md", setup: installExample, after: steps{
 		"addon export": func(s *shell, _ string) {
 			s.write("example.yaml", strings.Replace(s.read("example.yaml"), `database.url: ""`, "database.url: postgres://db/example", 1))
 		},
@@ -169,7 +169,7 @@ var addonGuides = []guide{
 			s.waitField("secret/example-env", ".data.database-url", base64.StdEncoding.EncodeToString([]byte("postgres://db/example")))
 		},
 	}},
-	{page: "docs/restore.md", setup: func(s *shell) {
+	{page: "docs/addons/adopt.md", setup: func(s *shell) {
 		requiredEnv(s.T, "ZAE_HELM")
 		chart := filepath.Join(testbed.Root(), "examples/example/1.2.0")
 		s.run("helm install example " + chart + " -f " + chart + "/ci/values.yaml --set worker.replicas=2")
@@ -184,16 +184,16 @@ var addonGuides = []guide{
 		"addon adopt":    leaves("deploy/example-worker", ".metadata.ownerReferences[0].kind", "ZaentrumAddon"),
 		"kubectl delete": workers("2"),
 	}},
-	{page: "docs/scripting.md", setup: installExampleWithToken, after: steps{
+	{page: "docs/reference/scripting.md", setup: installExampleWithToken, after: steps{
 		"addon upgrade": func(s *shell, _ string) {
 			prints(`"phase": "Ready"`)(s, s.read("example.json"))
 			prints(`"event":"plan"`, `"outcome":"ready"`)(s, s.read("progress.jsonl"))
 		},
 	}},
-	{page: "docs/api.md", setup: installExampleWithToken, after: steps{"curl": prints(`"phase":"Ready"`, "planSummary")}},
-	{page: "docs/authoring.md", after: steps{"addon render": prints("kind: Deployment")}},
-	{page: "docs/registries.md"},
-	{page: "docs/sign-in.md", after: steps{"whoami": prints("zaentrum-admin")}},
+	{page: "docs/reference/api.md", setup: installExampleWithToken, after: steps{"curl": prints(`"phase":"Ready"`, "planSummary")}},
+	{page: "docs/addons/write-a-chart.md", after: steps{"addon render": prints("kind: Deployment")}},
+	{page: "docs/operate/registries.md"},
+	{page: "docs/operate/sign-in.md", after: steps{"whoami": prints("zaentrum-admin")}},
 }
 
 func TestGuides_GettingStarted(t *testing.T) {
@@ -217,7 +217,7 @@ func TestGuides_Addons(t *testing.T) {
 // The command reference is generated, TestFirstDay runs the tutorial on the real node, and the other exempt pages list
 // the commands that run the tests and benchmarks.
 func TestGuides_CoverTheManual(t *testing.T) {
-	covered := []string{"docs/commands.md", "docs/tutorial.md", "docs/testing.md", "docs/performance.md"}
+	covered := []string{"docs/reference/commands.md", "docs/start/tutorial.md", "docs/development/testing.md", "docs/reference/performance.md"}
 	for _, g := range slices.Concat(addonGuides, installationGuides) {
 		covered = append(covered, g.page)
 	}

@@ -54,7 +54,7 @@ var hostile = map[string]struct{ message, phase string }{
 }
 
 // The operator must keep correcting another addon's drift while it plans each hostile chart. The logged times are the
-// source of the figures in docs/performance.md.
+// source of the figures in docs/reference/performance.md.
 func TestHostileCharts_AreIsolated(t *testing.T) {
 	slow(t)
 	h := newHarnessWith(t, options{first: true, operatorArgs: []string{"--resync", "2s"}})

@@ -169,7 +169,7 @@ func queries(t *testing.T) map[string]string {
 		t.Fatal(err)
 	}
 	out := map[string]string{}
-	runbook, err := os.ReadFile(filepath.Join(testbed.Root(), "docs", "monitoring.md"))
+	runbook, err := os.ReadFile(filepath.Join(testbed.Root(), "docs", "operate", "monitoring.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -179,7 +179,7 @@ func queries(t *testing.T) map[string]string {
 				t.Errorf("incomplete alert: %+v", r)
 			}
 			if !bytes.Contains(runbook, []byte("| "+r.Alert+" |")) {
-				t.Errorf("docs/monitoring.md does not say what to do about %s", r.Alert)
+				t.Errorf("docs/operate/monitoring.md does not say what to do about %s", r.Alert)
 			}
 			out["alert "+r.Alert] = r.Expr
 		}

@@ -19,10 +19,10 @@ import (
 
 var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 
-// recipes returns the YAML blocks of each section of docs/providers.md.
+// recipes returns the YAML blocks of each section of docs/operate/providers.md.
 func recipes(t *testing.T) map[string][]string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/providers.md"))
+	text, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/operate/providers.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

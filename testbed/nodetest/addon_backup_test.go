@@ -99,7 +99,7 @@ func (b *backupHarness) signInToMiniflux(user string) {
 	}
 }
 
-// checkReadableWithoutZae runs the commands in docs/addon-backups.md.
+// checkReadableWithoutZae runs the commands in docs/addons/backups.md.
 func (b *backupHarness) checkReadableWithoutZae() {
 	b.Helper()
 	id := "backup=" + b.get("zaddon/ledger", ".status.backups.last.id")

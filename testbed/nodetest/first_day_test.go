@@ -38,7 +38,7 @@ var (
 	verificationURL = regexp.MustCompile(`or open (\S+)`)
 )
 
-// tutorial is a user's shell in the node's network, with the files that docs/tutorial.md assumes.
+// tutorial is a user's shell in the node's network, with the files that docs/start/tutorial.md assumes.
 type tutorial struct {
 	*harness
 	text, dir string
@@ -46,7 +46,7 @@ type tutorial struct {
 
 func newTutorial(h *harness, values string) *tutorial {
 	h.Helper()
-	page, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/tutorial.md"))
+	page, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/start/tutorial.md"))
 	h.must(err)
 	names := strings.NewReplacer("https://media.example.org", h.URL, "apps.example.org", h.Node.AppsDomain(), "registry.example.org", h.Registry)
 	u := &tutorial{harness: h, text: names.Replace(string(page)), dir: h.TempDir()}
@@ -119,7 +119,7 @@ func (h *harness) tutorialValues() string {
 		h.Node.Identity.Issuer(), ca, catalog)
 }
 
-// TestFirstDay runs docs/tutorial.md with Traefik, oidc-provider, CloudNativePG and Miniflux.
+// TestFirstDay runs docs/start/tutorial.md with Traefik, oidc-provider, CloudNativePG and Miniflux.
 func TestFirstDay(t *testing.T) {
 	h := newNode(t)
 	provider := h.useOIDCProvider(oidcprovider.Options{TokenSeconds: 45})

@@ -47,7 +47,7 @@ const (
 	stallLogLine = "c4n4ry-in-a-log"
 )
 
-// stalls follows the table in docs/status.md.
+// stalls follows the table in docs/reference/status.md.
 var stalls = []stall{
 	{name: "invalid-image", image: "REGISTRY/UPPER:1", phase: "Degraded", reason: "is not a valid image name"},
 	{name: "missing-image", image: "REGISTRY/absent:1", phase: "Degraded", reason: "not found: check its name and tag"},

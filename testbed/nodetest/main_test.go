@@ -116,7 +116,7 @@ func attachExisting(ctx context.Context) (*stack.Real, error) {
 	e := stack.Existing{Dir: scratch}
 	for name, value := range map[string]*string{"KUBECONFIG": &e.Kubeconfig, "ZAE_URL": &e.URL, "ZAE_TOKEN": &e.Token, "ZAE_TEST_REGISTRY": &e.Registry} {
 		if *value = os.Getenv(name); *value == "" {
-			return nil, fmt.Errorf("%s is not set; see docs/testing.md", name)
+			return nil, fmt.Errorf("%s is not set; see docs/development/testing.md", name)
 		}
 	}
 	r, err := stack.OnExisting(e, stack.Options{Zae: zae, Namespace: cmp.Or(os.Getenv("ZAE_TEST_NAMESPACE"), "zaentrum")})

@@ -1,4 +1,4 @@
-{{/* The addon operator's permissions. docs/permissions.md explains them. */}}
+{{/* The addon operator's permissions. docs/reference/permissions.md explains them. */}}
 {{- define "zae.addonRules" }}
   - apiGroups: [zaentrum.io]
     resources: [zaentrumaddons]

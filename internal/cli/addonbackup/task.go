@@ -164,7 +164,7 @@ func failure(task *apitype.BackupTask) error {
 	f := fault.New(fault.Refused, "the %s failed (%s): %s", describe(task), status.Reason, cmp.Or(status.Error, status.Message))
 	switch status.Reason {
 	case v1alpha1.BackupNotConfigured:
-		f.Code, f.Hint = fault.Unavailable, "backups need addonBackups.repository and a Secret; see docs/addon-backups.md"
+		f.Code, f.Hint = fault.Unavailable, "backups need addonBackups.repository and a Secret; see docs/addons/backups.md"
 	case v1alpha1.BackupNotFound:
 		f.Code = fault.NotFound
 	}

@@ -20,7 +20,7 @@ import (
 	"zaentrum.io/zae/internal/operator/addonbackup"
 )
 
-var update = flag.Bool("update", false, "regenerate the permissions table in docs/permissions.md")
+var update = flag.Bool("update", false, "regenerate the permissions table in docs/reference/permissions.md")
 
 func TestPermissions_Documented(t *testing.T) {
 	type row struct{ verb, what, without string }
@@ -39,7 +39,7 @@ func TestPermissions_Documented(t *testing.T) {
 		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", strings.Join(resources[r], " "), r.verb, r.what, r.without)
 	}
 
-	const file, begin, end = "../../../docs/permissions.md", "<!-- permissions: begin -->\n", "<!-- permissions: end -->\n"
+	const file, begin, end = "../../../docs/reference/permissions.md", "<!-- permissions: begin -->\n", "<!-- permissions: end -->\n"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -208,7 +208,7 @@ func TestLog_PanicOmitsValue(t *testing.T) {
 
 func TestLog_UsesDocumentedKeys(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../../docs/monitoring.md")
+	text, err := os.ReadFile("../../../docs/operate/monitoring.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -236,7 +236,7 @@ func TestLog_UsesDocumentedKeys(t *testing.T) {
 		seen++
 		for key := range line {
 			if !strings.Contains(table, "`"+key+"`") {
-				t.Errorf("%s is not in docs/monitoring.md: %s", key, text)
+				t.Errorf("%s is not in docs/operate/monitoring.md: %s", key, text)
 			}
 		}
 	}

@@ -26,7 +26,7 @@ var (
 // applyRecipe applies the recipe under a heading of the docs, with the role that zae template render --rbac prints for
 // it and the objects in cluster. It returns the recipe. The controller must have been started.
 func (f *fixture) applyRecipe(heading, cluster string) string {
-	_, text, _ := strings.Cut(f.file("../../../docs/templates.md"), "### "+heading+"\n")
+	_, text, _ := strings.Cut(f.file("../../../docs/tenants/templates.md"), "### "+heading+"\n")
 	_, text, _ = strings.Cut(text, "```yaml\n")
 	recipe, _, _ := strings.Cut(text, "```")
 	f.applyWithRole(strings.NewReplacer("namespace: zaentrum", "namespace: $NS", "example.com/", "$NS.example.com/").Replace(recipe), cluster)

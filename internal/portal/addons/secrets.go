@@ -10,7 +10,7 @@ import (
 )
 
 // ValuesSecrets serves GET /api/portal/addon-charts/{name}/values-secrets. Permission to list Secrets would expose
-// their data, so it uses the addon's status and spec instead (docs/design-decisions.md).
+// their data, so it uses the addon's status and spec instead (docs/development/design-decisions.md).
 func (s *Service) ValuesSecrets(c *httpx.Call, _ httpx.Empty) (apitype.ValuesSecrets, error) {
 	out := apitype.ValuesSecrets{Name: c.Name, Secrets: []apitype.ValuesSecret{}}
 	r, err := s.Cluster.Get(c.Ctx, c.Name)

@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-// Limits, which docs/debugging.md lists.
+// Limits, which docs/addons/troubleshoot.md lists.
 const (
 	maxLineBytes     = 8 << 10
 	maxResponseBytes = 4 << 20

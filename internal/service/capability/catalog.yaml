@@ -1,4 +1,4 @@
-# The built-in catalog. docs/capabilities.md describes the fields and how to override them.
+# The built-in catalog. docs/services/operators.md describes the fields and how to override them.
 capabilities:
   - id: cert-manager
     release: {name: cert-manager, namespace: cert-manager}

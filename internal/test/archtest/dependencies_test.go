@@ -10,7 +10,7 @@ import (
 
 func TestGoDependencies_AreDocumented(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../../docs/dependencies.md")
+	text, err := os.ReadFile("../../../docs/development/dependencies.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,12 +45,12 @@ func TestGoDependencies_AreDocumented(t *testing.T) {
 	}
 	for m := range direct {
 		if !told[m] {
-			t.Errorf("docs/dependencies.md gives no reason for %s", m)
+			t.Errorf("docs/development/dependencies.md gives no reason for %s", m)
 		}
 	}
 	for m := range told {
 		if !direct[m] {
-			t.Errorf("docs/dependencies.md lists %s, which is not a direct dependency", m)
+			t.Errorf("docs/development/dependencies.md lists %s, which is not a direct dependency", m)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func TestGoDependencies_AreDocumented(t *testing.T) {
 // The lock file must also name no registry host, so that any mirror works.
 func TestPageDependencies_AreDocumented(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../../docs/dependencies.md")
+	text, err := os.ReadFile("../../../docs/development/dependencies.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,12 +95,12 @@ func TestPageDependencies_AreDocumented(t *testing.T) {
 	}
 	for name := range direct {
 		if !told[name] {
-			t.Errorf("docs/dependencies.md gives no reason for %s", name)
+			t.Errorf("docs/development/dependencies.md gives no reason for %s", name)
 		}
 	}
 	for name := range told {
 		if !direct[name] {
-			t.Errorf("docs/dependencies.md lists %s, which is not a direct dependency of the page", name)
+			t.Errorf("docs/development/dependencies.md lists %s, which is not a direct dependency of the page", name)
 		}
 	}
 	lock, err := os.ReadFile("../../../web/package-lock.json")

@@ -7,7 +7,7 @@ import (
 	"zaentrum.io/zae/testbed"
 )
 
-// templates runs the tutorial in docs/templates.md and leaves its objects in place.
+// templates runs the tutorial in docs/tenants/templates.md and leaves its objects in place.
 func (d *demo) templates() {
 	if d.err != nil {
 		return

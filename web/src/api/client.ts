@@ -103,7 +103,7 @@ export const addonStreamPath = (name: string) => `${charts(name)}/events`
 export const logStreamPath = (name: string, query: string) => `${charts(name)}/logs/events?${query}`
 export const listStreamPath = `${root}/addons/events`
 
-/** Client for the API in docs/api.md. */
+/** Client for the API in docs/reference/api.md. */
 export class Api {
   private readonly bearer: TokenSource
   private readonly fetch: typeof fetch

@@ -1,7 +1,7 @@
 import type { Problem } from './types'
 
 /**
- * API error codes (docs/api.md), plus three client-side ones: unreachable (no response), no-provider (no response
+ * API error codes (docs/reference/api.md), plus three client-side ones: unreachable (no response), no-provider (no response
  * from the sign-in provider) and foreign (a response that did not come from the API).
  */
 export type Code =
