@@ -222,3 +222,11 @@ func checkDigest(digest string) error {
 	}
 	return nil
 }
+
+// DisplayRef strips the query from a chart URL, since it may contain a credential.
+func DisplayRef(arg string) string {
+	if r, err := ParseReference(arg); err == nil {
+		return r.String()
+	}
+	return arg
+}

@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/chart/trust/signers"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/test/signtest"
 )
@@ -238,7 +239,7 @@ func TestVerify_AppliesTheRuleOfTheListingRepository(t *testing.T) {
 		{fmt.Sprintf(`{match: %q, mode: warn}, {match: "*"}`, repo), "unsigned", repo, "refused by the trust policy"},
 		{fmt.Sprintf(`{match: %q, keyrings: [%q]}, {match: "*"}`, s.URL+"/signed.tgz", signer.Keyring), "signed", repo, "signed by release"},
 	} {
-		policy, err := trust.Parse([]byte("rules: [" + tc.rules + "]"))
+		policy, err := signers.ParsePolicy([]byte("rules: [" + tc.rules + "]"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,5 +1,5 @@
-// Package trust decides who must have signed a chart, and verifies signatures. It does not use the network: the chart
-// fetcher downloads the signatures, and the policy holds all keys and roots of trust.
+// Package trust decides who must have signed a chart. It does not use the network: the chart fetcher downloads the
+// signatures, and the policy holds all keys and roots of trust. Package signers has the cryptography.
 package trust
 
 import (
@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ProtonMail/go-crypto/openpgp"
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/base/lazy"
@@ -38,12 +37,34 @@ type policyFile struct {
 }
 
 type ruleSpec struct {
-	Match    string         `json:"match"`
-	Mode     string         `json:"mode"`
-	Charts   []Use          `json:"charts"`
-	Keys     []keySpec      `json:"keys"`
-	Keyless  []identitySpec `json:"keyless"`
-	Keyrings []string       `json:"keyrings"`
+	Match    string     `json:"match"`
+	Mode     string     `json:"mode"`
+	Charts   []Use      `json:"charts"`
+	Keys     []Key      `json:"keys"`
+	Keyless  []Identity `json:"keyless"`
+	Keyrings []string   `json:"keyrings"`
+}
+
+// Signers lists whom a rule trusts.
+type Signers struct {
+	Keys     []Key
+	Keyless  []Identity
+	Keyrings []string
+}
+
+// Key is a cosign public key.
+type Key struct {
+	// Name is the signer that plans show.
+	Name      string `json:"name"`
+	PublicKey string `json:"publicKey"`
+}
+
+// Identity is a signer with short-lived certificates.
+type Identity struct {
+	Issuer  string `json:"issuer"`
+	Subject string `json:"subject"`
+	// SubjectRegexp must match the whole subject.
+	SubjectRegexp string `json:"subjectRegexp"`
 }
 
 // Policy maps chart locations to their signers. A nil Policy has no rules. It is safe for concurrent use.
@@ -59,13 +80,12 @@ type Rule struct {
 
 	location string // canonical; empty matches everything
 	uses     []Use
-	keys     []key
-	keyless  *keyless // nil without identities
-	keyring  openpgp.EntityList
+	signers  Signers
+	verify   Verifier
 }
 
 // Parse reads a policy in YAML. It rejects unknown fields, so that a typo cannot weaken the policy.
-func Parse(data []byte) (*Policy, error) {
+func Parse(data []byte, newVerifier VerifierFactory) (*Policy, error) {
 	docs, err := values.Documents(data)
 	if err != nil {
 		return nil, fmt.Errorf("invalid trust policy: %w", err)
@@ -83,7 +103,7 @@ func Parse(data []byte) (*Policy, error) {
 	}
 	p := &Policy{}
 	for i, spec := range file.Rules {
-		rule, err := newRule(spec, file.TrustedRoot)
+		rule, err := newRule(spec, file.TrustedRoot, newVerifier)
 		if err != nil {
 			return nil, fmt.Errorf("rules[%d]: %w", i, err)
 		}
@@ -103,8 +123,8 @@ func innermost(err error) error {
 	return err
 }
 
-func newRule(spec ruleSpec, trustedRoot string) (_ *Rule, err error) {
-	rule := &Rule{Enforce: spec.Mode != "warn", uses: spec.Charts}
+func newRule(spec ruleSpec, trustedRoot string, newVerifier VerifierFactory) (_ *Rule, err error) {
+	rule := &Rule{Enforce: spec.Mode != "warn", uses: spec.Charts, signers: Signers{spec.Keys, spec.Keyless, spec.Keyrings}}
 	if !slices.Contains([]string{"", "warn", "enforce"}, spec.Mode) {
 		return nil, errors.New("mode must be warn or enforce")
 	}
@@ -121,24 +141,8 @@ func newRule(spec ruleSpec, trustedRoot string) (_ *Rule, err error) {
 			return nil, fmt.Errorf("charts: unknown entry %q; use addons, capabilities or templates", use)
 		}
 	}
-	for i, spec := range spec.Keys {
-		key, err := parseKey(spec)
-		if err != nil {
-			return nil, fmt.Errorf("keys[%d]: %w", i, err)
-		}
-		rule.keys = append(rule.keys, key)
-	}
-	for i, text := range spec.Keyrings {
-		entities, err := parseKeyring(text)
-		if err != nil {
-			return nil, fmt.Errorf("keyrings[%d]: %w", i, err)
-		}
-		rule.keyring = append(rule.keyring, entities...)
-	}
-	if len(spec.Keyless) > 0 {
-		if rule.keyless, err = newKeyless(spec.Keyless, trustedRoot); err != nil {
-			return nil, err
-		}
+	if rule.verify, err = newVerifier(rule.signers, trustedRoot); err != nil {
+		return nil, err
 	}
 	return rule, nil
 }
@@ -222,7 +226,7 @@ func (p *Policy) Match(chartURL string) *Rule {
 func (r *Rule) IsFallback() bool { return r.location == "" }
 
 // AcceptsCosign reports whether the rule has a cosign key or a keyless identity.
-func (r *Rule) AcceptsCosign() bool { return len(r.keys) > 0 || r.keyless != nil }
+func (r *Rule) AcceptsCosign() bool { return len(r.signers.Keys) > 0 || len(r.signers.Keyless) > 0 }
 
 // AcceptsProvenance reports whether the rule has a keyring.
-func (r *Rule) AcceptsProvenance() bool { return len(r.keyring) > 0 }
+func (r *Rule) AcceptsProvenance() bool { return len(r.signers.Keyrings) > 0 }

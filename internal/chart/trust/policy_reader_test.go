@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/chart/trust/signers"
 )
 
 func TestParse_ReadsLikeOtherFiles(t *testing.T) {
@@ -12,11 +12,11 @@ func TestParse_ReadsLikeOtherFiles(t *testing.T) {
 		"rules: []\n---\nrules: []": "found 2 documents",
 		"rules:\n\t- match: '*'":    "line 2: not valid YAML: indented with a tab",
 	} {
-		if _, err := trust.Parse([]byte(policy)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := signers.ParsePolicy([]byte(policy)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", policy, err, want)
 		}
 	}
-	if _, err := trust.Parse([]byte(`{"rules": [{"match": "oci:\/\/example.org"}]}`)); err != nil {
+	if _, err := signers.ParsePolicy([]byte(`{"rules": [{"match": "oci:\/\/example.org"}]}`)); err != nil {
 		t.Errorf("JSON with escapes: %v", err)
 	}
 }

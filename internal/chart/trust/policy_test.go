@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/chart/trust/signers"
 	"zaentrum.io/zae/internal/test/signtest"
 )
 
 func parse(t testing.TB, format string, args ...any) *trust.Policy {
 	t.Helper()
-	policy, err := trust.Parse(fmt.Appendf(nil, format, args...))
+	policy, err := signers.ParsePolicy(fmt.Appendf(nil, format, args...))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +52,7 @@ func TestParse_RejectsInvalidPolicies(t *testing.T) {
 		withRoot + rule("keyless: [{issuer: a, subjectRegexp: 'a)|(?:b'}]"):       "subjectRegexp",
 		withRoot + rule("keyless: [{issuer: a, subject: b, subjectRegexp: '.'}]"): "either subject or subjectRegexp",
 	} {
-		if _, err := trust.Parse([]byte(policy)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := signers.ParsePolicy([]byte(policy)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.200s: got %v, want %q", policy, err, want)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/base/display"
 )
 
 // Format is the encoding of a signature.
@@ -33,30 +32,17 @@ type Signature struct {
 // ErrAttestation means that a bundle makes a statement about the chart, such as a scan result, and does not endorse it.
 var ErrAttestation = errors.New("the bundle is an attestation, not a signature")
 
-var (
-	errMalformed  = errors.New("the signature is malformed")
-	errOtherChart = errors.New("the signature is for other content")
-	errUntrusted  = errors.New("the signature does not match a trusted key")
-)
+// Verifier returns the signer of a signature that it trusts.
+type Verifier func(Signature) (v1alpha1.ChartSignature, error)
+
+// VerifierFactory returns a Verifier that trusts the signers of one rule.
+type VerifierFactory func(signers Signers, trustedRoot string) (Verifier, error)
 
 // Verify returns the signer if the rule trusts s. The error is safe to display.
 func (r *Rule) Verify(s Signature) (signer v1alpha1.ChartSignature, err error) {
-	if s.Format == Provenance {
-		signer, err = r.verifyProvenance(s)
-	} else {
-		signer, err = r.verifyCosign(s)
-	}
-	if err != nil {
+	if signer, err = r.verify(s); err != nil {
 		return v1alpha1.ChartSignature{}, err
 	}
 	signer.Verified, signer.Enforced = true, r.Enforce
-	signer.Signer, signer.Issuer = displayable(signer.Signer), displayable(signer.Issuer)
 	return signer, nil
-}
-
-const maxDisplayed = 300 // characters
-
-// displayable shortens text from a signature, and replaces its control characters.
-func displayable(text string) string {
-	return display.TruncateRunes(display.Replace(text, display.IsInvisible, ' '), maxDisplayed)
 }

@@ -8,7 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -49,7 +49,7 @@ func pendingChange(doc *apitype.AddonChart) *apitype.PendingChange {
 		return doc.Pending
 	}
 	return &apitype.PendingChange{
-		Changes: []string{apitype.PendingChart}, Summary: "chart " + cmp.Or(doc.Chart.Version, ui.DisplayRef(doc.Chart.Ref)),
+		Changes: []string{apitype.PendingChart}, Summary: "chart " + cmp.Or(doc.Chart.Version, chart.DisplayRef(doc.Chart.Ref)),
 		Installable: doc.Phase == v1alpha1.PhasePlanned,
 	}
 }

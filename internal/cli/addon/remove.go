@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -232,7 +233,7 @@ func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret st
 	args := []string{doc.Chart.Ref}
 	var missing []string
 	if hasQuery(doc.Chart.Ref) {
-		args[0] = ui.DisplayRef(doc.Chart.Ref)
+		args[0] = chart.DisplayRef(doc.Chart.Ref)
 		missing = append(missing, "the URL's query string")
 	}
 	args = append(args, pinChartFlags(doc.Chart.Ref, &v1alpha1.AppliedChart{Ref: doc.Chart.Ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})...)

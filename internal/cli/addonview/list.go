@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -91,7 +92,7 @@ func listTable(doc *apitype.Addons) ui.Table {
 	for _, addon := range doc.Addons {
 		desired, deployed, from := addon.DesiredVersion, addon.DeployedVersion, addon.Address
 		if c := addon.Chart; c != nil {
-			from, desired = ui.DisplayRef(c.Ref), cmp.Or(desired, c.Version)
+			from, desired = chart.DisplayRef(c.Ref), cmp.Or(desired, c.Version)
 			if c.LastApplied != nil {
 				deployed = cmp.Or(deployed, c.LastApplied.Version)
 			}

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -147,7 +148,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 }
 
 func chartText(c apitype.Chart) string {
-	return strings.Join(ui.NonEmpty(ui.DisplayRef(c.Ref), c.Version, ui.ShortDigest(c.Digest)), " ")
+	return strings.Join(ui.NonEmpty(chart.DisplayRef(c.Ref), c.Version, ui.ShortDigest(c.Digest)), " ")
 }
 
 func planText(doc *apitype.AddonChart) string {

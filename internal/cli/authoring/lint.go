@@ -183,7 +183,7 @@ func lintResult(reports []*report.Report, fails func(report.Finding) bool) error
 }
 
 func lintSource(ctx context.Context, a *cmdutil.App, arg string, c *chartFlags) (lint.Source, error) {
-	src := lint.Source{Label: ui.DisplayRef(arg)}
+	src := lint.Source{Label: chart.DisplayRef(arg)}
 	var err error
 	if info, statErr := os.Stat(arg); statErr == nil && !isReference(arg) {
 		src.Tracked = repoPath(a, arg)

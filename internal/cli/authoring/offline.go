@@ -197,7 +197,7 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 	}
 	c.request = engine.Request{
 		Name: name, Namespace: env.platform.Namespace, Platform: env.platform,
-		Chart: v1alpha1.ChartSource{Ref: ui.DisplayRef(arg), Version: c.facts.Facts.Version},
+		Chart: v1alpha1.ChartSource{Ref: chart.DisplayRef(arg), Version: c.facts.Facts.Version},
 		Spec:  env.values.Merged, Generated: c.placeholder,
 		Verbatim: env.flags.verbatim && len(env.values.Secrets) == 0,
 	}
@@ -242,7 +242,7 @@ func (env *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive,
 	facts, err := env.pool.Inspect(ctx, found)
 	var over *worker.Overrun
 	if errors.As(err, &over) {
-		err = fault.New(fault.Overrun, "chart %s: loading aborted: %s", ui.DisplayRef(arg), over.Message).WithCause(err)
+		err = fault.New(fault.Overrun, "chart %s: loading aborted: %s", chart.DisplayRef(arg), over.Message).WithCause(err)
 	}
 	return found, facts, err
 }

@@ -76,7 +76,7 @@ func (k *checker) fetch(ctx context.Context, c *client.Client, res *result) erro
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case fault.CodeOf(err) == fault.NotReady:
-		fail(fault.New(fault.NotReady, "the operator did not plan %s within %s", ui.DisplayRef(k.chart.Ref), k.timeout).
+		fail(fault.New(fault.NotReady, "the operator did not plan %s within %s", chart.DisplayRef(k.chart.Ref), k.timeout).
 			WithHint("check the zae-operator logs"))
 	case err != nil:
 		fail(err)

@@ -61,13 +61,13 @@ func ChartVersions(ctx context.Context, ref string, loopback []string) (versions
 	return f.ListVersions(ctx, ref)
 }
 
-// minRenderMemory is enough for a worker and a typical chart.
-const minRenderMemory = 64 << 20
+// MinRenderMemory is enough for a worker and a typical chart.
+const MinRenderMemory = 64 << 20
 
 // NewWorkers creates a pool of n render processes.
 func (a *App) NewWorkers(memory string, n int) (*worker.Pool, error) {
 	size, err := resource.ParseQuantity(memory)
-	if err != nil || size.Value() < minRenderMemory {
+	if err != nil || size.Value() < MinRenderMemory {
 		return nil, fault.New(fault.Usage, "--render-memory must be a size of at least 64Mi, such as 384Mi")
 	}
 	if n < 1 {

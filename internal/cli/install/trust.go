@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/chart/trust/signers"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
@@ -16,7 +17,7 @@ func checkTrustPolicy(a *cmdutil.App, tree map[string]any) error {
 		return nil
 	}
 	encoded, _ := json.Marshal(tree["trust"]) // decoded from YAML, so it cannot fail
-	policy, err := trust.Parse(encoded)
+	policy, err := signers.ParsePolicy(encoded)
 	if err != nil {
 		return fault.New(fault.Invalid, "trust: %s", err)
 	}

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/chart/trust/signers"
 	"zaentrum.io/zae/internal/test/signtest"
 )
 
@@ -37,7 +38,7 @@ func TestExport_TrustPolicy(t *testing.T) {
 			continue
 		}
 		policies++
-		policy, err := trust.Parse([]byte(object.Data["policy.yaml"]))
+		policy, err := signers.ParsePolicy([]byte(object.Data["policy.yaml"]))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -60,7 +61,7 @@ func (v *View) templateErrorHint(problem addonplan.ValuesError) string {
 	case v.Rendered:
 		return why + "a secret"
 	}
-	args := []string{ui.DisplayRef(v.Doc.Chart.Ref)}
+	args := []string{chart.DisplayRef(v.Doc.Chart.Ref)}
 	if v.Doc.Chart.Version != "" && strings.HasPrefix(v.Doc.Chart.Ref, "oci://") {
 		args = append(args, "--version", v.Doc.Chart.Version)
 	}

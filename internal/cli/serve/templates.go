@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/validate/content"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"zaentrum.io/zae/internal/cli/cmdutil"
+	templatecmd "zaentrum.io/zae/internal/cli/template"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/template"
 	"zaentrum.io/zae/internal/render/worker"
@@ -30,7 +30,7 @@ func templatesController(flags *pflag.FlagSet) runController {
 	flags.StringVar(&t.webhookURL, "webhook-url", "", "https `URL` of the webhook, to serve it from outside the cluster")
 	flags.DurationVar(&t.GracePeriod, "prune-grace-period", time.Minute, "wait this `DURATION` before pruning data, such as a Namespace or PVC")
 	flags.DurationVar(&t.BrakeWindow, "prune-brake-window", 10*time.Minute, "count deletions toward the mass-deletion brake for this `DURATION`")
-	cmdutil.RegisterTemplateLimits(flags, &t.Renderer.Limits)
+	templatecmd.RegisterLimits(flags, &t.Renderer.Limits)
 	return t.run
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/chart/trust/signers"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -15,7 +16,7 @@ func registerTrustPolicy(flags *pflag.FlagSet, policy **trust.Policy) {
 	flags.Func("trust-policy", "verify chart signatures with the policy in `FILE`", func(path string) error {
 		data, err := os.ReadFile(path)
 		if err == nil {
-			*policy, err = trust.Parse(data)
+			*policy, err = signers.ParsePolicy(data)
 		}
 		if err != nil {
 			return fault.New(fault.Usage, "%s", err)

@@ -24,7 +24,7 @@ func (f *rendererFlags) register(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&f.charts, "chart", nil, "use the chart in `DIR`, or an archive, instead of pulling it (repeatable)")
 	cmdutil.RegisterRegistryConfig(flags, &f.fetcher.RegistryConfig)
 	cmdutil.RegisterLoopback(flags, &f.fetcher.AllowLoopback)
-	cmdutil.RegisterTemplateLimits(flags, &f.limits)
+	RegisterLimits(flags, &f.limits)
 }
 
 // withRenderer calls run with a renderer and then stops its workers.

@@ -9,7 +9,6 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"zaentrum.io/zae/internal/base/display"
-	"zaentrum.io/zae/internal/chart"
 )
 
 // EscapeControls escapes as \uXXXX the control characters that JSON allows unescaped.
@@ -59,14 +58,6 @@ func ShellQuote(word string) string {
 		return word
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
-
-// DisplayRef strips the query from a chart URL, since it may contain a credential.
-func DisplayRef(arg string) string {
-	if r, err := chart.ParseReference(arg); err == nil {
-		return r.String()
-	}
-	return arg
 }
 
 // Wrap breaks text into lines of at most width cells, at spaces if possible. A width of 0 disables wrapping.

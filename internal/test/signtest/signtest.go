@@ -30,6 +30,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 
 	"zaentrum.io/zae/internal/chart/trust"
+	"zaentrum.io/zae/internal/chart/trust/signers"
 )
 
 // Signer has a cosign key and an OpenPGP key.
@@ -75,7 +76,7 @@ func (s *Signer) must(err error) {
 // Policy trusts the signer's keys for the addons at a location.
 func (s *Signer) Policy(match, mode string) *trust.Policy {
 	s.tb.Helper()
-	policy, err := trust.Parse(fmt.Appendf(nil, "rules: [{match: %q, mode: %s, keys: [{name: %s, publicKey: %q}], keyrings: [%q]}]",
+	policy, err := signers.ParsePolicy(fmt.Appendf(nil, "rules: [{match: %q, mode: %s, keys: [{name: %s, publicKey: %q}], keyrings: [%q]}]",
 		match, mode, s.Name, s.PublicKey, s.Keyring))
 	s.must(err)
 	return policy

@@ -1,4 +1,4 @@
-package trust
+package signers
 
 import (
 	"errors"
@@ -10,14 +10,8 @@ import (
 	"github.com/sigstore/sigstore-go/pkg/verify"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart/trust"
 )
-
-type identitySpec struct {
-	Issuer  string `json:"issuer"`
-	Subject string `json:"subject"`
-	// SubjectRegexp must match the whole subject.
-	SubjectRegexp string `json:"subjectRegexp"`
-}
 
 // keyless verifies signatures with short-lived certificates.
 type keyless struct {
@@ -27,7 +21,7 @@ type keyless struct {
 
 // newKeyless requires proof from each kind of log that the trusted root lists. A private Sigstore may have only a
 // timestamp authority.
-func newKeyless(specs []identitySpec, trustedRoot string) (*keyless, error) {
+func newKeyless(specs []trust.Identity, trustedRoot string) (*keyless, error) {
 	if trustedRoot == "" {
 		return nil, errors.New("keyless needs trustedRoot, the content of Sigstore's trusted_root.json")
 	}
@@ -56,7 +50,7 @@ func newKeyless(specs []identitySpec, trustedRoot string) (*keyless, error) {
 	return k, nil
 }
 
-func parseIdentity(spec identitySpec) (verify.CertificateIdentity, error) {
+func parseIdentity(spec trust.Identity) (verify.CertificateIdentity, error) {
 	if spec.Issuer == "" || (spec.Subject == "") == (spec.SubjectRegexp == "") {
 		return verify.CertificateIdentity{}, errors.New("set issuer, and either subject or subjectRegexp")
 	}

@@ -1,4 +1,4 @@
-package trust
+package signers
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 	"github.com/sigstore/sigstore-go/pkg/verify"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart/trust"
 )
 
 // signPredicate is the type of the statement that cosign sign puts in a bundle.
@@ -24,9 +25,9 @@ type cosignSignature struct {
 	artifact func() verify.ArtifactPolicyOption
 }
 
-func (r *Rule) verifyCosign(s Signature) (v1alpha1.ChartSignature, error) {
+func (r *signerSet) verifyCosign(s trust.Signature) (v1alpha1.ChartSignature, error) {
 	parse := parseBundle
-	if s.Format == SimpleSigning {
+	if s.Format == trust.SimpleSigning {
 		parse = parseSimpleSigning
 	}
 	signature, err := parse(s)
@@ -46,7 +47,7 @@ func (r *Rule) verifyCosign(s Signature) (v1alpha1.ChartSignature, error) {
 
 // parseBundle accepts a bundle that signs the manifest, either directly or with cosign's statement. The verifier checks
 // the digest again; checking it here gives a precise error.
-func parseBundle(s Signature) (cosignSignature, error) {
+func parseBundle(s trust.Signature) (cosignSignature, error) {
 	b := &bundle.Bundle{}
 	digestHex := strings.TrimPrefix(s.Digest, "sha256:")
 	digest, err := hex.DecodeString(digestHex)
@@ -60,7 +61,7 @@ func parseBundle(s Signature) (cosignSignature, error) {
 			return cosignSignature{}, errMalformed
 		}
 		if statement.GetPredicateType() != signPredicate {
-			return cosignSignature{}, ErrAttestation
+			return cosignSignature{}, trust.ErrAttestation
 		}
 		for _, subject := range statement.GetSubject() {
 			covered = covered || subject.GetDigest()["sha256"] == digestHex
@@ -84,7 +85,7 @@ type object = map[string]any
 
 // parseSimpleSigning checks that the payload names the manifest, and converts the layer to a bundle that signs the
 // payload.
-func parseSimpleSigning(s Signature) (cosignSignature, error) {
+func parseSimpleSigning(s trust.Signature) (cosignSignature, error) {
 	var payload struct {
 		Critical struct {
 			Type  string `json:"type"`

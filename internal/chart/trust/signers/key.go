@@ -1,4 +1,4 @@
-package trust
+package signers
 
 import (
 	"bytes"
@@ -14,13 +14,9 @@ import (
 	"github.com/sigstore/sigstore-go/pkg/verify"
 	"github.com/sigstore/sigstore/pkg/signature"
 	"github.com/sigstore/sigstore/pkg/signature/options"
-)
 
-type keySpec struct {
-	// Name is the signer that plans show.
-	Name      string `json:"name"`
-	PublicKey string `json:"publicKey"`
-}
+	"zaentrum.io/zae/internal/chart/trust"
+)
 
 // key is a cosign public key.
 type key struct {
@@ -29,7 +25,7 @@ type key struct {
 	verifiers []*verify.Verifier
 }
 
-func parseKey(spec keySpec) (key, error) {
+func parseKey(spec trust.Key) (key, error) {
 	if spec.Name == "" {
 		return key{}, errors.New("name is missing")
 	}

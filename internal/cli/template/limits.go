@@ -1,4 +1,4 @@
-package cmdutil
+package template
 
 import (
 	"errors"
@@ -8,11 +8,12 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/template"
 )
 
-// RegisterTemplateLimits sets l to the defaults and adds a flag for each limit.
-func RegisterTemplateLimits(flags *pflag.FlagSet, l *template.Limits) {
+// RegisterLimits sets l to the defaults and adds a flag for each limit.
+func RegisterLimits(flags *pflag.FlagSet, l *template.Limits) {
 	*l = template.DefaultLimits
 	flags.Var(rangeFlag[int]{&l.Objects, 1, 1_000_000, "number", strconv.Atoi, strconv.Itoa},
 		"template-max-objects", "fail an instance that renders more than `N` objects")
@@ -20,7 +21,7 @@ func RegisterTemplateLimits(flags *pflag.FlagSet, l *template.Limits) {
 		"template-max-output", "fail an instance whose output exceeds `SIZE`")
 	flags.Var(rangeFlag[time.Duration]{&l.CPU, time.Millisecond, time.Hour, "duration", time.ParseDuration, time.Duration.String},
 		"template-max-cpu", "fail an instance that uses more than `DURATION` of CPU time")
-	flags.Var(rangeFlag[int64]{&l.MemoryBytes, minRenderMemory, 1 << 40, "size", parseSize, formatSize},
+	flags.Var(rangeFlag[int64]{&l.MemoryBytes, cmdutil.MinRenderMemory, 1 << 40, "size", parseSize, formatSize},
 		"template-max-memory", "fail an instance that uses more than `SIZE` of memory")
 }
 

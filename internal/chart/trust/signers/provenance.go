@@ -1,4 +1,4 @@
-package trust
+package signers
 
 import (
 	"bytes"
@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart/trust"
 )
 
 const publicKeyHeader = "-----BEGIN PGP PUBLIC KEY BLOCK-----"
@@ -37,7 +38,7 @@ func parseKeyring(text string) (keyring openpgp.EntityList, _ error) {
 
 // verifyProvenance does what helm verify does, except that the archive may have any file name. Helm's own verifier
 // reads only files.
-func (r *Rule) verifyProvenance(s Signature) (v1alpha1.ChartSignature, error) {
+func (r *signerSet) verifyProvenance(s trust.Signature) (v1alpha1.ChartSignature, error) {
 	var none v1alpha1.ChartSignature
 	block, _ := clearsign.Decode(s.Data)
 	if block == nil {
