@@ -15,14 +15,17 @@ CYCLONEDX     := $(CACHE)/cyclonedx-gomod-$(GOMOD)/cyclonedx-gomod
 HELM          := $(shell awk '$$1 == "helm.sh/helm/v3" {print $$2}' go.mod)
 export ZAE_HELM ?= $(or $(shell command -v helm),$(CACHE)/helm-$(HELM)/helm)
 SERVERS       := $(CACHE)/servers
+RESTIC        := $(CACHE)/restic-0.18.1/bin/restic
+SLOW_PROGRAMS := $(if $(ZAE_TEST_ALL),$(SERVERS)/bin/vault)
+export PATH   := $(dir $(RESTIC)):$(PATH)$(if $(ZAE_TEST_ALL),:$(SERVERS)/bin)
 HELM4         ?= $(CACHE)/helm4/bin/helm
 CONDA         := $(shell command -v micromamba || command -v mamba || command -v conda)
 CONDA_CREATE  := "$(CONDA)" create -qy --override-channels -c conda-forge -p
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
-# The releases that upgrades are tested from, and the supported Kubernetes versions. "make test" uses only RELEASED.
-RELEASED      := e70cd4f4
-OLD_RELEASES  := 4a91e65 4e9ff69
+# The releases that upgrades are tested from, and the supported Kubernetes versions. CI uses only RELEASED.
+RELEASED      := 2b74509b
+OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4
 OLDEST_K8S    := 1.29
 NEWEST_K8S    := 1.37
 MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle
@@ -38,15 +41,16 @@ GOTEST         = go test -vet=off -timeout $(if $(ZAE_TEST_ALL),4h,45m) -toolexe
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
 E2E            = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
+E2E_NEEDS     := need need-browser testbed $(ZAE_HELM) $(SLOW_PROGRAMS) $(call releases,$(RELEASED) $(if $(ZAE_TEST_ALL),$(OLD_RELEASES))) bin/zae
 NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
-# Packages with concurrency. "make test" uses the race detector only where it is cheap.
+# Packages with concurrency. CI uses the race detector only where it is cheap.
 RACE_FAST     := $(patsubst %,./internal/%,client kube/lastwrite login)
 RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/apply kube/lastwrite login operator portal render/worker service/capability telemetry)
 # These take longest, so they start first and the others run while they wait.
 LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
-PAGE          ?= $(if $(NODE)$(filter test test-all test-slow test-node test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+PAGE          ?= $(if $(NODE)$(filter test test-e2e test-testbed test-versions test-node test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
 PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json docs/openapi.yaml $(wildcard web/*.ts) \
 	-type f ! -name '*.test.*' ! -name '*.gen.ts' 2>/dev/null)
 
@@ -94,12 +98,16 @@ web/node_modules/.package-lock.json: web/package-lock.json | need-node
 	@touch $@
 
 .PHONY: page-check
-page-check: web/node_modules/.package-lock.json ## lint, type-check and test the settings page
+page-check: web/node_modules/.package-lock.json ## lint and type-check the settings page
 	@hack/page check
-	@touch web/node_modules/.checked
 
-web/node_modules/.checked: $(wildcard $(shell git ls-files web)) docs/openapi.yaml
-	@$(MAKE) --no-print-directory page-check
+.PHONY: page-test
+page-test: web/node_modules/.package-lock.json ## run the settings page's unit tests
+	@hack/page test
+
+web/node_modules/.checked: $(wildcard $(shell git ls-files web 2>/dev/null)) docs/openapi.yaml
+	@$(MAKE) --no-print-directory page-check page-test
+	@touch $@
 
 .PHONY: generate
 generate: ## generate CRDs, deep copies and roles
@@ -167,25 +175,55 @@ testbed: ## install the local control plane; KUBERNETES=1.29 selects a version
 	@cd testbed && go run ./cmd/testbed build >/dev/null
 
 .PHONY: check
-check: need lint web/node_modules/.checked ## lint and run the unit tests affected by a change
-	$(GOTEST) -short ./...
+check: lint web/node_modules/.checked test-unit ## lint and run the unit tests affected by a change
 
 .PHONY: test
-test: need need-browser lint page-check testbed $(ZAE_HELM) $(call releases,$(RELEASED)) bin/zae ## lint and run unit, API server and end-to-end tests
-	$(ASSETS) $(GOTEST) -count=1 -p 5 $(LONG_TESTS) ./...
-	ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -count=1 -race -short $(RACE_FAST)
-	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
-	$(E2E)
+test: test-unit page-test testbed bin/zae ## run the unit tests, the page's tests and the main job end to end
+	$(E2E) -run '^TestMainJob$$'
+
+.PHONY: test-unit
+test-unit: $(SLOW_PROGRAMS)
+	$(GOTEST) -short ./... | hack/slowest
+
+# Each stage is a target. FAILED=1 reruns those that have not passed, and SKIP leaves some out.
+CI_STAGES   := lint page-check test-integration test-race-fast test-testbed test-e2e
+# verify-release builds the Debian package that the slow tier of test-e2e installs.
+SLOW_STAGES := test crosscheck verify-release $(CI_STAGES) test-race test-versions
+
+.PHONY: test-ci test-slow test-all
+test-ci: ## run what CI runs after make test: linters, and tests with servers, a browser or the last release
+	@hack/stages .cache/stages/ci $(CI_STAGES)
+
+test-all test-slow: export ZAE_TEST_ALL := 1
+test-all test-slow: export RELEASE_ONLY := linux_$(shell go env GOARCH)
+test-all test-slow: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
+test-slow: ## run every stage that needs no root, with the slow tests
+	@hack/stages .cache/stages/all $(SLOW_STAGES)
+
+test-all: ## run every stage, with the slow tests; FAILED=1 reruns only what failed
+	@SKIP="$(SKIP) $$([ "$$(id -u)" -eq 0 ] || echo test-node)" hack/stages .cache/stages/all $(SLOW_STAGES) test-node
+
+# Go's test cache cannot see what controller-gen and Helm read from the checkout.
+UNCACHED := ./api ./extensions
+
+.PHONY: test-integration
+test-integration: need testbed $(ZAE_HELM) $(RESTIC) $(SLOW_PROGRAMS)
+	packages=$$(hack/integration-packages | grep -vxF $(addprefix -e ,$(UNCACHED))) && \
+		$(ASSETS) $(GOTEST) -p 5 $(LONG_TESTS) $$packages | hack/slowest
+	$(ASSETS) $(GOTEST) -count=1 $(UNCACHED)
 	@[ -n "$${ZAE_UPSTREAM_CRDS:-}" ] || echo "NOTE: services and extensions were tested against schemaless CRDs; see ZAE_UPSTREAM_CRDS in docs/development/testing.md"
 
-.PHONY: test-all test-slow
-test-all test-slow: export ZAE_TEST_ALL := 1
-test-all test-slow: export PATH := $(PATH):$(SERVERS)/bin
-test-all: test-slow test-node ## run test-slow, and test-node with its slow tests
+.PHONY: test-race-fast
+test-race-fast: need
+	ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race -short $(RACE_FAST)
 
-test-slow: export RELEASE_ONLY := linux_$(shell go env GOARCH)
-test-slow: export ZAE_DEB = $(CURDIR)/dist/zae_*_$(RELEASE_ONLY).deb
-test-slow: $(SERVERS)/bin/vault $(call releases,$(OLD_RELEASES)) lint crosscheck verify-release test-race test test-versions ## also run the slow tests and release checks that need no root
+.PHONY: test-e2e
+test-e2e: $(E2E_NEEDS)
+	$(E2E) -skip '^TestMainJob$$'
+
+.PHONY: test-testbed
+test-testbed: $(E2E_NEEDS)
+	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 
 .PHONY: test-node
 test-node: need-browser bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
@@ -198,7 +236,7 @@ test-cluster: bin/zae ## run the tests with real pods on your own installation; 
 	$(NODE_TESTS)
 
 .PHONY: test-race
-test-race: need testbed ## run the API server tests of concurrent packages with the race detector
+test-race: need testbed $(RESTIC) ## run the API server tests of concurrent packages with the race detector
 	$(ASSETS) ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race $(RACE_ALL)
 
 .PHONY: test-versions
@@ -216,6 +254,9 @@ $(CACHE)/zae-%/bin/zae:
 	@mkdir -p $(CACHE)/zae-$* && git archive $* | tar -x -C $(CACHE)/zae-$*
 	@cd $(CACHE)/zae-$* && go build -buildvcs=false -o $@ ./cmd/zae
 
+$(RESTIC):
+	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/restic-0.18.1 restic=0.18.1,$(error install micromamba or set RESTIC to a restic binary))
+
 # The real servers for the extensions' slow tests.
 $(SERVERS)/bin/vault:
 	@$(if $(CONDA),$(CONDA_CREATE) $(SERVERS) argocd-cli=3.4.3 cosign=3.0.4 redis-server vault=2.0.1,\
@@ -226,7 +267,7 @@ crosscheck: ## type-check the source for every released platform
 	go run ./hack/crosscheck darwin/amd64 darwin/arm64 linux/amd64 linux/arm64 windows/amd64 windows/arm64
 
 .PHONY: e2e
-e2e: testbed need-browser $(ZAE_HELM) $(call releases,$(RELEASED) $(if $(ZAE_TEST_ALL),$(OLD_RELEASES))) bin/zae ## run end-to-end tests; RUN=Pattern selects some, SCREENSHOTS=1 updates the screenshots
+e2e: $(E2E_NEEDS) ## run end-to-end tests; RUN=Pattern selects some, SCREENSHOTS=1 updates the screenshots
 	$(E2E) -run '$(or $(RUN),.)'
 
 .PHONY: chaos

@@ -24,7 +24,7 @@ func TestCategories_HiddenKindsAreDocumented(t *testing.T) {
 		}
 		all, categories = append(all, crd.Spec.Names), append(categories, crd.Spec.Names.Categories...)
 	}
-	manual := strings.Join(readAll(t, "*.md", "../README.md"), "\n")
+	manual := strings.Join(readAll(t, "*/*.md", "../README.md"), "\n")
 	for _, names := range all {
 		if slices.Contains(categories, names.Plural) {
 			t.Errorf("a category hides the plural %s", names.Plural)

@@ -46,7 +46,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring
-      - run: make ${{ github.event_name == 'schedule' && 'test-slow' || 'test' }}
+      - run: make ${{ github.event_name == 'schedule' && 'test-slow' || 'test test-ci' }}
 
   test-node:
     runs-on: ubuntu-24.04

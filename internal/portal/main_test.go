@@ -83,7 +83,7 @@ func needServer(t testing.TB) {
 		t.Skip("needs an API server: skipped with -short")
 	}
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Fatal("needs an API server: run through make test")
+		t.Fatal("needs an API server: run through make test-integration")
 	}
 	server.Do(func() { server.err = startServer() })
 	if server.err != nil {

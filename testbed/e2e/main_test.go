@@ -77,7 +77,7 @@ func run(m *testing.M) int {
 // allTiers reports whether this is "make test-all" or "make chaos".
 func allTiers() bool { return tier.All() || chaos() }
 
-// slow skips a test in "make test".
+// slow skips a test in the fast tier.
 func slow(t *testing.T) {
 	t.Helper()
 	if !chaos() {

@@ -53,7 +53,7 @@ func newPageHarnessWith(t *testing.T, o oidc.Options, opts options) *pageHarness
 	t.Helper()
 	for _, needed := range []string{chromium, filepath.Join(webDir(), "node_modules", "playwright-core", "package.json")} {
 		if _, err := os.Stat(needed); err != nil {
-			t.Fatalf("%v: run through make test", err)
+			t.Fatalf("%v: run through make e2e", err)
 		}
 	}
 	// Listen first, because the API needs the ingress address at startup.

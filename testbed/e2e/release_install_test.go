@@ -13,6 +13,8 @@ import (
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
 
+func TestUpgradeFromRelease_ThirdInstallation(t *testing.T) { upgradeInstallation(t, thirdRelease) }
+
 func TestUpgradeFromRelease_SecondInstallation(t *testing.T) { upgradeInstallation(t, secondRelease) }
 
 // upgradeInstallation runs a release's zae install with every component, both extensions and one resource of each kind,

@@ -16,7 +16,8 @@ import (
 const (
 	firstRelease  = "4a91e65"
 	secondRelease = "4e9ff69"
-	latestRelease = "e70cd4f4"
+	thirdRelease  = "e70cd4f4"
+	latestRelease = "2b74509b"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -85,6 +86,11 @@ func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestR
 func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	slow(t)
 	upgradeControllers(t, latestRelease, false)
+}
+
+func TestUpgradeFromRelease_Third(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, thirdRelease, true)
 }
 
 func TestUpgradeFromRelease_Second(t *testing.T) {

@@ -19,7 +19,7 @@ const module = "zaentrum.io/zae"
 // layers lists package trees from top to bottom. A package may import its own tree and lower layers.
 // A tree that is listed inside another one has its own layer.
 var layers = [][]string{
-	{"cmd/zae", "hack/gendocs", "hack/gendeploy", "hack/crosscheck", "hack/image", "hack/verifyrelease"},
+	{"cmd/zae", "hack", "hack/gendocs", "hack/gendeploy", "hack/crosscheck", "hack/image", "hack/verifyrelease"},
 	{"internal/cli"},
 	{"internal/operator", "internal/portal", "internal/lint"},
 	{"internal/telemetry"},

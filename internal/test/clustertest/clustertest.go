@@ -113,7 +113,7 @@ func Config(tb testing.TB) *rest.Config {
 		tb.Skip("skipped with -short: needs an API server")
 	}
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		tb.Fatal("needs an API server: run through make test, or set KUBEBUILDER_ASSETS to a directory with etcd and kube-apiserver")
+		tb.Fatal("needs an API server: run through make test-integration, or set KUBEBUILDER_ASSETS to a directory with etcd and kube-apiserver")
 	}
 	server.Do(func() {
 		server.env, server.config, server.err = Start(server.configure...)

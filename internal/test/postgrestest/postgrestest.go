@@ -182,7 +182,7 @@ func start() (*Server, error) {
 		found = []string{inPath}
 	}
 	if err != nil || len(found) == 0 {
-		return nil, errors.New("needs PostgreSQL: run through make test, or put initdb in PATH")
+		return nil, errors.New("needs PostgreSQL: run through make test-integration, or put initdb in PATH")
 	}
 	slices.Sort(found)
 	s := &Server{bin: filepath.Dir(found[len(found)-1])}

@@ -1,4 +1,4 @@
-// Package tier separates the tests of "make test" from the slower ones that only "make test-all" runs.
+// Package tier separates the tests that CI runs from the slower ones that only "make test-all" runs.
 package tier
 
 import (

@@ -1,0 +1,39 @@
+package hack_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestStages_ContinueAndRerunWhatFailed(t *testing.T) {
+	script, err := os.ReadFile("stages") // which makes it an input of go test's cache
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	const makefile = "a b c d:\n\t@echo ran $@; [ $@ != \"$$BROKEN\" ]\n"
+	if err := os.WriteFile(filepath.Join(dir, "Makefile"), []byte(makefile), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range []struct {
+		env, want string
+		fails     bool
+	}{
+		{"BROKEN=b SKIP=d", "ran a ran b ran c a passed b failed c passed d skipped", true},
+		{"FAILED=1 SKIP=d", "ran b a passed b passed c passed d skipped", false},
+		{"BROKEN=a", "ran a ran b ran c ran d a failed b passed c passed d passed", true},
+	} {
+		cmd := exec.Command("bash", "-c", string(script), "stages", "results", "a", "b", "c", "d")
+		cmd.Dir = dir
+		cmd.Env = append(strings.Fields(step.env), "PATH="+os.Getenv("PATH"))
+		out, err := cmd.Output()
+		lines := regexp.MustCompile(`(?m)^(ran|[a-d]) +\w+`).FindAllString(string(out), -1)
+		if got := strings.Join(strings.Fields(strings.Join(lines, " ")), " "); got != step.want || (err != nil) != step.fails {
+			t.Errorf("%s: got %q and the error %v, want %q", step.env, got, err, step.want)
+		}
+	}
+}
