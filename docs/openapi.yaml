@@ -114,8 +114,23 @@ components:
         last:
           $ref: '#/components/schemas/Backup'
           description: Last is the last complete backup.
+        repository:
+          $ref: '#/components/schemas/RepositoryHealth'
+          description: Repository is the same for all addons of a namespace.
+        restoredFrom:
+          description: RestoredFrom is the ID of the last backup of another origin
+            that the addon was restored from.
+          type: string
         task:
           description: Task names the backup or restore that is in progress.
+          type: string
+        taskAction:
+          description: TaskAction and TaskPhase describe that task. TaskMessage is
+            set only in the phase Blocked.
+          type: string
+        taskMessage:
+          type: string
+        taskPhase:
           type: string
       type: object
     AddonChart:
@@ -324,6 +339,9 @@ components:
       properties:
         addon:
           description: Required for skip. Without it, list covers all addons.
+          type: string
+        origin:
+          description: 'For list: only backups of this origin are marked as candidates.'
           type: string
       type: object
     Addons:
@@ -723,10 +741,17 @@ components:
       properties:
         addon:
           type: string
+        addonUID:
+          description: AddonUID distinguishes addons that had the same name.
+          type: string
         bytes:
           description: Bytes is the size of the files and dumps, before compression
             and deduplication.
           type: integer
+        candidate:
+          description: Candidate is true in a list if a restore that names no backup
+            could mean this one.
+          type: boolean
         cause:
           type: string
         data:
@@ -735,7 +760,19 @@ components:
           items:
             type: string
           type: array
+        extensions:
+          description: Extensions lists the PostgreSQL extensions of its databases.
+          items:
+            type: string
+          type: array
+        foreign:
+          description: Foreign is true if another installation took the backup.
+          type: boolean
         id:
+          type: string
+        installation:
+          description: Installation is the start of the UID of the namespace in which
+            the backup was taken. Older backups have none.
           type: string
         leftOut:
           description: LeftOut lists what the addon used and the backup does not hold,
@@ -746,9 +783,17 @@ components:
         live:
           description: Live is true if the addon was not stopped.
           type: boolean
+        removed:
+          description: Removed is true if that addon has been removed since.
+          type: boolean
         revision:
           type: integer
         time:
+          format: date-time
+          type: string
+        verifiedAt:
+          description: VerifiedAt is when the backup last passed a trial restore in
+            this installation.
           format: date-time
           type: string
         version:
@@ -801,7 +846,7 @@ components:
       - name
       type: object
     BackupTask:
-      description: BackupTask is a backup, restore, list or skip that the operator
+      description: BackupTask is a backup, a restore or another task that the operator
         carries out.
       properties:
         deleting:
@@ -828,6 +873,10 @@ components:
           description: Addon is the name of the addon, which need not exist for Restore
             and List. Without it, List lists all addons.
           type: string
+        allowUnsaved:
+          description: AllowUnsaved lets a restore replace current data that cannot
+            be backed up. What can be read is still saved.
+          type: boolean
         backup:
           description: Backup is the ID of the backup to restore. The default is the
             newest one that was not taken before a restore.
@@ -842,14 +891,36 @@ components:
         confirmed:
           description: Confirmed lets a restore continue after the phase Planned.
           type: boolean
+        giveUp:
+          description: GiveUp ends a restore in the phase Blocked, and starts the
+            addon on its data as it is.
+          type: boolean
+        inPlace:
+          description: InPlace deletes the current data before it restores the backup's,
+            for volumes that have no room for both.
+          type: boolean
         live:
           description: Live keeps the addon running during a backup, so its files
             and rows may not agree.
           type: boolean
+        origin:
+          description: Origin limits the default backup to those of one installation,
+            or of the addon whose UID starts with it.
+          type: string
+        readPercent:
+          description: ReadPercent is the share of the data that a check reads. The
+            default is 100.
+          type: integer
         revision:
           description: Revision restores the newest backup of that revision of the
             addon instead.
           type: integer
+        shared:
+          description: Shared lists the databases that a restore leaves to another
+            addon's restore, which it waits for.
+          items:
+            type: string
+          type: array
       required:
       - action
       type: object
@@ -861,7 +932,7 @@ components:
             the task began. A restore updates them when it writes the spec.
           type: string
         attempt:
-          description: Attempt counts the retries of the phase Replacing.
+          description: Attempt numbers the task's Jobs. It increases after each failure.
           type: integer
         backup:
           $ref: '#/components/schemas/Backup'
@@ -886,18 +957,22 @@ components:
           type: string
         plan:
           $ref: '#/components/schemas/RestorePlan'
-          description: Plan is what a restore does.
+          description: Plan is what a restore does. For Verify, it only names the
+            backup.
         reason:
           description: Reason and Error are set once the task has failed. Until the
             phase is Failed, a restore is being undone.
           type: string
+        restore:
+          $ref: '#/components/schemas/RestoreProgress'
+          description: Restore is the progress of a restore.
         since:
           description: Since is when the phase began.
           format: date-time
           type: string
         stoppedAt:
           description: StoppedAt is when the addon was asked to stop, and DowntimeSeconds
-            how long that request lasted in a backup.
+            how long that request lasted.
           format: date-time
           type: string
         warnings:
@@ -2918,6 +2993,23 @@ components:
       - generatedValues
       - keptSecrets
       type: object
+    RepositoryHealth:
+      description: RepositoryHealth is what is known about damage to the backup repository.
+      properties:
+        checkedAt:
+          description: CheckedAt is when the last check ended, whatever its result.
+          format: date-time
+          type: string
+        damagedAt:
+          description: DamagedAt is when a task found damage. Only a check that reads
+            all data clears it.
+          format: date-time
+          type: string
+        error:
+          description: Error describes the damage, or else why the last check could
+            not run.
+          type: string
+      type: object
     RerunRequest:
       additionalProperties: false
       description: RerunRequest is the body of POST /api/portal/addon-charts/{name}/rerun.
@@ -3033,6 +3125,12 @@ components:
           description: DeployedVersion is the version that is replaced. It is empty
             if the addon is not installed.
           type: string
+        inPlace:
+          description: InPlace lists the data that is overwritten, because it cannot
+            be restored beside the current data.
+          items:
+            type: string
+          type: array
         needs:
           description: Needs lists what is missing. Unless it is empty, the restore
             fails without changing anything.
@@ -3045,8 +3143,40 @@ components:
           items:
             type: string
           type: array
+        route:
+          $ref: '#/components/schemas/Route'
+          description: Route is the route of an addon that is not installed.
       required:
       - backup
+      type: object
+    RestoreProgress:
+      description: RestoreProgress is what a restore needs to continue after a failure.
+      properties:
+        aborted:
+          description: Aborted is true once the restore has failed, and is returning
+            to the previous state.
+          type: boolean
+        failures:
+          description: Failures counts the failures of the current phase, and LastError
+            describes the last one.
+          type: integer
+        lastError:
+          type: string
+        overwritten:
+          description: Overwritten lists the data that may have been changed in place.
+          items:
+            type: string
+          type: array
+        partlySaved:
+          items:
+            type: string
+          type: array
+        unsaved:
+          description: Unsaved and PartlySaved list the current data that spec.allowUnsaved
+            has applied to.
+          items:
+            type: string
+          type: array
       type: object
     RestoreRequest:
       additionalProperties: false
@@ -3057,15 +3187,32 @@ components:
         addon:
           description: The addon need not be installed.
           type: string
+        allowUnsaved:
+          description: Continues even if the current data cannot be backed up completely.
+          type: boolean
         backup:
           description: Selects the backup with this ID.
           type: string
         beforeUpgrade:
           description: Selects the backup from before the addon's last upgrade.
           type: boolean
+        inPlace:
+          description: Deletes the current data first, for volumes that have no room
+            for two copies.
+          type: boolean
+        origin:
+          description: Selects the newest backup of this installation, or of the addon
+            whose UID starts with these 8 digits.
+          type: string
         revision:
           description: Selects the newest backup of this revision.
           type: integer
+        shared:
+          description: Databases that the restore of another addon fills, such as
+            postgres/main.
+          items:
+            type: string
+          type: array
       required:
       - addon
       type: object

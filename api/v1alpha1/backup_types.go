@@ -50,7 +50,7 @@ type ZaentrumBackupTaskList struct {
 
 // BackupAction is what a task does.
 //
-// +kubebuilder:validation:Enum=Backup;Restore;List;Skip
+// +kubebuilder:validation:Enum=Backup;Restore;List;Skip;Check;Verify;Sync
 type BackupAction string
 
 // The actions of a task.
@@ -60,6 +60,12 @@ const (
 	ActionList    BackupAction = "List"
 	// ActionSkip lets the change of chart version that is waiting proceed without a backup.
 	ActionSkip BackupAction = "Skip"
+	// ActionCheck checks the repository for damage.
+	ActionCheck BackupAction = "Check"
+	// ActionVerify reads a backup's files and loads its dumps into a temporary server. It does not affect the addon.
+	ActionVerify BackupAction = "Verify"
+	// ActionSync saves the installation's users and removed addons. The operator starts it when they change.
+	ActionSync BackupAction = "Sync"
 )
 
 // BackupCause is why a backup was taken.
@@ -78,7 +84,7 @@ const (
 
 // BackupTaskSpec is the request of a task.
 //
-// +kubebuilder:validation:XValidation:rule="self.action == 'List' || has(self.addon)",message="addon is required unless the action is List"
+// +kubebuilder:validation:XValidation:rule="self.action in ['List', 'Check', 'Sync'] || has(self.addon)",message="addon is required unless the action is List, Check or Sync"
 // +kubebuilder:validation:XValidation:rule="self.action == oldSelf.action && has(self.addon) == has(oldSelf.addon) && (!has(self.addon) || self.addon == oldSelf.addon)",message="action and addon cannot be changed"
 type BackupTaskSpec struct {
 	Action BackupAction `json:"action"`
@@ -111,6 +117,35 @@ type BackupTaskSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	Revision int64 `json:"revision,omitempty"`
 
+	// Origin limits the default backup to those of one installation, or of the addon whose UID starts with it.
+	// +optional
+	// +kubebuilder:validation:Pattern=`^[0-9a-f]{8}$`
+	Origin string `json:"origin,omitempty"`
+
+	// InPlace deletes the current data before it restores the backup's, for volumes that have no room for both.
+	// +optional
+	InPlace bool `json:"inPlace,omitempty"`
+
+	// AllowUnsaved lets a restore replace current data that cannot be backed up. What can be read is still saved.
+	// +optional
+	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
+
+	// Shared lists the databases that a restore leaves to another addon's restore, which it waits for.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	Shared []string `json:"shared,omitempty"`
+
+	// GiveUp ends a restore in the phase Blocked, and starts the addon on its data as it is.
+	// +optional
+	GiveUp bool `json:"giveUp,omitempty"`
+
+	// ReadPercent is the share of the data that a check reads. The default is 100.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=100
+	ReadPercent int32 `json:"readPercent,omitempty"`
+
 	// Confirmed lets a restore continue after the phase Planned.
 	// +optional
 	Confirmed bool `json:"confirmed,omitempty"`
@@ -124,16 +159,22 @@ const (
 	BackupReading      BackupPhase = "Reading"      // reads the repository
 	BackupPlanned      BackupPhase = "Planned"      // waits for spec.confirmed
 	BackupPending      BackupPhase = "Pending"      // waits for other tasks, and for the addon's Jobs
+	BackupChecking     BackupPhase = "Checking"     // checks the repository, or verifies a backup
+	BackupSyncing      BackupPhase = "Syncing"      // saves the users and the removals
+	BackupProvisioning BackupPhase = "Provisioning" // creates missing services and PVCs
+	BackupStaging      BackupPhase = "Staging"      // restores and verifies the data beside the current data
 	BackupPreparing    BackupPhase = "Preparing"    // opens or creates the repository
 	BackupPrecopying   BackupPhase = "Precopying"   // copies the files while the addon runs
 	BackupStopping     BackupPhase = "Stopping"     // waits for the addon's pods to terminate
 	BackupSaving       BackupPhase = "Saving"       // copies the changed files and the databases
 	BackupRecording    BackupPhase = "Recording"    // stores the resources, which completes the backup
 	BackupPruning      BackupPhase = "Pruning"      // deletes expired backups
-	BackupProvisioning BackupPhase = "Provisioning" // creates missing services and PVCs
-	BackupReplacing    BackupPhase = "Replacing"    // replaces and verifies the files and the databases
+	BackupReplacing    BackupPhase = "Replacing"    // switches to the restored data
 	BackupApplying     BackupPhase = "Applying"     // writes the values and the spec
+	BackupReverting    BackupPhase = "Reverting"    // switches back after a failure
+	BackupBlocked      BackupPhase = "Blocked"      // cannot switch back; waits for a retry, spec.giveUp or another restore
 	BackupStarting     BackupPhase = "Starting"     // waits for the operator to apply that spec
+	BackupCleaning     BackupPhase = "Cleaning"     // deletes the copy of the data that is not in use
 	BackupSucceeded    BackupPhase = "Succeeded"
 	BackupFailed       BackupPhase = "Failed"
 )
@@ -157,6 +198,9 @@ const (
 	BackupInterrupted      = "Interrupted" // the addon was started, changed or removed meanwhile
 	BackupUnavailable      = "Unavailable" // something else that the task needs, such as the chart
 	BackupCanceled         = "Canceled"
+	BackupDamaged          = "RepositoryDamaged"
+	BackupVolumeFull       = "VolumeFull"
+	BackupAmbiguous        = "AmbiguousOrigin" // status.backups has the newest backup of each origin
 )
 
 // BackupTaskStatus is the progress and the result of a task.
@@ -174,9 +218,12 @@ type BackupTaskStatus struct {
 	Reason string `json:"reason,omitempty"`
 	// +optional
 	Error string `json:"error,omitempty"`
-	// Attempt counts the retries of the phase Replacing.
+	// Attempt numbers the task's Jobs. It increases after each failure.
 	// +optional
 	Attempt int32 `json:"attempt,omitempty"`
+	// Restore is the progress of a restore.
+	// +optional
+	Restore *RestoreProgress `json:"restore,omitempty"`
 
 	// AddonUID and Generation identify the addon and its spec when the task began. A restore updates them when it writes
 	// the spec.
@@ -184,7 +231,7 @@ type BackupTaskStatus struct {
 	AddonUID types.UID `json:"addonUID,omitempty"`
 	// +optional
 	Generation int64 `json:"generation,omitempty"`
-	// StoppedAt is when the addon was asked to stop, and DowntimeSeconds how long that request lasted in a backup.
+	// StoppedAt is when the addon was asked to stop, and DowntimeSeconds how long that request lasted.
 	// +optional
 	StoppedAt *metav1.Time `json:"stoppedAt,omitempty"`
 	// +optional
@@ -193,7 +240,7 @@ type BackupTaskStatus struct {
 	// Backup is the complete backup that the task took. For a restore, it holds the state that was replaced.
 	// +optional
 	Backup *Backup `json:"backup,omitempty"`
-	// Plan is what a restore does.
+	// Plan is what a restore does. For Verify, it only names the backup.
 	// +optional
 	Plan *RestorePlan `json:"plan,omitempty"`
 	// Backups answers List, newest first.
@@ -203,6 +250,29 @@ type BackupTaskStatus struct {
 	// +optional
 	// +listType=atomic
 	Warnings []string `json:"warnings,omitempty"`
+}
+
+// RestoreProgress is what a restore needs to continue after a failure.
+type RestoreProgress struct {
+	// Failures counts the failures of the current phase, and LastError describes the last one.
+	// +optional
+	Failures int32 `json:"failures,omitempty"`
+	// +optional
+	LastError string `json:"lastError,omitempty"`
+	// Aborted is true once the restore has failed, and is returning to the previous state.
+	// +optional
+	Aborted bool `json:"aborted,omitempty"`
+	// Overwritten lists the data that may have been changed in place.
+	// +optional
+	// +listType=atomic
+	Overwritten []string `json:"overwritten,omitempty"`
+	// Unsaved and PartlySaved list the current data that spec.allowUnsaved has applied to.
+	// +optional
+	// +listType=atomic
+	Unsaved []string `json:"unsaved,omitempty"`
+	// +optional
+	// +listType=atomic
+	PartlySaved []string `json:"partlySaved,omitempty"`
 }
 
 // Backup describes a complete backup in the repository.
@@ -231,6 +301,28 @@ type Backup struct {
 	// +optional
 	// +listType=atomic
 	LeftOut []string `json:"leftOut,omitempty"`
+	// Installation is the start of the UID of the namespace in which the backup was taken. Older backups have none.
+	// +optional
+	Installation string `json:"installation,omitempty"`
+	// AddonUID distinguishes addons that had the same name.
+	// +optional
+	AddonUID types.UID `json:"addonUID,omitempty"`
+	// Foreign is true if another installation took the backup.
+	// +optional
+	Foreign bool `json:"foreign,omitempty"`
+	// Removed is true if that addon has been removed since.
+	// +optional
+	Removed bool `json:"removed,omitempty"`
+	// Candidate is true in a list if a restore that names no backup could mean this one.
+	// +optional
+	Candidate bool `json:"candidate,omitempty"`
+	// VerifiedAt is when the backup last passed a trial restore in this installation.
+	// +optional
+	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`
+	// Extensions lists the PostgreSQL extensions of its databases.
+	// +optional
+	// +listType=atomic
+	Extensions []string `json:"extensions,omitempty"`
 }
 
 // RestorePlan is what a restore does. Data is named as in Backup.Data.
@@ -251,6 +343,13 @@ type RestorePlan struct {
 	// +optional
 	// +listType=atomic
 	Creates []string `json:"creates,omitempty"`
+	// InPlace lists the data that is overwritten, because it cannot be restored beside the current data.
+	// +optional
+	// +listType=atomic
+	InPlace []string `json:"inPlace,omitempty"`
+	// Route is the route of an addon that is not installed.
+	// +optional
+	Route *Route `json:"route,omitempty"`
 	// Needs lists what is missing. Unless it is empty, the restore fails without changing anything.
 	// +optional
 	// +listType=atomic
@@ -276,4 +375,30 @@ type AddonBackups struct {
 	// Task names the backup or restore that is in progress.
 	// +optional
 	Task string `json:"task,omitempty"`
+	// TaskAction and TaskPhase describe that task. TaskMessage is set only in the phase Blocked.
+	// +optional
+	TaskAction BackupAction `json:"taskAction,omitempty"`
+	// +optional
+	TaskPhase BackupPhase `json:"taskPhase,omitempty"`
+	// +optional
+	TaskMessage string `json:"taskMessage,omitempty"`
+	// RestoredFrom is the ID of the last backup of another origin that the addon was restored from.
+	// +optional
+	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// Repository is the same for all addons of a namespace.
+	// +optional
+	Repository RepositoryHealth `json:"repository,omitzero"`
+}
+
+// RepositoryHealth is what is known about damage to the backup repository.
+type RepositoryHealth struct {
+	// CheckedAt is when the last check ended, whatever its result.
+	// +optional
+	CheckedAt *metav1.Time `json:"checkedAt,omitempty"`
+	// DamagedAt is when a task found damage. Only a check that reads all data clears it.
+	// +optional
+	DamagedAt *metav1.Time `json:"damagedAt,omitempty"`
+	// Error describes the damage, or else why the last check could not run.
+	// +optional
+	Error string `json:"error,omitempty"`
 }

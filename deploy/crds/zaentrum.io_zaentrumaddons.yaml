@@ -249,11 +249,19 @@ spec:
                     properties:
                       addon:
                         type: string
+                      addonUID:
+                        description: AddonUID distinguishes addons that had the same
+                          name.
+                        type: string
                       bytes:
                         description: Bytes is the size of the files and dumps, before
                           compression and deduplication.
                         format: int64
                         type: integer
+                      candidate:
+                        description: Candidate is true in a list if a restore that
+                          names no backup could mean this one.
+                        type: boolean
                       cause:
                         description: BackupCause is why a backup was taken.
                         enum:
@@ -270,7 +278,22 @@ spec:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
+                      extensions:
+                        description: Extensions lists the PostgreSQL extensions of
+                          its databases.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      foreign:
+                        description: Foreign is true if another installation took
+                          the backup.
+                        type: boolean
                       id:
+                        type: string
+                      installation:
+                        description: Installation is the start of the UID of the namespace
+                          in which the backup was taken. Older backups have none.
                         type: string
                       leftOut:
                         description: LeftOut lists what the addon used and the backup
@@ -282,10 +305,19 @@ spec:
                       live:
                         description: Live is true if the addon was not stopped.
                         type: boolean
+                      removed:
+                        description: Removed is true if that addon has been removed
+                          since.
+                        type: boolean
                       revision:
                         format: int64
                         type: integer
                       time:
+                        format: date-time
+                        type: string
+                      verifiedAt:
+                        description: VerifiedAt is when the backup last passed a trial
+                          restore in this installation.
                         format: date-time
                         type: string
                       version:
@@ -314,11 +346,19 @@ spec:
                     properties:
                       addon:
                         type: string
+                      addonUID:
+                        description: AddonUID distinguishes addons that had the same
+                          name.
+                        type: string
                       bytes:
                         description: Bytes is the size of the files and dumps, before
                           compression and deduplication.
                         format: int64
                         type: integer
+                      candidate:
+                        description: Candidate is true in a list if a restore that
+                          names no backup could mean this one.
+                        type: boolean
                       cause:
                         description: BackupCause is why a backup was taken.
                         enum:
@@ -335,7 +375,22 @@ spec:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
+                      extensions:
+                        description: Extensions lists the PostgreSQL extensions of
+                          its databases.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      foreign:
+                        description: Foreign is true if another installation took
+                          the backup.
+                        type: boolean
                       id:
+                        type: string
+                      installation:
+                        description: Installation is the start of the UID of the namespace
+                          in which the backup was taken. Older backups have none.
                         type: string
                       leftOut:
                         description: LeftOut lists what the addon used and the backup
@@ -347,10 +402,19 @@ spec:
                       live:
                         description: Live is true if the addon was not stopped.
                         type: boolean
+                      removed:
+                        description: Removed is true if that addon has been removed
+                          since.
+                        type: boolean
                       revision:
                         format: int64
                         type: integer
                       time:
+                        format: date-time
+                        type: string
+                      verifiedAt:
+                        description: VerifiedAt is when the backup last passed a trial
+                          restore in this installation.
                         format: date-time
                         type: string
                       version:
@@ -362,8 +426,48 @@ spec:
                     - id
                     - time
                     type: object
+                  repository:
+                    description: Repository is the same for all addons of a namespace.
+                    properties:
+                      checkedAt:
+                        description: CheckedAt is when the last check ended, whatever
+                          its result.
+                        format: date-time
+                        type: string
+                      damagedAt:
+                        description: DamagedAt is when a task found damage. Only a
+                          check that reads all data clears it.
+                        format: date-time
+                        type: string
+                      error:
+                        description: Error describes the damage, or else why the last
+                          check could not run.
+                        type: string
+                    type: object
+                  restoredFrom:
+                    description: RestoredFrom is the ID of the last backup of another
+                      origin that the addon was restored from.
+                    type: string
                   task:
                     description: Task names the backup or restore that is in progress.
+                    type: string
+                  taskAction:
+                    description: TaskAction and TaskPhase describe that task. TaskMessage
+                      is set only in the phase Blocked.
+                    enum:
+                    - Backup
+                    - Restore
+                    - List
+                    - Skip
+                    - Check
+                    - Verify
+                    - Sync
+                    type: string
+                  taskMessage:
+                    type: string
+                  taskPhase:
+                    description: BackupPhase is the phase of a task. It is empty before
+                      the first reconcile.
                     type: string
                 type: object
               components:

@@ -66,6 +66,9 @@ spec:
                 - Restore
                 - List
                 - Skip
+                - Check
+                - Verify
+                - Sync
                 type: string
               addon:
                 description: Addon is the name of the addon, which need not exist
@@ -73,6 +76,10 @@ spec:
                 maxLength: 40
                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 type: string
+              allowUnsaved:
+                description: AllowUnsaved lets a restore replace current data that
+                  cannot be backed up. What can be read is still saved.
+                type: boolean
               backup:
                 description: Backup is the ID of the backup to restore. The default
                   is the newest one that was not taken before a restore.
@@ -94,22 +101,50 @@ spec:
               confirmed:
                 description: Confirmed lets a restore continue after the phase Planned.
                 type: boolean
+              giveUp:
+                description: GiveUp ends a restore in the phase Blocked, and starts
+                  the addon on its data as it is.
+                type: boolean
+              inPlace:
+                description: InPlace deletes the current data before it restores the
+                  backup's, for volumes that have no room for both.
+                type: boolean
               live:
                 description: Live keeps the addon running during a backup, so its
                   files and rows may not agree.
                 type: boolean
+              origin:
+                description: Origin limits the default backup to those of one installation,
+                  or of the addon whose UID starts with it.
+                pattern: ^[0-9a-f]{8}$
+                type: string
+              readPercent:
+                description: ReadPercent is the share of the data that a check reads.
+                  The default is 100.
+                format: int32
+                maximum: 100
+                minimum: 1
+                type: integer
               revision:
                 description: Revision restores the newest backup of that revision
                   of the addon instead.
                 format: int64
                 minimum: 1
                 type: integer
+              shared:
+                description: Shared lists the databases that a restore leaves to another
+                  addon's restore, which it waits for.
+                items:
+                  type: string
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
             required:
             - action
             type: object
             x-kubernetes-validations:
-            - message: addon is required unless the action is List
-              rule: self.action == 'List' || has(self.addon)
+            - message: addon is required unless the action is List, Check or Sync
+              rule: self.action in ['List', 'Check', 'Sync'] || has(self.addon)
             - message: action and addon cannot be changed
               rule: self.action == oldSelf.action && has(self.addon) == has(oldSelf.addon)
                 && (!has(self.addon) || self.addon == oldSelf.addon)
@@ -122,7 +157,8 @@ spec:
                   the spec.
                 type: string
               attempt:
-                description: Attempt counts the retries of the phase Replacing.
+                description: Attempt numbers the task's Jobs. It increases after each
+                  failure.
                 format: int32
                 type: integer
               backup:
@@ -131,11 +167,18 @@ spec:
                 properties:
                   addon:
                     type: string
+                  addonUID:
+                    description: AddonUID distinguishes addons that had the same name.
+                    type: string
                   bytes:
                     description: Bytes is the size of the files and dumps, before
                       compression and deduplication.
                     format: int64
                     type: integer
+                  candidate:
+                    description: Candidate is true in a list if a restore that names
+                      no backup could mean this one.
+                    type: boolean
                   cause:
                     description: BackupCause is why a backup was taken.
                     enum:
@@ -152,7 +195,22 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  extensions:
+                    description: Extensions lists the PostgreSQL extensions of its
+                      databases.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  foreign:
+                    description: Foreign is true if another installation took the
+                      backup.
+                    type: boolean
                   id:
+                    type: string
+                  installation:
+                    description: Installation is the start of the UID of the namespace
+                      in which the backup was taken. Older backups have none.
                     type: string
                   leftOut:
                     description: LeftOut lists what the addon used and the backup
@@ -164,10 +222,18 @@ spec:
                   live:
                     description: Live is true if the addon was not stopped.
                     type: boolean
+                  removed:
+                    description: Removed is true if that addon has been removed since.
+                    type: boolean
                   revision:
                     format: int64
                     type: integer
                   time:
+                    format: date-time
+                    type: string
+                  verifiedAt:
+                    description: VerifiedAt is when the backup last passed a trial
+                      restore in this installation.
                     format: date-time
                     type: string
                   version:
@@ -186,11 +252,19 @@ spec:
                   properties:
                     addon:
                       type: string
+                    addonUID:
+                      description: AddonUID distinguishes addons that had the same
+                        name.
+                      type: string
                     bytes:
                       description: Bytes is the size of the files and dumps, before
                         compression and deduplication.
                       format: int64
                       type: integer
+                    candidate:
+                      description: Candidate is true in a list if a restore that names
+                        no backup could mean this one.
+                      type: boolean
                     cause:
                       description: BackupCause is why a backup was taken.
                       enum:
@@ -207,7 +281,22 @@ spec:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
+                    extensions:
+                      description: Extensions lists the PostgreSQL extensions of its
+                        databases.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    foreign:
+                      description: Foreign is true if another installation took the
+                        backup.
+                      type: boolean
                     id:
+                      type: string
+                    installation:
+                      description: Installation is the start of the UID of the namespace
+                        in which the backup was taken. Older backups have none.
                       type: string
                     leftOut:
                       description: LeftOut lists what the addon used and the backup
@@ -219,10 +308,19 @@ spec:
                     live:
                       description: Live is true if the addon was not stopped.
                       type: boolean
+                    removed:
+                      description: Removed is true if that addon has been removed
+                        since.
+                      type: boolean
                     revision:
                       format: int64
                       type: integer
                     time:
+                      format: date-time
+                      type: string
+                    verifiedAt:
+                      description: VerifiedAt is when the backup last passed a trial
+                        restore in this installation.
                       format: date-time
                       type: string
                     version:
@@ -253,18 +351,27 @@ spec:
                   the first reconcile.
                 type: string
               plan:
-                description: Plan is what a restore does.
+                description: Plan is what a restore does. For Verify, it only names
+                  the backup.
                 properties:
                   backup:
                     description: Backup describes a complete backup in the repository.
                     properties:
                       addon:
                         type: string
+                      addonUID:
+                        description: AddonUID distinguishes addons that had the same
+                          name.
+                        type: string
                       bytes:
                         description: Bytes is the size of the files and dumps, before
                           compression and deduplication.
                         format: int64
                         type: integer
+                      candidate:
+                        description: Candidate is true in a list if a restore that
+                          names no backup could mean this one.
+                        type: boolean
                       cause:
                         description: BackupCause is why a backup was taken.
                         enum:
@@ -281,7 +388,22 @@ spec:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
+                      extensions:
+                        description: Extensions lists the PostgreSQL extensions of
+                          its databases.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      foreign:
+                        description: Foreign is true if another installation took
+                          the backup.
+                        type: boolean
                       id:
+                        type: string
+                      installation:
+                        description: Installation is the start of the UID of the namespace
+                          in which the backup was taken. Older backups have none.
                         type: string
                       leftOut:
                         description: LeftOut lists what the addon used and the backup
@@ -293,10 +415,19 @@ spec:
                       live:
                         description: Live is true if the addon was not stopped.
                         type: boolean
+                      removed:
+                        description: Removed is true if that addon has been removed
+                          since.
+                        type: boolean
                       revision:
                         format: int64
                         type: integer
                       time:
+                        format: date-time
+                        type: string
+                      verifiedAt:
+                        description: VerifiedAt is when the backup last passed a trial
+                          restore in this installation.
                         format: date-time
                         type: string
                       version:
@@ -325,6 +456,13 @@ spec:
                     description: DeployedVersion is the version that is replaced.
                       It is empty if the addon is not installed.
                     type: string
+                  inPlace:
+                    description: InPlace lists the data that is overwritten, because
+                      it cannot be restored beside the current data.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   needs:
                     description: Needs lists what is missing. Unless it is empty,
                       the restore fails without changing anything.
@@ -339,6 +477,83 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  route:
+                    description: Route is the route of an addon that is not installed.
+                    properties:
+                      access:
+                        description: 'Access is who may use the addon: any signed-in
+                          user (the default), users with one of Roles, or anyone.'
+                        enum:
+                        - SignedIn
+                        - Roles
+                        - Public
+                        type: string
+                      mode:
+                        description: Mode is Isolated for a host of its own behind
+                          zae's sign-in, or Shared for a path on the portal's origin.
+                        enum:
+                        - Isolated
+                        - Shared
+                        type: string
+                      peers:
+                        description: |-
+                          Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
+                          sign-in and can claim to be any user.
+                        items:
+                          description: Peer selects pods that may connect to an isolated
+                            addon.
+                          properties:
+                            namespace:
+                              description: Namespace defaults to the addon's.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                            podLabels:
+                              additionalProperties:
+                                type: string
+                              description: PodLabels selects pods in the namespace.
+                                Without it, all of them may connect.
+                              maxProperties: 16
+                              type: object
+                          type: object
+                          x-kubernetes-validations:
+                          - message: set namespace, podLabels or both
+                            rule: has(self.__namespace__) || (has(self.podLabels)
+                              && size(self.podLabels) > 0)
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      publicPaths:
+                        description: PublicPaths need no sign-in, and neither do the
+                          paths below them. Use them for the application's own API
+                          clients.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      roles:
+                        description: Roles are the roles or groups, as in the token's
+                          role claim, of which a user needs one.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    required:
+                    - mode
+                    type: object
+                    x-kubernetes-validations:
+                    - message: roles must be set if and only if access is Roles
+                      rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
+                        && size(self.roles) > 0)
+                    - message: access, publicPaths and peers require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
+                        || has(self.peers))
                 required:
                 - backup
                 type: object
@@ -346,13 +561,47 @@ spec:
                 description: Reason and Error are set once the task has failed. Until
                   the phase is Failed, a restore is being undone.
                 type: string
+              restore:
+                description: Restore is the progress of a restore.
+                properties:
+                  aborted:
+                    description: Aborted is true once the restore has failed, and
+                      is returning to the previous state.
+                    type: boolean
+                  failures:
+                    description: Failures counts the failures of the current phase,
+                      and LastError describes the last one.
+                    format: int32
+                    type: integer
+                  lastError:
+                    type: string
+                  overwritten:
+                    description: Overwritten lists the data that may have been changed
+                      in place.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  partlySaved:
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  unsaved:
+                    description: Unsaved and PartlySaved list the current data that
+                      spec.allowUnsaved has applied to.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               since:
                 description: Since is when the phase began.
                 format: date-time
                 type: string
               stoppedAt:
                 description: StoppedAt is when the addon was asked to stop, and DowntimeSeconds
-                  how long that request lasted in a backup.
+                  how long that request lasted.
                 format: date-time
                 type: string
               warnings:

@@ -23,6 +23,8 @@ type AddonBackupRequest struct {
 type AddonSelector struct {
 	// Required for skip. Without it, list covers all addons.
 	Addon string `json:"addon,omitempty"`
+	// For list: only backups of this origin are marked as candidates.
+	Origin string `json:"origin,omitempty"`
 }
 
 // RestoreRequest is the body of POST /api/portal/addon-backups/restore. At most one field selects the backup. The default
@@ -36,9 +38,30 @@ type RestoreRequest struct {
 	BeforeUpgrade bool `json:"beforeUpgrade,omitempty"`
 	// Selects the newest backup of this revision.
 	Revision int64 `json:"revision,omitempty"`
+	// Selects the newest backup of this installation, or of the addon whose UID starts with these 8 digits.
+	Origin string `json:"origin,omitempty"`
+	// Deletes the current data first, for volumes that have no room for two copies.
+	InPlace bool `json:"inPlace,omitempty"`
+	// Continues even if the current data cannot be backed up completely.
+	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
+	// Databases that the restore of another addon fills, such as postgres/main.
+	Shared []string `json:"shared,omitempty"`
 }
 
-// BackupTask is a backup, restore, list or skip that the operator carries out.
+// VerifyBackupRequest is the body of POST /api/portal/addon-backups/verify.
+type VerifyBackupRequest struct {
+	Addon string `json:"addon"`
+	// The default is the backup that a restore would select.
+	Backup string `json:"backup,omitempty"`
+}
+
+// CheckRepositoryRequest is the body of POST /api/portal/addon-backups/check.
+type CheckRepositoryRequest struct {
+	// The share of the data to read, from 1 to 100. The default is 100.
+	ReadPercent int32 `json:"readPercent,omitempty"`
+}
+
+// BackupTask is a backup, a restore or another task that the operator carries out.
 type BackupTask struct {
 	Name string `json:"name"`
 	// Whether the task is being canceled. It is deleted once the addon has been started again.

@@ -21,9 +21,10 @@ var safeFields = sets.New(
 	// Constants and times.
 	"Phase", "JobState", "InputState", "FindingLevel", "PlanList", "BackupCause", "Time", "Condition.Type", "Condition.Status",
 	"Condition.Reason", "Finding.ID", "Finding.Title", "Difference.ID", "PlanDetail.ID", "PlanDetail.Rule", "ChartSignature.Method",
+	"BackupAction", "BackupPhase",
 	// Digests and names that zae generates.
 	"JobRun.Run", "PlanChart.Digest", "PlanDetail.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
-	"Backup.ID", "Backup.Addon", "AddonBackups.Task",
+	"Backup.ID", "Backup.Addon", "Backup.Installation", "Backup.AddonUID", "AddonBackups.Task", "AddonBackups.RestoredFrom",
 	// Copies of the spec, the annotations and the metadata of values Secrets, which are compared with their source.
 	"AppliedChart", "ValuesSource", "ValuesSecret", "Route", "RouteStatus", "Plan.Adopt", "Plan.Replan", "Installation.ChangedBy",
 	// Chart content that is limited elsewhere, or must remain valid JSON.
