@@ -17,16 +17,6 @@ func Defaults(a *chart.Archive) (map[string]any, error) {
 	return render.Defaults(loaded), nil
 }
 
-// Example returns a readable, valid value for an input: its default, its first enum member, or a sample of its type.
-// The schema must be compiled for validation.
-func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
-	m := explore.Sampler{Schema: schema, Word: "example"}
-	if in.Default != nil && m.Accepts(in, in.Default) {
-		return in.Default, true
-	}
-	return m.Value(in)
-}
-
 // SampleSecret returns a valid stand-in for a secret or generated input. Each salt gives a different one.
 func SampleSecret(schema *inputs.Schema, in inputs.Input, salt string) (string, bool) {
 	m := explore.Sampler{Schema: schema, Salt: salt}

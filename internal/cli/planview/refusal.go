@@ -14,7 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/lint"
+	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -128,7 +128,7 @@ func (v *View) FlagFor(in inputs.Input) []string {
 	if v.compiled == nil { // a schema that does not compile is reported by the plan
 		v.compiled, _ = inputs.Parse(v.SchemaText)
 	}
-	value, ok := lint.Example(v.compiled, in)
+	value, ok := explore.Example(v.compiled, in)
 	if !ok {
 		return []string{"--set", in.Path + "=" + noExample}
 	}

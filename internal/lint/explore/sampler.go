@@ -287,3 +287,13 @@ var SentinelPattern = lazy.Regexp(`(?i)zs[0-9a-f]{8,23}(?:qx)?`)
 
 // ElideSentinels hides sample values, which mean nothing to the user.
 func ElideSentinels(text string) string { return SentinelPattern().ReplaceAllString(text, "…") }
+
+// Example returns a readable, valid value for an input: its default, its first enum member, or a sample of its type.
+// The schema must be compiled for validation.
+func Example(schema *inputs.Schema, in inputs.Input) (any, bool) {
+	m := Sampler{Schema: schema, Word: "example"}
+	if in.Default != nil && m.Accepts(in, in.Default) {
+		return in.Default, true
+	}
+	return m.Value(in)
+}
