@@ -3,6 +3,7 @@ package compat
 import (
 	"context"
 	"encoding/json"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -29,6 +30,9 @@ import (
 // objectsFixture holds the Kubernetes objects of an installation. TestUpgradeFromRelease_Installation records it.
 const objectsFixture = "objects.yaml"
 
+// anyObjectsFixture also matches an isolated addon with its backup tasks, which TestRecordRelease_Backups records.
+const anyObjectsFixture = "*" + objectsFixture
+
 func installCRDs(env *envtest.Environment) {
 	env.CRDDirectoryPaths = []string{root + "deploy/crds", root + "deploy/crds/services", root + "deploy/crds/tenancy"}
 }
@@ -45,7 +49,7 @@ func readObjects(t *testing.T, path string) (objects []*unstructured.Unstructure
 func TestStoredObjects_DecodeWhole(t *testing.T) {
 	scheme, builder := runtime.NewScheme(), runtime.NewSchemeBuilder(addons.AddToScheme, services.AddToScheme, templates.AddToScheme)
 	must(t, builder.AddToScheme(scheme))
-	forEachRelease(t, objectsFixture, func(t *testing.T, path string) {
+	forEachRelease(t, anyObjectsFixture, func(t *testing.T, path string) {
 		for _, o := range readObjects(t, path) {
 			if group := o.GroupVersionKind().Group; group == "" || !scheme.IsGroupRegistered(group) {
 				continue
@@ -88,13 +92,15 @@ func TestStoredObjects_InCluster(t *testing.T) {
 	t.Cleanup(func() { must(t, env.Stop()) })
 	kube, err := client.New(config, client.Options{})
 	must(t, err)
-	forEachRelease(t, objectsFixture, func(t *testing.T, path string) {
+	forEachRelease(t, anyObjectsFixture, func(t *testing.T, path string) {
 		for _, o := range readObjects(t, path) {
 			if strings.HasSuffix(o.GroupVersionKind().Group, "zaentrum.io") || o.GetLabels()["owner"] == "helm" {
 				restore(t, kube, o)
 			}
 		}
-		checkHelmReleases(t, config, kube)
+		if filepath.Base(path) == objectsFixture {
+			checkHelmReleases(t, config, kube)
+		}
 	})
 }
 
