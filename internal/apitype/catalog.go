@@ -18,7 +18,9 @@ type Catalog struct {
 	Charts []CatalogEntry `json:"charts"`
 	// The number of matching charts, including those over the limit.
 	Matched int `json:"matched"`
-	// All configured sources. Empty if the installation has no catalog.
+	// The first 50 categories of all charts, sorted.
+	Categories []string `json:"categories,omitempty"`
+	// The configured sources and the built-in one. Empty if the installation has no catalog.
 	Sources []CatalogSource `json:"sources"`
 }
 
@@ -52,6 +54,11 @@ type CatalogEntry struct {
 	Description string   `json:"description,omitempty"`
 	Keywords    []string `json:"keywords,omitempty"`
 	Deprecated  bool     `json:"deprecated,omitempty"`
+	// The name of an icon, as in a manifest.
+	Icon     string `json:"icon,omitempty"`
+	Category string `json:"category,omitempty"`
+	// In search results, the name of an addon that is installed from this chart.
+	InstalledAs string `json:"installedAs,omitempty"`
 }
 
 // CatalogChart is the response to GET /api/portal/addon-catalog/chart. It describes the requested version.
@@ -78,4 +85,10 @@ type ReleaseNote struct {
 	// One of added, changed, deprecated, removed, fixed and security. Omitted if the chart specifies none of them.
 	Kind        string `json:"kind,omitempty"`
 	Description string `json:"description"`
+}
+
+// ChartArchive is the content of /api/portal/addon-charts/{name}/archive.
+type ChartArchive struct {
+	// The packaged chart, in base64. The limit is 512 KiB before encoding.
+	Archive []byte `json:"archive"`
 }

@@ -50,6 +50,10 @@ func (f *Fetcher) Catalog(ctx context.Context, repository, name string) (*Catalo
 	defer cancel()
 	c := &Catalog{chart: request{ref: ref}}
 	switch {
+	case ref.Host == internalHost:
+		if builtin, found := f.builtin[ref.String()]; found {
+			c.Versions = []string{builtin.Version}
+		}
 	case ref.Scheme == SchemeOCI:
 		c.tags, c.Truncated, err = f.listTags(ctx, ref)
 		c.Versions = sortVersions(c.tags)

@@ -8,6 +8,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
 	"net"
 	"net/netip"
@@ -50,6 +51,8 @@ type FetcherOptions struct {
 	RegistryConfig string
 	// Trust optionally lists who must have signed the charts.
 	Trust *trust.Policy
+	// Builtin optionally has a directory for each chart under BuiltinRepository.
+	Builtin fs.FS
 	// Now defaults to time.Now.
 	Now func() time.Time
 	// Sleep waits between retries. It defaults to a timer.
@@ -89,6 +92,7 @@ type Fetcher struct {
 	keychain  registryConfig
 	userLogin bool
 	trust     *trust.Policy
+	builtin   map[string]builtinChart
 	timeout   time.Duration
 	stats     counts
 	now       func() time.Time
@@ -141,7 +145,12 @@ func NewFetcher(o FetcherOptions) (*Fetcher, error) {
 	if err != nil {
 		return nil, fmt.Errorf("chart cache: %w", err)
 	}
+	builtin, err := packBuiltin(o.Builtin)
+	if err != nil {
+		return nil, err
+	}
 	f := &Fetcher{
+		builtin:   builtin,
 		transport: c,
 		cache:     &cache{store: store},
 		parsed:    newLRU[*Chart](parsedBytes),
@@ -188,6 +197,7 @@ func (f *Fetcher) wait(ctx context.Context, src v1alpha1.ChartSource, digestOnly
 		return nil, err
 	}
 	req.digestOnly, req.origin = digestOnly, OriginsIn(ctx).Of(src.Ref)
+	req.stored = StoredIn(ctx)
 	return f.await(ctx, req)
 }
 
@@ -248,6 +258,7 @@ type request struct {
 	digest     string // empty if not pinned
 	digestOnly bool   // the caller does not need the bytes
 	origin     Origin // set if a repository listed ref
+	stored     string // the archive, if it is stored in the cluster
 }
 
 func newRequest(src v1alpha1.ChartSource) (request, error) {
@@ -296,6 +307,9 @@ func (req request) String() string {
 }
 
 func (f *Fetcher) fetch(ctx context.Context, req request) (*Archive, outcome, error) {
+	if req.stored != "" || req.ref.Host == internalHost {
+		return f.fetchWithoutRegistry(req)
+	}
 	known := f.cache.records(req.key())
 	if req.digest != "" {
 		for i, r := range known {

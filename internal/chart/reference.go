@@ -82,7 +82,7 @@ func ParseReference(raw string) (Reference, error) {
 		return parseHTTPS(raw)
 	case !ok && (strings.IndexAny(raw, "./~") == 0 || strings.HasSuffix(raw, ".tgz")):
 		return Reference{}, badReference("must start with oci:// or https://").
-			WithHint("the operator pulls charts from a registry; publish a local chart with zae addon push CHART oci://registry/path")
+			WithHint("install a local chart with zae addon add ./DIRECTORY, or publish it with zae addon push CHART oci://registry/path")
 	default:
 		return Reference{}, badReference("must start with oci:// or https://").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}

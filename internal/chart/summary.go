@@ -21,6 +21,9 @@ import (
 // annotationChanges lists what changed in a version, in Artifact Hub's format.
 const annotationChanges = "artifacthub.io/changes"
 
+// AnnotationCategory groups charts in the catalog.
+const AnnotationCategory = "zaentrum.io/category"
+
 // Limits for what a publisher can make the API server decode, hold and return.
 const (
 	maxSummaryFile  = 256 << 10
@@ -56,6 +59,8 @@ func (m Metadata) shortened() Metadata {
 	m.Annotations = map[string]string{
 		v1alpha1.ChartAnnotationAddon: shorten(m.Annotations[v1alpha1.ChartAnnotationAddon], maxTitle),
 		v1alpha1.ChartAnnotationTitle: shorten(m.Annotations[v1alpha1.ChartAnnotationTitle], maxTitle),
+		v1alpha1.ChartAnnotationIcon:  shorten(m.Annotations[v1alpha1.ChartAnnotationIcon], maxTitle),
+		AnnotationCategory:            shorten(m.Annotations[AnnotationCategory], maxTitle),
 	}
 	return m
 }

@@ -94,8 +94,12 @@ func (f *Fetcher) applyPolicy(ctx context.Context, req request, a *Archive) (*Ar
 	case req.digestOnly:
 		a.Bytes = nil
 	case a.Signature.Refused() && !f.trust.IsReportOnly():
+		hint := "use a version that a trusted signer has signed, or ask an admin to change the policy"
+		if req.ref.Host == internalHost {
+			hint = "to allow it, add a trust rule with the mode warn that matches " + req.ref.String()
+		}
 		return nil, fault.New(fault.Unverified, "chart %s is refused by the trust policy: %s", req, a.Signature.Message).
-			WithHint("use a version that a trusted signer has signed, or ask an admin to change the policy").WithCause(&UnverifiedError{a})
+			WithHint("%s", hint).WithCause(&UnverifiedError{a})
 	}
 	return a, nil
 }
@@ -105,6 +109,9 @@ func (f *Fetcher) applyPolicy(ctx context.Context, req request, a *Archive) (*Ar
 func (f *Fetcher) verify(ctx context.Context, rule *trust.Rule, req request, a *Archive) v1alpha1.ChartSignature {
 	unverified := func(message string) v1alpha1.ChartSignature {
 		return v1alpha1.ChartSignature{Enforced: rule.Enforce, Message: message}
+	}
+	if req.ref.Host == internalHost {
+		return unverified("built-in and local charts are not signed")
 	}
 	if !rule.AcceptsCosign() && !rule.AcceptsProvenance() {
 		return unverified("no signer is trusted for this location")

@@ -38,3 +38,16 @@ func (c *Client) SetAutoUpdate(ctx context.Context, name string, policy *apitype
 	got, err := call[apitype.WriteAnswer](ctx, c, r)
 	return got, explainMissingEndpoint(err, "automatic updates", upgradeHint)
 }
+
+// UploadChart stores a chart archive in the cluster for an addon, which need not exist yet.
+func (c *Client) UploadChart(ctx context.Context, name string, archive []byte) error {
+	r := request{method: http.MethodPut, path: addonPath(name) + "/archive", body: apitype.ChartArchive{Archive: archive}}
+	_, err := call[apitype.Chart](ctx, c, r)
+	return explainMissingEndpoint(err, "local charts", "publish the chart with zae addon push CHART oci://registry/path")
+}
+
+// StoredChart returns the archive of an addon whose chart is stored in the cluster.
+func (c *Client) StoredChart(ctx context.Context, name string) (*Response[apitype.ChartArchive], error) {
+	got, err := call[apitype.ChartArchive](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/archive"})
+	return got, explainMissingEndpoint(err, "stored charts", upgradeHint)
+}

@@ -10,6 +10,7 @@ import (
 // catalogRoutes returns the endpoints for finding addons and keeping them up to date.
 func (s *Server) catalogRoutes() []route {
 	const autoUpdate = apitype.PathAddonCharts + "/{name}/auto-update"
+	const archive = apitype.PathAddonCharts + "/{name}/archive"
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid}
 	return []route{
 		endpoint(s, route{
@@ -17,7 +18,8 @@ func (s *Server) catalogRoutes() []route {
 			summary: "Search the addon charts of the catalog's sources.",
 			detail:  "Each source is cached for a minute. A source that cannot be read has an error, and does not affect the others.",
 			query: []parameter{
-				{"q", "Words that must all occur in the id, title, description or keywords. Case is ignored."},
+				{"q", "Words that must all occur in the id, title, description, category or keywords. Case is ignored."},
+				{"category", "Only the charts of this category."},
 				{"limit", "Maximum number of charts, from 1 to 10000. Defaults to 100."},
 			},
 			codes: []fault.Code{fault.Malformed},
@@ -31,6 +33,17 @@ func (s *Server) catalogRoutes() []route {
 			},
 			codes: []fault.Code{fault.Malformed, fault.Invalid, fault.NotFound, fault.Registry, fault.ChartMissing, fault.Chart, fault.Digest},
 		}, s.catalog.Chart),
+		endpoint(s, route{
+			method: "PUT", path: archive, id: "uploadChart", access: chartAdmin, status: http.StatusOK,
+			summary: "Store a chart in the cluster, for an addon that need not exist yet.",
+			detail: "The addon is not changed. Pass the returned reference, version and digest in a create, patch or preview " +
+				"request within ten minutes. The chart is kept for as long as a revision uses it.",
+			codes: []fault.Code{fault.Invalid, fault.Chart, fault.Refused},
+		}, s.addons.UploadArchive),
+		endpoint(s, route{
+			method: "GET", path: archive, id: "getStoredChart", access: chartAdmin, status: http.StatusOK,
+			summary: "Get the archive of an addon whose chart is stored in the cluster.",
+		}, s.addons.Archive),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathUpdates, id: "listUpdates", access: chartAdmin, status: http.StatusOK,
 			summary: "Check the registries for newer versions of the installed addons.",

@@ -78,6 +78,8 @@ type Options struct {
 	Trust *trust.Policy
 	// CatalogSources are the sources of the addon catalog, each as NAME=URL.
 	CatalogSources []string
+	// BuiltinCharts optionally has a directory for each chart of the built-in catalog.
+	BuiltinCharts fs.FS
 	// UpdateInterval is how often registries are checked for newer chart versions. Zero turns off the check and automatic
 	// updates.
 	UpdateInterval time.Duration

@@ -80,6 +80,7 @@ func New(o Options) (*Server, error) {
 	}
 	fetch := chart.FetcherOptions{
 		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig, Deny: o.Deny, Trust: o.Trust.ReportOnly(),
+		Builtin: o.BuiltinCharts,
 	}
 	versions, err := addons.NewVersionCache(fetch, o.Now)
 	if err != nil {
@@ -89,6 +90,7 @@ func New(o Options) (*Server, error) {
 		return nil, err
 	}
 	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Apps: o.Apps, Now: o.Now}
+	s.catalog.Installed = s.addons.Installed
 	s.events = sse.NewHub(sse.Options{
 		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
 		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,

@@ -33,8 +33,8 @@ rules:
     resources: [events] # to show an addon's events and record automatic updates
     verbs: [list, create]
   - apiGroups: [""]
-    resources: [configmaps] # to read large values of earlier revisions
-    verbs: [get]
+    resources: [configmaps] # to read large values of earlier revisions, and to store local charts
+    verbs: [get, create]
 {{- if .Values.api.logs }}
   - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs

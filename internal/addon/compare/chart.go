@@ -66,8 +66,10 @@ func (c *comparer) compareVersionNumbers() {
 }
 
 var (
-	displayAnnotations = []string{v1alpha1.ChartAnnotationTitle, v1alpha1.ChartAnnotationDescription, v1alpha1.ChartAnnotationIcon}
-	accessAnnotations  = []string{v1alpha1.ChartAnnotationMode, v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths}
+	displayAnnotations = []string{
+		v1alpha1.ChartAnnotationTitle, v1alpha1.ChartAnnotationDescription, v1alpha1.ChartAnnotationIcon, "zaentrum.io/category",
+	}
+	accessAnnotations = []string{v1alpha1.ChartAnnotationMode, v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths}
 )
 
 // compareAnnotations compares zae's annotations in Chart.yaml. Those of other tools have no effect on an addon.

@@ -38,6 +38,9 @@ https:// URL of a chart archive or, with --repo, a chart name. The version defau
 stable one. zae prompts for missing inputs, shows the plan and installs it when you confirm. A refused
 plan is never installed.
 
+REF can also be a local directory or archive, such as ./notes. zae stores it in the cluster, up to
+512 KiB, so it needs no registry.
+
 If the server has a domain for applications, a new addon is isolated on its own host, with the access
 and public paths that its chart suggests. On a terminal, zae then waits until it is Ready.
 
@@ -53,6 +56,7 @@ plan is installed.
 If REF is the http:// address of a Service in the cluster, zae registers the addon that is already
 running there. To reload its manifest, run zae addon refresh.`,
 		Example: `  zae addon add example
+  zae addon add ./notes
   zae addon add miniflux --create-services --role readers --yes --wait
   zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 \
     --set worker.replicas=2 --set-secret database.url
@@ -99,6 +103,9 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if o.createServices && o.planOnly {
 		return fault.New(fault.Usage, "--create-services and --plan-only are mutually exclusive").WithHint("pass --dry-run to see the plan")
 	}
+	if err := o.chart.readLocal(a); err != nil {
+		return err
+	}
 	if o.chart.repo == "" && cmdutil.IsCatalogName(o.chart.ref) {
 		if err := o.findInCatalog(ctx, a); err != nil {
 			return err
@@ -139,7 +146,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err := ch.values.CheckPlainSecretsFor(ch.before, src.Ref); err != nil {
 		return err
 	}
-	if ch.before != nil && ch.before.Chart.Ref == src.Ref && ch.before.Chart.Version == src.Version {
+	if ch.before != nil && ch.before.Chart.Ref == src.Ref && ch.before.Chart.Version == src.Version && o.chart.local == nil {
 		if err := ch.values.Validate(valueflags.PlannedSchema(ch.before)); err != nil {
 			return err
 		}
@@ -152,6 +159,9 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 		schema = valueflags.PlannedSchema(ch.before)
 	}
 	if err := valueflags.PromptSecrets(ctx, a, ch.values, schema); err != nil {
+		return ch.noteCancelled(err)
+	}
+	if err := o.chart.upload(ctx, ch); err != nil {
 		return ch.noteCancelled(err)
 	}
 	body := apitype.CreateRequest{
@@ -197,7 +207,7 @@ func (o *addOptions) findInCatalog(ctx context.Context, a *cmdutil.App) error {
 		if code == fault.Invalid {
 			return f
 		}
-		return f.WithHint("%s; for any other chart, pass oci://registry/path/chart or the https:// URL of its archive", f.Hint)
+		return f.WithHint("%s; for any other chart, pass ./DIRECTORY, oci://registry/path/chart or the https:// URL of its archive", f.Hint)
 	}
 	if err != nil {
 		return err

@@ -18,6 +18,7 @@ import (
 // chartFlags select a chart. The server resolves a repository, a range or an omitted version.
 type chartFlags struct {
 	ref, repo, version, digest string
+	local                      *chart.Archive // set by readLocal
 }
 
 func (f *chartFlags) register(flags *pflag.FlagSet) {
@@ -58,6 +59,9 @@ func (f chartFlags) addTo(patch *apitype.PatchRequest, addon *apitype.AddonChart
 	}
 	switched := f.ref != "" || f.repo != ""
 	if !switched {
+		if chart.IsLocal(addon.Chart.Ref) && f.digest == "" && f.version != addon.Chart.Version {
+			return noOtherVersions(addon.Name)
+		}
 		if f.version != "" && !strings.HasPrefix(addon.Chart.Ref, "oci://") {
 			return fault.New(fault.Usage, "cannot use --version: %s was installed from an archive URL; %s", addon.Name, valueflags.NothingSent).
 				WithHint("pass --chart with the URL of the new archive, or --repo")

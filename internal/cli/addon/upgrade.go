@@ -53,6 +53,7 @@ version whose changes are known to be harmless.`,
   zae addon upgrade example --version ^1.2 --reset-values --values values.yaml --dry-run
   zae addon upgrade example --set worker.replicas=3 --unset worker.logLevel --yes
   zae addon upgrade example --set-secret database.url=env:DATABASE_URL --yes
+  zae addon upgrade notes --chart ./notes
   zae addon upgrade example --role staff --public-path /api
   zae addon upgrade --all --atomic --yes`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -79,7 +80,7 @@ version whose changes are known to be harmless.`,
 
 // registerSpec adds the flags that describe the change.
 func (o *upgradeOptions) registerSpec(flags *pflag.FlagSet) {
-	flags.StringVar(&o.chart.ref, "chart", "", "use the chart at `REF`")
+	flags.StringVar(&o.chart.ref, "chart", "", "use the chart at `REF`, which can be a local directory or archive")
 	o.chart.register(flags)
 	o.route.register(flags)
 	o.registerValues(flags)
@@ -97,6 +98,9 @@ func (o *upgradeOptions) empty() bool {
 }
 
 func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) (err error) {
+	if err := o.chart.readLocal(a); err != nil {
+		return err
+	}
 	if o.chart.ref != "" { // validate before sending anything
 		if _, err := o.chart.source(); err != nil {
 			return err
@@ -115,6 +119,9 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		return fault.New(fault.Conflict, "%s was suspended after the check for updates; %s", name, valueflags.NothingSent)
 	}
 	patch, err := o.prepare(ctx, ch)
+	if err == nil {
+		err = o.chart.upload(ctx, ch)
+	}
 	switch {
 	case err != nil:
 		return ch.noteCancelled(err)

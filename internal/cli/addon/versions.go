@@ -44,6 +44,9 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		return "", err
 	}
 	current := got.Doc.Chart
+	if chart.IsLocal(current.Ref) {
+		return "", noOtherVersions(name)
+	}
 	if !strings.HasPrefix(current.Ref, "oci://") && got.Doc.Repo == "" {
 		return "", fault.New(fault.Usage, "no changes specified, and an archive URL has no other versions").
 			WithHint("pass --chart, --set, --set-json, --set-file, --unset, --values, --set-secret, --secret-values, --secret-ref or --clear-secret")

@@ -35,6 +35,8 @@ func NewExport(a *cmdutil.App) *cobra.Command {
 kubectl apply. The Secret has keys but no values: fill them in and commit it like your other
 Secrets. It has a new name, so applying it does not overwrite a Secret that is in use.
 
+A built-in or local chart is included as a ConfigMap.
+
 Generated values are not exported. A fresh install generates new ones.`,
 		Example: `  zae addon export example > example.yaml
   zae addon export example -o json`,
@@ -58,6 +60,9 @@ func runExport(ctx context.Context, a *cmdutil.App, name string, f cmdutil.Forma
 	if err != nil {
 		return err
 	}
+	if err := x.addChart(ctx, c, &found.Doc); err != nil {
+		return err
+	}
 	text, err := x.encode(f)
 	if err != nil {
 		return err
@@ -72,6 +77,8 @@ type export struct {
 	name        string
 	resource    map[string]any
 	secret      map[string]any // nil without secret inputs
+	chart       map[string]any // nil unless the chart is stored in the cluster
+	largeChart  bool
 	keys        []string
 	moved       []string // secret inputs moved out of the plain values
 	omitted     []string // plain values dropped because they contain a secret that targetPath cannot address
@@ -206,6 +213,9 @@ func (x *export) encode(f cmdutil.Format) (string, error) {
 	if x.secret != nil {
 		items = append(items, x.secret)
 	}
+	if x.chart != nil {
+		items = append(items, x.chart)
+	}
 	items = append(items, x.resource)
 	if f == "json" {
 		raw, err := json.MarshalIndent(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, "", "  ")
@@ -252,6 +262,9 @@ func (x *export) printNotes(p *ui.Printer) {
 	list("note: the services bound to these inputs are not exported", x.bound)
 	list("note: a fresh install generates new values for", x.generated)
 	list("warning: use kubectl apply --server-side; client-side apply drops these null values, which restores the chart's defaults", x.nulls)
+	if x.largeChart {
+		p.Printf("warning: use kubectl apply --server-side; the chart is too large for client-side apply\n")
+	}
 	if x.hiddenQuery {
 		p.Printf("note: the chart URL works only for this addon; to use it elsewhere, set its original query again\n")
 	}

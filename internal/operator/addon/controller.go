@@ -128,12 +128,13 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		return nil, err
 	}
 	fetcher := charts.NewAsync(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
+	stored := charts.Stored{Next: fetcher, Client: mgr.GetClient(), Live: s.Live}
 	r := &reconciler{
-		shard: s, client: mgr.GetClient(), live: s.Live, charts: fetcher, telemetry: c.Telemetry, log: c.Log,
+		shard: s, client: mgr.GetClient(), live: s.Live, charts: stored, telemetry: c.Telemetry, log: c.Log,
 		apps: c.Apps, probes: &probeRunner{prober: c.Prober},
 		now: c.Now, resync: c.Resync, maxRetryDelay: c.MaxRetryDelay, format: statuspatch.Format{Platform: c.PlatformCompat},
 		engine: &engine.Engine{
-			Fetch: fetcher, Worker: c.Worker, Cluster: c.newCluster(mgr, pods), OnStep: c.Telemetry.Step,
+			Fetch: stored, Worker: c.Worker, Cluster: c.newCluster(mgr, pods), OnStep: c.Telemetry.Step,
 			Now: c.Now, AllowRules: c.AllowRules, ServerVersion: s.ServerVersion,
 		},
 		shuttingDown: func() bool { return ctx.Err() != nil },
@@ -148,7 +149,8 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	if r.policies, err = netpol.New(mgr, s.Namespace); err != nil {
 		return nil, err
 	}
-	if r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, r.backupSources(c.Fetcher), c.Now); err != nil {
+	blocking := charts.Stored{Next: c.Fetcher, Client: r.client, Live: r.live}
+	if r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, r.backupSources(blocking), c.Now); err != nil {
 		return nil, err
 	}
 	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, References: references}

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"net"
 	"os"
 	"path/filepath"
@@ -147,6 +148,7 @@ type fixture struct {
 	allowRules     guard.AllowList
 	registryConfig string
 	trust          *trust.Policy
+	builtin        fs.FS
 	unpushed       map[string][]string // example directories by chart name
 	registryHost   string              // the registry, or a proxy in front of it
 	rules          []rbacv1.PolicyRule // currently granted to the service account
@@ -237,7 +239,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	fetcher, err := chart.NewFetcher(chart.FetcherOptions{
 		CacheDir: cacheDir, AllowLoopback: []string{cmp.Or(h.registryHost, h.registry.Host), h.slow}, RegistryConfig: h.registryConfig,
-		Trust: h.trust,
+		Trust: h.trust, Builtin: h.builtin,
 	})
 	h.must(err)
 	counted := &counting{Worker: renderPool, Fetcher: fakeLinks{fetcher, h}}

@@ -11,7 +11,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
@@ -46,7 +45,8 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 			return v1alpha1.PreviewStatus{}, err
 		}
 		recorder, e := &preview.Recorder{Worker: c.Worker}, *r.engine
-		e.Fetch, e.Worker, e.Cluster, e.OnStep = fetcher, recorder, c.newCluster(r.shard.Manager, pods), nil
+		e.Fetch = charts.Stored{Next: fetcher, Client: dryRun, Live: r.live}
+		e.Worker, e.Cluster, e.OnStep = recorder, c.newCluster(r.shard.Manager, pods), nil
 		e.Cluster.OwnerExists = func(context.Context, apply.Owner) (bool, error) { return true, nil }
 		e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
 		run := previewRun{&reconciler{
@@ -71,7 +71,7 @@ func (r previewRun) status(ctx context.Context, spec v1alpha1.PreviewSpec) (out 
 	for key, value := range spec.Annotations {
 		metav1.SetMetaDataAnnotation(&a.ObjectMeta, key, value)
 	}
-	ctx = chart.WithOrigins(ctx, chart.OriginsOf(a))
+	ctx = charts.ForAddon(ctx, a)
 	known, err := r.knownSecrets(ctx, a)
 	if err != nil {
 		return out, err

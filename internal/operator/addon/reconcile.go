@@ -72,7 +72,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	if a == nil {
 		return result, err
 	}
-	ctx, span := r.telemetry.Begin(chart.WithOrigins(ctx, chart.OriginsOf(a)), a)
+	ctx, span := r.telemetry.Begin(charts.ForAddon(ctx, a), a)
 	defer r.finish(ctx, a, span, &result, &err)
 
 	if a.DeletionTimestamp != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"reflect"
 	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -15,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/podwatch"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/secretgc"
@@ -64,9 +66,10 @@ func specOrMetadataChanged(before, after *v1alpha1.ZaentrumAddon) bool {
 		!maps.Equal(before.Annotations, after.Annotations) || !slices.Equal(before.Finalizers, after.Finalizers)
 }
 
-// restorableSourcesChanged detects a new or newly healthy revision, which may leave a values Secret unreferenced.
+// restorableSourcesChanged detects a new or newly healthy revision, which may leave a values Secret or an archive unreferenced.
 func restorableSourcesChanged(before, after *v1alpha1.ZaentrumAddon) bool {
-	return !slices.Equal(restorableSources(before), restorableSources(after))
+	return !slices.Equal(restorableSources(before), restorableSources(after)) ||
+		!reflect.DeepEqual(before.Status.Charts(), after.Status.Charts())
 }
 
 // addonsInNamespace returns the addons in the namespace of o, or in o if it is a Namespace.
@@ -85,6 +88,8 @@ func (r *reconciler) addonsInNamespace(ctx context.Context, o client.Object) []r
 func registerCollector(b *builder.Builder, c *secretgc.Collector) error {
 	changed := predicate.Or(onUpdate(specOrMetadataChanged), onUpdate(restorableSourcesChanged))
 	return b.Watches(resources.New(resources.SecretKind), handler.EnqueueRequestsFromMapFunc(resources.AddonByLabel)).
+		Watches(resources.New(charts.StoredKind), handler.EnqueueRequestsFromMapFunc(resources.AddonByLabel),
+			builder.WithPredicates(predicate.NewPredicateFuncs(charts.IsStored))).
 		Watches(&v1alpha1.ZaentrumAddon{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(changed)).
 		Complete(c)
 }

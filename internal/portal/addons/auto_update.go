@@ -180,6 +180,9 @@ func (s *Service) SetAutoUpdate(c *httpx.Call, in apitype.AutoUpdatePolicy) (api
 	return s.write(c.WriteCtx, mutation{
 		name: c.Name,
 		validate: func(a *v1alpha1.ZaentrumAddon) error {
+			if chart.IsLocal(a.Spec.Chart.Ref) {
+				return httpx.Invalid("addon %s was installed from a local chart, which has no other versions", a.Name)
+			}
 			if from := originOf(a); from.Repo == "" && !isOCI(from.Chart) {
 				return httpx.Invalid("cannot update addon %s automatically: %s", a.Name, noteOneVersion).WithHint("install it from a repository, with --repo")
 			}

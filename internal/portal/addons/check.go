@@ -130,7 +130,7 @@ func holder(l *coordinationv1.Lease) string { return ptr.Deref(l.Spec.HolderIden
 func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
 	hosts := map[string][]*v1alpha1.ZaentrumAddon{}
 	for _, a := range addons {
-		if ref, err := chart.ParseReference(a.Spec.Chart.Ref); err == nil && a.Status.Phase != "" {
+		if ref, err := chart.ParseReference(a.Spec.Chart.Ref); err == nil && a.Status.Phase != "" && !chart.IsInternal(a.Spec.Chart.Ref) {
 			hosts[ref.Host] = append(hosts[ref.Host], a)
 		}
 	}

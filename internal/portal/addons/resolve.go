@@ -107,3 +107,20 @@ func (s *Service) resolvePatch(ctx context.Context, a *v1alpha1.ZaentrumAddon, i
 	}
 	return in, from, err
 }
+
+// Installed returns the names of the installed addons, by where their charts are listed. It is empty if the cluster is
+// unavailable, because the catalog works without it.
+func (s *Service) Installed(ctx context.Context) map[chart.Origin]string {
+	if s.Cluster.API == nil {
+		return nil
+	}
+	all, _ := s.Cluster.List(ctx)
+	names := map[chart.Origin]string{}
+	for _, a := range all {
+		if from, _, ok := deployedOrigin(a); ok {
+			listed := chart.OriginsOf(a).Of(a.Status.LastAppliedChart.Ref) // an index can list an OCI chart
+			names[cmp.Or(listed, chart.Origin(from))] = a.Name
+		}
+	}
+	return names
+}

@@ -1,10 +1,11 @@
-// Package catalog implements the endpoints that search and describe the addon charts of the configured sources. Sources
-// are read on demand and independently of each other.
+// Package catalog implements the endpoints that search and describe the addon charts of the configured sources and
+// the built-in one. Sources are read on demand and independently of each other.
 package catalog
 
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -23,11 +24,15 @@ const (
 
 	defaultLimit, maxLimit = 100, 10_000
 	maxQueryWords          = 16
+	maxCategories          = 50
 )
 
 // Service serves the catalog.
 type Service struct {
-	sources []*source
+	// Installed optionally returns the names of the installed addons.
+	Installed func(context.Context) map[chart.Origin]string
+
+	sources []*source // the built-in one is last
 	fetcher *chart.Fetcher
 	now     func() time.Time
 	// ctx outlives requests, because a read is shared between them.
@@ -49,6 +54,10 @@ func New(sources []string, o chart.FetcherOptions, now func() time.Time) (*Servi
 			return nil, fault.New(fault.Usage, "catalog source %s is listed twice", s.name)
 		}
 		c.sources = append(c.sources, s)
+	}
+	nameTaken := slices.ContainsFunc(c.sources, func(s *source) bool { return s.name == builtinName })
+	if o.Builtin != nil && !nameTaken {
+		c.sources = append(c.sources, &source{name: builtinName, url: chart.BuiltinRepository})
 	}
 	o.Timeout, o.CacheBytes = fetchTimeout, cacheBytes
 	var err error
@@ -87,7 +96,7 @@ func (c *Service) listings(ctx context.Context, sources []*source) []listing {
 // Search serves GET /api/portal/addon-catalog.
 func (c *Service) Search(call *httpx.Call, _ httpx.Empty) (apitype.Catalog, error) {
 	out := apitype.Catalog{Charts: []apitype.CatalogEntry{}, Sources: []apitype.CatalogSource{}}
-	if err := httpx.CheckQuery(call.Request, "q", "limit"); err != nil {
+	if err := httpx.CheckQuery(call.Request, "q", "category", "limit"); err != nil {
 		return out, err
 	}
 	query := call.Request.URL.Query()
@@ -100,12 +109,21 @@ func (c *Service) Search(call *httpx.Call, _ httpx.Empty) (apitype.Catalog, erro
 		return out, httpx.Malformed("parameter q has more than %d words", maxQueryWords)
 	}
 	var matches []match
+	category := query.Get("category")
+	listed := map[string]bool{}
+	categories := map[string]bool{}
 	for i, l := range c.listings(call.Ctx, c.sources) {
 		s := c.sources[i]
 		out.Sources = append(out.Sources, apitype.CatalogSource{Name: s.name, URL: s.url, Charts: len(l.entries), RefreshedAt: l.refreshedAt, Error: l.problem})
 		for j := range l.entries {
-			if score, ok := l.entries[j].score(words); ok {
-				matches = append(matches, match{&l.entries[j], score})
+			e := &l.entries[j]
+			if s.isBuiltin() && listed[e.Name] {
+				continue
+			}
+			listed[e.Name] = true
+			categories[e.Category] = true
+			if score, ok := e.score(words); ok && (category == "" || category == e.Category) {
+				matches = append(matches, match{e, score})
 			}
 		}
 	}
@@ -113,8 +131,16 @@ func (c *Service) Search(call *httpx.Call, _ httpx.Empty) (apitype.Catalog, erro
 		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.lowerName, b.lowerName), cmp.Compare(a.ID, b.ID))
 	})
 	out.Matched = len(matches)
+	delete(categories, "")
+	out.Categories = slices.Sorted(maps.Keys(categories))[:min(len(categories), maxCategories)]
+	var installed map[chart.Origin]string
+	if c.Installed != nil {
+		installed = c.Installed(call.Ctx)
+	}
 	for _, m := range matches[:min(len(matches), int(limit))] {
-		out.Charts = append(out.Charts, m.CatalogEntry)
+		found := m.CatalogEntry
+		found.InstalledAs = installed[chart.Origin{Repo: found.Repo, Chart: found.Chart}]
+		out.Charts = append(out.Charts, found)
 	}
 	return out, nil
 }

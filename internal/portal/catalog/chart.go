@@ -34,8 +34,8 @@ func (c *Service) Chart(call *httpx.Call, _ httpx.Empty) (apitype.CatalogChart, 
 	return c.describe(call.Ctx, s, name, query.Get("version"))
 }
 
-// find returns the source and the name of the chart NAME or SOURCE/NAME. It never chooses between sources, because any
-// publisher can list any name.
+// find returns the source and the name of the chart NAME or SOURCE/NAME. It never chooses between configured sources,
+// because any publisher can list any name. They win over the built-in one, even while they cannot be read.
 func (c *Service) find(ctx context.Context, id string) (*source, string, error) {
 	notFound := fault.New(fault.NotFound, "chart %s not found in the catalog", httpx.Sanitize(id))
 	if len(c.sources) == 0 {
@@ -47,10 +47,18 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 	}
 	var found *source
 	var ids, unread []string
+	undecided := false
 	for i, l := range c.listings(ctx, sources) {
-		if slices.ContainsFunc(l.entries, func(e entry) bool { return e.Name == name }) {
+		listed := slices.ContainsFunc(l.entries, func(e entry) bool { return e.Name == name })
+		switch builtin := sources[i].isBuiltin(); {
+		case builtin && found != nil:
+		case builtin && listed && undecided:
+			return nil, "", httpx.Invalid("a catalog source that may have %s cannot be read: %s", name, fault.JoinFirst(unread)).
+				WithHint("for the built-in chart, use %s/%s", builtinName, name)
+		case listed:
 			found, ids = sources[i], append(ids, sources[i].name+"/"+name)
-		} else if l.problem != "" {
+		case l.problem != "":
+			undecided = undecided || (l.refreshedAt == nil && sources[i].mayList(name))
 			unread = append(unread, "source "+sources[i].name+": "+l.problem)
 		}
 	}

@@ -25,7 +25,9 @@ const (
 	rereadWait    = time.Second
 )
 
-// source is a Helm repository or an OCI chart, with its cached listing.
+const builtinName = "builtin"
+
+// source is a Helm repository, an OCI chart or the built-in catalog, with its cached listing.
 type source struct {
 	name, url string
 
@@ -71,6 +73,11 @@ func parseSource(text string) (*source, error) {
 
 func (s *source) isOCI() bool { return strings.HasPrefix(s.url, chart.SchemeOCI+"://") }
 
+func (s *source) isBuiltin() bool { return s.url == chart.BuiltinRepository }
+
+// mayList reports whether the source could have a chart, without reading it.
+func (s *source) mayList(name string) bool { return !s.isOCI() || path.Base(s.url) == name }
+
 func (s *source) current() listing {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -112,6 +119,12 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 			err = fault.Recovered(p, "internal error while reading the source")
 		}
 	}()
+	if s.isBuiltin() {
+		for _, m := range c.fetcher.ListBuiltin() {
+			entries = append(entries, newEntry(s.apiEntry(m)))
+		}
+		return entries, "", nil
+	}
 	if s.isOCI() {
 		found, err := c.describe(c.ctx, s, path.Base(s.url), "")
 		if err != nil {
@@ -133,6 +146,7 @@ func (s *source) apiEntry(m chart.Metadata) apitype.CatalogEntry {
 	e := apitype.CatalogEntry{
 		ID: s.name + "/" + m.Name, Name: m.Name, Source: s.name, Version: m.Version, AppVersion: m.AppVersion,
 		Title: m.Annotations[v1alpha1.ChartAnnotationTitle], Description: m.Description, Keywords: m.Keywords, Deprecated: m.Deprecated,
+		Icon: m.Annotations[v1alpha1.ChartAnnotationIcon], Category: m.Annotations[chart.AnnotationCategory],
 	}
 	e.Repo, e.Chart = s.locate(m.Name)
 	return e
@@ -140,6 +154,9 @@ func (s *source) apiEntry(m chart.Metadata) apitype.CatalogEntry {
 
 // locate returns the repository and the chart as a CreateRequest has them.
 func (s *source) locate(name string) (repo, ref string) {
+	if s.isBuiltin() {
+		return "", s.url + "/" + name
+	}
 	if s.isOCI() {
 		return "", s.url
 	}
@@ -147,6 +164,6 @@ func (s *source) locate(name string) (repo, ref string) {
 }
 
 func newEntry(e apitype.CatalogEntry) entry {
-	text := strings.Join(append([]string{e.ID, e.Title, e.Description}, e.Keywords...), "\n")
+	text := strings.Join(append([]string{e.ID, e.Title, e.Description, e.Category}, e.Keywords...), "\n")
 	return entry{CatalogEntry: e, lowerName: strings.ToLower(e.Name), text: strings.ToLower(text)}
 }

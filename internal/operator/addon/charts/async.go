@@ -1,4 +1,5 @@
-// Package charts fetches charts for the addon controller without blocking it, and stores chart URLs that have a query.
+// Package charts fetches charts for the addon controller without blocking it. It stores the charts that have no registry,
+// and chart URLs that have a query.
 package charts
 
 import (
@@ -36,6 +37,7 @@ type Async struct {
 type fetchKey struct {
 	src        v1alpha1.ChartSource
 	origin     chart.Origin
+	stored     string
 	digestOnly bool
 }
 
@@ -60,9 +62,10 @@ func (f *Async) Resolve(ctx context.Context, src v1alpha1.ChartSource) (*chart.A
 func (f *Async) get(ctx context.Context, key fetchKey, fetch func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)) (*chart.Archive, error) {
 	name, origins := DisplayRef(key.src), chart.OriginsIn(ctx)
 	key.origin = origins.Of(key.src.Ref)
+	key.stored = chart.StoredIn(ctx)
 	archive, err := f.Do(ctx, key, name, func(background context.Context) (*chart.Archive, error) {
 		end := f.observe(ctx) // ctx only identifies the trace
-		archive, err := fetch(chart.WithOrigins(background, origins), key.src)
+		archive, err := fetch(chart.WithStored(chart.WithOrigins(background, origins), key.stored), key.src)
 		end(err)
 		return archive, err
 	})

@@ -50,7 +50,7 @@ func (s *Prefetcher) fetch(ctx context.Context, previous map[v1alpha1.AppliedCha
 	}
 	for i := range list.Items {
 		deployed := list.Items[i].Status.LastAppliedChart
-		if deployed == nil || cached[*deployed] {
+		if deployed == nil || cached[*deployed] || chart.IsInternal(deployed.Ref) {
 			continue
 		}
 		if !previous[*deployed] {

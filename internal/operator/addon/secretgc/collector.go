@@ -1,4 +1,4 @@
-// Package secretgc garbage-collects the values Secrets of addons.
+// Package secretgc garbage-collects the values Secrets and stored charts of addons.
 package secretgc
 
 import (
@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/addon/charts"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/telemetry"
 )
@@ -72,6 +73,11 @@ func (c *Collector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resul
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	archives, err := charts.ListStored(ctx, c.Client, req.NamespacedName)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	list = append(list, archives...)
 	a := &v1alpha1.ZaentrumAddon{}
 	if err := c.Client.Get(ctx, req.NamespacedName, a); apierrors.IsNotFound(err) {
 		a = nil
@@ -87,13 +93,20 @@ func (c *Collector) reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resul
 		}
 		after, err := c.collect(ctx, a, req, s)
 		if err != nil {
-			return ctrl.Result{}, fmt.Errorf("values Secret %s: %w", s.GetName(), err)
+			return ctrl.Result{}, fmt.Errorf("%s %s: %w", s.GetKind(), s.GetName(), err)
 		}
 		if after > 0 && (next == 0 || after < next) {
 			next = after
 		}
 	}
 	return ctrl.Result{RequeueAfter: next}, nil
+}
+
+func (c *Collector) needs(a *v1alpha1.ZaentrumAddon, object *unstructured.Unstructured) bool {
+	if object.GroupVersionKind() == charts.StoredKind {
+		return charts.Needs(a, object.GetName())
+	}
+	return c.References(a, object.GetName())
 }
 
 // orphan removes the addon's owner reference from a Secret that was labeled to be kept after it was adopted.
@@ -116,7 +129,7 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 		return 0, c.orphan(ctx, req, s)
 	}
 	stamp := s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince]
-	if a != nil && c.References(a, s.GetName()) {
+	if a != nil && c.needs(a, s) {
 		if stamp == "" {
 			return 0, nil
 		}
@@ -146,7 +159,7 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 	// Deletion is irreversible, so do not rely on the cache.
 	live := &v1alpha1.ZaentrumAddon{}
 	switch err := c.Live.Get(ctx, req.NamespacedName, live); {
-	case err == nil && c.References(live, s.GetName()):
+	case err == nil && c.needs(live, s):
 		return time.Minute, nil
 	case err == nil && a == nil:
 		return unreferencedTTL, nil // the addon exists again
@@ -157,7 +170,12 @@ func (c *Collector) collect(ctx context.Context, a *v1alpha1.ZaentrumAddon, req 
 	if err != nil && !resources.IsStale(err) {
 		return 0, err
 	}
-	c.Log.Info("values Secret deleted", telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "secret", s.GetName(), "since", stamp)
+	log := c.Log.With(telemetry.KeyNamespace, req.Namespace, telemetry.KeyAddon, req.Name, "since", stamp)
+	if charts.IsStored(s) {
+		log.Info("stored chart deleted", "configMap", s.GetName())
+	} else {
+		log.Info("values Secret deleted", "secret", s.GetName())
+	}
 	return 0, nil
 }
 
@@ -166,7 +184,7 @@ func (c *Collector) trackUnreferenced(key types.NamespacedName, a *v1alpha1.Zaen
 	now, current := c.Now(), unreferenced{}
 	for _, s := range secrets {
 		_, err := time.Parse(time.RFC3339, s.GetAnnotations()[v1alpha1.AnnotationUnreferencedSince])
-		if err == nil || resources.IsKept(&s) || a != nil && c.References(a, s.GetName()) {
+		if err == nil || resources.IsKept(&s) || (a != nil && c.needs(a, &s)) {
 			continue
 		}
 		since, ok := c.firstSeen[key][s.GetUID()]

@@ -1,0 +1,65 @@
+package e2e
+
+import (
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
+	h := newHarness(t)
+	dir := filepath.Join(t.TempDir(), "my chart")
+	h.zae(0, "addon", "init", "notes", "--dir", dir)
+	edit := func(object string) {
+		h.must(os.WriteFile(filepath.Join(dir, "templates", "extra.yaml"), []byte("apiVersion: v1\nmetadata: {name: extra}\n"+object), 0o600))
+	}
+	deploys := func(text string) {
+		t.Helper()
+		h.eventually("the ConfigMap has "+text, func() bool { return h.get("configmap/extra", ".data.text") == text })
+	}
+	fails := func(exit int, want string, args ...string) {
+		t.Helper()
+		if r := h.zae(exit, args...); !strings.Contains(r.Stdout+r.Stderr, want) {
+			t.Errorf("missing %q in %s", want, r)
+		}
+	}
+	upgrade := []string{"addon", "upgrade", "notes", "--chart", dir, "--yes", "--wait"}
+
+	edit("kind: ConfigMap\ndata: {text: first}")
+	t.Log(h.zae(0, "addon", "add", dir, "--yes", "--wait"))
+	edit("kind: ConfigMap\ndata: {text: second}") // under the same version
+	h.zae(0, "addon", "upgrade", "notes", "--chart", dir, "--dry-run")
+	deploys("first")
+	t.Log(h.zae(0, upgrade...))
+	deploys("second")
+
+	// An archive that was deleted by hand can be uploaded again.
+	exported := h.zae(0, "addon", "export", "notes").Stdout
+	_, rest, _ := strings.Cut(exported, "zaentrum-addon-notes-chart-")
+	h.kubectl("delete", "configmap", "zaentrum-addon-notes-chart-"+strings.Fields(rest)[0])
+	h.waitPhase("notes", "Failed")
+	h.zae(0, upgrade...)
+
+	edit("kind: Pod")
+	fails(1, "refused", upgrade...)
+	fails(2, "no other versions", "addon", "upgrade", "notes", "--version", "2.0.0", "--yes")
+	noise := make([]byte, 513<<10)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(noise)
+	h.must(os.WriteFile(filepath.Join(dir, "large"), noise, 0o600))
+	fails(1, "zae addon push", upgrade...)
+
+	h.must(os.RemoveAll(h.CacheDir("zae-operator-" + h.Namespace)))
+	h.restart(h.Operator)
+	h.kubectl("delete", "configmap/extra")
+	deploys("second")
+	h.zae(0, "addon", "rollback", "notes", "--yes", "--wait")
+	deploys("first")
+
+	h.zae(0, "addon", "remove", "notes", "--yes")
+	h.kubectl("delete", "configmap", "-l", "zaentrum.io/stored-chart")
+	h.waitObjectsDeleted("notes")
+	h.apply(exported)
+	deploys("second")
+}
