@@ -1,16 +1,18 @@
 package authoring
 
 import (
-	"context"
 	"errors"
 	"io/fs"
+	"math"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/scaffold"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -20,25 +22,66 @@ import (
 // NewInit returns the zae addon init command.
 func NewInit(a *cmdutil.App) *cobra.Command {
 	var dir string
+	var app scaffold.Application
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:        "init NAME",
 		SuggestFor: []string{"new"},
 		Short:      "create a new addon chart",
-		Long: `Create an addon chart for an ordinary web application, with a Deployment, a Service, a Secret and
-one input of each kind. The chart declares its manifest, so the application needs to know nothing
-about zae. NAME is the addon name. Existing files are never overwritten.`,
-		Example: `  zae addon init example
+		Long: `Create an addon chart for an ordinary web application, which needs to know nothing about zae. NAME is
+the addon name. Existing files are never overwritten.
+
+With --image, the chart runs that image on its own host and needs no editing. The image must work as
+a non-root user. Without --image, the chart is a sample with one input of each kind.`,
+		Example: `  zae addon init flows --image docker.io/nodered/node-red:5.0.7 --port 1880 --data /data
+  zae addon init wiki --image ghcr.io/example/wiki:1.0.0 --postgres
   zae addon init example --dir chart`,
 		Args: cmdutil.ExactArgs("NAME"),
-		RunE: cmdutil.RunE(func(_ context.Context, args []string) error { return runInit(a, args[0], dir, out) }),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			app.Name = args[0]
+			if err := checkApplication(cmd, app); err != nil {
+				return err
+			}
+			return runInit(a, app, dir, out)
+		},
 	}
 	cmd.Flags().StringVar(&dir, "dir", "", "create the chart in `DIR` (default: NAME)")
+	cmd.Flags().StringVar(&app.Image, "image", "", "run the container `IMAGE`")
+	cmd.Flags().IntVar(&app.Port, "port", 8080, "`NUMBER` of the port on which the image serves HTTP")
+	cmd.Flags().IntVar(&app.User, "user", 1000, "`NUMBER` of the user that runs the image")
+	cmd.Flags().StringVar(&app.Data, "data", "", "keep the container's directory `PATH` on a PVC")
+	cmd.Flags().BoolVar(&app.Postgres, "postgres", false, "ask for a PostgreSQL database, and pass it in DATABASE_URL")
 	out.Register(cmd.Flags())
 	return cmd
 }
 
-func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
+var imageReference = lazy.Regexp(`^[A-Za-z0-9][\w.:-]*(/\w[\w.:-]*)*(@sha256:[a-f0-9]{64})?$`)
+
+func checkApplication(cmd *cobra.Command, app scaffold.Application) error {
+	if !cmd.Flags().Changed("image") {
+		for _, flag := range []string{"port", "user", "data", "postgres"} {
+			if cmd.Flags().Changed(flag) {
+				return fault.New(fault.Usage, "--%s requires --image", flag)
+			}
+		}
+		return nil
+	}
+	mountable := path.IsAbs(app.Data) && path.Clean(app.Data) != "/" && !strings.ContainsAny(app.Data, "{:")
+	switch {
+	case !imageReference().MatchString(app.Image):
+		return fault.New(fault.Usage, "invalid --image: expected a reference such as ghcr.io/example/wiki:1.0.0")
+	case app.Port < 1 || app.Port > math.MaxUint16:
+		return fault.New(fault.Usage, "--port must be between 1 and %d", math.MaxUint16)
+	case app.User < 1 || app.User > math.MaxInt32:
+		return fault.New(fault.Usage, "--user must be between 1 and %d, because addons cannot run as root", math.MaxInt32)
+	case cmd.Flags().Changed("data") && !mountable:
+		return fault.New(fault.Usage, "invalid --data: expected an absolute path in the container, such as /data, without '{' or ':'")
+	}
+	return nil
+}
+
+func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.Format) error {
+	name := app.Name
 	if err := cmdutil.CheckNewName(name); err != nil {
 		return err
 	}
@@ -62,6 +105,9 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 			WithHint("pass --dir or choose another name").WithCause(err)
 	}
 	files, err := scaffold.Files(name)
+	if app.Image != "" {
+		files, err = app.Files()
+	}
 	if err != nil {
 		return err
 	}
@@ -71,6 +117,13 @@ func runInit(a *cmdutil.App, name, dir string, out cmdutil.Format) error {
 		}
 	}
 	a.Err.Printf("to see what it would install: %s\n", ui.CommandLine("zae addon plan", dir))
+	if app.Image != "" {
+		ref := dir
+		if cmdutil.IsCatalogName(dir) {
+			ref = "./" + dir
+		}
+		a.Err.Printf("to install it: %s\n", ui.CommandLine("zae addon add", ref))
+	}
 	doc := map[string]string{"name": name, "directory": dir}
 	return a.Print(out, doc, []string{dir}, func() { a.Out.Printf("%s\n", dir) })
 }

@@ -1,4 +1,4 @@
-// Package scaffold embeds the starter chart for zae addon init. The chart passes the guardrails and helm lint; its only
+// Package scaffold embeds the starter charts for zae addon init. They pass the guardrails and helm lint; their only
 // plan warning is that the image has no digest.
 package scaffold
 
@@ -6,10 +6,11 @@ import (
 	"embed"
 	"io/fs"
 	"strings"
+	"text/template"
 )
 
-//go:embed all:chart
-var chart embed.FS
+//go:embed all:chart all:application
+var charts embed.FS
 
 // namePlaceholder is replaced by the addon's name. It is always quoted in YAML, since a name can look like a boolean.
 const namePlaceholder = "@NAME@"
@@ -20,9 +21,35 @@ type File struct {
 	Text string
 }
 
-// Files returns the chart's files, sorted by name. name must be a valid addon name.
+// Files returns the sample chart's files, sorted by name. name must be a valid addon name.
 func Files(name string) ([]File, error) {
-	root, err := fs.Sub(chart, "chart")
+	return expand("chart", func(text string) (string, error) { return strings.ReplaceAll(text, namePlaceholder, name), nil })
+}
+
+// Application describes an existing container image. The caller validates the fields.
+type Application struct {
+	Name, Image string
+	Port, User  int
+	Data        string // the directory to persist, if any
+	Postgres    bool
+}
+
+// Files returns the files of a chart that runs the application, sorted by name.
+func (a Application) Files() ([]File, error) {
+	return expand("application", func(text string) (string, error) {
+		parsed, err := template.New("").Delims("[[", "]]").Parse(text)
+		if err != nil {
+			return "", err
+		}
+		var out strings.Builder
+		err = parsed.Execute(&out, a)
+		return out.String(), err
+	})
+}
+
+// expand fills in each file of an embedded chart, and omits those that come out empty.
+func expand(dir string, fill func(string) (string, error)) ([]File, error) {
+	root, err := fs.Sub(charts, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -35,8 +62,11 @@ func Files(name string) ([]File, error) {
 		if err != nil {
 			return err
 		}
-		out = append(out, File{file, strings.ReplaceAll(string(text), namePlaceholder, name)})
-		return nil
+		filled, err := fill(string(text))
+		if filled != "" {
+			out = append(out, File{file, filled})
+		}
+		return err
 	})
 	return out, err
 }

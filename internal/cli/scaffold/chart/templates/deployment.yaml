@@ -13,6 +13,7 @@ spec:
         app: "@NAME@"
     spec:
       automountServiceAccountToken: false
+      enableServiceLinks: false
       {{- with (.Values.zaentrum).imagePullSecrets }}
       imagePullSecrets:
         {{- range . }}
