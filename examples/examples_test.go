@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
-var charts = []string{"example/1.2.0", "example/1.3.0", "tiny", "refused/violation", "apps/miniflux", "apps/webdav"}
+var charts = []string{"example/1.2.0", "example/1.3.0", "tiny", "refused/violation", "../catalog/miniflux", "../catalog/webdav"}
 
 func readTree(t *testing.T, file string) map[string]any {
 	t.Helper()

@@ -89,6 +89,8 @@ addonBackups:
 
 # The addon catalog and the check for updates.
 catalog:
+  # Offer the charts that come with zae. A source below wins if it has a chart of the same name.
+  builtin: true
   # Each source has a name and a url: an https:// Helm repository or an oci:// chart. Credentials come from registrySecret.
   sources: []
   # How often to check for newer chart versions, such as 6h or 1d. The default is 15m. 0 turns off the check and automatic updates.

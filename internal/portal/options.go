@@ -78,8 +78,9 @@ type Options struct {
 	Trust *trust.Policy
 	// CatalogSources are the sources of the addon catalog, each as NAME=URL.
 	CatalogSources []string
-	// BuiltinCharts optionally has a directory for each chart of the built-in catalog.
-	BuiltinCharts fs.FS
+	// BuiltinCharts optionally has a directory for each chart of the built-in catalog. NoBuiltinCatalog ignores it.
+	BuiltinCharts    fs.FS
+	NoBuiltinCatalog bool
 	// UpdateInterval is how often registries are checked for newer chart versions. Zero turns off the check and automatic
 	// updates.
 	UpdateInterval time.Duration

@@ -80,7 +80,9 @@ func New(o Options) (*Server, error) {
 	}
 	fetch := chart.FetcherOptions{
 		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig, Deny: o.Deny, Trust: o.Trust.ReportOnly(),
-		Builtin: o.BuiltinCharts,
+	}
+	if !o.NoBuiltinCatalog {
+		fetch.Builtin = o.BuiltinCharts
 	}
 	versions, err := addons.NewVersionCache(fetch, o.Now)
 	if err != nil {

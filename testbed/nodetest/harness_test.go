@@ -25,7 +25,7 @@ type harness struct {
 }
 
 // newHarness marks the test as parallel and returns the shared installation. On the node, it has services with the real
-// CloudNativePG, the catalog of examples/apps, and a domain, so new addons are isolated. Call own for each addon and
+// CloudNativePG, Miniflux and WebDAV, and a domain, so new addons are isolated. Call own for each addon and
 // service that the test creates, and disturb no others.
 func newHarness(t *testing.T) *harness {
 	t.Helper()

@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/testbed/images"
 )
 
-// applications are the charts in examples/apps, with the repository and the content of each one's image.
+// applications are the built-in charts that many tests use, with the repository and the content of each one's image.
 var applications = []struct {
 	chart, repository string
 	build             func(context.Context, io.Writer) (images.Image, string, error)
@@ -21,7 +21,7 @@ var applications = []struct {
 	{"webdav", "rclone/rclone", images.Rclone},
 }
 
-// PushApplications pushes the charts in examples/apps unchanged, and their images under the upstream names, to the
+// PushApplications pushes those charts unchanged, and their images under the upstream names, to the
 // node's registry. It returns the arguments of zae install that offer them in the catalog and serve isolated addons.
 // Only one installation on a node can use these.
 func (r *Real) PushApplications(ctx context.Context) (installArgs []string, err error) {
@@ -43,9 +43,9 @@ func (r *Real) PushApplications(ctx context.Context) (installArgs []string, err 
 	return []string{"--set", strings.Join(values, ",")}, nil
 }
 
-// PushApplication pushes a chart from examples/apps, with edits as in PushFS.
+// PushApplication pushes a built-in chart, with edits as in PushFS.
 func (r *Real) PushApplication(ctx context.Context, name string, edits ...string) (string, error) {
-	return r.PushFS(ctx, name, os.DirFS(filepath.Join(testbed.Root(), "examples", "apps", name)), edits...)
+	return r.PushFS(ctx, name, os.DirFS(filepath.Join(testbed.Root(), "catalog", name)), edits...)
 }
 
 // AddonURL returns the origin of an isolated addon on the node.

@@ -93,6 +93,9 @@ subjects:
 {{- range .Values.api.trustedProxies }}
 {{- $args = append $args (print "--trusted-proxy=" .) }}
 {{- end }}
+{{- if eq (toString .Values.catalog.builtin) "false" }}
+{{- $args = append $args "--no-builtin-catalog" }}
+{{- end }}
 {{- range .Values.catalog.sources }}
 {{- $args = append $args (printf "--catalog-source=%s=%s" .name .url) }}
 {{- end }}

@@ -151,6 +151,8 @@ type Engine struct {
 	AllowRules guard.AllowList
 	// ServerVersion, if set, returns the cluster's Kubernetes version, or "" if it is unknown.
 	ServerVersion func(context.Context) string
+	// AssignsUsers, if set, reports whether the cluster assigns the users of a namespace's pods, as OpenShift does.
+	AssignsUsers func(ctx context.Context, namespace string) (bool, error)
 	// Now defaults to time.Now.
 	Now func() time.Time
 	// OnStep, if set, is called when a step starts; the function it returns is called when the step ends.
@@ -222,6 +224,9 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		out.Retryable = over.Retryable
 		result = &worker.Result{ValuesErrors: values.Errors{{Message: "rendering the chart was stopped: " + over.Message}}}
 	case err != nil:
+		return nil, err
+	}
+	if err := e.dropFixedUser(ctx, r.Namespace, c.Facts.Annotations, result.Objects); err != nil {
 		return nil, err
 	}
 	out.Checksum, out.Inputs, out.Taint = result.Checksum, result.Inputs, result.Taint

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/catalog"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
@@ -66,7 +67,7 @@ func fetchArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archiv
 	if err != nil {
 		return nil, cmdutil.UsageError(err)
 	}
-	f, err := cmdutil.NewFetcher(chart.FetcherOptions{AllowLoopback: c.loopback, RegistryConfig: c.registryConfig})
+	f, err := cmdutil.NewFetcher(chart.FetcherOptions{AllowLoopback: c.loopback, RegistryConfig: c.registryConfig, Builtin: catalog.Charts})
 	if err != nil {
 		return nil, err
 	}

@@ -20,6 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/catalog"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/lenient"
@@ -158,6 +159,8 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.StringVar(&traces, "otlp-endpoint", "", tracesUsage)
 	cmdutil.RegisterFetchProxy(flags, &o.FetchProxy)
 	flags.StringArrayVar(&o.CatalogSources, "catalog-source", nil, "add `NAME=URL` to the addon catalog: a Helm repository or an oci:// chart (repeatable)")
+	o.BuiltinCharts = catalog.Charts
+	flags.BoolVar(&o.NoBuiltinCatalog, "no-builtin-catalog", false, "do not offer the built-in charts or their updates")
 	flags.DurationVar(&o.UpdateInterval, "update-interval", 15*time.Minute, "`DURATION` between checks for newer chart versions; 0 also turns off automatic updates")
 	registerTrustPolicy(flags, &o.Trust)
 	cmdutil.RegisterLoopback(flags, &o.LoopbackRegistries)

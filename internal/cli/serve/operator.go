@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/api/validate/content"
 
+	"zaentrum.io/zae/catalog"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -154,6 +155,7 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chart.Fetcher, sto
 	guard := operator.NewAPIServerGuard(ctx, o.Config, o.app.Env("KUBERNETES_SERVICE_HOST"), o.Log)
 	o.fetch.CacheBytes, o.fetch.Deny = size.Value(), guard.Deny
 	o.fetch.Trust = o.fetch.Trust.For(chartUses[o.controller])
+	o.fetch.Builtin = catalog.Charts
 	fetcher, err := chart.NewFetcher(o.fetch)
 	if err != nil {
 		return nil, nil, fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")

@@ -135,7 +135,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		now: c.Now, resync: c.Resync, maxRetryDelay: c.MaxRetryDelay, format: statuspatch.Format{Platform: c.PlatformCompat},
 		engine: &engine.Engine{
 			Fetch: stored, Worker: c.Worker, Cluster: c.newCluster(mgr, pods), OnStep: c.Telemetry.Step,
-			Now: c.Now, AllowRules: c.AllowRules, ServerVersion: s.ServerVersion,
+			Now: c.Now, AllowRules: c.AllowRules, ServerVersion: s.ServerVersion, AssignsUsers: assignsUsers(s.Live),
 		},
 		shuttingDown: func() bool { return ctx.Err() != nil },
 		states:       map[types.NamespacedName]*addonState{},

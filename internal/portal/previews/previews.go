@@ -32,6 +32,8 @@ const deleteTimeout = 5 * time.Second
 type Handlers struct {
 	Cluster *cluster.Client
 	Addons  *addons.Service
+	// AdminRole replaces the default admin role in the route that a chart suggests.
+	AdminRole string
 }
 
 // Create serves POST /api/portal/addon-previews.
@@ -83,7 +85,18 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 	if err != nil {
 		return zero, err
 	}
+	h.suggestAdminRole(result.Plan)
 	return response(addon, result)
+}
+
+// suggestAdminRole lets a chart admit only admins, without knowing the name of their role.
+func (h *Handlers) suggestAdminRole(plan *v1alpha1.Plan) {
+	if plan == nil || plan.SuggestedRoute == nil || h.AdminRole == "" {
+		return
+	}
+	if i := slices.Index(plan.SuggestedRoute.Roles, "zaentrum-admin"); i >= 0 {
+		plan.SuggestedRoute.Roles[i] = h.AdminRole
+	}
 }
 
 func response(addon *v1alpha1.ZaentrumAddon, result *v1alpha1.PreviewStatus) (apitype.Preview, error) {

@@ -30,7 +30,7 @@ var layers = [][]string{
 	{"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/service/serviceplan"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/lazy", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
 	{"internal/base/display"},
-	{"web", "docs", "examples", "internal/cli/scaffold"}, // embedded files
+	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
 }
 
 // sideways lists the imports allowed within a layer.

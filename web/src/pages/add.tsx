@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type SyntheticEvent } from 'react'
+import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'react'
 import type { Availability } from '../api/types'
 import { applyChange, carriedOver } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
@@ -25,6 +25,8 @@ export default function AddPage({ availability }: { availability: Availability |
   const [invalid, setInvalid] = useState<FieldErrors>({})
   const [pasted, setPasted] = useState<Pasted>()
   const [plain, setPlain] = useState(false)
+  const [unfolded, setUnfolded] = useState(ref !== '')
+  const unfold = useCallback(() => setUnfolded(true), [])
   const form = useRef<HTMLFormElement>(null)
   const proposed = defaultName(ref)
   const unavailable = availability && !availability.available
@@ -75,7 +77,9 @@ export default function AddPage({ availability }: { availability: Availability |
           <p>{availability.note}</p>
         </Notice>
       ) : null}
-      {unavailable ? null : <CatalogSearch />}
+      {unavailable ? null : <CatalogSearch onUnavailable={unfold} />}
+<details className="other-ways" open={unfolded || unavailable} onToggle={(e) => setUnfolded(e.currentTarget.open)}>
+<summary>Other ways to add an addon</summary>
       <div className="narrow stack wide">
         <form ref={form} onSubmit={submit} noValidate>
           <Card
@@ -141,7 +145,7 @@ export default function AddPage({ availability }: { availability: Availability |
         </form>
         <Paste onImport={importDocument} />
         <AddressForm />
-      </div>
+      </div></details>
     </>
   )
 }

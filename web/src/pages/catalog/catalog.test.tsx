@@ -43,6 +43,23 @@ it('installs the chosen version from a repository while another source is down',
   expect(server.writes()[0]).toEqual(['POST /addon-charts', { name: 'notes', chart: 'notes', repo: notes.repo, version: '1.0.0', generation: 0 }])
 })
 
+const otherWays = () => screen.getByText('Other ways to add an addon').closest('details')
+
+it('marks installed charts, filters by category and folds the other forms', async () => {
+  server.catalog = { ...server.catalog, charts: [{ ...notes, installedAs: 'notes' }], categories: ['Office', 'Reading'] }
+  visit(server, { page: 'add' })
+  await screen.findByText('Installed')
+  expect(otherWays()?.open).toBe(false)
+  await click('Office')
+  await waitFor(() => expect(server.requests.at(-1)?.query).toContain('category=Office'))
+})
+
+it('unfolds the other forms without a catalog', async () => {
+  server.catalog = { charts: [], matched: 0, sources: [] }
+  visit(server, { page: 'add' })
+  await waitFor(() => expect(otherWays()?.open).toBe(true))
+})
+
 it('opens the plan of an update from the list', async () => {
   server.updates.set('notes', { version: '1.1.0', latest: '2.0.0', state: 'NeedsReview' })
   server.put('notes')

@@ -1,27 +1,33 @@
-import { useCallback, useState } from 'react'
+import { useCallback, useEffect, useState } from 'react'
 import type { CatalogEntry } from '../../api/types'
 import { useDebounced, useFetch } from '../../flow/watch'
 import { Link } from '../../router'
 import { useServices } from '../../services'
 import { Badge, Button, Card, count, Notice, TextInput } from '../../ui'
+import { AppIcon } from '../../ui/app-icon'
 import { sanitize } from '../../ui/text'
 import { Loaded } from '../loaded'
 import './catalog.css'
 
 const pageSize = 12
 
-/** Searches the addon charts of the installation's sources. */
-export function CatalogSearch() {
+/** Searches the addon charts of the installation's sources. It calls onUnavailable if there are none, or the search fails. */
+export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) {
   const { api } = useServices()
   const [typed, setTyped] = useState('')
+  const [category, setCategory] = useState('')
   const q = useDebounced(typed.trim())
   const [expanded, setExpanded] = useState({ q, limit: pageSize })
   const limit = expanded.q === q ? expanded.limit : pageSize
-  const catalog = useFetch(useCallback((signal: AbortSignal) => api.catalog({ q, limit: String(limit) }, signal), [api, q, limit]))
+  const catalog = useFetch(useCallback((signal: AbortSignal) => api.catalog({ q, limit: String(limit), ...(category ? { category } : {}) }, signal), [api, q, limit, category]))
+ const unavailable = catalog.error !== undefined || catalog.doc?.sources.length === 0
+useEffect(() => {
+if (unavailable) onUnavailable()
+}, [unavailable, onUnavailable])
   return (
     <Card title="Catalog">
       <Loaded from={catalog}>
-        {({ charts, matched, sources }) =>
+        {({ charts, matched, sources, categories = [] }) =>
           sources.length === 0 ? (
             <p className="soft">
               This installation has no catalog. To list charts here, set <code>catalog.sources</code> in zae’s values.
@@ -29,6 +35,9 @@ export function CatalogSearch() {
           ) : (
             <div className="stack">
               <TextInput type="search" label="Search the catalog" value={typed} onChange={(e) => setTyped(e.target.value)} />
+{categories.length > 1 || category ? (<div className="row tight" role="group" aria-label="Categories">
+{['', ...categories].map((name) => (<Button key={name} small variant={name === category ? 'primary' : 'plain'} aria-pressed={name === category} onClick={() => setCategory(name)}>{sanitize(name) || 'All'}</Button>))}
+</div>) : null}
               {sources.map(({ name, error }) =>
                 error ? (
                   <Notice key={name} kind="warn" title={`Source ${name} may be incomplete`}>
@@ -59,15 +68,21 @@ export function CatalogSearch() {
   )
 }
 
-function Tile({ entry: { source, name, title, version, description, deprecated } }: { entry: CatalogEntry }) {
-  return (
-    <li className="stack tight">
-      <div className="row tight">
-        <Link to={{ page: 'catalog', source, name }}>{sanitize(title || name)}</Link>
-        {deprecated ? <Badge tone="warn">Deprecated</Badge> : null}
-      </div>
-      {description ? <p className="small soft truncate-2">{sanitize(description)}</p> : null}
-      <p className="small faint">{sanitize(`${source}/${name} ${version}`)}</p>
-    </li>
-  )
+function Tile({ entry }: { entry: CatalogEntry }) {
+const { source, name, version, description, category, installedAs } = entry
+const title = sanitize(entry.title || name)
+return (
+<li>
+<AppIcon name={entry.icon} title={title} />
+<div className="stack tight">
+<div className="row tight">
+<Link to={{ page: 'catalog', source, name }}>{title}</Link>
+{installedAs ? <Badge plain>Installed</Badge> : null}
+{entry.deprecated ? <Badge tone="warn">Deprecated</Badge> : null}
+</div>
+{description ? <p className="small soft truncate-2">{sanitize(description)}</p> : null}
+<p className="small faint">{sanitize([category, `${source}/${name} ${version}`].filter(Boolean).join(' · '))}</p>
+</div>
+</li>
+)
 }

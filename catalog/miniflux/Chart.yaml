@@ -11,6 +11,8 @@ annotations:
   zaentrum.io/title: Miniflux
   zaentrum.io/description: A minimalist feed reader
   zaentrum.io/icon: rss
+  zaentrum.io/category: Reading
+  zaentrum.io/any-user: "true"
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated
   # Its own API, and the Fever and Google Reader APIs. Miniflux checks their credentials itself.

@@ -18,6 +18,7 @@ spec:
         app: webdav
     spec:
       automountServiceAccountToken: false
+      enableServiceLinks: false
       {{- with .Values.zaentrum.imagePullSecrets }}
       imagePullSecrets:
         {{- range . }}

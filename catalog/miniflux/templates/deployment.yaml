@@ -16,6 +16,7 @@ spec:
         app: miniflux
     spec:
       automountServiceAccountToken: false
+      enableServiceLinks: false
       {{- with .Values.zaentrum.imagePullSecrets }}
       imagePullSecrets:
         {{- range . }}

@@ -11,5 +11,7 @@ annotations:
   zaentrum.io/title: Files
   zaentrum.io/description: A shared folder over WebDAV
   zaentrum.io/icon: folder
+  zaentrum.io/category: Productivity
+  zaentrum.io/any-user: "true"
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated

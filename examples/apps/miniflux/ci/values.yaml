@@ -1,4 +1,0 @@
-# What the operator would set, for helm lint and helm template.
-zaentrum: {url: "https://miniflux.apps.example.org"}
-database: {url: "postgres://miniflux@db/miniflux"}
-admin: {password: only-for-rendering}
