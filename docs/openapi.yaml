@@ -1111,6 +1111,11 @@ components:
     Catalog:
       description: Catalog is the response to GET /api/portal/addon-catalog.
       properties:
+        categories:
+          description: The first 50 categories of all charts, sorted.
+          items:
+            type: string
+          type: array
         charts:
           description: The matching charts, best match first.
           items:
@@ -1120,7 +1125,8 @@ components:
           description: The number of matching charts, including those over the limit.
           type: integer
         sources:
-          description: All configured sources. Empty if the installation has no catalog.
+          description: The configured sources and the built-in one. Empty if the installation
+            has no catalog.
           items:
             $ref: '#/components/schemas/CatalogSource'
           type: array
@@ -1135,6 +1141,8 @@ components:
       properties:
         appVersion:
           type: string
+        category:
+          type: string
         chart:
           description: An oci:// reference or, with repo, the chart's name.
           type: string
@@ -1145,6 +1153,9 @@ components:
         digest:
           description: The archive's digest.
           type: string
+        icon:
+          description: The name of an icon, as in a manifest.
+          type: string
         id:
           description: SOURCE/NAME, which is unique in the catalog.
           type: string
@@ -1153,6 +1164,10 @@ components:
           items:
             $ref: '#/components/schemas/Input'
           type: array
+        installedAs:
+          description: In search results, the name of an addon that is installed from
+            this chart.
+          type: string
         keywords:
           items:
             type: string
@@ -1210,6 +1225,8 @@ components:
       properties:
         appVersion:
           type: string
+        category:
+          type: string
         chart:
           description: An oci:// reference or, with repo, the chart's name.
           type: string
@@ -1217,8 +1234,15 @@ components:
           type: boolean
         description:
           type: string
+        icon:
+          description: The name of an icon, as in a manifest.
+          type: string
         id:
           description: SOURCE/NAME, which is unique in the catalog.
+          type: string
+        installedAs:
+          description: In search results, the name of an addon that is installed from
+            this chart.
           type: string
         keywords:
           items:
@@ -1313,6 +1337,18 @@ components:
           type: string
       required:
       - ref
+      type: object
+    ChartArchive:
+      additionalProperties: false
+      description: ChartArchive is the content of /api/portal/addon-charts/{name}/archive.
+      properties:
+        archive:
+          contentEncoding: base64
+          description: The packaged chart, in base64. The limit is 512 KiB before
+            encoding.
+          type: string
+      required:
+      - archive
       type: object
     ChartSignature:
       description: ChartSignature is the result of checking a chart archive against
@@ -6094,10 +6130,15 @@ paths:
         has an error, and does not affect the others.
       operationId: searchCatalog
       parameters:
-      - description: Words that must all occur in the id, title, description or keywords.
-          Case is ignored.
+      - description: Words that must all occur in the id, title, description, category
+          or keywords. Case is ignored.
         in: query
         name: q
+        schema:
+          type: string
+      - description: Only the charts of this category.
+        in: query
+        name: category
         schema:
           type: string
       - description: Maximum number of charts, from 1 to 10000. Defaults to 100.
@@ -7241,6 +7282,352 @@ paths:
       security:
       - bearer: []
       summary: Update selected fields of a chart addon.
+      x-access: an admin's token
+  /api/portal/addon-charts/{name}/archive:
+    get:
+      operationId: getStoredChart
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ChartArchive'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get the archive of an addon whose chart is stored in the cluster.
+      x-access: an admin's token
+    put:
+      description: The addon is not changed. Pass the returned reference, version
+        and digest in a create, patch or preview request within ten minutes. The chart
+        is kept for as long as a revision uses it.
+      operationId: uploadChart
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ChartArchive'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Chart'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - chart
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'chart: chart unusable; key-reused: idempotency key reused;
+            refused-by-cluster: refused by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Store a chart in the cluster, for an addon that need not exist yet.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/auto-update:
     delete:

@@ -162,8 +162,8 @@ func TestRole_NoAccessToSecretData(t *testing.T) {
 				raw, err := io.ReadAll(response.Body)
 				b.must(errors.Join(err, response.Body.Close()))
 				want := http.StatusForbidden
-				if tc.method == "POST" && resource == "secrets" && strings.Contains(base, b.namespace) {
-					want = http.StatusConflict // reveals only that the Secret exists
+				if tc.method == "POST" && strings.Contains(base, b.namespace) {
+					want = http.StatusConflict // reveals only that the object exists
 				}
 				if (tc.method == "GET" || tc.method == "HEAD") && tc.path == "/NAME" && resource == "configmaps" && strings.Contains(base, b.namespace) {
 					continue // allowed, for the values of earlier revisions
@@ -220,6 +220,7 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	b.createPod("example-1", b.createReplicaSet(b.addon("example"), "example"), runningContainer("app"))
 	b.do("GET", chartPath("example")+"/logs", nil)
 	b.readStoredValues("example")
+	b.uploadChart("example")
 	interrupted := `{"metadata":{"annotations":{"` + v1alpha1.AnnotationAutoUpdateStatus + `":"{\"last\":{\"outcome\":\"Started\"}}"}}}`
 	b.must(b.cluster.Patch(t.Context(), b.addon("example"), client.RawPatch(types.MergePatchType, []byte(interrupted))))
 	b.eventually("the interrupted update is an event", func() error {

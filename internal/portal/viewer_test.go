@@ -59,6 +59,7 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 	t.Parallel()
 	sensitiveReads := []string{
 		"getAddonLogs", "followAddonLogs", "getAddonResource", "getRollback", "listValuesSecrets", "listKeptObjects", "getSetup",
+		"getStoredChart",
 	}
 	for _, compat := range []bool{false, true} {
 		b := newFixture(t, withViewerRole, func(o *portal.Options) { o.PlatformCompat = compat })

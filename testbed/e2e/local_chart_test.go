@@ -10,6 +10,7 @@ import (
 
 func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	h := newHarness(t)
+	h.login()
 	dir := filepath.Join(t.TempDir(), "my chart")
 	h.zae(0, "addon", "init", "notes", "--dir", dir)
 	edit := func(object string) {

@@ -67,6 +67,7 @@ func newPageHarnessWith(t *testing.T, o oidc.Options, opts options) *pageHarness
 	opts.apiArgs = append([]string{
 		"--public-origin", "http://" + listener.Addr().String(),
 		"--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t),
+		"--no-builtin-catalog", // unfolds the form that most tests use
 	}, opts.apiArgs...)
 	h.oidcHarness = newOIDCHarnessWith(t, o, opts)
 	h.ingress.serve(h.harness, listener, h.URL)
@@ -277,7 +278,7 @@ func TestPage_Catalog(t *testing.T) {
 	for _, name := range []string{"bulletin", "example", "missing"} {
 		args = append(args, "--catalog-source", name+"=oci://"+bed.Registry+"/charts/"+name)
 	}
-	h := newPageHarness(t, oidc.Options{}, args...)
+	h := newPageHarness(t, oidc.Options{}, append(args, "--no-builtin-catalog=false")...)
 	tiny, err := os.ReadFile(filepath.Join(testbed.Root(), "examples", "tiny", "templates", "tiny.yaml"))
 	h.must(err)
 	objects := strings.NewReplacer("tiny", "bulletin", "AppVersion", "Version").Replace(string(tiny))

@@ -18,6 +18,12 @@ test('goes from an empty list to a Ready addon without typing', async () => {
   await waitVisible(v.page.getByText('Source missing may be incomplete'))
   await v.checkPage()
   await v.screenshot('add')
+  expect(await v.textbox('Chart').isVisible()).toBe(false)
+  await v.page.getByText('Other ways to add an addon').click()
+  await waitVisible(v.textbox('Chart'))
+  await v.button('Reading').click()
+  await expect.poll(async () => v.page.getByRole('list', { name: 'catalog' }).getByRole('link').allTextContents()).toEqual(['Miniflux'])
+  await v.button('All').click()
   await v.link(name).click()
 
   const readme = v.page.getByRole('region', { name: 'README' })
@@ -32,6 +38,8 @@ test('goes from an empty list to a Ready addon without typing', async () => {
   await (await v.enabledButton('Install')).click()
   await waitVisible(v.page.locator('.badge.good', { hasText: 'Ready' }))
   expect(await deployedImage()).toMatch(/:1\.0\.0$/)
+  await v.go('/add')
+  await waitVisible(v.page.getByRole('listitem').filter({ hasText: name }).getByText('Installed', { exact: true }))
 })
 
 test('shows an update to a viewer, who cannot act on it', async () => {

@@ -33,7 +33,7 @@ the addon name. Existing files are never overwritten.
 
 With --image, the chart runs that image on its own host and needs no editing. The image must work as
 a non-root user. Without --image, the chart is a sample with one input of each kind.`,
-		Example: `  zae addon init flows --image docker.io/nodered/node-red:5.0.7 --port 1880 --data /data
+		Example: `  zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 3000 --data /data
   zae addon init wiki --image ghcr.io/example/wiki:1.0.0 --postgres
   zae addon init example --dir chart`,
 		Args: cmdutil.ExactArgs("NAME"),

@@ -170,7 +170,7 @@ spec:
     paste({ values: Object.fromEntries(Array.from({ length: 22 }, (_, i) => [`v${i}`, i])) })
     const list = await screen.findByRole('list', { name: 'from the document' })
     expect(list.querySelector('details summary')?.textContent).toBe('and 10 more')
-    expect(list.querySelector('details code')?.textContent).toBe(Array.from({ length: 10 }, (_, i) => `v${i + 12}`).join(', '))
+    expect(list.querySelector('li details code')?.textContent).toBe(Array.from({ length: 10 }, (_, i) => `v${i + 12}`).join(', '))
   })
 
   it('requires confirmation to send secrets as plain values', async () => {

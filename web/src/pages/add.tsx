@@ -78,74 +78,75 @@ export default function AddPage({ availability }: { availability: Availability |
         </Notice>
       ) : null}
       {unavailable ? null : <CatalogSearch onUnavailable={unfold} />}
-<details className="other-ways" open={unfolded || unavailable} onToggle={(e) => setUnfolded(e.currentTarget.open)}>
-<summary>Other ways to add an addon</summary>
-      <div className="narrow stack wide">
-        <form ref={form} onSubmit={submit} noValidate>
-          <Card
-            title="Install by reference"
-            actions={
-              <Button type="submit" variant="primary" showReason disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
-                Review plan
-              </Button>
-            }
-          >
-            <div className="stack">
-              {notices}
-              <TextInput
-                id="add-ref"
-                label="Chart"
-                marks={<span className="field-mark">Required</span>}
-                help="oci://registry/path/chart or the https:// URL of a chart archive"
-                value={ref}
-                onChange={(e) => setRef(e.target.value)}
-                error={invalid.ref}
-                required
-              />
-              <TextInput
-                id="add-version"
-                label="Version"
-                help="A version or a range such as ^1.2. Leave empty for the latest stable version."
-                value={version}
-                onChange={(e) => setVersion(e.target.value)}
-                error={invalid.version}
-              />
-              <TextInput
-                id="add-digest"
-                label="Digest"
-                help="Optional sha256:… digest to verify the chart archive"
-                value={digest}
-                onChange={(e) => setDigest(e.target.value)}
-                error={invalid.digest}
-              />
-              <TextInput
-                id="add-name"
-                label="Name"
-                help="Must match the service name in the addon’s manifest. Defaults to the last part of the reference."
-                placeholder={proposed}
-                value={name}
-                onChange={(e) => setName(e.target.value)}
-                error={invalid.name}
-              />
-              {pasted ? (
-                <ImportSummary pasted={pasted} onDrop={() => setPasted(undefined)}>
-                  {pasted.left.length > 0 ? (
-                    <Checkbox
-                      id="add-plain"
-                      label="Send them as plain values anyway"
-                      error={invalid.plain}
-                      checked={plain}
-                      onChange={(e) => setPlain(e.target.checked)}
-                    />
-                  ) : null}
-                </ImportSummary>
-              ) : null}
-            </div>
-          </Card>
-        </form>
-        <Paste onImport={importDocument} />
-        <AddressForm />
-      </div></details>
+      <details className="other-ways" open={unfolded || unavailable} onToggle={(e) => setUnfolded(e.currentTarget.open)}>
+        <summary>Other ways to add an addon</summary>
+        <div className="narrow stack wide">
+          <form ref={form} onSubmit={submit} noValidate>
+            <Card
+              title="Install by reference"
+              actions={
+                <Button type="submit" variant="primary" showReason disabledReason={unavailable ? 'This server cannot install charts' : disabledReason}>
+                  Review plan
+                </Button>
+              }
+            >
+              <div className="stack">
+                {notices}
+                <TextInput
+                  id="add-ref"
+                  label="Chart"
+                  marks={<span className="field-mark">Required</span>}
+                  help="oci://registry/path/chart or the https:// URL of a chart archive"
+                  value={ref}
+                  onChange={(e) => setRef(e.target.value)}
+                  error={invalid.ref}
+                  required
+                />
+                <TextInput
+                  id="add-version"
+                  label="Version"
+                  help="A version or a range such as ^1.2. Leave empty for the latest stable version."
+                  value={version}
+                  onChange={(e) => setVersion(e.target.value)}
+                  error={invalid.version}
+                />
+                <TextInput
+                  id="add-digest"
+                  label="Digest"
+                  help="Optional sha256:… digest to verify the chart archive"
+                  value={digest}
+                  onChange={(e) => setDigest(e.target.value)}
+                  error={invalid.digest}
+                />
+                <TextInput
+                  id="add-name"
+                  label="Name"
+                  help="Must match the service name in the addon’s manifest. Defaults to the last part of the reference."
+                  placeholder={proposed}
+                  value={name}
+                  onChange={(e) => setName(e.target.value)}
+                  error={invalid.name}
+                />
+                {pasted ? (
+                  <ImportSummary pasted={pasted} onDrop={() => setPasted(undefined)}>
+                    {pasted.left.length > 0 ? (
+                      <Checkbox
+                        id="add-plain"
+                        label="Send them as plain values anyway"
+                        error={invalid.plain}
+                        checked={plain}
+                        onChange={(e) => setPlain(e.target.checked)}
+                      />
+                    ) : null}
+                  </ImportSummary>
+                ) : null}
+              </div>
+            </Card>
+          </form>
+          <Paste onImport={importDocument} />
+          <AddressForm />
+        </div>
+      </details>
     </>
   )
 }

@@ -19,11 +19,13 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
   const q = useDebounced(typed.trim())
   const [expanded, setExpanded] = useState({ q, limit: pageSize })
   const limit = expanded.q === q ? expanded.limit : pageSize
-  const catalog = useFetch(useCallback((signal: AbortSignal) => api.catalog({ q, limit: String(limit), ...(category ? { category } : {}) }, signal), [api, q, limit, category]))
- const unavailable = catalog.error !== undefined || catalog.doc?.sources.length === 0
-useEffect(() => {
-if (unavailable) onUnavailable()
-}, [unavailable, onUnavailable])
+  const catalog = useFetch(
+    useCallback((signal: AbortSignal) => api.catalog({ q, limit: String(limit), ...(category ? { category } : {}) }, signal), [api, q, limit, category]),
+  )
+  const unavailable = catalog.error !== undefined || catalog.doc?.sources.length === 0
+  useEffect(() => {
+    if (unavailable) onUnavailable()
+  }, [unavailable, onUnavailable])
   return (
     <Card title="Catalog">
       <Loaded from={catalog}>
@@ -35,9 +37,21 @@ if (unavailable) onUnavailable()
           ) : (
             <div className="stack">
               <TextInput type="search" label="Search the catalog" value={typed} onChange={(e) => setTyped(e.target.value)} />
-{categories.length > 1 || category ? (<div className="row tight" role="group" aria-label="Categories">
-{['', ...categories].map((name) => (<Button key={name} small variant={name === category ? 'primary' : 'plain'} aria-pressed={name === category} onClick={() => setCategory(name)}>{sanitize(name) || 'All'}</Button>))}
-</div>) : null}
+              {categories.length > 1 || category ? (
+                <div className="row tight" role="group" aria-label="Categories">
+                  {['', ...categories].map((name) => (
+                    <Button
+                      key={name}
+                      small
+                      variant={name === category ? 'primary' : 'plain'}
+                      aria-pressed={name === category}
+                      onClick={() => setCategory(name)}
+                    >
+                      {sanitize(name) || 'All'}
+                    </Button>
+                  ))}
+                </div>
+              ) : null}
               {sources.map(({ name, error }) =>
                 error ? (
                   <Notice key={name} kind="warn" title={`Source ${name} may be incomplete`}>
@@ -69,20 +83,20 @@ if (unavailable) onUnavailable()
 }
 
 function Tile({ entry }: { entry: CatalogEntry }) {
-const { source, name, version, description, category, installedAs } = entry
-const title = sanitize(entry.title || name)
-return (
-<li>
-<AppIcon name={entry.icon} title={title} />
-<div className="stack tight">
-<div className="row tight">
-<Link to={{ page: 'catalog', source, name }}>{title}</Link>
-{installedAs ? <Badge plain>Installed</Badge> : null}
-{entry.deprecated ? <Badge tone="warn">Deprecated</Badge> : null}
-</div>
-{description ? <p className="small soft truncate-2">{sanitize(description)}</p> : null}
-<p className="small faint">{sanitize([category, `${source}/${name} ${version}`].filter(Boolean).join(' · '))}</p>
-</div>
-</li>
-)
+  const { source, name, version, description, category, installedAs } = entry
+  const title = sanitize(entry.title || name)
+  return (
+    <li>
+      <AppIcon name={entry.icon} title={title} />
+      <div className="stack tight">
+        <div className="row tight">
+          <Link to={{ page: 'catalog', source, name }}>{title}</Link>
+          {installedAs ? <Badge plain>Installed</Badge> : null}
+          {entry.deprecated ? <Badge tone="warn">Deprecated</Badge> : null}
+        </div>
+        {description ? <p className="small soft truncate-2">{sanitize(description)}</p> : null}
+        <p className="small faint">{sanitize([category, `${source}/${name} ${version}`].filter(Boolean).join(' · '))}</p>
+      </div>
+    </li>
+  )
 }
