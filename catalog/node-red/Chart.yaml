@@ -1,0 +1,16 @@
+apiVersion: v2
+name: node-red
+description: Automation with flows that you draw
+version: 1.0.0
+appVersion: "5.0.7"
+home: https://nodered.org
+annotations:
+  zaentrum.io/addon: "true"
+  zaentrum.io/primary: node-red
+  zaentrum.io/title: Node-RED
+  zaentrum.io/icon: settings
+  zaentrum.io/category: Automation
+  zaentrum.io/any-user: "true"
+  zaentrum.io/manifest: "{}"
+  zaentrum.io/mode: isolated
+  zaentrum.io/roles: zaentrum-admin # its users can run any command in the pod

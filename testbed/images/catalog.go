@@ -1,0 +1,121 @@
+package images
+
+import (
+	"archive/tar"
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+
+	"zaentrum.io/zae/testbed"
+)
+
+// The images in this file stand in for the published ones that the built-in charts name. Each has the real program, and the
+// user, entry point, environment and paths of its project's Dockerfile. The entry point scripts only start the program.
+// Each function also returns the image's tag.
+
+// NodeRED follows .docker/Dockerfile.alpine in node-red/node-red-docker.
+func NodeRED(ctx context.Context, progress io.Writer) (Image, string, error) {
+	const version = "5.0.7"
+	node, err := condaPrefix(ctx, progress, "nodejs", "22")
+	if err != nil {
+		return Image{}, "", err
+	}
+	app, err := testbed.Cached(ctx, "node-red-"+version, progress, func(dir string) error {
+		npm := exec.CommandContext(ctx, node+"/bin/node", node+"/bin/npm", "install", "--prefix", dir, "--ignore-scripts", "--no-audit",
+			"node-red@"+version)
+		if output, err := npm.CombinedOutput(); err != nil {
+			return fmt.Errorf("npm install: %w\n%s", err, output)
+		}
+		return nil
+	})
+	if err != nil {
+		return Image{}, "", err
+	}
+	const home = "/usr/src/node-red"
+	image, err := application(ctx, progress, []string{node, app}, map[string]string{
+		"/etc/passwd":           "node-red:x:1000:1000::" + home + ":/bin/sh\n",
+		home + "/entrypoint.sh": launcher("node " + app + "/node_modules/node-red/red.js --userDir /data $FLOWS"),
+	}, v1.Config{User: "node-red", WorkingDir: home, Env: []string{"FLOWS=flows.json"}, Entrypoint: []string{"./entrypoint.sh"}})
+	return image, version, err
+}
+
+// CodeServer follows ci/release-image/Dockerfile in coder/code-server.
+func CodeServer(ctx context.Context, progress io.Writer) (Image, string, error) {
+	const version = "4.114.0"
+	prefix, err := condaPrefix(ctx, progress, "code-server", version)
+	if err != nil {
+		return Image{}, "", err
+	}
+	image, err := application(ctx, progress, []string{prefix}, map[string]string{
+		"/etc/passwd":            "coder:x:1000:1000::/home/coder:/bin/bash\n",
+		"/usr/bin/entrypoint.sh": launcher("node " + prefix + "/share/code-server/out/node/entry.js"),
+	}, v1.Config{User: "1000", WorkingDir: "/home/coder", Entrypoint: []string{"/usr/bin/entrypoint.sh", "--bind-addr", "0.0.0.0:8080", "."}})
+	return image, version, err
+}
+
+// JupyterLab follows images/base-notebook/Dockerfile in jupyter/docker-stacks.
+func JupyterLab(ctx context.Context, progress io.Writer) (Image, string, error) {
+	const version = "4.6.4"
+	prefix, err := condaPrefix(ctx, progress, "jupyterlab", version)
+	if err != nil {
+		return Image{}, "", err
+	}
+	image, err := application(ctx, progress, []string{prefix}, map[string]string{
+		"/etc/passwd":                      "jovyan:x:1000:100::/home/jovyan:/bin/bash\n",
+		"/usr/local/bin/start.sh":          launcher(""),
+		"/usr/local/bin/start-notebook.py": launcher("jupyter lab --ip= --no-browser"),
+	}, v1.Config{
+		User: "1000", WorkingDir: "/home/jovyan", Env: []string{"HOME=/home/jovyan", "JUPYTER_PORT=8888"},
+		Entrypoint: []string{"start.sh"}, Cmd: []string{"start-notebook.py"},
+	})
+	return image, "lab-" + version, err
+}
+
+func launcher(command string) string { return "#!/bin/sh\nexec " + command + " \"$@\"\n" }
+
+// application returns an image with a shell, glibc, /tmp, files and directories of this machine. The directories keep their
+// paths, because conda's packages cannot be moved. The first one's programs are in PATH.
+func application(ctx context.Context, progress io.Writer, dirs []string, files map[string]string, config v1.Config) (Image, error) {
+	image, err := WithPrograms(ctx, progress, "/bin/bash")
+	if err != nil {
+		return image, err
+	}
+	extra := layer{texts: files, copies: map[string]string{}, links: map[string]string{"/usr/bin/env": "/bin/env"}}
+	for library := range strings.FieldsSeq("libdl.so.2 libm.so.6 libpthread.so.0 libresolv.so.2 librt.so.1 libutil.so.1") {
+		found, _ := filepath.Glob("/lib/*-linux-gnu/" + library) // the pattern is valid
+		for _, path := range found {
+			extra.copies["/lib/"+library] = path
+		}
+	}
+	added, err := extra.archive()
+	if err != nil {
+		return image, err
+	}
+	var tmp bytes.Buffer
+	w := tar.NewWriter(&tmp)
+	if err := w.WriteHeader(&tar.Header{Name: "tmp/", Typeflag: tar.TypeDir, Mode: 0o1777}); err != nil {
+		return image, err
+	}
+	if err := w.Close(); err != nil {
+		return image, err
+	}
+	args := strings.Fields("--create --mode=a+rX --exclude=*.a --exclude=*.h --exclude=*.map --exclude=*.d.ts --exclude=share/man")
+	trees, err := exec.CommandContext(ctx, "tar", append(args, dirs...)...).Output()
+	if err != nil {
+		return image, fmt.Errorf("tar: %w", err)
+	}
+	config.Env = append(config.Env, "PATH=/usr/local/bin:"+dirs[0]+"/bin:/bin", "LD_LIBRARY_PATH="+dirs[0]+"/lib")
+	return Image{Layers: append(image.Layers, tmp.Bytes(), trees, added), Config: config}, nil
+}
+
+// condaPrefix installs a package from conda-forge, and returns its directory.
+func condaPrefix(ctx context.Context, progress io.Writer, name, version string) (string, error) {
+	program, err := condaProgram(ctx, progress, name, version)
+	return filepath.Dir(filepath.Dir(program)), err
+}

@@ -1,0 +1,162 @@
+package nodetest
+
+import (
+	"context"
+	"crypto/rand"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"os"
+	"regexp"
+	"testing"
+
+	"zaentrum.io/zae/testbed/images"
+	"zaentrum.io/zae/testbed/internal/tier"
+)
+
+// catalogApp describes how to use the application of a built-in chart.
+type catalogApp struct {
+	name string
+	// repository and image are set for the slow tier. The other images are on every node.
+	repository string
+	image      func(context.Context, io.Writer) (images.Image, string, error)
+	adminsOnly bool
+	save       func(v *appVisit, text string)
+	// read is the path whose response has the text.
+	read string
+}
+
+var catalogApps = []catalogApp{
+	{name: "webdav", read: "/note.txt", save: func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) }},
+	{
+		name: "node-red", repository: "nodered/node-red", image: images.NodeRED, adminsOnly: true, read: "/flows",
+		save: func(v *appVisit, text string) {
+			v.do(http.MethodPost, "/flows", `[{"id": "a", "type": "tab", "label": "`+text+`"}]`)
+		},
+	},
+	{
+		name: "code-server", repository: "codercom/code-server", image: images.CodeServer, adminsOnly: true,
+		read: "/vscode-remote-resource?path=/home/coder/note.txt",
+		// The editor saves through a protocol of its own, so this writes the file as its terminal would.
+		save: func(v *appVisit, text string) { v.exec("deploy/code-server", "echo "+text+" > ~/note.txt") },
+	},
+	{
+		name: "jupyterlab", repository: "jupyter/base-notebook", image: images.JupyterLab, adminsOnly: true, read: "/api/contents/note.txt",
+		save: func(v *appVisit, text string) {
+			file := `{"type": "file", "format": "text", "content": "` + text + `"}`
+			v.do(http.MethodPut, "/api/contents/note.txt", file, "X-XSRFToken", v.cookie("_xsrf"))
+			v.do(http.MethodPost, "/api/kernels", "{}", "X-XSRFToken", v.cookie("_xsrf"))
+		},
+	},
+}
+
+func TestCatalog_KeepsDataThroughRestore(t *testing.T) {
+	b := withBackups(newNode(t), t.TempDir())
+	for _, app := range catalogApps {
+		t.Run(app.name, func(t *testing.T) {
+			t.Parallel()
+			app.check(wrap(t, b.Real, nil), "builtin/"+app.name)
+		})
+	}
+}
+
+// check installs the application, saves something, and reads it after a backup, a removal and a restore.
+func (app catalogApp) check(h *harness, chart string) {
+	if app.image != nil {
+		tier.Slow(h.T)
+		image, tag, err := app.image(h.ctx, os.Stderr)
+		h.must(err)
+		_, err = h.PushImage(h.ctx, app.repository+":"+tag, image)
+		h.must(err)
+	}
+	h.Cleanup(func() {
+		if h.Failed() {
+			h.Log(h.Kubectl(h.ctx, "", "logs", "--tail=30", "--all-containers", "deploy/"+app.name))
+		}
+	})
+	h.zae(0, "addon", "add", chart, "--create-services", "--yes", "--wait", "--timeout", "15m")
+	text := rand.Text()
+	admin := app.signIn(h)
+	app.save(admin, text)
+	admin.find(app.read, text)
+	h.Log("saved and read")
+
+	h.run(0, "addon backup "+app.name)
+	h.run(0, "addon remove "+app.name+" --yes")
+	h.kubectl("delete", "configmap", "-l", "zaentrum.io/stored-chart,zaentrum.io/addon="+app.name)
+	h.eventually("the data is deleted", func() bool {
+		return len(h.list("pvc", "zaentrum.io/addon="+app.name))+len(h.list("pvc", "cnpg.io/cluster="+app.name)) == 0
+	})
+	h.run(0, "addon restore "+app.name+" --yes")
+	app.signIn(h).find(app.read, text)
+}
+
+// signIn checks who can open the application, and returns an admin's visit.
+func (app catalogApp) signIn(h *harness) *appVisit {
+	h.Helper()
+	admin, user := visitApp(h, app.name, "admin"), visitApp(h, app.name, "viewer")
+	admin.do(http.MethodGet, "/", "")
+	want := http.StatusOK
+	if app.adminsOnly {
+		want = http.StatusForbidden
+	}
+	if status, _, err := user.send(http.MethodGet, user.origin, "", "Authorization", user.authorization); status != want {
+		h.Errorf("a user who is not an admin gets %d %v, want %d", status, err, want)
+	}
+	if status, _, err := h.send(http.MethodGet, user.origin+app.read, "", "Remote-User", "admin"); status != http.StatusUnauthorized {
+		h.Errorf("an anonymous request gets %d %v, want 401", status, err)
+	}
+	return admin
+}
+
+// appVisit sends one user's requests to an application, with the provider's token and the application's cookies.
+type appVisit struct {
+	*harness
+	origin, authorization string
+}
+
+func visitApp(h *harness, addon, user string) *appVisit {
+	h.Helper()
+	client, installation, own := *h.HTTP, *h.Real, *h
+	var err error
+	client.Jar, err = cookiejar.New(nil)
+	h.must(err)
+	installation.HTTP = &client
+	own.Real = &installation
+	token, err := h.Node.Identity.Token(user, "zae")
+	h.must(err)
+	return &appVisit{&own, h.AddonURL(addon), "Bearer " + token}
+}
+
+// do returns the body of a successful response.
+func (v *appVisit) do(method, path, body string, headers ...string) string {
+	v.Helper()
+	status, answer, err := v.send(method, v.origin+path, body, append(headers, "Authorization", v.authorization)...)
+	if status/100 != 2 {
+		v.Fatalf("%s %s: %d %.500s %v", method, path, status, answer, err)
+	}
+	return answer
+}
+
+// find returns the last group of a pattern that a page must match.
+func (v *appVisit) find(path, pattern string) string {
+	v.Helper()
+	page := v.do(http.MethodGet, path, "")
+	match := regexp.MustCompile(pattern).FindStringSubmatch(page)
+	if match == nil {
+		v.Fatalf("GET %s lacks %s: %.2000s", path, pattern, page)
+	}
+	return match[len(match)-1]
+}
+
+func (v *appVisit) cookie(name string) string {
+	origin, err := url.Parse(v.origin)
+	v.must(err)
+	for _, cookie := range v.HTTP.Jar.Cookies(origin) {
+		if cookie.Name == name {
+			return cookie.Value
+		}
+	}
+	return ""
+}
