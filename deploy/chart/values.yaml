@@ -47,6 +47,9 @@ api:
   enabled: true
   # More than one requires PostgreSQL.
   replicas: 1
+  # How long a replica that is stopping waits for open requests, such as downloads. 0 selects 60, or 10 with SQLite, where
+  # the next replica starts only afterwards.
+  drainSeconds: 0
   # Create the Service portal-api in addition to zae-api.
   portalService: true
   # Let admins read the logs of addon pods. The Role then covers the logs of every pod in the namespace.

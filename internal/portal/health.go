@@ -39,9 +39,9 @@ func (s *Server) Development() []string {
 	return out
 }
 
-// ready serves /readyz. Only the database affects readiness, since another replica may still reach it. A cluster or
-// issuer outage would make all replicas unready, leaving none to report it or to serve the launchpad. Those two checks
-// are informational, and appear with ?verbose or in JSON.
+// ready serves /readyz. A replica needs the database and, for isolated addons, the access rules. One that serves isolated
+// addons then stays ready: an outage would make all replicas unready, although the proxy can work from its caches. The
+// checks of the cluster and the issuer are informational, and appear with ?verbose or in JSON.
 func (s *Server) ready(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), readyTimeout)
 	defer cancel()
@@ -53,6 +53,14 @@ func (s *Server) ready(w http.ResponseWriter, r *http.Request) {
 	} else {
 		out.Ready = true
 		out.Checks["database"] = apitype.Check{OK: true}
+	}
+	if s.o.Apps.Enabled() && s.o.Client != nil {
+		if _, known := s.cluster.Cached(""); !known {
+			out.Checks["access rules"] = apitype.Check{Note: "not read from the cluster yet"}
+		} else if out.Ready {
+			s.wasReady.Store(true)
+		}
+		out.Ready = s.wasReady.Load()
 	}
 	if asJSON || r.URL.Query().Has("verbose") {
 		out.Checks["cluster"], out.Checks["issuer"] = s.clusterCheck(ctx), s.auth.Check(ctx)

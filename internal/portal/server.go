@@ -13,6 +13,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"zaentrum.io/zae/internal/chart"
@@ -53,6 +54,7 @@ type Server struct {
 	proxy        *proxy.Proxy
 	page         *page
 	handler      http.Handler
+	wasReady     atomic.Bool
 }
 
 // New returns a Server. It makes no requests, so the cluster and the issuer may come up later.
@@ -140,19 +142,30 @@ func (s *Server) trustPublicOrigin() (*url.URL, error) {
 
 // Run registers addons, carries out atomic changes and automatic updates, and feeds the event streams until ctx is done. It
 // waits for its goroutines to exit. Without a cluster it only feeds the addon list stream.
-func (s *Server) Run(ctx context.Context) error {
+func (s *Server) Run(ctx context.Context) error { return s.RunAndDrain(ctx, func() {}) }
+
+// RunAndDrain is Run for a server with open requests. Once ctx is done, it ends the streams and calls drain. The access
+// rules stay current until drain returns, so that open requests continue and can still be revoked.
+func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
+	var group sync.WaitGroup
+	defer s.Close() // again, for the connections that were in use
+	defer group.Wait()
+	watching, stopWatch := context.WithCancel(context.WithoutCancel(ctx))
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel() // also stops the goroutines if registration fails
 	defer s.Close()
+	group.Go(func() {
+		defer stopWatch()
+		<-ctx.Done()
+		drain()
+	})
 	if s.o.Client == nil {
 		s.events.Run(ctx, nil)
 		return nil
 	}
 	watch := s.cluster.NewWatch(s.events.AddonChanged)
-	var group sync.WaitGroup
-	defer group.Wait()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // also stops the goroutines if registration fails
 	group.Go(func() { s.events.Run(ctx, watch) })
-	group.Go(func() { watch.Run(ctx) })
+	group.Go(func() { watch.Run(watching) })
 	atomicInstalls := &atomicinstall.Controller{Addons: s.addons, Audit: s.audit}
 	group.Go(func() { atomicInstalls.Run(ctx, watch) })
 	updates := &autoupdate.Controller{

@@ -3,6 +3,7 @@ package nodetest
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/http"
 	"strconv"
 	"strings"
@@ -64,18 +65,56 @@ func TestRollingUpgrade_RegistersNewManifestAndDropsNoRequest(t *testing.T) {
 
 func TestAPIRollout_DropsNoRequest(t *testing.T) {
 	h := newNamespace(t, "api-rollout")
-	h.installReplicatedAPI()
+	// The shared installation has *.apps.zae.test. The priority keeps this wildcard from taking the other portals' hosts.
+	h.installReplicatedAPI("--set", "apps.domain=zae.test,api.drainSeconds=180",
+		"--set-json", `ingress.annotations={"traefik.ingress.kubernetes.io/router.priority":"1"}`)
 	h.addServingAddon("steady", "release: 0")
+	h.addWorkloads("files", "{files: {}}")
+	// The response ends 20 seconds after /tmp/stopping is created.
+	h.exec("deploy/files", `mkdir /tmp/cgi-bin && cd /tmp/cgi-bin && cat > slow <<'END' && chmod +x slow
+#!/bin/sh
+printf 'Content-Type: text/plain\r\n\r\n'
+until [ -e /tmp/stopping ]; do echo waiting; sleep 1; done
+for i in $(seq 20); do echo $i; sleep 1; done
+echo complete
+END`)
 
 	stop := h.sendTraffic("steady")
 	for release := 1; release <= 2; release++ {
 		old := h.list("pod", "app.kubernetes.io/name=zae-api")
+		h.exec("deploy/files", "rm -f /tmp/stopping")
+		finishDownload := h.startDownload("https://files.zae.test/cgi-bin/slow")
 		h.kubectl("rollout", "restart", "deployment/zae-api")
 		h.upgradeRelease("steady", release) // --wait and the registrar must survive the rollout too
+		for _, pod := range old {
+			h.eventually(pod+" is stopping", func() bool {
+				return h.get(pod, ".metadata.deletionTimestamp") != "" || h.get(pod, ".metadata.uid") == ""
+			})
+		}
+		h.exec("deploy/files", "touch /tmp/stopping")
 		h.kubectl("rollout", "status", "deployment/zae-api", "--timeout=4m")
 		h.kubectl(append([]string{"wait", "--for=delete", "--timeout=4m"}, old...)...)
+		if body := finishDownload(); !strings.HasSuffix(body, "20\ncomplete\n") {
+			t.Errorf("the download was cut short: %q", body)
+		}
 	}
 	stop()
+}
+
+// startDownload waits for the response's headers. The returned function reads its body.
+func (h *harness) startDownload(url string) (finish func() string) {
+	h.Helper()
+	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, url, nil)
+	h.must(err)
+	req.Header.Set("Authorization", "Bearer "+h.Token)
+	resp, err := h.HTTP.Transport.RoundTrip(req)
+	h.must(err)
+	return func() string {
+		defer resp.Body.Close()
+		body, err := io.ReadAll(resp.Body)
+		h.must(err)
+		return string(body)
+	}
 }
 
 func TestProxy_LeavesUnreadyPod(t *testing.T) {

@@ -8,6 +8,7 @@ Arguments: root, component (its key in the values), namespace, container, args, 
 {{- $name := print "zae-" .component }}
 {{- $api := eq .component "api" }}
 {{- $sqlite := and $api (not $all.postgresql.url) }}
+{{- $drain := $all.api.drainSeconds | default (ternary 10 60 $sqlite) | int }}
 {{- $trust := ternary (toYaml $all.trust) "" (not (empty $all.trust.rules)) }}
 {{- $probes := ternary "http" "probes" $api -}}
 apiVersion: v1
@@ -50,6 +51,9 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ $name }}
+      {{- if $api }}
+      terminationGracePeriodSeconds: {{ add $drain 20 }}
+      {{- end }}
       {{- include "zae.podSettings" .root | nindent 6 }}
       containers:
         - name: {{ .container }}
@@ -61,6 +65,9 @@ spec:
             {{- end }}
             {{- if and $api (not $sqlite) }}
             - --shutdown-delay=5s
+            {{- end }}
+            {{- if $api }}
+            - --drain-timeout={{ $drain }}s
             {{- end }}
             {{- if and $all.compat (has .component (list "api" "operator")) }}
             - --compat={{ $all.compat }}

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -89,9 +90,12 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err := in.preflight(ctx, a, o); err != nil {
 		return err
 	}
-	plan := installPlan{Plan: in.plan(), Addresses: in.addresses}
+	plan := installPlan{Plan: in.plan(), Addresses: in.addresses, Interruption: in.interruption()}
 	in.PrintPlan(a.Err, plan.Plan)
 	printAddressChanges(a.Err, plan.Addresses)
+	if plan.Interruption != "" {
+		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "Downtime:"), plan.Interruption)
+	}
 	if o.DryRun {
 		return o.PrintResult(a, in.Release, releaseName, plan, "planned")
 	}

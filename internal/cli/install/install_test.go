@@ -57,7 +57,8 @@ func TestExport_Options(t *testing.T) {
 		"--set fetchProxy.url=http://proxy.invalid,fetchProxy.noProxy={a,b},fetchProxy.credentialsSecret=proxy": {
 			"--fetch-proxy=http://proxy.invalid", "--fetch-no-proxy=a,b", "name: ZAE_PROXY_PASSWORD",
 		},
-		"--export=values": {"privateCA:"},
+		"--set api.drainSeconds=300": {"--drain-timeout=300s", "terminationGracePeriodSeconds: 320"},
+		"--export=values":            {"privateCA:"},
 		"-n 123 --set services.enabled=true,templates.enabled=true,openshift=true": {`namespace: "123"`, "zae-api-capabilities.123", "!fsGroup"},
 		"--set operator.allNamespaces=true,api.enabled=false":                      {"kind: ClusterRole ", "!--watch-namespace", "!zae-api", "!kind: Zaentrum"},
 		"--set ingress.enabled=true,apps.domain=apps.invalid:8443,apps.tlsSecret=wildcard": {

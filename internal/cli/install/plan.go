@@ -1,7 +1,9 @@
 package install
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/cli/helmcmd"
@@ -20,6 +22,8 @@ const (
 type installPlan struct {
 	*templates.Plan
 	Addresses []addressChange `json:"addresses,omitempty"`
+	// Interruption explains why applications will be unavailable, if they will.
+	Interruption string `json:"interruption,omitempty"`
 }
 
 func (in *installation) plan() *templates.Plan {
@@ -48,6 +52,30 @@ func (in *installation) plan() *templates.Plan {
 	}
 	helmcmd.ListData(plan, nil)
 	return plan
+}
+
+// interruption describes how the plan interrupts applications, all of which the API server proxies, or returns "".
+func (in *installation) interruption() string {
+	const stopped = "all applications become unavailable, because no API server remains"
+	i := slices.IndexFunc(in.targets, func(t target) bool { return t.ID().Kind == kindDeployment && t.ID().Name == apiName })
+	if i < 0 {
+		if deploys(in.Stored, apiName) {
+			return stopped
+		}
+		return ""
+	}
+	api := in.targets[i]
+	scaledDown := func(deployment map[string]any) bool { return fmt.Sprint(field(deployment, "spec.replicas")) == "0" }
+	rolls := slices.ContainsFunc(in.changedFields(api), func(path string) bool { return strings.HasPrefix(path, "spec.template") })
+	switch {
+	case api.live == nil || scaledDown(api.live.Object):
+		return ""
+	case scaledDown(api.Tree):
+		return stopped
+	case rolls && field(api.Tree, "spec.strategy.type") == "Recreate":
+		return "all applications are unavailable while the API server restarts; with postgresql.url, upgrades do not interrupt them"
+	}
+	return ""
 }
 
 func change(action templates.Action, id manifest.ID, fields []string) templates.Change {

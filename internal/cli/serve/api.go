@@ -29,9 +29,6 @@ import (
 	"zaentrum.io/zae/web"
 )
 
-// drainTimeout is how long in-flight requests may take on shutdown.
-const drainTimeout = 10 * time.Second
-
 // NewAPI returns the zae serve-api command.
 func NewAPI(a *cmdutil.App) *cobra.Command { return newAPI(a, false) }
 
@@ -39,7 +36,7 @@ func newAPI(a *cmdutil.App, checkOnly bool) *cobra.Command {
 	var cmd *cobra.Command
 	var (
 		kubeconfig, listen, metrics, database, traces, compat string
-		shutdownDelay                                         time.Duration
+		shutdown                                              shutdownTimes
 		elect                                                 bool
 		o                                                     portal.Options
 	)
@@ -112,7 +109,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 				return ignoreShutdown(ctx, err)
 			}
 			o.Store = db
-			err = serveAPI(ctx, o, listen, metrics, shutdownDelay)
+			err = serveAPI(ctx, o, listen, metrics, shutdown)
 			return ignoreShutdown(ctx, errors.Join(err, db.Close()))
 		}),
 	}
@@ -122,7 +119,8 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.StringVar(&listen, "listen", ":8080", "`ADDRESS` to listen on")
 	flags.StringVar(&metrics, "metrics-addr", "", "serve /metrics on `ADDRESS` instead of --listen")
 	flags.StringVar(&compat, "compat", "", "compatibility `MODE`: platform serves the response shapes that the platform's own clients expect")
-	flags.DurationVar(&shutdownDelay, "shutdown-delay", 0, "`DURATION` to keep serving after SIGTERM, while Kubernetes removes the pod from its Service")
+	flags.DurationVar(&shutdown.delay, "shutdown-delay", 0, "`DURATION` to keep serving after SIGTERM, while Kubernetes removes the pod from its Service")
+	flags.DurationVar(&shutdown.drain, "drain-timeout", 10*time.Second, "`DURATION` that open requests may take after the shutdown delay")
 	flags.BoolVar(&elect, "leader-elect", true, "elect one replica to register addons")
 	flags.DurationVar(&o.Audit.Age, "audit-age", 365*24*time.Hour, "`DURATION` to keep audit entries")
 	flags.IntVar(&o.Audit.Entries, "audit-entries", 100_000, "maximum `NUMBER` of audit entries")
@@ -219,10 +217,10 @@ func portalConfig(config *rest.Config) *rest.Config {
 	return config
 }
 
-// serveAPI serves until shutdownDelay after stop is done. It then closes streams and WebSockets, and waits for
+// serveAPI serves until shutdown.delay after stop is done. It then closes streams and WebSockets, and waits for
 // in-flight requests.
-func serveAPI(stop context.Context, o portal.Options, listen, metrics string, shutdownDelay time.Duration) error {
-	ctx, cancel := delayShutdown(stop, shutdownDelay, o.Log)
+func serveAPI(stop context.Context, o portal.Options, listen, metrics string, shutdown shutdownTimes) error {
+	ctx, cancel := delayShutdown(stop, shutdown.delay, o.Log)
 	defer cancel()
 	o.SeparateMetrics = metrics != ""
 	server, err := portal.New(o)
@@ -252,21 +250,12 @@ func serveAPI(stop context.Context, o portal.Options, listen, metrics string, sh
 		log.Info("serving metrics", "address", listener.Addr().String())
 	}
 	group, ctx := errgroup.WithContext(ctx)
-	group.Go(func() error { return ignoreShutdown(ctx, server.Run(ctx)) })
+	drainAll := func() { drain(ctx, servers, shutdown.drain, o.Log) }
+	group.Go(func() error { return ignoreShutdown(ctx, server.RunAndDrain(ctx, drainAll)) })
 	for httpServer, listener := range servers {
 		group.Go(func() error {
 			if err := httpServer.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 				return err
-			}
-			return nil
-		})
-		group.Go(func() error {
-			<-ctx.Done()
-			finish, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTimeout)
-			defer cancel()
-			if err := httpServer.Shutdown(finish); err != nil {
-				o.Log.Warn("shutdown timed out; closing in-flight requests")
-				return httpServer.Close()
 			}
 			return nil
 		})

@@ -3,11 +3,27 @@ package serve
 import (
 	"context"
 	"log/slog"
+	"net"
 	"net/http"
 	"time"
 
 	"zaentrum.io/zae/internal/base/async"
 )
+
+// shutdownTimes is how long the server accepts new requests after SIGTERM, and how long it then waits for open ones.
+type shutdownTimes struct{ delay, drain time.Duration }
+
+// drain closes the listeners, and waits for open requests until the timeout, even though ctx is done.
+func drain(ctx context.Context, servers map[*http.Server]net.Listener, timeout time.Duration, log *slog.Logger) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
+	defer cancel()
+	for server := range servers {
+		if server.Shutdown(ctx) != nil {
+			log.Warn("shutdown timed out; closing in-flight requests")
+			_ = server.Close() // the process is exiting
+		}
+	}
+}
 
 // delayShutdown returns a context that is done delay after stop. Kubernetes sends SIGTERM while it is still removing the
 // pod from its Service, so new connections keep arriving for a moment.

@@ -39,7 +39,7 @@ func TestServeAPI_AcceptsConnectionsWhileDraining(t *testing.T) {
 	defer stop()
 	ended := make(chan error, 1)
 	go func() {
-		ended <- serveAPI(ctx, portal.Options{Store: db, Log: slog.New(slog.NewJSONHandler(log, nil))}, "127.0.0.1:0", "", 3*time.Second)
+		ended <- serveAPI(ctx, portal.Options{Store: db, Log: slog.New(slog.NewJSONHandler(log, nil))}, "127.0.0.1:0", "", shutdownTimes{delay: 3 * time.Second})
 	}()
 	address := log.until(t, "serving")["address"].(string)
 	client := &http.Client{Transport: &http.Transport{}}

@@ -82,7 +82,7 @@ func TestServeAPI_GracefulShutdown(t *testing.T) {
 	go func() {
 		ended <- serveAPI(ctx, portal.Options{
 			Store: db, Resolve: map[string]string{"example": strings.TrimPrefix(app.URL, "http://")}, Log: slog.New(slog.NewJSONHandler(log, nil)),
-		}, "127.0.0.1:0", "127.0.0.1:0", 0)
+		}, "127.0.0.1:0", "127.0.0.1:0", shutdownTimes{drain: 10 * time.Second})
 	}()
 	serving, metrics := log.until(t, "serving"), log.until(t, "serving metrics")
 	for _, line := range []map[string]any{serving, metrics} {

@@ -1,0 +1,36 @@
+package install
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestPlan_AnnouncesDowntime(t *testing.T) {
+	t.Parallel()
+	const url, postgres = "url: 'https://media.example.org', ", "postgresql: {url: 'postgres://zae@db/zae'}, "
+	const newFlag = "apps: {sessionLifetime: 1h}"
+	for _, tc := range []struct{ previous, desired, want string }{
+		{"", newFlag, "while the API server restarts"},
+		{"", "operator: {replicas: 1}", ""},
+		{postgres, postgres + newFlag, ""},
+		{postgres, "", "while the API server restarts"},
+		{"", "api: {replicas: 0}", "no API server remains"},
+		{"", "api: {enabled: false}", "no API server remains"},
+		{"api: {enabled: false}", "", ""},
+		{"api: {replicas: 0}", newFlag, ""},
+	} {
+		before, _ := newPreflight(t, url+tc.previous)
+		p, _ := newPreflight(t, url+tc.desired)
+		p.Stored = before.desired
+		for _, o := range p.desired.Objects {
+			next := target{Object: o}
+			if live, found := p.Stored.Objects.Find(o.ID()); found {
+				next.live = live.Unstructured()
+			}
+			p.targets = append(p.targets, next)
+		}
+		if got := p.interruption(); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
+			t.Errorf("from %q to %q: got %q, want %q", tc.previous, tc.desired, got, tc.want)
+		}
+	}
+}
