@@ -3,6 +3,9 @@ components:
     Addon:
       description: Addon is an entry in the addon list.
       properties:
+        access:
+          description: Who can open the addon now, in words. Omitted until it is installed.
+          type: string
         address:
           description: Set for addons registered by address.
           type: string
@@ -275,8 +278,12 @@ components:
           type: string
         route:
           $ref: '#/components/schemas/Route'
-          description: The desired route. Omitted if the spec has none, which means
-            shared.
+          description: The desired route. It includes what the spec inherits from
+            the deployed route. Omitted if there is none, which means shared.
+        routeUnconfirmed:
+          description: True if the desired route is only planned, and restricts no
+            user until it is installed.
+          type: boolean
         secretKeys:
           description: The sorted paths of the secret inputs that are set.
           items:
@@ -2067,6 +2074,10 @@ components:
     KeptObject:
       description: KeptObject is a PVC or values Secret that a removed addon left.
       properties:
+        access:
+          description: Access describes who could open the removed addon, if it was
+            isolated. A new addon of its name inherits that.
+          type: string
         addon:
           description: Addon is the name of the removed addon.
           type: string
@@ -2350,7 +2361,7 @@ components:
           description: The host, for registry checks.
           type: string
         name:
-          description: One of charts, operator or registry.
+          description: The component, such as charts, operator, registry or network.
           type: string
         note:
           description: An explanation of the result.
@@ -2395,7 +2406,8 @@ components:
         chart:
           type: string
         clearRoute:
-          description: Removes the route, which makes the addon shared.
+          description: Makes the addon shared. It removes the route, or sets the mode
+            Shared if an isolated route is deployed.
           type: boolean
         clearSecrets:
           items:
@@ -2563,7 +2575,8 @@ components:
         suggestedRoute:
           $ref: '#/components/schemas/Route'
           description: SuggestedRoute is the route that the chart suggests for a new
-            addon. It is omitted if the installation has no domain for applications.
+            addon, or that of the addon's kept data. It is omitted if the installation
+            has no domain for applications.
         valuesErrors:
           description: ValuesErrors are schema and render errors, such as a missing
             required input.
@@ -3285,7 +3298,8 @@ components:
       properties:
         access:
           description: 'Access is who may use the addon: any signed-in user (the default),
-            users with one of Roles, or anyone.'
+            users with one of Roles, or anyone. If it is omitted, deployed roles stay
+            in force.'
           type: string
         mode:
           description: Mode is Isolated for a host of its own behind zae's sign-in,
@@ -3318,7 +3332,8 @@ components:
       properties:
         access:
           description: 'Access is who may use the addon: any signed-in user (the default),
-            users with one of Roles, or anyone.'
+            users with one of Roles, or anyone. If it is omitted, deployed roles stay
+            in force.'
           type: string
         mode:
           description: Mode is Isolated for a host of its own behind zae's sign-in,

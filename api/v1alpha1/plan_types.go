@@ -64,8 +64,8 @@ type Plan struct {
 	// +optional
 	Route *RouteStatus `json:"route,omitempty"`
 
-	// SuggestedRoute is the route that the chart suggests for a new addon. It is omitted if the installation has no
-	// domain for applications.
+	// SuggestedRoute is the route that the chart suggests for a new addon, or that of the addon's kept data. It is omitted
+	// if the installation has no domain for applications.
 	// +optional
 	SuggestedRoute *Route `json:"suggestedRoute,omitempty"`
 

@@ -135,7 +135,7 @@ func (a *ZaentrumAddon) HasPendingChange() bool {
 	if !a.Spec.Suspend || deployed == nil {
 		return false
 	}
-	if !a.Spec.Route.Equal(a.DeployedRoute()) {
+	if !a.DesiredRoute().Equal(a.DeployedRoute()) {
 		return true
 	}
 	desired := AppliedChart(a.Spec.Chart)

@@ -54,7 +54,8 @@ type Route struct {
 	// Mode is Isolated for a host of its own behind zae's sign-in, or Shared for a path on the portal's origin.
 	Mode RouteMode `json:"mode"`
 
-	// Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone.
+	// Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+	// omitted, deployed roles stay in force.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
@@ -127,6 +128,37 @@ func (a *ZaentrumAddon) DeployedRoute() *Route {
 	}
 	return &a.Status.Route.Route
 }
+
+// Inherit returns r, which may be nil, with the restrictions that it omits taken from previous: the whole of an isolated
+// route, or its roles. An omitted field therefore never widens access.
+func (r *Route) Inherit(previous *Route) *Route {
+	switch {
+	case !previous.Isolated():
+		return r
+	case r == nil:
+		return previous
+	case r.Isolated() && r.Access == "" && previous.Access == AccessRoles:
+		r = r.DeepCopy()
+		r.Access, r.Roles = previous.Access, previous.Roles
+	}
+	return r
+}
+
+// Override returns r, which may be nil, with enough of its defaults set that it inherits nothing from previous.
+func (r *Route) Override(previous *Route) *Route {
+	if r.Inherit(previous).Equal(r) {
+		return r
+	}
+	if r == nil {
+		return &Route{Mode: RouteShared}
+	}
+	r = r.DeepCopy()
+	r.Access = AccessSignedIn
+	return r
+}
+
+// DesiredRoute returns spec.route with what it inherits from the deployed route, or nil.
+func (a *ZaentrumAddon) DesiredRoute() *Route { return a.Spec.Route.Inherit(a.DeployedRoute()) }
 
 // IngressPolicyName is the name of the NetworkPolicy that limits who can connect to an isolated addon.
 func IngressPolicyName(addon string) string { return ValuesObjectPrefix(addon) + "ingress" }

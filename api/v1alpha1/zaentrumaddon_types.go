@@ -74,8 +74,9 @@ type ZaentrumAddonSpec struct {
 	// +kubebuilder:validation:MaxItems=256
 	ValuesFrom []ValuesSource `json:"valuesFrom,omitempty"`
 
-	// Route is how users and other pods reach the addon. Without it, the addon is served as in the mode Shared. It is not
-	// part of a revision, so a rollback leaves it unchanged.
+	// Route is how users and other pods reach the addon. Without it, an isolated addon keeps its route, a new addon takes
+	// that of its kept data, and any other is served as in the mode Shared. It is not part of a revision, so a rollback
+	// leaves it unchanged.
 	// +optional
 	Route *Route `json:"route,omitempty"`
 

@@ -133,6 +133,10 @@ type KeptObject struct {
 	// +optional
 	Inputs []string `json:"inputs,omitempty"`
 
+	// Access describes who could open the removed addon, if it was isolated. A new addon of its name inherits that.
+	// +optional
+	Access string `json:"access,omitempty"`
+
 	// NeedsAdoption is true for a PVC that was orphaned or restored instead of kept. A new addon takes it back only when
 	// asked to adopt it.
 	// +optional

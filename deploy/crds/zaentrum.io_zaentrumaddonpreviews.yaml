@@ -111,12 +111,14 @@ spec:
                     type: integer
                   route:
                     description: |-
-                      Route is how users and other pods reach the addon. Without it, the addon is served as in the mode Shared. It is not
-                      part of a revision, so a rollback leaves it unchanged.
+                      Route is how users and other pods reach the addon. Without it, an isolated addon keeps its route, a new addon takes
+                      that of its kept data, and any other is served as in the mode Shared. It is not part of a revision, so a rollback
+                      leaves it unchanged.
                     properties:
                       access:
-                        description: 'Access is who may use the addon: any signed-in
-                          user (the default), users with one of Roles, or anyone.'
+                        description: |-
+                          Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                          omitted, deployed roles stay in force.
                         enum:
                         - SignedIn
                         - Roles
@@ -312,6 +314,10 @@ spec:
                   description: KeptObject is a PVC or values Secret that a removed
                     addon left.
                   properties:
+                    access:
+                      description: Access describes who could open the removed addon,
+                        if it was isolated. A new addon of its name inherits that.
+                      type: string
                     addon:
                       description: Addon is the name of the removed addon.
                       type: string
@@ -736,8 +742,9 @@ spec:
                     description: Route is the planned spec.route.
                     properties:
                       access:
-                        description: 'Access is who may use the addon: any signed-in
-                          user (the default), users with one of Roles, or anyone.'
+                        description: |-
+                          Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                          omitted, deployed roles stay in force.
                         enum:
                         - SignedIn
                         - Roles
@@ -815,12 +822,13 @@ spec:
                         || has(self.peers))
                   suggestedRoute:
                     description: |-
-                      SuggestedRoute is the route that the chart suggests for a new addon. It is omitted if the installation has no
-                      domain for applications.
+                      SuggestedRoute is the route that the chart suggests for a new addon, or that of the addon's kept data. It is omitted
+                      if the installation has no domain for applications.
                     properties:
                       access:
-                        description: 'Access is who may use the addon: any signed-in
-                          user (the default), users with one of Roles, or anyone.'
+                        description: |-
+                          Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                          omitted, deployed roles stay in force.
                         enum:
                         - SignedIn
                         - Roles

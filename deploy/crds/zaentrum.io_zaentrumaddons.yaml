@@ -106,12 +106,14 @@ spec:
                 type: integer
               route:
                 description: |-
-                  Route is how users and other pods reach the addon. Without it, the addon is served as in the mode Shared. It is not
-                  part of a revision, so a rollback leaves it unchanged.
+                  Route is how users and other pods reach the addon. Without it, an isolated addon keeps its route, a new addon takes
+                  that of its kept data, and any other is served as in the mode Shared. It is not part of a revision, so a rollback
+                  leaves it unchanged.
                 properties:
                   access:
-                    description: 'Access is who may use the addon: any signed-in user
-                      (the default), users with one of Roles, or anyone.'
+                    description: |-
+                      Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                      omitted, deployed roles stay in force.
                     enum:
                     - SignedIn
                     - Roles
@@ -1222,8 +1224,9 @@ spec:
                     description: Route is the planned spec.route.
                     properties:
                       access:
-                        description: 'Access is who may use the addon: any signed-in
-                          user (the default), users with one of Roles, or anyone.'
+                        description: |-
+                          Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                          omitted, deployed roles stay in force.
                         enum:
                         - SignedIn
                         - Roles
@@ -1301,12 +1304,13 @@ spec:
                         || has(self.peers))
                   suggestedRoute:
                     description: |-
-                      SuggestedRoute is the route that the chart suggests for a new addon. It is omitted if the installation has no
-                      domain for applications.
+                      SuggestedRoute is the route that the chart suggests for a new addon, or that of the addon's kept data. It is omitted
+                      if the installation has no domain for applications.
                     properties:
                       access:
-                        description: 'Access is who may use the addon: any signed-in
-                          user (the default), users with one of Roles, or anyone.'
+                        description: |-
+                          Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                          omitted, deployed roles stay in force.
                         enum:
                         - SignedIn
                         - Roles
@@ -1454,8 +1458,9 @@ spec:
                 description: Route is the deployed spec.route.
                 properties:
                   access:
-                    description: 'Access is who may use the addon: any signed-in user
-                      (the default), users with one of Roles, or anyone.'
+                    description: |-
+                      Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                      omitted, deployed roles stay in force.
                     enum:
                     - SignedIn
                     - Roles

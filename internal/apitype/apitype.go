@@ -108,7 +108,7 @@ type PatchRequest struct {
 	Suspend    *bool                    `json:"suspend,omitempty"`
 	// Replaces the route.
 	Route *v1alpha1.Route `json:"route,omitempty"`
-	// Removes the route, which makes the addon shared.
+	// Makes the addon shared. It removes the route, or sets the mode Shared if an isolated route is deployed.
 	ClearRoute bool `json:"clearRoute,omitempty"`
 	// If true, an addon that was suspended with suspendAddon stays suspended even if suspend is false.
 	KeepSuspended bool `json:"keepSuspended,omitempty"`
@@ -210,8 +210,10 @@ type AddonChart struct {
 	AutoUpdate *AutoUpdate `json:"autoUpdate,omitempty"`
 	// What changed in the planned version. Set only if an older version is deployed.
 	ReleaseNotes []ReleaseNote `json:"releaseNotes,omitempty"`
-	// The desired route. Omitted if the spec has none, which means shared.
+	// The desired route. It includes what the spec inherits from the deployed route. Omitted if there is none, which means shared.
 	Route *v1alpha1.Route `json:"route,omitempty"`
+	// True if the desired route is only planned, and restricts no user until it is installed.
+	RouteUnconfirmed bool `json:"routeUnconfirmed,omitempty"`
 	// The deployed route. Omitted if none is deployed.
 	DeployedRoute *v1alpha1.RouteStatus `json:"deployedRoute,omitempty"`
 	// Where users open the addon: a URL, or a path on the portal's origin. Omitted until it is registered with a tile.
@@ -356,6 +358,8 @@ type Addon struct {
 	// The tool that applies the resource and will revert changes made elsewhere: Flux, Argo CD, Helm, kubectl or the
 	// name of another field manager.
 	ManagedBy string `json:"managedBy,omitempty"`
+	// Who can open the addon now, in words. Omitted until it is installed.
+	Access string `json:"access,omitempty"`
 	// A newer version, as of the server's last check.
 	Update *Update `json:"update,omitempty"`
 	// Omitted unless automatic updates are on.

@@ -92,8 +92,8 @@ func TestRoute_IsNotPartOfARevision(t *testing.T) {
 		t.Errorf("after a rollback and a create, got %+v and the export %+v", doc, exported.Spec)
 	}
 	b.patchExample(`{"clearRoute":true}`)
-	if got := b.addon("example").Spec.Route; got != nil {
-		t.Errorf("the cleared route is %+v", got)
+	if got := b.addon("example").Spec.Route; !got.Equal(&v1alpha1.Route{Mode: v1alpha1.RouteShared}) {
+		t.Errorf("the cleared route is %+v, want one that requests the shared mode", got)
 	}
 }
 

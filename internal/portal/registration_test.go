@@ -451,19 +451,20 @@ func TestList_IncludesBothSources(t *testing.T) {
 	asked := func(a *v1alpha1.ZaentrumAddon) *apitype.AddonListChart {
 		return &apitype.AddonListChart{Ref: exampleRef, Version: "1.2.0", LastApplied: a.Status.LastAppliedChart}
 	}
+	const shared = "anyone (shared)"
 	want := []apitype.Addon{
 		{
 			Name: "alpha", Chart: &apitype.AddonListChart{Ref: exampleRef, Version: "1.0.0", Digest: digestB}, Suspended: true, DesiredVersion: "1.0.0",
 			Phase: v1alpha1.PhasePlanFailed, Message: "the chart is not there", Components: []v1alpha1.Component{}, ChangedAt: &alpha.CreationTimestamp,
 		},
-		{Name: "beta", Title: "beta", Address: "http://elsewhere", Registered: true, Components: []v1alpha1.Component{}, ChangedAt: &registered},
+		{Name: "beta", Title: "beta", Address: "http://elsewhere", Registered: true, Components: []v1alpha1.Component{}, ChangedAt: &registered, Access: shared},
 		{
 			Name: "beta", Title: "Example", Chart: asked(beta), Phase: v1alpha1.PhaseReady, Components: beta.Status.Components,
-			ChangedAt: &beta.CreationTimestamp, DeployedVersion: "1.2.0", DesiredVersion: "1.2.0",
+			ChangedAt: &beta.CreationTimestamp, DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", Access: shared,
 		},
 		{
 			Name: "zeta", Title: "Zeta", Chart: asked(zeta), Phase: v1alpha1.PhaseReady, Registered: true, Components: zeta.Status.Components,
-			ChangedAt: &installed, DeployedVersion: "1.2.0", DesiredVersion: "1.2.0",
+			ChangedAt: &installed, DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", Access: shared,
 		},
 	}
 	for i := range got.Addons {

@@ -43,7 +43,8 @@ type Request struct {
 	Namespace string
 	Chart     v1alpha1.ChartSource
 	Platform  *v1alpha1.Zaentrum
-	Route     *v1alpha1.Route // spec.route
+	Route     *v1alpha1.Route // spec.route, with what it inherits
+	KeptRoute *v1alpha1.Route // that of the data which a removed addon of this name left, or nil
 	Apps      values.Apps
 	// Deployed lists the digests of archives that are used even if the trust policy refuses them.
 	Deployed []string
@@ -102,6 +103,7 @@ type Checked struct {
 	// Route is the planned route, and SuggestedRoute the chart's. Either may be nil.
 	Route          *v1alpha1.RouteStatus
 	SuggestedRoute *v1alpha1.Route
+	KeptRoute      *v1alpha1.Route // the request's
 	// Objects are the rendered, undecorated objects; nil if there are values errors.
 	Objects manifest.Set
 	// Findings come from the guardrails. Notices are informational and never block.
@@ -250,7 +252,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	out.ValuesErrors = out.ValuesErrors.Sorted()
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
 	facts.Route = route
-	out.setRoutes(route)
+	out.setRoutes(route, r.KeptRoute)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
 	return out, nil
 }

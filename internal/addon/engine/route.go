@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -20,8 +21,9 @@ func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
 	return facts
 }
 
-// setRoutes records the planned route and the one that the chart suggests.
-func (c *Checked) setRoutes(route guard.RouteFacts) {
+// setRoutes records the planned route and the suggested one, which is the chart's unless kept data has one.
+func (c *Checked) setRoutes(route guard.RouteFacts, kept *v1alpha1.Route) {
+	c.KeptRoute = kept
 	if route.Spec != nil {
 		c.Route = &v1alpha1.RouteStatus{Route: *route.Spec.DeepCopy()}
 		if route.Spec.Isolated() {
@@ -39,11 +41,19 @@ func (c *Checked) setRoutes(route guard.RouteFacts) {
 	if route.URL == "" {
 		return
 	}
-	var invalid []plan.InvalidSuggestion
-	c.SuggestedRoute, invalid = plan.SuggestedRoute(c.Chart.Facts.Annotations)
+	suggested, invalid := plan.SuggestedRoute(c.Chart.Facts.Annotations)
+	c.SuggestedRoute = cmp.Or(kept, suggested)
 	for _, suggestion := range invalid {
 		c.Warnings = append(c.Warnings, suggestion.String())
 	}
+}
+
+// PlannedRoute returns the planned route, or nil.
+func (c *Checked) PlannedRoute() *v1alpha1.Route {
+	if c.Route == nil {
+		return nil
+	}
+	return &c.Route.Route
 }
 
 // manifestError explains why the manifest that a chart declares cannot be registered, or returns "".

@@ -30,7 +30,7 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 		return
 	}
 	var t ui.Table
-	t.Header("ADDON", "OBJECT", "SIZE", "TO USE IT AGAIN")
+	t.Header("ADDON", "OBJECT", "SIZE", "TO USE IT AGAIN", "ACCESS")
 	for _, k := range objects {
 		ref := v1alpha1.ObjectRef{Kind: k.Kind, Name: k.Name}
 		reuse := "zae addon add REF --name " + k.Addon
@@ -46,11 +46,11 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 		case !plan.IsData(ref) && k.Name != v1alpha1.GeneratedSecretName(k.Addon):
 			reuse += " --secret-ref PATH=" + k.Name + superseded(k, objects)
 		}
-		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse)
+		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse, ui.OrDash(k.Access))
 	}
 	t.Print(a.Out)
 	a.Err.Printf("also pass the removed addon's chart version and plain values, which can determine the names of its PVCs\n")
-	a.Err.Printf("if its access was restricted, pass --role again; the route is not kept\n")
+	a.Err.Printf("a new addon inherits the listed access; where none is listed, pass --role to restrict it\n")
 	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
 }
 

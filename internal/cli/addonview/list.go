@@ -88,7 +88,7 @@ func printList(a *cmdutil.App, doc *apitype.Addons) {
 
 func listTable(doc *apitype.Addons) ui.Table {
 	var t ui.Table
-	t.Header("NAME", "PHASE", "VERSION", "DEPLOYED", "READY", "REGISTERED", "FROM", "UPDATE")
+	t.Header("NAME", "PHASE", "VERSION", "DEPLOYED", "READY", "REGISTERED", "FROM", "UPDATE", "ACCESS")
 	for _, addon := range doc.Addons {
 		desired, deployed, from := addon.DesiredVersion, addon.DeployedVersion, addon.Address
 		if c := addon.Chart; c != nil {
@@ -97,7 +97,8 @@ func listTable(doc *apitype.Addons) ui.Table {
 				deployed = cmp.Or(deployed, c.LastApplied.Version)
 			}
 		}
-		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components), registeredText(addon.Registered, addon.RegistrationError), from, updateText(addon.Update))
+		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components),
+			registeredText(addon.Registered, addon.RegistrationError), from, updateText(addon.Update), ui.OrDash(addon.Access))
 	}
 	return t
 }

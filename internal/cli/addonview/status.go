@@ -99,9 +99,15 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	addBackupRows(a, &t, doc)
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
-	planview.AddRouteRows(&t, doc.DeployedRoute)
+	if doc.LastAppliedChart != nil {
+		planview.AddRouteRows(&t, cmp.Or(doc.DeployedRoute, &v1alpha1.RouteStatus{}))
+	}
 	if deployed := doc.Deployed(); deployed.Isolated() && doc.Route.Isolated() && !doc.Route.Equal(deployed) {
-		t.Row("pending access", apitype.DescribeAccess(doc.Route)+"; where it is narrower, the pending route already applies")
+		effect := "where it is narrower, the pending route already applies"
+		if doc.RouteUnconfirmed {
+			effect = "it applies once it is installed"
+		}
+		t.Row("pending access", apitype.DescribeAccess(doc.Route)+"; "+effect)
 	}
 	if doc.NetworkWarning != "" {
 		t.Row("network", ui.Style(ui.Changed, "warning: "+doc.NetworkWarning))
@@ -238,6 +244,7 @@ func printExternal(a *cmdutil.App, doc *apitype.Addon) {
 	t.Row("addon", doc.Name)
 	t.Field("title", doc.Title)
 	t.Row("address", doc.Address)
+	t.Field("access", doc.Access)
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
 	t.Print(a.Out)
 	a.Err.Printf("to reload its manifest: %s\n", ui.CommandLine("zae addon refresh", doc.Name))

@@ -86,6 +86,9 @@ func (r *reconciler) finalize(ctx context.Context, a *v1alpha1.ZaentrumAddon) er
 
 // cleanUp keeps what the addon's annotations ask to keep, and deletes what garbage collection does not.
 func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (err error) {
+	if err := r.recordRoute(ctx, a); err != nil {
+		return err
+	}
 	keepValues := a.KeepsValues()
 	if keepValues && !a.KeepsData() { // without the platform, the values could never be reused
 		if keepValues, err = r.hasPlatform(ctx, a.Namespace); err != nil {

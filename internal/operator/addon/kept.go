@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -70,8 +71,12 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	size, _, _ := unstructured.NestedString(u.Object, "spec", "resources", "requests", "storage")
 	var inputs []string
 	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
+	var access string
+	if route, _ := recordedRoute(u); route != nil { // the next plan reports an invalid one
+		access = apitype.DescribeAccess(route)
+	}
 	return &v1alpha1.KeptObject{
-		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs,
+		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs, Access: access,
 		NeedsAdoption: leftData && origin.Restored, CreatedAt: u.GetCreationTimestamp(),
 	}, nil
 }

@@ -39,8 +39,14 @@ func (r *reconciler) vpnEnsurer(a *v1alpha1.ZaentrumAddon, config *v1alpha1.Zaen
 func (r *reconciler) ensureIngressPolicy(ctx context.Context, a *v1alpha1.ZaentrumAddon) (err error) {
 	route := a.DeployedRoute()
 	deployed := route.Isolated()
-	if !a.Spec.Suspend && a.SpecError == "" && a.Spec.Route.Isolated() && r.apps.Enabled() && guard.ValidPeers(a.Spec.Route.Peers) {
-		route = a.Spec.Route
+	if !a.Spec.Suspend && a.SpecError == "" && r.apps.Enabled() {
+		kept, err := r.keptRoute(ctx, a)
+		if err != nil {
+			return err
+		}
+		if desired := a.DesiredRoute().Inherit(kept); desired.Isolated() && guard.ValidPeers(desired.Peers) {
+			route = desired
+		}
 	}
 	if !route.Isolated() {
 		return nil
@@ -87,7 +93,7 @@ func (r *reconciler) releasePolicies(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if c.Applied && existing.vpn != "" && !netpol.UsesVPN(c.Objects) {
 		release(netpol.VPN, !netpol.UsesVPN(c.Observed.Owned), anyPod)
 	}
-	if c.Applied && existing.ingress != "" && !a.Spec.Route.Isolated() {
+	if c.Applied && existing.ingress != "" && !c.PlannedRoute().Isolated() {
 		// After the rollout, only terminating pods are still configured for the isolated mode.
 		release(netpol.Ingress, !a.DeployedRoute().Isolated(), func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil })
 		if o.phase == v1alpha1.PhaseReady && a.DeployedRoute().Isolated() {
@@ -138,7 +144,7 @@ func policyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) (effects []st
 	default:
 		effects = append(effects, vpn+" is deleted: no pod uses the VPN any more")
 	}
-	switch desired, deployed := a.Spec.Route, a.DeployedRoute(); {
+	switch desired, deployed := p.PlannedRoute(), a.DeployedRoute(); {
 	case !desired.Isolated() && deployed.Isolated():
 		effects = append(effects, ingress+" is deleted: every pod can connect to the addon", sharedAccess)
 	case !desired.Isolated(), deployed.Isolated() && slices.EqualFunc(desired.Peers, deployed.Peers, samePeer):

@@ -92,6 +92,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	o.plan.Warnings = append(o.plan.Warnings, ignoredVersionWarning(a, p.Chart.Facts)...)
 	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
 	o.plan.Effects = append(o.plan.Effects, policyEffects(a, p)...)
+	o.noteInheritedRoute(a, p.Checked)
 	o.plan.Chart.Requested = chartAt(a, a.Spec.Chart.Digest)
 	o.plan.Adopt = display.Fit(a.Annotations[v1alpha1.AnnotationAdopt], statuslimit.MaxMessage)
 	o.plan.Replan = display.Fit(a.Annotations[v1alpha1.AnnotationReplan], statuslimit.MaxMessage)

@@ -247,6 +247,10 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return engine.Request{}, err
 	}
+	kept, err := r.keptRoute(ctx, a)
+	if err != nil {
+		return engine.Request{}, err
+	}
 	spec, err := plainValues(a)
 	if err != nil {
 		from.refuse("values", "%v", err)
@@ -255,7 +259,8 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
-		Route: a.Spec.Route, Apps: r.apps, Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a),
+		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, Apps: r.apps,
+		Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a),
 	}, nil
 }
 
@@ -338,6 +343,7 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	r.recordPrune(ctx, a, known, converged)
 	o := convergeOutcome(a, converged)
 	o.addPin(a, pin)
+	r.recordRouteOnServices(ctx, a, converged, o)
 	r.releasePolicies(ctx, a, converged, o)
 	return o, nil
 }

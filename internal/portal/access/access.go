@@ -1,4 +1,4 @@
-// Package access decides who may use an isolated addon. Both the desired and the deployed route must allow a request,
+// Package access decides who may use an isolated addon. Both the confirmed and the deployed route must allow a request,
 // so a narrower rule takes effect at once, even while the operator is down, and a wider one only once it is applied.
 package access
 
@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/proxy/apppath"
 )
@@ -43,7 +44,30 @@ func allowedByBoth(addon *v1alpha1.ZaentrumAddon, allows func(*v1alpha1.Route) b
 	if !Isolated(addon) || !allows(addon.DeployedRoute()) {
 		return false
 	}
-	return !addon.Spec.Route.Isolated() || allows(addon.Spec.Route)
+	confirmed := Confirmed(addon)
+	return !confirmed.Isolated() || allows(confirmed)
+}
+
+// Shared describes who can open an addon that is not isolated.
+const Shared = "anyone (shared)"
+
+// Describe returns who can open an addon now, or "" if it is not installed.
+func Describe(addon *v1alpha1.ZaentrumAddon) string {
+	if addon.Status.LastAppliedChart == nil {
+		return ""
+	}
+	if !Isolated(addon) {
+		return Shared
+	}
+	deployed, confirmed := addon.DeployedRoute(), Confirmed(addon)
+	text := apitype.DescribeAccess(deployed)
+	if confirmed.Isolated() && confirmed.Access != v1alpha1.AccessPublic && apitype.DescribeAccess(confirmed) != text {
+		text += ", limited by the spec to " + apitype.DescribeAccess(confirmed)
+	}
+	if len(deployed.PublicPaths) > 0 && deployed.Access != v1alpha1.AccessPublic {
+		text += "; anyone at " + strings.Join(deployed.PublicPaths, " ")
+	}
+	return text
 }
 
 // IsHostURL reports whether an app's registered base URL is a host of its own, rather than a path of the portal.

@@ -49,7 +49,7 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	owner, err := s.Store.Owner(ctx, a.Name)
 	request.Revision, request.Registered = a.Status.History[0].Revision, owner == store.OwnedByChart
 	request.VolumeClaims = a.Status.VolumeClaims
-	if !a.Spec.Route.Equal(a.DeployedRoute()) {
+	if !a.DesiredRoute().Equal(a.DeployedRoute()) {
 		request.ChangesRoute, request.Route = true, a.DeployedRoute()
 	}
 	return request, err

@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/registration"
@@ -44,9 +45,10 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
 		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback}, Replanning: replanning(a),
 		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
-		Route: a.Spec.Route, DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
+		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
 	}
 	out.Backups, out.BackupWait = a.Status.Backups, a.BackupWait()
+	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.RegistrationState = registration.StateOf(a, registered.Attempt)
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)
@@ -76,7 +78,7 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, erro
 		Metadata: apitype.ResourceMeta{Name: a.Name, Namespace: a.Namespace},
 		Spec: apitype.ResourceSpec{
 			Chart: apitype.Chart(a.Spec.Chart), ValuesFrom: a.Spec.ValuesFrom, Suspend: a.Spec.Suspend,
-			Route: a.Spec.Route, RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+			Route: a.DesiredRoute(), RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
 		},
 	}
 	out.Metadata.Annotations = map[string]string{}

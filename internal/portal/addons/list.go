@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
@@ -50,7 +51,7 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 			RegistrationError: failures[a.Name].Message, Components: nonNil(a.Status.Components),
 			ChangedAt:       changedAt(a),
 			DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
-			AutoUpdate: AutoUpdateOf(a), Backups: a.Status.Backups,
+			AutoUpdate: AutoUpdateOf(a), Backups: a.Status.Backups, Access: access.Describe(a),
 		}
 		item.Update, _ = s.updateOf(a)
 		switch item.Phase {
@@ -77,6 +78,8 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 				continue // deleted, but not unregistered yet
 			}
 			item.Chart = &apitype.AddonListChart{Ref: a.Chart.Ref, Version: a.Chart.Version, Digest: a.Chart.Digest}
+		} else {
+			item.Access = access.Shared
 		}
 		out.Addons = append(out.Addons, item)
 	}

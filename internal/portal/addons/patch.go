@@ -53,6 +53,7 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 	var source v1alpha1.ChartSource
 	var staySuspended bool
 	var from origin
+	route := in.Route
 	return mutation{
 		name: name, generation: in.Generation, secrets: secrets, rollbackTo: in.RollbackTo,
 		validate: func(addon *v1alpha1.ZaentrumAddon) (err error) {
@@ -64,6 +65,9 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 			}
 			if err := s.checkRoute(addon, in.Route); err != nil {
 				return err
+			}
+			if in.ClearRoute {
+				route = in.Route.Override(addon.DeployedRoute())
 			}
 			staySuspended = in.KeepSuspended && keepSuspended(addon)
 			if in.ValuesRevision != 0 {
@@ -88,7 +92,7 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 				spec.Values = tree
 			}
 			if in.Route != nil || in.ClearRoute {
-				spec.Route = in.Route
+				spec.Route = route
 			}
 			if in.ValuesFrom != nil {
 				spec.ValuesFrom = *in.ValuesFrom

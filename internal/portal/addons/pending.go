@@ -43,7 +43,7 @@ func pendingChange(a *v1alpha1.ZaentrumAddon) *apitype.PendingChange {
 			changes = []string{apitype.PendingValues} // the only part that may be unrecorded
 		}
 	}
-	if !a.Spec.Route.Equal(a.DeployedRoute()) {
+	if !a.DesiredRoute().Equal(a.DeployedRoute()) {
 		changes = append(changes, apitype.PendingRoute)
 	}
 	if adopts(a) {

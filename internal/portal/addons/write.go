@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -212,6 +213,7 @@ func (s *Service) prepare(ctx context.Context, m mutation, first types.UID, secr
 		rollbackTo = continueRollback(&r.Addon, &spec)
 		releaseUpdatePin(&r.Addon, &spec)
 	}
+	r.SetAnnotation(access.AnnotationPlanned, access.Planned(&r.Addon, spec))
 	generation := r.Addon.Generation
 	if changed, err = r.SetSpec(spec); changed {
 		generation++

@@ -141,7 +141,7 @@ func (c *Controller) rollBack(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 	}
 	spec, notes := addons.RestoredSpec(a, revision)
 	if request.ChangesRoute { // the previous version may not be safe with the new access
-		spec.Route, notes = request.Route, append(notes, "restoring the previous route")
+		spec.Route, notes = request.Route.Override(a.DeployedRoute()), append(notes, "restoring the previous route")
 	}
 	request.Note = strings.Join(notes, "; ")
 	return c.Audit.Background(ctx, "atomicRollback", a.Name, request.User, func(ctx context.Context) error {

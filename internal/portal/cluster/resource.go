@@ -91,7 +91,7 @@ func (r *Resource) SetSpec(spec v1alpha1.ZaentrumAddonSpec) (bool, error) {
 			fields["valuesFrom"] = spec.ValuesFrom
 		}
 	}
-	if !old.Route.Equal(spec.Route) {
+	if !old.Route.Equal(spec.Route) || !r.Addon.DesiredRoute().Equal(spec.Route.Inherit(r.Addon.DeployedRoute())) {
 		fields["route"] = nil
 		if spec.Route != nil {
 			fields["route"] = spec.Route

@@ -306,7 +306,7 @@ function Details({ doc }: { doc: AddonChart }) {
   const facts = {
     Name: doc.name,
     Address: doc.url && <code>{doc.url}</code>,
-    ...routeFacts(doc.deployedRoute ?? (appsDomain && doc.lastAppliedChart ? { mode: 'Shared' } : undefined)),
+    ...routeFacts(doc.deployedRoute ?? (doc.lastAppliedChart ? { mode: 'Shared' } : undefined)),
     Services: services.length > 0 && <Consumers ids={services} />,
     Chart: <code>{redactReference(doc.chart.ref)}</code>,
     Deployed: <Deployed doc={doc} />,

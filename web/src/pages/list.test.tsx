@@ -26,7 +26,7 @@ describe('addon list', () => {
       ],
     })
     instance.put('gamma', { registered: false, registrationError: 'the manifest names another service' })
-    instance.addresses = [{ name: 'delta', address: 'http://delta', suspended: false, registered: true, components: [] }]
+    instance.addresses = [{ name: 'delta', address: 'http://delta', access: 'anyone (shared)', suspended: false, registered: true, components: [] }]
     instance.audit = {
       entries: [
         {
@@ -54,6 +54,7 @@ describe('addon list', () => {
     expect(row('beta').textContent).toContain('beta-worker: ImagePullBackOff: not found')
     expect(row('gamma').textContent).toContain('Not registered: the manifest names another service')
     expect(screen.getByText('By address')).toBeTruthy()
+    expect(row('delta').textContent).toContain('Access: anyone (shared)')
     // No polling.
     expect(instance.requests.map((a) => `${a.method} ${a.path}`).sort()).toEqual([
       'GET /addon-charts',

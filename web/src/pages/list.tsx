@@ -262,6 +262,11 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
           {addon.title && addon.title !== addon.name ? `${addon.name} · ` : ''}
           {where}
         </span>
+        {addon.access ? (
+          <span className="small soft truncate-2" title={sanitize(addon.access)}>
+            Access: {sanitize(addon.access)}
+          </span>
+        ) : null}
       </div>
       <div className="cell-state">
         <PhaseBadge addon={addon} />
