@@ -10,7 +10,7 @@ before:
     - rm -rf dist-docs
     # Use the same flags as the binaries, to share the build cache.
     - env CGO_ENABLED=0 SOURCE_DATE_EPOCH={{ .CommitTimestamp }} go run -trimpath ./hack/gendocs dist-docs
-    - env CGO_ENABLED=0 go run -trimpath ./hack/gendeploy dist-docs/deploy {{ .Version }}
+    - env CGO_ENABLED=0 go run -trimpath -ldflags=-X=zaentrum.io/zae/deploy.Image={{ envOrDefault "RELEASE_IMAGE" "" }} ./hack/gendeploy dist-docs/deploy {{ .Version }}
 
 # RELEASE_ONLY="linux_amd64 darwin_arm64" limits the targets, for faster checks.
 builds:
@@ -23,7 +23,9 @@ builds:
     env: [CGO_ENABLED=0]
     flags: [-trimpath, -buildvcs=false]
     # Keep the build ID: Go derives the UUID that macOS requires from it.
-    ldflags: ["-s -w -X zaentrum.io/zae/internal/cli.Version={{ .Version }} -X zaentrum.io/zae/internal/cli.Commit={{ .FullCommit }}"]
+    ldflags:
+      - -s -w -X zaentrum.io/zae/internal/cli.Version={{ .Version }} -X zaentrum.io/zae/internal/cli.Commit={{ .FullCommit }}
+      - -X zaentrum.io/zae/deploy.Image={{ envOrDefault "RELEASE_IMAGE" "" }}
     mod_timestamp: "{{ .CommitTimestamp }}"
     hooks:
       post: # a container image
@@ -129,6 +131,6 @@ snapshot:
 changelog:
   disable: true
 
-# The maintainer uploads the files in dist manually.
+# .github/workflows/release.yaml publishes the files in dist.
 release:
   disable: true

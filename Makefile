@@ -75,6 +75,14 @@ install: bin/zae ## build zae and install it in PREFIX/bin; PREFIX=/usr/local
 image: bin/zae ## build the container image, bin/zae.image.tar
 	SOURCE_DATE_EPOCH=$$(git log -1 --format=%ct) go run ./hack/image bin/zae bin/zae.image.tar '$(VERSION)'
 
+bin/zae-linux-%: page FORCE
+	GOOS=linux GOARCH=$* go build -ldflags '$(LDFLAGS)' -o $@ ./cmd/zae
+
+ARCH = amd64
+.PHONY: deploy
+deploy: bin/zae bin/zae-linux-$(ARCH) ## build zae for a cluster's nodes and run zae install; ARCH=amd64, ARGS='--push-image REGISTRY'
+	bin/zae install --image-binary bin/zae-linux-$(ARCH) $(ARGS)
+
 .PHONY: FORCE
 FORCE:
 
@@ -150,6 +158,10 @@ snapshot: page $(GORELEASER) $(CYCLONEDX) ## build the release artifacts of this
 .PHONY: release
 release: page $(GORELEASER) $(CYCLONEDX) ## build the release artifacts of the current tag
 	$(RELEASE)
+
+.PHONY: publish
+publish: ## push the image and the chart that make release built with the same RELEASE_IMAGE=HOST/PATH
+	go run ./hack/publish '$(or $(RELEASE_IMAGE),$(error set RELEASE_IMAGE))' dist-docs/deploy/chart.tgz dist/*.image.tar
 
 # The second build uses another directory, umask and time zone. FRESH=1 also gives it an empty build cache;
 # RELEASE_ONLY=linux_amd64 limits both builds to one platform.

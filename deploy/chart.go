@@ -20,6 +20,9 @@ import (
 //go:embed chart/Chart.yaml chart/values.* all:chart/templates crds/*.yaml crds/services monitoring
 var files embed.FS
 
+// Image is the repository of a published release's image, and the chart's default. It is set with -ldflags -X.
+var Image string
+
 // Archive packages the chart for a version of zae.
 func Archive(version string) (*chart.Archive, error) {
 	var packed []chart.File
@@ -28,8 +31,11 @@ func Archive(version string) (*chart.Archive, error) {
 			return err
 		}
 		data, err := files.ReadFile(path)
-		if path == "chart/Chart.yaml" {
+		switch path {
+		case "chart/Chart.yaml":
 			data = []byte(setVersion(string(data), version))
+		case "chart/values.yaml":
+			data = []byte(DefaultValues)
 		}
 		packed = append(packed, chart.File{Name: strings.TrimPrefix(path, "chart/"), Data: data})
 		return err
@@ -57,11 +63,11 @@ func Schema() (*inputs.Schema, error) {
 }
 
 // DefaultValues is the chart's values.yaml, which documents the options.
-//
-//go:embed chart/values.yaml
-var DefaultValues string
+var DefaultValues = strings.Replace(valuesFile, "\nimage: \"\"", "\nimage: "+strconv.Quote(Image), 1)
 
 var (
+	//go:embed chart/values.yaml
+	valuesFile string
 	//go:embed crds/tenancy/*_tenants.yaml
 	tenantCRD string
 	//go:embed crds/tenancy/*_integrationconfigs.yaml

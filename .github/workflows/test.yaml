@@ -48,6 +48,23 @@ jobs:
           sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring
       - run: make ${{ github.event_name == 'schedule' && 'test-slow' || 'test test-ci' }}
 
+  audit:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+      - uses: mamba-org/setup-micromamba@v2
+      - name: actionlint
+        run: |
+          micromamba create -qy --override-channels -c conda-forge -p "$RUNNER_TEMP/actionlint" actionlint
+          "$RUNNER_TEMP/actionlint/bin/actionlint"
+      - run: go run golang.org/x/vuln/cmd/govulncheck@latest ./cmd/zae
+
   test-node:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 60 }}
@@ -72,8 +89,11 @@ jobs:
           go-version-file: go.mod
           cache-dependency-path: "**/go.sum"
       - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
       - name: make test-node
         # containerd's overlay mounts cannot be on the container's own overlay file system.
         run: |
           git config --global --add safe.directory "$PWD"
-          TMPDIR="$RUNNER_TEMP" make test-node PAGE=no
+          TMPDIR="$RUNNER_TEMP" make test-node

@@ -20,7 +20,6 @@ import (
 )
 
 const exampleValues = `
-image: zae
 url: https://media.example.org
 issuer: https://media.example.org/auth/realms/zaentrum
 services: {enabled: true, createNamespace: false}
@@ -105,6 +104,7 @@ func (m plainManifest) render(version string) (string, error) {
 	if err := yaml.Unmarshal([]byte(exampleValues+m.values), &spec.Values); err != nil {
 		return "", err
 	}
+	spec.Values["image"] = cmp.Or(deploy.Image, "zae")
 	rendered, err := helmrelease.Preview(spec)
 	if err != nil {
 		return "", err
