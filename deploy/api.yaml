@@ -107,6 +107,7 @@ spec:
         app.kubernetes.io/name: zae-api
     spec:
       serviceAccountName: zae-api
+      terminationGracePeriodSeconds: 30
       enableServiceLinks: false # a Service name could otherwise override KUBERNETES_SERVICE_PORT
       securityContext:
         runAsNonRoot: true
@@ -123,6 +124,7 @@ spec:
             - --public-origin=https://media.example.org
             - --database=/var/lib/zae/registry.db
             - --metrics-addr=:9090
+            - --drain-timeout=10s
           env:
             - name: POD_NAMESPACE
               valueFrom:

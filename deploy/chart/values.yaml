@@ -1,4 +1,4 @@
-# The zae image. Without a tag or digest, the tag is the chart's appVersion. Required.
+# The zae image. Without a tag or digest, the tag is the chart's appVersion. A published release defaults to its own image.
 image: ""
 # Names of pull Secrets, which must exist in each component's namespace.
 imagePullSecrets: []
@@ -19,12 +19,15 @@ fetchProxy:
   noProxy: []
   # A Secret with the keys username and password, in each component's namespace.
   credentialsSecret: ""
-# Let OpenShift assign the pods' group.
+# Let OpenShift assign the pods' group, and use only prefixes in the Ingress.
 openshift: false
 # These apply to every component.
 hostAliases: []
 nodeSelector: {}
 tolerations: []
+affinity: {}
+priorityClassName: ""
+podAnnotations: {}
 extraArgs: []
 
 # The addon operator.
@@ -45,13 +48,15 @@ operator:
 # The API server and the settings page.
 api:
   enabled: true
-  # More than one requires PostgreSQL.
+  # More than one requires PostgreSQL. They get a PodDisruptionBudget, and are spread over nodes.
   replicas: 1
   # How long a replica that is stopping waits for open requests, such as downloads. 0 selects 60, or 10 with SQLite, where
   # the next replica starts only afterwards.
   drainSeconds: 0
   # Create the Service portal-api in addition to zae-api.
   portalService: true
+  # For the Service zae-api, such as the settings of a cloud load balancer.
+  serviceAnnotations: {}
   # Let admins read the logs of addon pods. The Role then covers the logs of every pod in the namespace.
   logs: true
   # The networks of your ingress controller, as CIDRs. Addons then see the client's address in X-Forwarded-For.
@@ -153,6 +158,8 @@ ingress:
   className: ""
   tlsSecret: ""
   annotations: {}
+  # One Ingress for both hosts, for a controller that creates a load balancer per Ingress.
+  combined: false
 
 # The same routes for the Gateway API. The Gateway terminates TLS.
 httpRoute:

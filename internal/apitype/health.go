@@ -25,7 +25,7 @@ type Checks struct {
 
 // PartCheck is the result of checking one component.
 type PartCheck struct {
-	// One of charts, operator or registry.
+	// The component, such as charts, operator, registry or network.
 	Name string `json:"name"`
 	// The host, for registry checks.
 	About string     `json:"about,omitempty"`

@@ -91,6 +91,7 @@ func TestRoute_IsNotPartOfARevision(t *testing.T) {
 	if doc := b.getExample(); !route.Equal(doc.Route) || !route.Equal(doc.Deployed()) || !route.Equal(exported.Spec.Route) || doc.NetworkWarning != "open" {
 		t.Errorf("after a rollback and a create, got %+v and the export %+v", doc, exported.Spec)
 	}
+	b.must(b.bodyContains(apitype.PathCheck, `{"name":"network","state":"failed"`))
 	b.patchExample(`{"clearRoute":true}`)
 	if got := b.addon("example").Spec.Route; !got.Equal(&v1alpha1.Route{Mode: v1alpha1.RouteShared}) {
 		t.Errorf("the cleared route is %+v, want one that requests the shared mode", got)

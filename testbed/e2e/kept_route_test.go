@@ -43,7 +43,7 @@ spec: {chart: {ref: %q, version: 1.0.0}, %s}`, h.ref("ledger"), route))
 	}
 	remove := func(flags ...string) {
 		t.Helper()
-		h.zae(0, append([]string{"addon", "remove", "ledger", "--yes"}, flags...)...)
+		h.zae(0, append([]string{"addon", "remove", "ledger", "--yes", "--wait"}, flags...)...)
 		h.eventually("the addon is deleted", func() bool { return len(h.list("zaddon,deploy,service", "")) == 0 })
 	}
 	const page = "/portal/app/ledger/.well-known/openid-configuration" // the provider stands in for every Service
@@ -77,11 +77,11 @@ spec: {chart: {ref: %q, version: 1.0.0}, %s}`, h.ref("ledger"), route))
 	remove("--keep-data")
 	h.checkOutput(h.zae(0, "addon", "list", "--kept"), "ledger-data .* users with the role hr")
 	add := []string{"addon", "add", h.ref("ledger"), "--version", "1.0.0"}
-	h.checkOutput(h.zae(0, append(add, "--access", "public", "--plan-only")...), "it was isolated, for users with the role hr")
+	h.checkOutput(h.zae(0, append(add, "--access", "public", "--plan-only", "--yes")...), "it was isolated, for users with the role hr")
 	remove("--keep-data")
 	h.checkOutput(h.zae(0, append(add, "--yes", "--wait")...), "the kept data keeps its route")
 	wantPrivate("after a second add")
-	h.zae(0, "addon", "upgrade", "ledger", "--role", "finanse", "--plan-only")
+	h.zae(0, "addon", "upgrade", "ledger", "--role", "finanse", "--plan-only", "--yes")
 	h.checkOutput(h.zae(0, "addon", "status", "ledger"), "finanse; it applies once it is installed")
 
 	remove("--keep-data")

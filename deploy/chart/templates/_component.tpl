@@ -37,8 +37,11 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: {{ $name }}
-      {{- if or $all.privateCA $own.catalog $trust }}
+      {{- if or $all.privateCA $own.catalog $trust $all.podAnnotations }}
       annotations:
+        {{- with $all.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         {{- with $all.privateCA }}
         checksum/ca: {{ sha256sum . | quote }}
         {{- end }}
@@ -55,6 +58,19 @@ spec:
       terminationGracePeriodSeconds: {{ add $drain 20 }}
       {{- end }}
       {{- include "zae.podSettings" .root | nindent 6 }}
+      {{- with $all.affinity }}
+      affinity: {{ toJson . }}
+      {{- end }}
+      {{- if and $api (gt (int $own.replicas) 1) }}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          matchLabelKeys: [pod-template-hash]
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: {{ $name }}
+      {{- end }}
       containers:
         - name: {{ .container }}
           image: {{ include "zae.image" .root }}

@@ -40,13 +40,16 @@ spec:
       storage: {{ .values.size }}
 {{- end }}
 
-{{/* A Service for the API. Arguments: name, namespace. */}}
+{{/* A Service for the API. Arguments: name, namespace, annotations. */}}
 {{- define "zae.apiService" -}}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ .name }}
   namespace: {{ .namespace }}
+  {{- with .annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
   selector:
     app.kubernetes.io/name: zae-api
@@ -71,7 +74,7 @@ imagePullSecrets:
   - name: {{ quote . }}
   {{- end }}
 {{- end }}
-{{- range $field, $value := pick .Values "hostAliases" "nodeSelector" "tolerations" }}
+{{- range $field, $value := pick .Values "hostAliases" "nodeSelector" "priorityClassName" "tolerations" }}
 {{- if $value }}
 {{ $field }}: {{- toYaml $value | nindent 2 }}
 {{- end }}
@@ -91,8 +94,14 @@ securityContext:
 - name: zae-api
   host: {{ (include "zae.url" . | urlParse).hostname | quote }}
   tlsSecret: {{ quote .Values.ingress.tlsSecret }}
+  {{- $standalone := and .Values.platform.create (not .Values.compat) }}
+  {{- if and $standalone .Values.openshift }}
+  prefixes: [/] # OpenShift skips exact paths
+  exact: []
+  {{- else }}
   prefixes: [/api/portal, /portal/app, /portal/settings/addons]
-  exact: {{ and .Values.platform.create (not .Values.compat) | ternary "[/, /portal]" "[]" }}
+  exact: {{ $standalone | ternary "[/, /portal]" "[]" }}
+  {{- end }}
 {{- with .Values.apps.domain }}
 - name: zae-apps
   host: {{ splitList ":" . | first | print "*." | quote }}

@@ -63,7 +63,7 @@ subjects:
   - kind: ServiceAccount
     name: zae-api
 ---
-{{ include "zae.apiService" (dict "name" "zae-api" "namespace" $ns) }}
+{{ include "zae.apiService" (dict "name" "zae-api" "namespace" $ns "annotations" .Values.api.serviceAnnotations) }}
 {{- if not .Values.postgresql.url }}
 {{- if gt (int .Values.api.replicas) 1 }}
 {{- fail "api.replicas above 1 requires postgresql.url" }}

@@ -1,22 +1,31 @@
 {{- if and .Values.api.enabled .Values.ingress.enabled }}
-{{- range $route := include "zae.routes" . | fromYamlArray }}
+{{- range $routes := include "zae.routes" . | fromYamlArray | chunk (ternary 2 1 (not (empty .Values.ingress.combined))) }}
+{{- $hostsBySecret := dict }}
+{{- range $routes }}
+{{- if .tlsSecret }}
+{{- $_ := append (get $hostsBySecret .tlsSecret | default list) .host | set $hostsBySecret .tlsSecret }}
+{{- end }}
+{{- end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ .name }}
+  name: {{ (first $routes).name }}
   namespace: {{ toYaml $.Release.Namespace }}
   annotations: {{ toJson $.Values.ingress.annotations }}
 spec:
   {{- with $.Values.ingress.className }}
   ingressClassName: {{ quote . }}
   {{- end }}
-  {{- with .tlsSecret }}
+  {{- with $hostsBySecret }}
   tls:
-    - hosts: [{{ quote $route.host }}]
-      secretName: {{ quote . }}
+    {{- range $secret, $hosts := . }}
+    - hosts: {{ toJson $hosts }}
+      secretName: {{ quote $secret }}
+    {{- end }}
   {{- end }}
   rules:
+    {{- range $route := $routes }}
     - host: {{ quote .host }}
       http:
         paths:
@@ -26,5 +35,6 @@ spec:
             backend:
               service: {name: zae-api, port: {name: http}}
           {{- end }}
+    {{- end }}
 {{- end }}
 {{- end }}

@@ -64,6 +64,7 @@ An addon that was registered by address is only unregistered and keeps running.`
 	cmd.Flags().BoolVar(&keepData, "keep-data", false, "keep the PVCs for a reinstall; implies --keep-values")
 	cmd.Flags().BoolVar(&o.KeepValues, "keep-values", false, "keep secret inputs and generated values for a reinstall")
 	o.register(cmd.Flags(), false)
+	cmd.Flags().BoolVar(&o.wait, "wait", true, "wait until the addon is deleted")
 	o.registerDryRun(cmd.Flags())
 	return cmd
 }
@@ -139,7 +140,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		return fault.New(fault.Unavailable, "%s is being removed, but the server did not confirm that its data is kept", name).
 			WithHint("to check: zae addon list --kept")
 	}
-	if removed.Doc.Resource {
+	if removed.Doc.Resource && o.wait {
 		if err := waitDeleted(ctx, a, ch.c, name, o.timeout); err != nil {
 			return err
 		}

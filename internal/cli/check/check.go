@@ -27,12 +27,12 @@ func New(a *cmdutil.App) *cobra.Command {
 		Short: "check the server, your sign-in and the operator",
 		Long: `Check that the server is reachable, you are signed in as an admin, chart addons are enabled, the
 operator is running and it can reach the registries of installed addons. A result of "unknown" is
-not a failure.
+not a failure. The network check fails if other pods can connect to an isolated addon.
 
 With a chart REF, also check that the operator can pull that chart. zae creates a temporary addon
 named check-…, which is planned but never installed, and removes it afterwards.
 
-Exit status (first failure wins): 0 all passed; 1 the operator, a registry or the database failed;
+Exit status (first failure wins): 0 all passed; 1 operator, registry, network or database failed;
 3 chart addons or the cluster are unavailable; 4 the server or issuer is unreachable; 5 not signed
 in, or not an admin.`,
 		Example: `  zae check --url https://media.example.org
@@ -185,6 +185,8 @@ func failureHint(res apitype.PartCheck) string {
 		return ""
 	case res.Name == "operator":
 		return "check the zae-operator pods and their logs"
+	case res.Name == "network":
+		return "use a network plugin that enforces NetworkPolicies, and remove any policy that admits all pods"
 	case res.Name == "registry":
 		return "for details, run zae addon status NAME for one of these addons"
 	default:

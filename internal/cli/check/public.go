@@ -67,6 +67,10 @@ func checkSettingsPage(ctx context.Context, a *cmdutil.App, i client.Instance, i
 	if err != nil || config.Status != http.StatusOK {
 		return checkPage(name, config, err, false)
 	}
+	if page, err := a.AnonymousClient(i).Fetch(ctx, name); err == nil && page.Status == http.StatusNotImplemented {
+		return warning(name, "the server was built without the page, so no user can sign in to an isolated addon",
+			"install Node.js, build zae again and run zae install")
+	}
 	provider, err := client.ParsePublicInstance(issuer)
 	if err != nil || strings.HasPrefix(issuer+"/", i.String()+"/") {
 		return passed(name, "the page is served")

@@ -100,3 +100,6 @@ func (f *ValueFlags) Merge(ctx context.Context, a *cmdutil.App, schema *inputs.S
 	}
 	return loaded.ApplyTo(previous), nil
 }
+
+// Confirmed reports whether --yes was passed.
+func (f *ChangeFlags) Confirmed() bool { return f.yes }

@@ -25,6 +25,9 @@ func checkArguments(ctx context.Context, objects manifest.Set, values map[string
 			continue
 		}
 		f := fault.From(err)
+		if strings.HasPrefix(err.Error(), "addonBackups.") { // these flags are checked together, and the error names the value
+			return fault.New(fault.Invalid, "%s", err)
+		}
 		message := fmt.Sprintf("%s would not start: %s", o.ID().Name, strings.TrimPrefix(err.Error(), "portal: "))
 		// The argument at fault is the first one that causes this error.
 		for i := 1; i < len(args); i++ {
@@ -66,6 +69,7 @@ func commandLine(deployment manifest.Object) (args []string, env map[string]stri
 var valueByFlag = map[string]string{
 	"--update-interval": "catalog.updateInterval", "--public-origin": "url", "--issuer": "issuer", "--apps-url": "apps.domain",
 	"--session-lifetime": "apps.sessionLifetime", "--trusted-proxy": "api.trustedProxies", "--fetch-proxy": "fetchProxy.url",
+	"--backup-max-downtime": "addonBackups.maxDowntime",
 }
 
 // valuePath returns the path of the value that produced an argument, or else the flag.

@@ -37,6 +37,7 @@ func runExport(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 		if err := o.push.run(ctx, a); err != nil {
 			return err
 		}
+		o.push.warnIfPrivate(ctx, a, spec.Values)
 	}
 	var objects manifest.Set
 	if o.export != "objects" {

@@ -23,16 +23,23 @@ import (
 type imagePush struct {
 	registry, binary string
 	loopback         []string
+	storeLogin       bool
 
 	// Set by build.
 	image        v1.Image
 	ref          chart.Reference
 	pinned, arch string
+	hasPage      bool
+
+	login []byte // set by addPullSecret
 }
+
+const hintLinuxBinary = "in a checkout, run make deploy ARCH=amd64 (or arm64) ARGS='FLAGS'; or pass the nodes' Linux binary with --image-binary"
 
 func (p *imagePush) register(flags *pflag.FlagSet) {
 	flags.StringVar(&p.registry, "push-image", "", "build an image of zae, push it to `REGISTRY`/zae and deploy it")
 	flags.StringVar(&p.binary, "image-binary", "", "`FILE` with the Linux binary of this version, for --push-image (default: this binary)")
+	flags.BoolVar(&p.storeLogin, "store-registry-login", false, "store your login for the registry of --push-image as a pull Secret")
 	cmdutil.RegisterLoopback(flags, &p.loopback)
 }
 
@@ -49,8 +56,10 @@ func (p *imagePush) build(version string) (err error) {
 		p.image, err = image.Build(program, version, time.Unix(0, 0).UTC())
 	}
 	if err != nil {
-		return fault.New(fault.Usage, "cannot build the image: %s", err).WithHint("pass the zae binary from a Linux release archive with --image-binary")
+		return fault.New(fault.Usage, "cannot build the image: %s", err).WithHint(hintLinuxBinary)
 	}
+	// An embedded file's name is in the binary. As a literal, it would be in every binary.
+	p.hasPage = bytes.Contains(program, fmt.Appendf(nil, "dist/%s.html", "index"))
 	digest, err := p.image.Digest()
 	if err != nil {
 		return err

@@ -32,9 +32,9 @@ func NewInstall(a *cmdutil.App) *cobra.Command {
 checks the values and the cluster, shows a plan, asks for confirmation, waits for the rollout and
 tries the public URL. It changes nothing that zae does not own, unless you pass --take-over.
 
-A first installation needs an image, the public --url and an --issuer, and asks for them on a
-terminal. Run it again to upgrade; the previous values are kept, also after zae uninstall.
---export=values lists all options.`,
+A first installation needs the public --url, an --issuer and, unless zae is a published release, an
+image. It asks for them on a terminal. Run it again to upgrade; the previous values are kept, also
+after zae uninstall. --export=values lists all options.`,
 		Example: `  zae install --push-image registry.example.org/tools --url https://media.example.org \
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
   zae install --set templates.enabled=true --dry-run
@@ -68,6 +68,8 @@ func (o *installOptions) validate() error {
 		return fault.New(fault.Usage, "--image and --push-image are mutually exclusive")
 	case o.push.binary != "" && o.push.registry == "":
 		return fault.New(fault.Usage, "--image-binary requires --push-image")
+	case o.push.storeLogin && (o.push.registry == "" || o.export != ""):
+		return fault.New(fault.Usage, "--store-registry-login requires --push-image, and cannot be combined with --export")
 	case o.export != "" && o.Kube.Kubeconfig+o.Kube.Context != "":
 		return fault.New(fault.Usage, "--export uses no cluster, so --kubeconfig and --context do not apply").WithHint("pass them to the command that applies the output")
 	case o.export != "" && len(o.takeOver) > 0:
@@ -112,9 +114,20 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err := o.push.run(ctx, a); err != nil {
 		return err
 	}
+	if o.push.warnIfPrivate(ctx, a, in.spec.Values) && a.Interactive() && !o.Confirmed() && !unchanged {
+		if err := in.offerPullSecret(ctx, a, &o.push); err != nil {
+			return err
+		}
+	}
+	if err := in.storeLogin(ctx, o.push.login); err != nil {
+		return err
+	}
 	if !unchanged {
 		if err := in.apply(ctx); err != nil {
 			return cmp.Or(context.Cause(ctx), cmdutil.KubeError(err))
+		}
+		if err := in.storeLogin(ctx, o.push.login); err != nil { // for the namespaces that are new
+			return err
 		}
 	}
 	if o.wait {

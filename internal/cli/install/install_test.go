@@ -57,8 +57,18 @@ func TestExport_Options(t *testing.T) {
 		"--set fetchProxy.url=http://proxy.invalid,fetchProxy.noProxy={a,b},fetchProxy.credentialsSecret=proxy": {
 			"--fetch-proxy=http://proxy.invalid", "--fetch-no-proxy=a,b", "name: ZAE_PROXY_PASSWORD",
 		},
-		"--set api.drainSeconds=300": {"--drain-timeout=300s", "terminationGracePeriodSeconds: 320"},
-		"--export=values":            {"privateCA:"},
+		"--set api.drainSeconds=300":                      {"--drain-timeout=300s", "terminationGracePeriodSeconds: 320"},
+		"--set-literal apps.domain=*.Apps.Example.org.":   {"--apps-url=https://apps.example.org "},
+		"--set backup.schedule=@daily":                    {"backup.schedule has no effect without backup.claimName", "addonBackups.schedule"},
+		"--set backup.schedule=@daily,backup.claimName=b": {"!has no effect", "!PodDisruptionBudget"},
+		"--set ingress.enabled=true,openshift=true":       {"path: / pathType: Prefix", "!Exact"},
+		"--set priorityClassName=high,podAnnotations.a=b,api.serviceAnnotations.c=d --set-json affinity={\"nodeAffinity\":{}}": {
+			"priorityClassName: high", "annotations: a: b", "annotations: c: d name: zae-api", "nodeAffinity: {}",
+		},
+		"--set ingress.enabled=true,ingress.combined=true,ingress.tlsSecret=tls,apps.tlsSecret=tls,apps.domain=apps.invalid": {
+			"host: '*.apps.invalid'", "hosts: - media.invalid - '*.apps.invalid' secretName: tls", "!zae-apps",
+		},
+		"--export=values": {"privateCA:"},
 		"-n 123 --set services.enabled=true,templates.enabled=true,openshift=true": {`namespace: "123"`, "zae-api-capabilities.123", "!fsGroup"},
 		"--set operator.allNamespaces=true,api.enabled=false":                      {"kind: ClusterRole ", "!--watch-namespace", "!zae-api", "!kind: Zaentrum"},
 		"--set ingress.enabled=true,apps.domain=apps.invalid:8443,apps.tlsSecret=wildcard": {
@@ -126,6 +136,7 @@ func TestExport_RejectsInvalidInput(t *testing.T) {
 		required + "--set operator.extraArgs={--render-memory=1Mi}":                                           "invalid operator.extraArgs[0]",
 		required + "--set services.enabled=true,services.extraArgs={--capability-upgrade=all}":                "invalid services.extraArgs[0]",
 		required + "--set templates.enabled=true,templates.extraArgs={--resync=1m}":                           "requires --controllers=addons",
+		required + "--set apps.domain=apps_1.invalid":                                                         "apps.domain must be a domain name, such as",
 		required + "--set api.replicas=2":                                                                     "requires postgresql.url",
 		required + "--set postgresql.url=postgres://zae:s3cret@db/zae":                                        "must not contain a password",
 		required + "--set api.enabled=false,operator.enabled=false":                                           "all components are disabled",

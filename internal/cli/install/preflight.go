@@ -1,6 +1,7 @@
 package install
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -15,6 +16,7 @@ import (
 	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/deploy"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -38,6 +40,7 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	for _, check := range []func(context.Context) error{
 		p.checkVersion, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
 		p.checkReferences, p.checkBackupSecret, p.checkRoutes, p.checkWildcardHost, p.checkUnmanaged, p.findAddressChanges,
+		p.checkOpenShift, p.checkNetworkPolicies,
 	} {
 		if err := check(ctx); err != nil {
 			return cmdutil.KubeError(err)
@@ -134,10 +137,14 @@ func (p *preflight) checkImage(ctx context.Context) error {
 	o := p.options
 	reused := image == p.Stored.Values["image"] && o.image == "" && o.push.image == nil && !o.values.Reset
 	if reused && strings.Contains(path.Base(image), ":") && p.Stored.AppVersion != p.desired.AppVersion {
-		p.fail(fmt.Sprintf("this is zae %s, but the image is still the one installed with %s", p.desired.AppVersion, p.Stored.AppVersion), "pass --image or --push-image")
+		fix := "pass --image or --push-image"
+		if deploy.Image != "" {
+			fix += ", or --unset image for this release's own"
+		}
+		p.fail(fmt.Sprintf("this is zae %s, but the image is still the one installed with %s", p.desired.AppVersion, p.Stored.AppVersion), fix)
 		return nil
 	}
-	p.report(ui.Strong, "image", image)
+	p.report(ui.Strong, "image", cmp.Or(image, deploy.Image+":"+p.desired.AppVersion))
 	if o.push.image == nil {
 		return nil
 	}
@@ -151,7 +158,7 @@ func (p *preflight) checkImage(ctx context.Context) error {
 	switch {
 	case matching == len(nodes) || p.spec.Values["nodeSelector"] != nil:
 	case matching == 0:
-		p.fail("no node has the image's architecture, "+o.push.arch, "pass a Linux binary for the nodes with --image-binary")
+		p.fail("no node has the image's architecture, "+o.push.arch, hintLinuxBinary)
 	default:
 		p.warn("only some nodes have the image's architecture, "+o.push.arch, "set nodeSelector")
 	}

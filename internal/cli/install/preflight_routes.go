@@ -40,6 +40,9 @@ func (p *preflight) checkRoutes(ctx context.Context) error {
 					return err
 				}
 			}
+			if len(ingress.Spec.TLS) == 0 && requestsCertificate(ingress.Annotations) {
+				p.warn("cert-manager issues no certificate for "+o.ID().String()+", which names no Secret", "set ingress.tlsSecret and apps.tlsSecret")
+			}
 			for _, tls := range ingress.Spec.TLS {
 				if err := p.checkTLSSecret(ctx, tls, ingress.Annotations); err != nil {
 					return err
@@ -85,7 +88,8 @@ func (p *preflight) checkIngressClass(ctx context.Context, ingress *networkingv1
 	}
 	fix := "set ingress.className to one of: " + strings.Join(names, ", ")
 	if len(names) == 0 {
-		fix = "install an ingress controller and set ingress.className, or use httpRoute with a Gateway"
+		fix = "install an ingress controller and set ingress.className, or use httpRoute with a Gateway; " +
+			"on GKE, leave it empty and set kubernetes.io/ingress.class: gce in ingress.annotations"
 	}
 	switch {
 	case wanted != "":
@@ -106,9 +110,8 @@ func (p *preflight) checkTLSSecret(ctx context.Context, tls networkingv1.Ingress
 	if err != nil {
 		return ignoreForbidden(err)
 	}
-	if cmp.Or(annotations["cert-manager.io/cluster-issuer"], annotations["cert-manager.io/issuer"], annotations["kubernetes.io/tls-acme"]) != "" {
-		p.pass("an annotation requests the certificate in " + id.String())
-		return nil
+	if requestsCertificate(annotations) {
+		return p.checkCertificateRequest(ctx, tls, annotations)
 	}
 	if secret == nil {
 		p.warnRoute(id.String()+" does not exist", "create it, change "+value+", or set cert-manager.io/cluster-issuer in ingress.annotations")

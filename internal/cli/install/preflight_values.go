@@ -56,6 +56,8 @@ func (p *preflight) checkReferences(ctx context.Context) error {
 		switch live, err := get(ctx, p.Kube, id); {
 		case ignoreForbidden(err) != nil:
 			return err
+		case id.Name == pullSecret && p.options.push.storeLogin:
+			p.pass("your registry login will be stored in " + id.String())
 		case err == nil && live == nil:
 			p.warn(id.String()+" does not exist", "create it, or the pods that need it cannot start")
 		}

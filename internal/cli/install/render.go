@@ -37,6 +37,10 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 			return spec, fault.New(fault.Invalid, "invalid services.catalog: %s", err).WithHint("use --set-file services.catalog=FILE")
 		}
 	}
+	if err := normalizeDomain(spec.Values); err != nil {
+		return spec, err
+	}
+	warnIgnoredValues(a, spec.Values)
 	if err := checkTrustPolicy(a, spec.Values); err != nil {
 		return spec, err
 	}
@@ -44,6 +48,13 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 		return spec, err
 	}
 	if err := o.push.build(a.Version); err != nil {
+		return spec, err
+	}
+	if o.push.image != nil && !o.push.hasPage && sampleAddonURL(spec.Values) != nil {
+		return spec, fault.New(fault.Invalid, "the binary was built without the settings page, so no user could sign in to an application").
+			WithHint("install Node.js and build it again, or use a released binary")
+	}
+	if spec.Values, err = o.push.addPullSecret(spec.Values); err != nil {
 		return spec, err
 	}
 	for key, value := range map[string]string{"image": cmp.Or(o.push.pinned, o.image), "issuer": o.issuer, "url": a.Flags.URL} {
@@ -65,8 +76,10 @@ var groupUsers = map[string][]string{
 // render renders the chart, checks the servers' arguments, and returns the CRDs of disabled components separately.
 func render(ctx context.Context, spec helmrelease.Spec) (_ *helmrelease.Rendered, omitted manifest.Set, _ error) {
 	hint := "list the options with zae install --export=values"
-	if spec.Values["image"] == nil || spec.Values["url"] == nil || spec.Values["issuer"] == nil {
+	if spec.Values["image"] == nil && deploy.Image == "" {
 		hint = "a first installation needs --url, --issuer, and --image or --push-image"
+	} else if spec.Values["url"] == nil || spec.Values["issuer"] == nil {
+		hint = "a first installation needs --url and --issuer"
 	}
 	rendered, err := helmcmd.Preview(spec, hint)
 	if err != nil {

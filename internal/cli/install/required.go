@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 
+	"zaentrum.io/zae/deploy"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/prompt"
 )
@@ -27,7 +28,7 @@ func (o *installOptions) askRequired(ctx context.Context, a *cmdutil.App, tree m
 		answer   *string
 		question prompt.Question
 	}{
-		{"image", o.image == "", &o.push.registry, prompt.Question{Label: "--push-image", Help: "The registry for zae's image, such as registry.example.org/tools"}},
+		{"image", o.image == "" && deploy.Image == "", &o.push.registry, prompt.Question{Label: "--push-image", Help: "The registry for zae's image, such as registry.example.org/tools"}},
 		{"url", needsURLs, &a.Flags.URL, prompt.Question{Label: "--url", Help: "The public URL, such as https://media.example.org", Validate: isURL}},
 		{"issuer", needsURLs, &o.issuer, prompt.Question{Label: "--issuer", Help: "The OpenID issuer, such as https://id.example.org", Validate: isURL}},
 	} {

@@ -65,7 +65,7 @@ func TestPreflight_Routes(t *testing.T) {
 		{"ingress: {enabled: true, className: nginx}", true, "nginx does not exist: set ingress.className to one of: traefik"},
 		{"ingress: {enabled: true}", false, "no default IngressClass: set ingress.className"},
 		{"ingress: {enabled: true, tlsSecret: typo}", true, "typo does not exist: create it, change ingress.tlsSecret"},
-		{"ingress: {enabled: true, tlsSecret: new, annotations: {cert-manager.io/issuer: ca}}", true, ""},
+		{"ingress: {enabled: true, tlsSecret: new, annotations: {cert-manager.io/issuer: ca}}", true, "ca, which does not exist"},
 		{"ingress: {enabled: true}, apps: {domain: example.com, tlsSecret: tls}", true, ""},
 		{"ingress: {enabled: true}, apps: {domain: apps.example.com, tlsSecret: tls}", true, "does not cover *.apps.example.com: replace the certificate, or change apps.tlsSecret"},
 		{"httpRoute: {enabled: true, parentRefs: [{name: edge}]}", false, "edge does not exist: create it, or change httpRoute.parentRefs"},

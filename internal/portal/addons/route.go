@@ -10,7 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/sessions"
 )
@@ -67,4 +70,22 @@ func networkWarning(a *v1alpha1.ZaentrumAddon) string {
 		return ""
 	}
 	return c.Message
+}
+
+// networkChecks reports whether the NetworkPolicies of the isolated addons, if there are any, are enforced.
+func networkChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
+	open := namesOf(addons, func(a *v1alpha1.ZaentrumAddon) bool { return networkWarning(a) != "" })
+	unverified := namesOf(addons, func(a *v1alpha1.ZaentrumAddon) bool {
+		return access.Isolated(a) && !meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionNetworkIsolated)
+	})
+	check := apitype.PartCheck{Name: "network", State: apitype.CheckOK, Note: "other pods cannot connect to isolated addons"}
+	switch {
+	case len(open) > 0:
+		check.State, check.Note = apitype.CheckFailed, "other pods can connect, and claim to be any user, to "+fault.JoinFirst(open)
+	case len(unverified) > 0:
+		check.State, check.Note = apitype.CheckUnknown, "the isolation has not been verified for "+fault.JoinFirst(unverified)
+	case !slices.ContainsFunc(addons, access.Isolated):
+		return nil
+	}
+	return []apitype.PartCheck{check}
 }
