@@ -39,7 +39,7 @@ type FetcherOptions struct {
 	AllowLoopback []string
 	// Deny optionally forbids more addresses, such as the Kubernetes API server's. It is called concurrently, for every
 	// connection.
-	Deny func(netip.Addr) (why string, denied bool)
+	Deny func(netip.AddrPort) (why string, denied bool)
 	// Timeout limits one fetch, including all its requests. It defaults to DefaultTimeout.
 	Timeout time.Duration
 	// Proxy applies to all but loopback registries.

@@ -170,8 +170,8 @@ func TestFetch_Redirects(t *testing.T) {
 }
 
 func TestFetch_NamesRefusedAddressKind(t *testing.T) {
-	f := fetcher(t, FetcherOptions{Deny: func(a netip.Addr) (string, bool) {
-		return "the cluster's API server", a == netip.MustParseAddr("10.96.0.1")
+	f := fetcher(t, FetcherOptions{Deny: func(a netip.AddrPort) (string, bool) {
+		return "the cluster's API server", a == netip.MustParseAddrPort("10.96.0.1:443")
 	}})
 	for host, message := range map[string]string{
 		"127.0.0.1":              "a loopback address",

@@ -106,7 +106,7 @@ type guardedTransport struct {
 	client    *http.Client
 	base      *http.Transport
 	loopback  loopbackRegistries
-	deny      func(netip.Addr) (string, bool)
+	deny      func(netip.AddrPort) (string, bool)
 	retries   retries
 	proxy     func(*url.URL) (*url.URL, error)
 	userProxy bool // from the environment
@@ -171,7 +171,7 @@ func (c *guardedTransport) dial(ctx context.Context, network, addr string) (net.
 			if c.outside != nil && c.outside(ap.Addr()) {
 				return nil
 			}
-			if why := netguard.RefuseAddress(ap.Addr(), c.deny); why != "" {
+			if why := netguard.RefuseAddress(ap.Addr(), netguard.OnPort(ap.Port(), c.deny)); why != "" {
 				return refuseTo(why)
 			}
 			return nil
@@ -257,7 +257,8 @@ func (c *guardedTransport) send(req *http.Request) (*http.Response, error) {
 	}
 	sent := req
 	if proxy, _ := c.proxyFor(req); proxy != nil { // RoundTrip reports an error
-		if why := refuseHost(req.URL.Hostname(), c.deny); why != "" {
+		literal, _ := netip.ParseAddrPort(hostport(req.URL)) // deny applies only to a literal address
+		if why := refuseHost(req.URL.Hostname(), netguard.OnPort(literal.Port(), c.deny)); why != "" {
 			return nil, refuseTo(why)
 		}
 		sent = req.WithContext(context.WithValue(req.Context(), proxiedKey{}, true))

@@ -33,7 +33,7 @@ type APIServerGuard struct {
 	lastError string // last logged reason for failing to read the endpoints
 
 	mu        sync.Mutex
-	addresses map[string][]netip.Addr // the last successful result for each host and for endpointsSource
+	addresses map[string]guarded // the last successful result for each host and for endpointsSource
 }
 
 const guardTimeout = 10 * time.Second // per lookup
@@ -41,7 +41,7 @@ const guardTimeout = 10 * time.Second // per lookup
 // NewAPIServerGuard returns a guard with the current addresses. serviceHost is KUBERNETES_SERVICE_HOST, or empty
 // outside a cluster. Lookup failures are not fatal.
 func NewAPIServerGuard(ctx context.Context, config *rest.Config, serviceHost string, log *slog.Logger) *APIServerGuard {
-	g := &APIServerGuard{config: config, log: log, addresses: map[string][]netip.Addr{}}
+	g := &APIServerGuard{config: config, log: log, addresses: map[string]guarded{}}
 	for _, host := range []string{serviceHost, hostOf(config.Host)} {
 		if host != "" {
 			g.hosts = append(g.hosts, host)
@@ -63,24 +63,37 @@ func hostOf(address string) string {
 	return strings.Trim(address, "[]")
 }
 
-// Deny reports whether addr belongs to the API server, with a description for error messages.
-func (g *APIServerGuard) Deny(addr netip.Addr) (string, bool) {
+// controlPlanePorts are those of etcd, the API server, the kubelet and the other components, including the ports that k3s,
+// RKE2, MicroK8s and Talos add.
+var controlPlanePorts = []uint16{
+	2379, 2380, 2381, 2382, 6443, 6444, 9345, 10248, 10249, 10250, 10255, 10256, 10257, 10258, 10259, 16443, 19001, 25000, 50000, 50001,
+}
+
+// Deny reports whether target belongs to the control plane, with a description for error messages. An endpoint's other
+// ports are allowed, because on a small cluster that machine also serves registries and databases.
+func (g *APIServerGuard) Deny(target netip.AddrPort) (string, bool) {
 	const description = "the cluster's API server"
-	addr = addr.Unmap()
+	addr := target.Addr().Unmap()
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	for _, addrs := range g.addresses {
-		if slices.ContainsFunc(addrs, func(known netip.Addr) bool { return known.Unmap() == addr }) {
+	for _, known := range g.addresses {
+		samePort := slices.Contains(known.ports, target.Port()) || known.ports == nil || target.Port() == 0
+		if samePort && slices.ContainsFunc(known.addrs, func(a netip.Addr) bool { return a.Unmap() == addr }) {
 			return description, !addr.IsLoopback() // the fetcher has its own policy for loopback addresses
 		}
 	}
 	return description, false
 }
 
-func (g *APIServerGuard) set(source string, addrs []netip.Addr) {
+type guarded struct {
+	addrs []netip.Addr
+	ports []uint16 // nil means all
+}
+
+func (g *APIServerGuard) set(source string, addresses guarded) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.addresses[source] = addrs
+	g.addresses[source] = addresses
 }
 
 // maxBackoffTicks caps the backoff after failing to read the endpoints.
@@ -132,7 +145,7 @@ func (g *APIServerGuard) resolveHosts(ctx context.Context) {
 	defer cancel()
 	for _, host := range g.hosts {
 		if addrs, err := net.DefaultResolver.LookupNetIP(ctx, "ip", host); err == nil {
-			g.set(host, addrs)
+			g.set(host, guarded{addrs: addrs})
 		}
 	}
 }
@@ -154,7 +167,7 @@ func (g *APIServerGuard) readEndpoints(ctx context.Context) bool {
 	return err == nil
 }
 
-func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
+func addressesOf(slice *discoveryv1.EndpointSlice) guarded {
 	var addrs []netip.Addr
 	for _, endpoint := range slice.Endpoints {
 		for _, text := range endpoint.Addresses {
@@ -163,7 +176,14 @@ func addressesOf(slice *discoveryv1.EndpointSlice) []netip.Addr {
 			}
 		}
 	}
-	return addrs
+	ports := slices.Clone(controlPlanePorts)
+	for _, p := range slice.Ports {
+		if p.Port == nil { // all ports
+			return guarded{addrs: addrs}
+		}
+		ports = append(ports, uint16(*p.Port))
+	}
+	return guarded{addrs, ports}
 }
 
 // logOnce logs a failure to read the endpoints, unless the reason is unchanged.

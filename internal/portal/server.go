@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/portal/addons"
 	"zaentrum.io/zae/internal/portal/atomicinstall"
@@ -81,7 +82,8 @@ func New(o Options) (*Server, error) {
 		return nil, err
 	}
 	fetch := chart.FetcherOptions{
-		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig, Deny: o.Deny, Trust: o.Trust.ReportOnly(),
+		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig,
+		Deny: netguard.OnAllPorts(o.Deny), Trust: o.Trust.ReportOnly(),
 	}
 	if !o.NoBuiltinCatalog {
 		fetch.Builtin = o.BuiltinCharts

@@ -50,6 +50,22 @@ func RefuseAddress(a netip.Addr, deny func(netip.Addr) (string, bool)) string {
 	return ""
 }
 
+// OnPort returns the argument of RefuseAddress for a connection to one port. deny may be nil.
+func OnPort(port uint16, deny func(netip.AddrPort) (string, bool)) func(netip.Addr) (string, bool) {
+	if deny == nil {
+		return nil
+	}
+	return func(a netip.Addr) (string, bool) { return deny(netip.AddrPortFrom(a, port)) }
+}
+
+// OnAllPorts is the inverse of OnPort, for addresses that are forbidden as a whole. deny may be nil.
+func OnAllPorts(deny func(netip.Addr) (string, bool)) func(netip.AddrPort) (string, bool) {
+	if deny == nil {
+		return nil
+	}
+	return func(a netip.AddrPort) (string, bool) { return deny(a.Addr()) }
+}
+
 var (
 	compatible  = netip.MustParsePrefix("::/96")                    // IPv4-compatible, RFC 4291 §2.5.5.1
 	translated  = netip.MustParsePrefix("::ffff:0:0:0/96")          // IPv4-translated, RFC 2765

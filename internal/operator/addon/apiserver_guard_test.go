@@ -19,12 +19,13 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/base/netguard"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/test/clustertest"
 )
 
 func denies(g *operator.APIServerGuard, addr string) bool {
-	_, denied := g.Deny(netip.MustParseAddr(addr))
+	_, denied := g.Deny(netip.AddrPortFrom(netip.MustParseAddr(addr), 6443))
 	return denied
 }
 
@@ -63,13 +64,27 @@ func TestAPIServerGuard_DeniesEveryAddress(t *testing.T) {
 	apiServerIPs(t, config) // wait until they are registered
 	g := operator.NewAPIServerGuard(t.Context(), config, "10.0.0.1", slog.New(slog.DiscardHandler))
 	for _, addr := range append(apiServerIPs(t, config), "10.0.0.1", "::ffff:10.0.0.1") {
-		if why, denied := g.Deny(netip.MustParseAddr(addr)); !denied || why != "the cluster's API server" {
+		if why, denied := g.Deny(netip.AddrPortFrom(netip.MustParseAddr(addr), 6443)); !denied || why != "the cluster's API server" {
 			t.Errorf("%s is not denied", addr)
 		}
 	}
 	for _, addr := range []string{"10.0.0.2", "127.0.0.1", "198.51.100.7", "::1"} {
 		if denies(g, addr) {
 			t.Errorf("%s is the API server's", addr)
+		}
+	}
+}
+
+// It asks the guard for its decisions, and connects to none of these addresses.
+func TestAPIServerGuard_AllowsOtherPortsOfItsMachine(t *testing.T) {
+	t.Parallel()
+	config := clustertest.Config(t)
+	machine := netip.MustParseAddr(apiServerIPs(t, config)[0])
+	own := netip.MustParseAddrPort(strings.Trim(strings.TrimPrefix(config.Host, "https:"), "/")).Port()
+	g := operator.NewAPIServerGuard(t.Context(), config, "", slog.New(slog.DiscardHandler))
+	for port, want := range map[uint16]bool{own: true, 10250: true, 2379: true, 443: false, 5432: false, 9000: false} {
+		if _, denied := netguard.OnPort(port, g.Deny)(machine); denied != want {
+			t.Errorf("port %d is denied: %t, want %t", port, denied, want)
 		}
 	}
 }

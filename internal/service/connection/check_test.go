@@ -137,7 +137,7 @@ func TestVerify_Meilisearch(t *testing.T) {
 func TestGuardedDialer_RefusesLoopbackForEveryProtocol(t *testing.T) {
 	t.Parallel()
 	address := serve(t, func(http.ResponseWriter, *http.Request) { t.Error("the server received a request") })
-	dial := GuardedDialer(func(netip.Addr) (string, bool) { return "", false })
+	dial := GuardedDialer(func(netip.AddrPort) (string, bool) { return "", false })
 	for prefix, p := range map[string]*Protocol{
 		"postgres://": Postgres, "redis://": Redis, "clickhouse://": ClickHouse, "https://": ClickHouse, "http://": Meilisearch,
 	} {
