@@ -3,6 +3,7 @@ import { nameOf } from '../flow/plan-rows'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Card, Table } from '../ui'
+import { sanitize } from '../ui/text'
 import { PageHeader, backToList } from './common'
 import { Loaded } from './loaded'
 
@@ -10,6 +11,7 @@ const columns = {
   Addon: (k: KeptObject) => k.addon,
   Object: (k: KeptObject) => <span className="mono">{nameOf(k)}</span>,
   Size: (k: KeptObject) => k.size ?? '–',
+  Access: (k: KeptObject) => sanitize(k.access ?? '–'),
   'To reuse it': (k: KeptObject) => (k.needsAdoption ? <code>{`zae addon adopt ${k.addon} --chart REF`}</code> : `Add an addon named ${k.addon}`),
 }
 
@@ -29,8 +31,8 @@ export default function KeptPage() {
             <Card
               foot={
                 <p className="small soft">
-                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. Its access rule is not kept. To delete an
-                  object permanently, run <code>kubectl delete</code> in the platform’s namespace.
+                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. The new addon inherits the listed access.
+                  To delete an object permanently, run <code>kubectl delete</code> in the platform’s namespace.
                 </p>
               }
             >
