@@ -52,6 +52,10 @@ rules:
     resources: [configmaps] # to read large values of earlier revisions, and to store local charts
     verbs: [get, create]
   - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [zae-people] # the users' names and blocks, for backups
+    verbs: [create, patch]
+  - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs
     verbs: [get]
   - apiGroups: [""]

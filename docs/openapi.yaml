@@ -987,6 +987,16 @@ components:
             type: string
           type: array
       type: object
+    BrowserRequest:
+      additionalProperties: false
+      description: BrowserRequest is the body of PUT /api/portal/sessions/browser.
+      properties:
+        browser:
+          description: The ID with which this browser started its sessions.
+          type: string
+      required:
+      - browser
+      type: object
     CapabilityClaim:
       description: CapabilityClaim is the response to POST /api/portal/capabilities/{name}/claim.
       properties:
@@ -2475,6 +2485,21 @@ components:
       required:
       - spec
       type: object
+    PatchUserRequest:
+      additionalProperties: false
+      description: PatchUserRequest is the body of PATCH /api/portal/users/{user}.
+        A block or a new name ends the user's sessions.
+      properties:
+        blocked:
+          type: boolean
+        name:
+          description: The name that applications see from now on.
+          type: string
+        take:
+          description: Allows a name that another user has or had. This user then
+            gets that user's accounts.
+          type: boolean
+      type: object
     Peer:
       additionalProperties: false
       description: Peer selects pods that may connect to an isolated addon.
@@ -3301,6 +3326,19 @@ components:
             users with one of Roles, or anyone. If it is omitted, deployed roles stay
             in force.'
           type: string
+        clients:
+          description: Clients are the application's own clients at the identity provider.
+            Their tokens reach it unchanged, and identify no user to zae. The tokens
+            of zae's clients never do.
+          items:
+            type: string
+          type: array
+        groups:
+          description: Groups limits the user's groups and roles that the addon learns
+            to these and Roles. A final * matches any text.
+          items:
+            type: string
+          type: array
         mode:
           description: Mode is Isolated for a host of its own behind zae's sign-in,
             or Shared for a path on the portal's origin.
@@ -3324,6 +3362,16 @@ components:
           items:
             type: string
           type: array
+        signInPaths:
+          description: SignInPaths and the paths below them need a sign-in, even if
+            Access or PublicPaths make them public.
+          items:
+            type: string
+          type: array
+        userHeader:
+          description: UserHeader also carries the user's name, for an application
+            that cannot read Remote-User. Clients cannot set it.
+          type: string
       required:
       - mode
       type: object
@@ -3335,6 +3383,19 @@ components:
             users with one of Roles, or anyone. If it is omitted, deployed roles stay
             in force.'
           type: string
+        clients:
+          description: Clients are the application's own clients at the identity provider.
+            Their tokens reach it unchanged, and identify no user to zae. The tokens
+            of zae's clients never do.
+          items:
+            type: string
+          type: array
+        groups:
+          description: Groups limits the user's groups and roles that the addon learns
+            to these and Roles. A final * matches any text.
+          items:
+            type: string
+          type: array
         mode:
           description: Mode is Isolated for a host of its own behind zae's sign-in,
             or Shared for a path on the portal's origin.
@@ -3358,8 +3419,18 @@ components:
           items:
             type: string
           type: array
+        signInPaths:
+          description: SignInPaths and the paths below them need a sign-in, even if
+            Access or PublicPaths make them public.
+          items:
+            type: string
+          type: array
         url:
           description: URL is the origin of an isolated addon, such as https://notes.apps.example.org.
+          type: string
+        userHeader:
+          description: UserHeader also carries the user's name, for an application
+            that cannot read Remote-User. Clients cannot set it.
           type: string
       required:
       - mode
@@ -4099,6 +4170,10 @@ components:
         addon:
           description: The name of an isolated addon.
           type: string
+        browser:
+          description: A random ID that the page keeps for this browser. Other users'
+            sessions with the same ID end.
+          type: string
         challenge:
           description: Identifies the browser that started the sign-in.
           type: string
@@ -4431,6 +4506,112 @@ components:
           type: array
       required:
       - addons
+      type: object
+    User:
+      description: User is one subject of one identity provider.
+      properties:
+        email:
+          type: string
+        fullName:
+          type: string
+        id:
+          type: string
+        issuer:
+          type: string
+        name:
+          description: The name that applications see. It is absent until the user
+            first opens one.
+          type: string
+        providerName:
+          description: The user name in the newest token.
+          type: string
+        roles:
+          items:
+            type: string
+          type: array
+        sessions:
+          items:
+            $ref: '#/components/schemas/UserSession'
+          type: array
+        status:
+          description: One of active, new, needs-name, blocked and former-provider.
+          type: string
+        subject:
+          type: string
+        verifiedAt:
+          description: When the provider issued the newest token.
+          format: date-time
+          type: string
+      required:
+      - id
+      - issuer
+      - subject
+      - status
+      - sessions
+      type: object
+    UserMigration:
+      description: UserMigration is the response to POST /api/portal/user-migrations.
+      properties:
+        issuers:
+          description: The former providers.
+          items:
+            type: string
+          type: array
+        users:
+          description: The number of their users whose name and block pass to the
+            matching user of the current provider.
+          type: integer
+      required:
+      - issuers
+      - users
+      type: object
+    UserMigrationRequest:
+      additionalProperties: false
+      description: UserMigrationRequest is the body of POST /api/portal/user-migrations.
+      properties:
+        dryRun:
+          type: boolean
+        match:
+          description: 'What is the same at both providers: name or subject.'
+          type: string
+      required:
+      - match
+      type: object
+    UserSession:
+      description: UserSession is the sign-in of one browser to one isolated addon.
+      properties:
+        addon:
+          type: string
+        expiresAt:
+          format: date-time
+          type: string
+        id:
+          description: Identifies the session. It is not a credential.
+          type: string
+        startedAt:
+          description: Absent for a session that an earlier release started.
+          format: date-time
+          type: string
+      required:
+      - id
+      - addon
+      - expiresAt
+      type: object
+    Users:
+      description: Users is the response to GET /api/portal/users.
+      properties:
+        next:
+          description: The offset of the next page, if there is one.
+          type: integer
+        users:
+          items:
+            $ref: '#/components/schemas/User'
+          type: array
+        warning:
+          description: Set if the latest names and blocks cannot be saved for backups.
+          type: string
+      required:
+      - users
       type: object
     ValuesSecret:
       description: ValuesSecret describes one of an addon's values Secrets, without
@@ -12194,6 +12375,24 @@ paths:
               description: The authentication challenge (RFC 6750).
               schema:
                 type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
         "500":
           content:
             application/problem+json:
@@ -13204,6 +13403,24 @@ paths:
                   status:
                     const: 401
           description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
               description: The authentication challenge (RFC 6750).
@@ -14737,6 +14954,153 @@ paths:
       - bearer: []
       summary: Get the link that signs the caller's browser in to an isolated addon.
       x-access: any valid token
+  /api/portal/sessions/browser:
+    put:
+      operationId: claimBrowser
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/BrowserRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SessionsEnded'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: End the sessions that other users left in the caller's browser.
+      x-access: any valid token
   /api/portal/slots:
     get:
       operationId: listSlots
@@ -14796,6 +15160,24 @@ paths:
                   status:
                     const: 401
           description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
           headers:
             WWW-Authenticate:
               description: The authentication challenge (RFC 6750).
@@ -15141,6 +15523,24 @@ paths:
               description: The authentication challenge (RFC 6750).
               schema:
                 type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
         "500":
           content:
             application/problem+json:
@@ -15179,6 +15579,869 @@ paths:
       - bearer: []
       summary: List the launchpad tiles that the caller may open, in display order.
       x-access: any valid token
+  /api/portal/user-migrations:
+    post:
+      operationId: migrateUsers
+      parameters:
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/UserMigrationRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/UserMigration'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Let the users of the current provider inherit the names and blocks
+        of former providers' users.
+      x-access: an admin's token
+  /api/portal/users:
+    get:
+      operationId: listUsers
+      parameters:
+      - description: Only list users whose names, email address or subject contain
+          this text.
+        in: query
+        name: search
+        schema:
+          type: string
+      - description: Pass the value of the next field from the previous page.
+        in: query
+        name: offset
+        schema:
+          type: string
+      - description: Maximum number of users, from 1 to 500. Defaults to 50.
+        in: query
+        name: limit
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Users'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the users who have signed in, with their sessions.
+      x-access: an admin's token
+  /api/portal/users/{user}:
+    get:
+      operationId: getUser
+      parameters:
+      - description: The resource's user.
+        in: path
+        name: user
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/User'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                  status:
+                    const: 400
+          description: 'invalid: invalid request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get a user and their sessions.
+      x-access: an admin's token
+    patch:
+      operationId: patchUser
+      parameters:
+      - description: The resource's user.
+        in: path
+        name: user
+        required: true
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PatchUserRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/User'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - in-flight
+                    - name-taken
+                  status:
+                    const: 409
+          description: 'in-flight: request in flight; name-taken: name taken'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Block or unblock a user, or set the name that applications see.
+      x-access: an admin's token
+  /api/portal/users/{user}/sessions:
+    delete:
+      operationId: endUserSessions
+      parameters:
+      - description: The resource's user.
+        in: path
+        name: user
+        required: true
+        schema:
+          type: string
+      - description: Only end the session with this id.
+        in: query
+        name: session
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SessionsEnded'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: End a user's sessions on isolated addons.
+      x-access: an admin's token
   /healthz:
     get:
       operationId: getHealth

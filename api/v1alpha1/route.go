@@ -19,6 +19,10 @@ const (
 	ChartAnnotationRoles = "zaentrum.io/roles"
 	// ChartAnnotationPublicPaths suggests public path prefixes, separated by commas.
 	ChartAnnotationPublicPaths = "zaentrum.io/public-paths"
+	// ChartAnnotationSignInPaths suggests path prefixes that need a sign-in, separated by commas.
+	ChartAnnotationSignInPaths = "zaentrum.io/sign-in-paths"
+	// ChartAnnotationUserHeader suggests an additional header for the user's name.
+	ChartAnnotationUserHeader = "zaentrum.io/user-header"
 )
 
 // RouteMode is where an addon is served.
@@ -50,6 +54,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.access) && self.access == 'Roles') == (has(self.roles) && size(self.roles) > 0)",message="roles must be set if and only if access is Roles"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths) || has(self.peers))",message="access, publicPaths and peers require the mode Isolated"
+// +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader) || has(self.groups) || has(self.clients))",message="signInPaths, userHeader, groups and clients require the mode Isolated"
 type Route struct {
 	// Mode is Isolated for a host of its own behind zae's sign-in, or Shared for a path on the portal's origin.
 	Mode RouteMode `json:"mode"`
@@ -74,6 +79,36 @@ type Route struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	// +kubebuilder:validation:items:Pattern=`^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$`
 	PublicPaths []string `json:"publicPaths,omitempty"`
+
+	// SignInPaths and the paths below them need a sign-in, even if Access or PublicPaths make them public.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:Pattern=`^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$`
+	SignInPaths []string `json:"signInPaths,omitempty"`
+
+	// UserHeader also carries the user's name, for an application that cannot read Remote-User. Clients cannot set it.
+	// +optional
+	// +kubebuilder:validation:Pattern=`^[Xx]-[A-Za-z0-9-]{1,62}$`
+	UserHeader string `json:"userHeader,omitempty"`
+
+	// Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:MinLength=1
+	Groups []string `json:"groups,omitempty"`
+
+	// Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+	// no user to zae. The tokens of zae's clients never do.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:MinLength=1
+	Clients []string `json:"clients,omitempty"`
 
 	// Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
 	// sign-in and can claim to be any user.
@@ -118,6 +153,8 @@ func (r *Route) Equal(other *Route) bool {
 	}
 	return r.Mode == other.Mode && cmp.Or(r.Access, AccessSignedIn) == cmp.Or(other.Access, AccessSignedIn) &&
 		slices.Equal(r.Roles, other.Roles) && slices.Equal(r.PublicPaths, other.PublicPaths) &&
+		slices.Equal(r.SignInPaths, other.SignInPaths) && r.UserHeader == other.UserHeader &&
+		slices.Equal(r.Groups, other.Groups) && slices.Equal(r.Clients, other.Clients) &&
 		slices.EqualFunc(r.Peers, other.Peers, func(a, b Peer) bool { return reflect.DeepEqual(a, b) })
 }
 

@@ -146,6 +146,7 @@ signIn:
   adminRole: ""
   viewerRole: ""
   roleClaim: ""
+  usernameClaim: ""
   audience: ""
   # access-token, id-token or userinfo.
   claimsFrom: ""

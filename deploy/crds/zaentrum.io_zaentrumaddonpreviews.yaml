@@ -124,6 +124,28 @@ spec:
                         - Roles
                         - Public
                         type: string
+                      clients:
+                        description: |-
+                          Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                          no user to zae. The tokens of zae's clients never do.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      groups:
+                        description: Groups limits the user's groups and roles that
+                          the addon learns to these and Roles. A final * matches any
+                          text.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       mode:
                         description: Mode is Isolated for a host of its own behind
                           zae's sign-in, or Shared for a path on the portal's origin.
@@ -180,6 +202,22 @@ spec:
                         maxItems: 64
                         type: array
                         x-kubernetes-list-type: atomic
+                      signInPaths:
+                        description: SignInPaths and the paths below them need a sign-in,
+                          even if Access or PublicPaths make them public.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      userHeader:
+                        description: UserHeader also carries the user's name, for
+                          an application that cannot read Remote-User. Clients cannot
+                          set it.
+                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        type: string
                     required:
                     - mode
                     type: object
@@ -190,6 +228,10 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: signInPaths, userHeader, groups and clients require
+                        the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
+                        has(self.userHeader) || has(self.groups) || has(self.clients))
                   suspend:
                     description: Suspend makes the operator compute and report the
                       plan without applying or pruning anything.
@@ -750,6 +792,28 @@ spec:
                         - Roles
                         - Public
                         type: string
+                      clients:
+                        description: |-
+                          Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                          no user to zae. The tokens of zae's clients never do.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      groups:
+                        description: Groups limits the user's groups and roles that
+                          the addon learns to these and Roles. A final * matches any
+                          text.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       mode:
                         description: Mode is Isolated for a host of its own behind
                           zae's sign-in, or Shared for a path on the portal's origin.
@@ -806,9 +870,25 @@ spec:
                         maxItems: 64
                         type: array
                         x-kubernetes-list-type: atomic
+                      signInPaths:
+                        description: SignInPaths and the paths below them need a sign-in,
+                          even if Access or PublicPaths make them public.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       url:
                         description: URL is the origin of an isolated addon, such
                           as https://notes.apps.example.org.
+                        type: string
+                      userHeader:
+                        description: UserHeader also carries the user's name, for
+                          an application that cannot read Remote-User. Clients cannot
+                          set it.
+                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
                         type: string
                     required:
                     - mode
@@ -820,6 +900,10 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: signInPaths, userHeader, groups and clients require
+                        the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
+                        has(self.userHeader) || has(self.groups) || has(self.clients))
                   suggestedRoute:
                     description: |-
                       SuggestedRoute is the route that the chart suggests for a new addon, or that of the addon's kept data. It is omitted
@@ -834,6 +918,28 @@ spec:
                         - Roles
                         - Public
                         type: string
+                      clients:
+                        description: |-
+                          Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                          no user to zae. The tokens of zae's clients never do.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      groups:
+                        description: Groups limits the user's groups and roles that
+                          the addon learns to these and Roles. A final * matches any
+                          text.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       mode:
                         description: Mode is Isolated for a host of its own behind
                           zae's sign-in, or Shared for a path on the portal's origin.
@@ -890,6 +996,22 @@ spec:
                         maxItems: 64
                         type: array
                         x-kubernetes-list-type: atomic
+                      signInPaths:
+                        description: SignInPaths and the paths below them need a sign-in,
+                          even if Access or PublicPaths make them public.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      userHeader:
+                        description: UserHeader also carries the user's name, for
+                          an application that cannot read Remote-User. Clients cannot
+                          set it.
+                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        type: string
                     required:
                     - mode
                     type: object
@@ -900,6 +1022,10 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: signInPaths, userHeader, groups and clients require
+                        the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
+                        has(self.userHeader) || has(self.groups) || has(self.clients))
                   valuesErrors:
                     description: ValuesErrors are schema and render errors, such as
                       a missing required input.

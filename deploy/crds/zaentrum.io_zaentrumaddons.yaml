@@ -119,6 +119,27 @@ spec:
                     - Roles
                     - Public
                     type: string
+                  clients:
+                    description: |-
+                      Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                      no user to zae. The tokens of zae's clients never do.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  groups:
+                    description: Groups limits the user's groups and roles that the
+                      addon learns to these and Roles. A final * matches any text.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   mode:
                     description: Mode is Isolated for a host of its own behind zae's
                       sign-in, or Shared for a path on the portal's origin.
@@ -174,6 +195,21 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  signInPaths:
+                    description: SignInPaths and the paths below them need a sign-in,
+                      even if Access or PublicPaths make them public.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  userHeader:
+                    description: UserHeader also carries the user's name, for an application
+                      that cannot read Remote-User. Clients cannot set it.
+                    pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                    type: string
                 required:
                 - mode
                 type: object
@@ -184,6 +220,10 @@ spec:
                 - message: access, publicPaths and peers require the mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                     || has(self.peers))
+                - message: signInPaths, userHeader, groups and clients require the
+                    mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader)
+                    || has(self.groups) || has(self.clients))
               suspend:
                 description: Suspend makes the operator compute and report the plan
                   without applying or pruning anything.
@@ -1232,6 +1272,28 @@ spec:
                         - Roles
                         - Public
                         type: string
+                      clients:
+                        description: |-
+                          Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                          no user to zae. The tokens of zae's clients never do.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      groups:
+                        description: Groups limits the user's groups and roles that
+                          the addon learns to these and Roles. A final * matches any
+                          text.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       mode:
                         description: Mode is Isolated for a host of its own behind
                           zae's sign-in, or Shared for a path on the portal's origin.
@@ -1288,9 +1350,25 @@ spec:
                         maxItems: 64
                         type: array
                         x-kubernetes-list-type: atomic
+                      signInPaths:
+                        description: SignInPaths and the paths below them need a sign-in,
+                          even if Access or PublicPaths make them public.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       url:
                         description: URL is the origin of an isolated addon, such
                           as https://notes.apps.example.org.
+                        type: string
+                      userHeader:
+                        description: UserHeader also carries the user's name, for
+                          an application that cannot read Remote-User. Clients cannot
+                          set it.
+                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
                         type: string
                     required:
                     - mode
@@ -1302,6 +1380,10 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: signInPaths, userHeader, groups and clients require
+                        the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
+                        has(self.userHeader) || has(self.groups) || has(self.clients))
                   suggestedRoute:
                     description: |-
                       SuggestedRoute is the route that the chart suggests for a new addon, or that of the addon's kept data. It is omitted
@@ -1316,6 +1398,28 @@ spec:
                         - Roles
                         - Public
                         type: string
+                      clients:
+                        description: |-
+                          Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                          no user to zae. The tokens of zae's clients never do.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      groups:
+                        description: Groups limits the user's groups and roles that
+                          the addon learns to these and Roles. A final * matches any
+                          text.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       mode:
                         description: Mode is Isolated for a host of its own behind
                           zae's sign-in, or Shared for a path on the portal's origin.
@@ -1372,6 +1476,22 @@ spec:
                         maxItems: 64
                         type: array
                         x-kubernetes-list-type: atomic
+                      signInPaths:
+                        description: SignInPaths and the paths below them need a sign-in,
+                          even if Access or PublicPaths make them public.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      userHeader:
+                        description: UserHeader also carries the user's name, for
+                          an application that cannot read Remote-User. Clients cannot
+                          set it.
+                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        type: string
                     required:
                     - mode
                     type: object
@@ -1382,6 +1502,10 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: signInPaths, userHeader, groups and clients require
+                        the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
+                        has(self.userHeader) || has(self.groups) || has(self.clients))
                   valuesErrors:
                     description: ValuesErrors are schema and render errors, such as
                       a missing required input.
@@ -1466,6 +1590,27 @@ spec:
                     - Roles
                     - Public
                     type: string
+                  clients:
+                    description: |-
+                      Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                      no user to zae. The tokens of zae's clients never do.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  groups:
+                    description: Groups limits the user's groups and roles that the
+                      addon learns to these and Roles. A final * matches any text.
+                    items:
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   mode:
                     description: Mode is Isolated for a host of its own behind zae's
                       sign-in, or Shared for a path on the portal's origin.
@@ -1521,8 +1666,23 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  signInPaths:
+                    description: SignInPaths and the paths below them need a sign-in,
+                      even if Access or PublicPaths make them public.
+                    items:
+                      maxLength: 256
+                      pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   url:
                     description: URL is the origin of an isolated addon, such as https://notes.apps.example.org.
+                    type: string
+                  userHeader:
+                    description: UserHeader also carries the user's name, for an application
+                      that cannot read Remote-User. Clients cannot set it.
+                    pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
                     type: string
                 required:
                 - mode
@@ -1534,6 +1694,10 @@ spec:
                 - message: access, publicPaths and peers require the mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                     || has(self.peers))
+                - message: signInPaths, userHeader, groups and clients require the
+                    mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader)
+                    || has(self.groups) || has(self.clients))
               valuesSecrets:
                 description: |-
                   ValuesSecrets lists the addon's values Secrets without their data, sorted by name. It includes unreferenced

@@ -10,4 +10,6 @@ type PageConfig struct {
 	Scope string `json:"scope,omitempty"`
 	// As in DiscoveryAuth.
 	ClaimsFrom string `json:"claimsFrom,omitempty"`
+	// The origins of isolated addons, such as https://*.apps.example.org, if there is a domain for them.
+	AppOrigins string `json:"appOrigins,omitempty"`
 }

@@ -14,13 +14,24 @@ func DescribeRoute(r *v1alpha1.Route) string {
 		return "shared"
 	}
 	text := "isolated, for " + DescribeAccess(r)
-	if len(r.PublicPaths) > 0 {
-		text += ", public paths " + strings.Join(r.PublicPaths, " ")
-	}
-	if len(r.Peers) > 0 {
-		text += ", peers " + strings.Join(FormatPeers(r.Peers), " ")
+	for _, setting := range RouteSettings(r) {
+		if setting[1] != "" {
+			text += ", " + setting[0] + " " + setting[1]
+		}
 	}
 	return text
+}
+
+// RouteSettings returns the label and the text, which may be empty, of each optional setting of an isolated route.
+func RouteSettings(r *v1alpha1.Route) [][2]string {
+	return [][2]string{
+		{"public paths", strings.Join(r.PublicPaths, " ")},
+		{"sign-in paths", strings.Join(r.SignInPaths, " ")},
+		{"user header", r.UserHeader},
+		{"groups", strings.Join(r.Groups, " ")},
+		{"own clients", strings.Join(r.Clients, " ")},
+		{"peers", strings.Join(FormatPeers(r.Peers), " ")},
+	}
 }
 
 // DescribeAccess describes who may use an isolated addon.

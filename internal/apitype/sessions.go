@@ -16,6 +16,14 @@ type SessionRequest struct {
 	Challenge string `json:"challenge"`
 	// The path and query to return to. Defaults to /.
 	To string `json:"to,omitempty"`
+	// A random ID that the page keeps for this browser. Other users' sessions with the same ID end.
+	Browser string `json:"browser,omitempty"`
+}
+
+// BrowserRequest is the body of PUT /api/portal/sessions/browser.
+type BrowserRequest struct {
+	// The ID with which this browser started its sessions.
+	Browser string `json:"browser"`
 }
 
 // SessionLink is the response to POST /api/portal/sessions.

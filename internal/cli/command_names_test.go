@@ -62,6 +62,7 @@ func fakeNames(w http.ResponseWriter, r *http.Request) {
 	body, found := map[string]string{
 		"/api/portal/addons":        `{"addons": [{"name": "notes", "chart": {"ref": "oci://r/notes"}}, {"name": "echo", "address": "http://echo"}]}`,
 		"/api/portal/addon-catalog": `{"charts": [{"id": "main/wiki", "name": "wiki"}]}`,
+		"/api/portal/users":         `{"users": [{"id": "1", "name": "sam"}]}`,
 		"/api/portal/services":      `{"services": [{"kind": "postgres", "name": "main"}]}`,
 		"/api/portal/capabilities":  `{"capabilities": [{"name": "cloudnative-pg"}]}`,
 		"/api/portal/cli/discovery": `{"capabilityVersion": 1, "services": [{"service": "notes", "commands": [{"name": "rescan"}]}]}`,
@@ -101,6 +102,7 @@ var completions = map[string]string{
 	"capability show ": "cloudnative-pg", "capability claim ": "cloudnative-pg",
 	"template status ": "tenants", "template approve ": "tenants", "template status -n other ": "teams", "template test ": "FILES",
 	"extension install ": "argocd vault", "extension uninstall ": "argocd vault", "extension values ": "argocd vault", "extension push ": "vault",
+	"user list ": "", "user show ": "sam", "user sign-out ": "sam", "user block ": "sam", "user unblock ": "sam", "user set-name ": "sam",
 	"context use ": "home", "context remove ": "home",
 	"require ": "notes", "require notes.": "notes.rescan",
 	"registry copy ": "FILES", "registry copy a ": "FILES", "help exit": "exit-codes",

@@ -14,7 +14,7 @@ var taskGroups = []struct {
 	id, title string
 	commands  []string
 }{
-	{"server", "Addons and services (through the zae server)", []string{"addon", "service", "capability", "audit", "discover"}},
+	{"server", "Addons and services (through the zae server)", []string{"addon", "service", "capability", "user", "audit", "discover"}},
 	{"tenants", "Tenants (through your kubeconfig)", []string{"template", "extension"}},
 	{"installation", "Installing zae (through your kubeconfig)", []string{"install", "uninstall"}},
 	{"access", "Signing in", []string{"login", "logout", "whoami", "context", "check"}},

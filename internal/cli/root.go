@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/cli/serve"
 	"zaentrum.io/zae/internal/cli/service"
 	"zaentrum.io/zae/internal/cli/template"
+	"zaentrum.io/zae/internal/cli/user"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -68,7 +69,7 @@ Addons can declare commands: list them with zae discover, and run one as zae SER
 		}
 	}
 	root.AddCommand(
-		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a), audit.New(a),
+		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a), audit.New(a), user.New(a),
 		check.New(a), check.NewDoctor(a), discovery.NewDiscover(a), discovery.NewRequire(a),
 		install.NewInstall(a), install.NewUninstall(a), config.NewContext(a), newVersion(a),
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),

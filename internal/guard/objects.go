@@ -99,6 +99,8 @@ func noWellKnownName(s *scope, o *object) []hit {
 		return reservedFor("a platform Secret")
 	case o.id.Kind != kindSecret && o.id.Kind != kindConfigMap:
 		return nil
+	case name == "zae-people", name == "zae-people-restored":
+		return reservedFor("the names and blocks of zae's users")
 	case strings.HasPrefix(name, "sh.helm.release."):
 		return reservedFor("Helm release records")
 	}

@@ -49,7 +49,7 @@ func TestAudit_CoversEveryWrite(t *testing.T) {
 	for _, c := range b.portal.Calls() {
 		method, path, id := c[0], strings.ReplaceAll(c[1], "{name}", "missing"), c[2]
 		changesNoAddon := id == "listAddonBackups" || id == "planAddonRestore" || id == "deleteBackupTask"
-		if method == http.MethodGet || path == apitype.PathPreviews || path == apitype.PathSessions || changesNoAddon {
+		if method == http.MethodGet || path == apitype.PathPreviews || strings.HasPrefix(path, apitype.PathSessions) || changesNoAddon {
 			continue
 		}
 		writes++

@@ -159,7 +159,7 @@ func TestHost_UserName(t *testing.T) {
 		"unverified":    {"preferred_username": nil, "email": "a@example.org", "email_verified": false, "sub": "unverified"},
 		"space":         {"preferred_username": "admin ", "sub": "space"},
 		"line":          {"preferred_username": "a\r\nRemote-User: admin", "sub": "line"},
-		"Zoë":           {"preferred_username": "Zoë"},
+		"Zoë":           {"preferred_username": "Zoë", "sub": "accent"},
 	} {
 		h.must(h.visit("notes", "GET", "/", "Authorization: Bearer "+h.issuer.token(claims)).wantStatus(http.StatusOK))
 		if got := h.app.last().Header["Remote-User"]; !slices.Equal(got, []string{want}) {
@@ -248,8 +248,11 @@ func TestHost_ErrorsArePagesInABrowser(t *testing.T) {
 	t.Parallel()
 	h := newHostFixture(t)
 	r := h.visit("notes", "POST", "/form", "Accept: text/html")
-	if r.status != http.StatusUnauthorized || !strings.Contains(string(r.body), "<p>this path requires a sign-in</p>") || r.header.Get("X-Frame-Options") != "DENY" {
+	if r.status != http.StatusUnauthorized || !strings.Contains(string(r.body), "<h1>Your session has ended</h1>") || r.header.Get("X-Frame-Options") != "DENY" {
 		t.Errorf("got %s with %v", r, r.header)
+	}
+	if r = h.visit("notes", "POST", "/form", navigation...); r.status != http.StatusForbidden || strings.Contains(string(r.body), "<button") {
+		t.Errorf("another site's form can be repeated: %s", r)
 	}
 	if r = h.visit("a&b", "GET", "/", "Accept: text/html"); !strings.Contains(string(r.body), "installed as a&amp;b") {
 		t.Errorf("got %s", r)

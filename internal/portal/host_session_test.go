@@ -1,19 +1,16 @@
 package portal_test
 
 import (
-	"context"
 	"errors"
 	"net/http"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/test/postgrestest"
 )
 
 func TestHost_SignIn(t *testing.T) {
@@ -26,7 +23,7 @@ func TestHost_SignIn(t *testing.T) {
 		if got, want := done.header.Get("Location"), "https://notes."+appsDomain+target; got != want {
 			t.Errorf("returned to %q, want %q", got, want)
 		}
-		if set := done.lastCookie(); !strings.HasPrefix(set, sessionCookie+"=") || !strings.HasSuffix(set, "; Path=/; HttpOnly; Secure; SameSite=Lax") {
+		if set := done.lastCookie(); !strings.HasPrefix(set, sessionCookie+"=") || !strings.HasSuffix(set, "; Path=/; Max-Age=28800; HttpOnly; Secure; SameSite=Lax") {
 			t.Errorf("the cookie is %q", set)
 		}
 		h.must(h.visit("notes", "GET", "/", done.cookie()).wantStatus(http.StatusOK))
@@ -144,38 +141,30 @@ func TestHost_SessionEnds(t *testing.T) {
 	}
 }
 
-// failingSessions is a database that fails to read sessions on demand.
-type failingSessions struct {
-	store.Store
-	down *atomic.Bool
-}
-
-func (f failingSessions) Session(ctx context.Context, id string) (*store.Session, error) {
-	if f.down.Load() {
-		return nil, fault.New(fault.Database, "the database is unavailable")
-	}
-	return f.Store.Session(ctx, id)
-}
-
 func TestHost_DatabaseOutageSignsNoOneOut(t *testing.T) {
 	t.Parallel()
-	var down atomic.Bool
-	h := newHostFixture(t, func(o *portal.Options) { o.Store = failingSessions{o.Store, &down} })
+	needServer(t)
+	database := postgrestest.Start(t)
+	h := newHostFixture(t, withDatabase(t, database.URL(t)))
 	ada := h.signIn("notes", h.userToken("ada"))
 	h.app.with(holdOpen)
 	socket := h.hold("notes", "/", handshake(ada)...)
 	h.app.with(nil)
-	down.Store(true)
-	h.eventually("the outage", func() error {
-		return h.visit("notes", "GET", "/", append(navigation, ada)...).wantStatus(http.StatusServiceUnavailable)
-	})
+	database.Stop(t)
+	h.skew.Add(int64(2 * time.Minute))
+	h.must(h.visit("notes", "GET", "/", ada).wantStatus(http.StatusOK))
+	h.skew.Add(int64(4 * time.Minute))
+	r := h.visit("notes", "GET", "/", append(navigation, ada)...)
+	if r.status != http.StatusServiceUnavailable || !strings.Contains(string(r.body), "notes is not available right now") {
+		t.Errorf("after the grace period: got %s", r)
+	}
 	h.must(h.visit("notes", "GET", "/v1", ada).wantStatus(http.StatusOK))
 	if user := h.app.last().Header.Get("Remote-User"); user != "" {
 		t.Errorf("an unverified session arrived as %s", user)
 	}
 	h.must(socket.echoes())
-	down.Store(false)
-	h.must(h.visit("notes", "GET", "/", ada).wantStatus(http.StatusOK))
+	database.Resume(t)
+	h.eventually("the recovery", func() error { return h.visit("notes", "GET", "/", ada).wantStatus(http.StatusOK) })
 }
 
 func TestHost_IdleWebSockets(t *testing.T) {

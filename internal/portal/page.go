@@ -32,6 +32,8 @@ const (
 type page struct {
 	s     *Server
 	files map[string]pageFile
+	// appOrigins matches the hosts of isolated addons, or is "".
+	appOrigins string
 }
 
 type pageFile struct {
@@ -50,8 +52,12 @@ type representation struct {
 // newPage loads the page. files is nil if the binary was built without it.
 func newPage(s *Server, files fs.FS) (*page, error) {
 	p := &page{s: s, files: map[string]pageFile{}}
+	if s.o.Apps.Enabled() {
+		p.appOrigins = s.o.Apps.URL("*")
+	}
 	config, err := json.Marshal(apitype.PageConfig{
 		Issuer: s.auth.Config.Issuer, ClientID: s.o.WebClient, Scope: strings.Join(s.auth.Config.Scopes, " "), ClaimsFrom: s.auth.Config.ClaimsFrom,
+		AppOrigins: p.appOrigins,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("portal: the settings page: %w", err)
@@ -116,10 +122,10 @@ func pageMedia(name string) string {
 	return cmp.Or(mime.TypeByExtension(extension), "application/octet-stream")
 }
 
-// pagePolicy returns a Content-Security-Policy that allows only the page's own files, the API and the issuer. It
+// pagePolicy returns a Content-Security-Policy that allows only the page's own files, the API and these origins. It
 // forbids inline code, eval and building DOM from strings.
-func pagePolicy(issuerOrigins []string) string {
-	connect := strings.Join(append([]string{"'self'"}, issuerOrigins...), " ")
+func pagePolicy(origins []string) string {
+	connect := strings.Join(append([]string{"'self'"}, origins...), " ")
 	return strings.Join([]string{
 		"default-src 'none'", "script-src 'self'", "style-src 'self'", "img-src 'self' data:", "font-src 'self'", "manifest-src 'self'",
 		"connect-src " + connect, "base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
@@ -156,7 +162,7 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Cache-Control", "no-cache")
 	if name == pageIndex {
-		w.Header().Set("Content-Security-Policy", pagePolicy(p.s.auth.BrowserOrigins(r.Context())))
+		w.Header().Set("Content-Security-Policy", pagePolicy(append(strings.Fields(p.appOrigins), p.s.auth.BrowserOrigins(r.Context())...)))
 		w.Header().Set("Cache-Control", "no-store") // so that Back after signing out reloads the page
 	}
 	if f.immutable {

@@ -50,10 +50,10 @@ func (r route) problems() []fault.Code {
 	}
 	all := append([]fault.Code{fault.Internal}, r.codes...)
 	if r.access != public {
-		all = append(all, fault.Unauthenticated, fault.SignIn, fault.Database)
+		all = append(all, fault.Unauthenticated, fault.Forbidden, fault.SignIn, fault.Database)
 	}
 	if r.access >= admin {
-		all = append(all, fault.Forbidden, fault.Cluster)
+		all = append(all, fault.Cluster)
 	}
 	if r.access >= inClusterAdmin {
 		all = append(all, fault.Unavailable)

@@ -27,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/idempotency"
 	"zaentrum.io/zae/internal/portal/identity"
+	"zaentrum.io/zae/internal/portal/people"
 	"zaentrum.io/zae/internal/portal/previews"
 	"zaentrum.io/zae/internal/portal/proxy"
 	"zaentrum.io/zae/internal/portal/registration"
@@ -50,6 +51,7 @@ type Server struct {
 	catalog      *catalog.Service
 	registration *registration.Service
 	events       *sse.Hub
+	people       *people.Service
 	sessions     *sessions.Service
 	identity     *identity.Issuer
 	proxy        *proxy.Proxy
@@ -103,6 +105,7 @@ func New(o Options) (*Server, error) {
 	})
 	db := s.events.Observe(o.Store)
 	s.addons.Store = db
+	s.addons.ReservedClients = s.auth.Config.ReservedClients()
 	dialer := &proxy.Dialer{Resolve: o.Resolve, Deny: o.Deny}
 	if o.Client != nil {
 		dialer.Namespace = o.Namespace
@@ -112,10 +115,17 @@ func New(o Options) (*Server, error) {
 		RefreshInterval: o.RefreshInterval, RetryInterval: o.RetryInterval, NameInterval: o.NameInterval,
 		PublicOrigin: o.PublicOrigin, Hosts: o.Apps, Auth: s.auth, Metrics: s.metrics, Log: o.Log, Now: o.Now,
 	}
+	s.people = people.New(people.Options{
+		Store: db, Auth: s.auth.Config, Cluster: s.cluster, Audit: s.audit, SessionLifetime: o.SessionLifetime, Log: o.Log, Now: o.Now,
+	})
+	if o.Apps.Enabled() {
+		s.auth.Observe = s.people.Observe
+	}
 	s.sessions = sessions.New(sessions.Options{
+		People: s.people, Audit: s.audit,
 		Store: db, Auth: s.auth, Cluster: s.cluster, Apps: o.Apps, Portal: strings.TrimSuffix(o.PublicOrigin, "/"), Lifetime: o.SessionLifetime, Now: o.Now,
 	})
-	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, Now: o.Now}
+	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, AdminRole: s.auth.Config.AdminRole, Now: o.Now}
 	s.proxy = proxy.New(dialer, proxy.Options{
 		Apps: o.Apps, Sessions: s.sessions, Identity: s.identity, TrustedProxies: o.TrustedProxies,
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
@@ -168,6 +178,10 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 	watch := s.cluster.NewWatch(s.events.AddonChanged)
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Run(watching) })
+	if s.o.Apps.Enabled() {
+		group.Go(func() { s.people.Run(watching) })
+		group.Go(func() { s.proxy.Preload(ctx) })
+	}
 	atomicInstalls := &atomicinstall.Controller{Addons: s.addons, Audit: s.audit}
 	group.Go(func() { atomicInstalls.Run(ctx, watch) })
 	updates := &autoupdate.Controller{

@@ -22,6 +22,10 @@ func (s *Server) sessionRoutes() []route {
 			codes:   []fault.Code{fault.Forbidden},
 		}, s.sessions.End),
 		endpoint(s, route{
+			method: "PUT", path: apitype.PathSessions + "/browser", id: "claimBrowser", access: signedIn, personal: true, status: http.StatusOK,
+			summary: "End the sessions that other users left in the caller's browser.",
+		}, s.sessions.ClaimBrowser),
+		endpoint(s, route{
 			method: "GET", path: issuer + "/.well-known/openid-configuration", id: "getIssuer", access: public, status: http.StatusOK,
 			summary: "Get the OpenID configuration with which an isolated addon verifies its tokens.",
 		}, s.identity.Discovery),

@@ -27,7 +27,7 @@ func (b *fixture) tokenWithRoles(client string, roles ...string) func(*http.Requ
 	return bearer(b.issuer.token(map[string]any{"azp": client, "preferred_username": "vera", "realm_access": map[string]any{"roles": roles}}))
 }
 
-var examplePath = strings.NewReplacer("{kind}", "postgres", "{name}", "example").Replace
+var examplePath = strings.NewReplacer("{kind}", "postgres", "{name}", "example", "{user}", "sam").Replace
 
 func TestViewer_Role(t *testing.T) {
 	t.Parallel()
@@ -59,7 +59,7 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 	t.Parallel()
 	sensitiveReads := []string{
 		"getAddonLogs", "followAddonLogs", "getAddonResource", "getRollback", "listValuesSecrets", "listKeptObjects", "getSetup",
-		"getStoredChart",
+		"getStoredChart", "listUsers", "getUser",
 	}
 	for _, compat := range []bool{false, true} {
 		b := newFixture(t, withViewerRole, func(o *portal.Options) { o.PlatformCompat = compat })
@@ -67,7 +67,7 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 		token, before, denied := b.tokenWithRoles("zae", "reader"), b.state(), 0
 		for _, call := range b.portal.Calls() {
 			method, path, id := call[0], examplePath(call[1]), call[2]
-			ownSession := path == apitype.PathSessions // every user may sign in and out
+			ownSession := strings.HasPrefix(path, apitype.PathSessions) // every user may sign in and out
 			if ownSession || (method == http.MethodGet && !slices.Contains(sensitiveReads, id)) {
 				continue
 			}

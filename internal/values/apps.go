@@ -8,6 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
+// The addresses on each isolated addon's host that sign a browser in and out.
+const (
+	SignInPath  = "/.zae/sign-in"
+	SignOutPath = "/.zae/sign-out"
+)
+
 // Apps is where an installation serves isolated addons. The zero value means that it serves none.
 type Apps struct {
 	Scheme string

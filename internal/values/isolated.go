@@ -5,6 +5,8 @@ import "cmp"
 // Isolate changes the platform's values into those of an isolated addon, and returns them.
 func (a Apps) Isolate(platform map[string]any, addon string) map[string]any {
 	platform["url"], platform["issuer"] = a.URL(addon), a.IssuerOf(addon)
+	platform["signInUrl"] = a.URL(addon) + SignInPath
+	platform["signOutUrl"] = a.URL(addon) + SignOutPath
 	platform["issuerHostAliasIP"] = "" // it is the provider's address, and the addon's issuer is a Service
 	return platform
 }

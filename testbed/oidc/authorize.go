@@ -32,19 +32,35 @@ func (p *Provider) authorize(w http.ResponseWriter, r *http.Request) logEntry {
 		n.err = err
 		return p.page(w, http.StatusBadRequest, "Sign in", "The redirect URI is not allowed.", n)
 	}
-	if err := checkAuthorize(c, req); err != nil {
+	user, remembered := p.rememberedUser(r, req)
+	if err := checkAuthorize(c, req, remembered); err != nil {
 		n.err = err
 		http.Redirect(w, r, p.redirectURL(req, url.Values{
 			"error": {string(err.ErrorType)}, "error_description": {err.Description},
 		}), http.StatusFound)
 		return n
 	}
-	id := random()
 	p.mu.Lock()
-	p.logins[id] = &login{client: c, request: req}
-	p.mu.Unlock()
+	defer p.mu.Unlock()
+	id, l := random(), &login{client: c, request: req}
+	if remembered {
+		return p.issueCode(w, r, l, user)
+	}
+	p.logins[id] = l
 	http.Redirect(w, r, loginPath+"?"+url.Values{"id": {id}}.Encode(), http.StatusFound)
 	return n
+}
+
+// userCookie holds the browser's user with Options.SingleSignOn.
+const userCookie = "provider-user"
+
+func (p *Provider) rememberedUser(r *http.Request, req *zoidc.AuthRequest) (User, bool) {
+	cookie, err := r.Cookie(userCookie)
+	if err != nil || !p.o.SingleSignOn || slices.Contains(req.Prompt, zoidc.PromptLogin) {
+		return User{}, false
+	}
+	user, ok := p.users[cookie.Value]
+	return user, ok
 }
 
 func checkRedirect(c Client, uri string) error {
@@ -56,7 +72,7 @@ func checkRedirect(c Client, uri string) error {
 }
 
 // checkAuthorize validates everything except the redirect URI.
-func checkAuthorize(c Client, req *zoidc.AuthRequest) *zoidc.Error {
+func checkAuthorize(c Client, req *zoidc.AuthRequest, remembered bool) *zoidc.Error {
 	switch {
 	case req.ResponseType != zoidc.ResponseTypeCode:
 		return &zoidc.Error{ErrorType: "unsupported_response_type", Description: "response_type must be code"}
@@ -66,7 +82,7 @@ func checkAuthorize(c Client, req *zoidc.AuthRequest) *zoidc.Error {
 		return zoidc.ErrRequestNotSupported()
 	case !slices.Contains(req.Scopes, zoidc.ScopeOpenID):
 		return zoidc.ErrInvalidScope().WithDescription("the openid scope is missing")
-	case slices.Contains(req.Prompt, zoidc.PromptNone):
+	case slices.Contains(req.Prompt, zoidc.PromptNone) && !remembered:
 		return zoidc.ErrLoginRequired()
 	case req.CodeChallenge == "" && c.Secret == "":
 		return zoidc.ErrInvalidRequest().WithDescription("a public client has to send a code_challenge")
@@ -108,8 +124,16 @@ func (p *Provider) login(w http.ResponseWriter, r *http.Request) logEntry {
 	if l == nil || !ok {
 		return p.page(w, http.StatusBadRequest, "Sign in", "The sign-in has expired or the user is unknown.", logEntry{err: errUserCode})
 	}
-	n := logEntry{client: l.client.ID, user: u.Name}
 	delete(p.logins, id)
+	if p.o.SingleSignOn {
+		http.SetCookie(w, &http.Cookie{Name: userCookie, Value: u.Name, Path: "/", HttpOnly: true})
+	}
+	return p.issueCode(w, r, l, u)
+}
+
+// issueCode returns the browser to the client. The caller holds p.mu.
+func (p *Provider) issueCode(w http.ResponseWriter, r *http.Request, l *login, u User) logEntry {
+	n := logEntry{client: l.client.ID, user: u.Name}
 	c := random()
 	p.codes[c] = &code{
 		session:  p.newSession(l.client, u, l.request.Scopes, l.request.Nonce),

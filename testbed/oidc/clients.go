@@ -1,6 +1,7 @@
 package oidc
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -12,7 +13,8 @@ import (
 
 // User is an account at the provider.
 type User struct {
-	Name     string // preferred_username
+	Name     string // on the login page
+	Username string // preferred_username; Name if empty
 	Subject  string // sub; derived from Name if empty
 	Email    string
 	FullName string
@@ -20,7 +22,7 @@ type User struct {
 }
 
 func (u User) claims() map[string]any {
-	claims := map[string]any{"sub": u.Subject, "preferred_username": u.Name}
+	claims := map[string]any{"sub": u.Subject, "preferred_username": cmp.Or(u.Username, u.Name)}
 	if u.Email != "" {
 		claims["email"], claims["email_verified"] = u.Email, true
 	}

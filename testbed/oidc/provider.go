@@ -55,6 +55,8 @@ type Options struct {
 	DeviceAnnounced time.Duration
 	// EndSessionOnReuse ends a session when a refresh token is reused. Otherwise only the reused token is rejected.
 	EndSessionOnReuse bool
+	// SingleSignOn remembers a browser's user until they sign out. Otherwise each authorization shows the login page.
+	SingleSignOn bool
 	// Dex, if set, replaces Keycloak's behavior with that of Dex.
 	Dex *Dex
 	// Now defaults to time.Now.

@@ -78,6 +78,7 @@ func (p *Provider) introspect(w http.ResponseWriter, r *http.Request) logEntry {
 // endSession is RP-initiated logout. It ends the session the ID token belongs to.
 func (p *Provider) endSession(w http.ResponseWriter, r *http.Request) logEntry {
 	var n logEntry
+	http.SetCookie(w, &http.Cookie{Name: userCookie, Path: "/", MaxAge: -1})
 	c, known := p.clients[r.FormValue("client_id")]
 	if claims, err := p.verify(r.FormValue("id_token_hint")); err == nil {
 		sid, _ := claims["sid"].(string)

@@ -85,7 +85,7 @@ test('hides its tile once the admin requires a role', async () => {
   await waitVisible(admin.page.getByText('Users with the role zaentrum-admin'))
   await (await admin.enabledButton('Apply changes')).click()
   await waitVisible(admin.page.getByRole('region', { name: 'About' }).getByText('Users with the role zaentrum-admin'))
-  const url = (await admin.link('Open').getAttribute('href')) ?? ''
+  const url = new URL((await admin.link('Open').getAttribute('href')) ?? '', testbed.url).href
 
   const v = await visit()
   await v.signIn('viewer', '/home')

@@ -5,6 +5,7 @@ import { signedInAgain } from './api/auth-events'
 import type { Availability, PageConfig } from './api/types'
 import { Session } from './auth/session'
 import { ForwardedPage, ConfigError, SessionExpiredDialog, SignInPage, Waiting } from './auth/pages'
+import { browserId, originOf, renewalFallback } from './auth/addon-host'
 import { OpenPage } from './auth/open'
 import { useSignOut } from './auth/sign-out'
 import { ErrorBoundary } from './error-boundary'
@@ -43,6 +44,7 @@ const ServicePage = lazyPage(() => import('./pages/services/detail'))
 const CreateServicePage = lazyPage(() => import('./pages/services/create'))
 const EditServicePage = lazyPage(() => import('./pages/services/edit'))
 const TemplatesPage = lazyPage(() => import('./pages/templates'))
+const PeoplePage = lazyPage(() => import('./pages/people'))
 const AuditPage = lazyPage(() => import('./pages/audit'))
 const BackupsPage = lazyPage(() => import('./pages/backups/list'))
 const KeptPage = lazyPage(() => import('./pages/kept'))
@@ -95,9 +97,17 @@ function AuthGate({ config }: { config: PageConfig }) {
 
   // Without a session, redirect to the provider for single sign-on, unless the user just signed out.
   const leaving = signIn.state === 'out' && (signIn.why === 'unknown' ? route.page !== 'signed-out' : signIn.why === 'ended' && route.page === 'open')
+  // The renewal of an addon's session asks the user nothing. If it fails, they continue with the session that they have.
+  const [fallback] = useState(() => renewalFallback(config.appOrigins))
+  const ended = signIn.state === 'failed' || (signIn.state === 'out' && signIn.why === 'ended') || (signIn.state === 'in' && signIn.ended !== undefined)
+  const returnTo = ended ? fallback : undefined
   useEffect(() => {
-    if (leaving) void session.signIn()
-  }, [leaving, session])
+    if (returnTo) window.location.replace(returnTo)
+  }, [returnTo])
+  useEffect(() => {
+    if (leaving && !returnTo) void (fallback ? session.signInWithoutPrompt() : session.signIn())
+  }, [leaving, returnTo, fallback, session])
+  if (returnTo) return <Waiting />
 
   switch (signIn.state) {
     case 'checking':
@@ -125,16 +135,27 @@ function AuthGate({ config }: { config: PageConfig }) {
               onDismiss={session.dismissPrompt}
             />
           ) : null}
-          <AuthenticatedApp key={signIn.sub} session={session} userName={signIn.userName} />
+          <AuthenticatedApp key={signIn.sub} session={session} userName={signIn.userName} appOrigins={config.appOrigins} fallback={fallback} />
         </>
       )
   }
 }
 
-export function AuthenticatedApp({ session, userName }: { session: Pick<Session, keyof TokenSource | 'signOut' | 'signInAsOther'>; userName: string }) {
+interface AuthenticatedProps {
+  session: Pick<Session, keyof TokenSource | 'signOut' | 'signInAsOther'>
+  userName: string
+  appOrigins?: string | undefined
+  fallback?: string | undefined
+}
+
+export function AuthenticatedApp({ session, userName, appOrigins, fallback }: AuthenticatedProps) {
   const api = useMemo(() => new Api({ bearer: session }), [session])
   const { route, go } = useRouter()
   const { signOut, switchUser, dialog } = useSignOut(session)
+  useEffect(() => {
+    const browser = browserId(false)
+    if (browser) api.claimBrowser(browser).catch(() => undefined) // opening an application claims it too
+  }, [api])
   const [denied, setDenied] = useState<Denied>()
   const deny = useCallback(
     (error: ApiError) => {
@@ -147,7 +168,14 @@ export function AuthenticatedApp({ session, userName }: { session: Pick<Session,
     <>
       {dialog}
       {route.page === 'open' ? (
-        <OpenPage api={api} name={route.name} userName={userName} onSwitchUser={() => switchUser(currentAddress())} />
+        <OpenPage
+          api={api}
+          name={route.name}
+          origin={originOf(appOrigins, route.name)}
+          fallback={fallback}
+          userName={userName}
+          onSwitchUser={() => switchUser(currentAddress())}
+        />
       ) : route.page === 'home' ? (
         <ErrorBoundary>
           <Suspense>
@@ -253,6 +281,8 @@ function Page({ availability }: { availability: Availability | undefined }) {
       return <CreateServicePage />
     case 'edit-service':
       return <EditServicePage kind={route.kind} name={route.name} />
+    case 'people':
+      return <PeoplePage />
     case 'audit':
       return <AuditPage />
     case 'backups':

@@ -21,7 +21,7 @@ export type Route =
   | { page: 'add' }
   | { page: 'addon' | 'plan' | 'upgrade' | 'values' | 'remove' | 'setup' | 'backups'; name: string }
   | { page: 'logs'; name: string; workload?: string }
-  | { page: 'services' | 'create-service' | 'templates' | 'audit' | 'kept' | 'addon-backups' }
+  | { page: 'services' | 'create-service' | 'templates' | 'people' | 'audit' | 'kept' | 'addon-backups' }
   | { page: 'service' | 'edit-service'; kind: string; name: string }
   | { page: 'catalog'; source: string; name: string }
   | { page: 'template'; name: string }
@@ -31,7 +31,7 @@ export type Route =
   | { page: 'signed-out' }
   | { page: 'not-found' }
 
-const topLevel = ['home', 'add', 'services', 'create-service', 'templates', 'audit', 'kept', 'addon-backups', 'signed-in', 'signed-out'] as const
+const topLevel = ['home', 'add', 'services', 'create-service', 'templates', 'people', 'audit', 'kept', 'addon-backups', 'signed-in', 'signed-out'] as const
 const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup', 'backups'])
 
 /** The path, query and fragment of the current page. */

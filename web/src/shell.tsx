@@ -89,7 +89,7 @@ export function Layout({
   )
 }
 
-const tabs = { home: 'Home', list: 'Addons', services: 'Services', templates: 'Templates', audit: 'Audit', rules: 'Rules' } as const
+const tabs = { home: 'Home', list: 'Addons', services: 'Services', templates: 'Templates', people: 'People', audit: 'Audit', rules: 'Rules' } as const
 
 type Tab = keyof typeof tabs
 
@@ -101,6 +101,7 @@ const tabOf: Partial<Record<Route['page'], Tab>> = {
   'edit-service': 'services',
   templates: 'templates',
   template: 'templates',
+  people: 'people',
   audit: 'audit',
   rules: 'rules',
   rule: 'rules',
@@ -115,11 +116,12 @@ function useFeature(probe: (signal: AbortSignal) => Promise<unknown>): boolean {
 }
 
 function Tabs() {
-  const { api } = useServices()
+  const { api, isAdmin, appsDomain } = useServices()
   const services = useFeature(api.services)
   const templates = useFeature(useCallback((signal: AbortSignal) => api.templateInstances({ limit: '1' }, signal), [api]))
   const current = tabOf[useRouter().route.page] ?? 'list'
-  const shown = (Object.keys(tabs) as Tab[]).filter((tab) => tab === current || ((tab !== 'services' || services) && (tab !== 'templates' || templates)))
+  const optional: Partial<Record<Tab, boolean>> = { services, templates, people: isAdmin && Boolean(appsDomain) }
+  const shown = (Object.keys(tabs) as Tab[]).filter((tab) => tab === current || optional[tab] !== false)
   return (
     <nav aria-label="settings" className="tabs">
       {shown.map((page) => (

@@ -35,6 +35,10 @@ rules:
   - apiGroups: [""]
     resources: [configmaps] # to read large values of earlier revisions, and to store local charts
     verbs: [get, create]
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [zae-people] # the users' names and blocks, for backups
+    verbs: [create, patch]
 {{- if .Values.api.logs }}
   - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs

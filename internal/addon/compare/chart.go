@@ -69,7 +69,10 @@ var (
 	displayAnnotations = []string{
 		v1alpha1.ChartAnnotationTitle, v1alpha1.ChartAnnotationDescription, v1alpha1.ChartAnnotationIcon, "zaentrum.io/category",
 	}
-	accessAnnotations = []string{v1alpha1.ChartAnnotationMode, v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths}
+	accessAnnotations = []string{
+		v1alpha1.ChartAnnotationMode, v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths,
+		v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader,
+	}
 )
 
 // compareAnnotations compares zae's annotations in Chart.yaml. Those of other tools have no effect on an addon.

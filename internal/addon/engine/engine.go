@@ -76,8 +76,8 @@ type Request struct {
 	// Reverts, every PVC does.
 	KeptClaims []string
 	Reverts    bool
-	// Legacy lists the digests of the archives with which an earlier release deployed the request.
-	Legacy []string
+	// Legacy holds the render version of each archive with which an earlier release deployed the request, by digest.
+	Legacy map[string]int32
 }
 
 // Checked is the result of Check.
@@ -199,6 +199,10 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	archive, err := e.fetch(ctx, r)
 	if err != nil {
 		return nil, err
+	}
+	if r.predates(2, archive) { // a chart may hash all of its values into a pod template
+		delete(platform, "signInUrl")
+		delete(platform, "signOutUrl")
 	}
 	c, versionWarnings, err := e.inspect(ctx, r, archive)
 	if err != nil {

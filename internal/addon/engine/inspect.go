@@ -11,7 +11,13 @@ import (
 )
 
 // isLegacy reports whether the request is to be rendered as earlier releases did; see worker.Job.Legacy.
-func (r Request) isLegacy(a *chart.Archive) bool { return slices.Contains(r.Legacy, a.Digest) }
+func (r Request) isLegacy(a *chart.Archive) bool { return r.predates(1, a) }
+
+// predates reports whether the request was deployed with this archive before a render version existed.
+func (r Request) predates(version int32, a *chart.Archive) bool {
+	deployed, ok := r.Legacy[a.Digest]
+	return ok && deployed < version
+}
 
 // isDeployed reports whether the addon already runs this archive. One that adopts its workloads has no recorded archive.
 func (r Request) isDeployed(a *chart.Archive) bool {

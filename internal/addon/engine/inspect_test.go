@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -58,7 +59,7 @@ func TestCheck_CurrentAndLegacyRules(t *testing.T) {
 		request := exampleRequest(src)
 		request.Spec, request.From = tc.spec, nil
 		if archive, err := e.Fetch.Fetch(t.Context(), src); err == nil && tc.legacy {
-			request.Legacy = []string{archive.Digest}
+			request.Legacy = map[string]int32{archive.Digest: 0}
 		}
 		request.Generated = func(_ context.Context, wanted []inputs.Input) (map[string]string, error) {
 			return map[string]string{wanted[0].Path: "generated-" + wanted[0].Path}, nil
@@ -121,6 +122,26 @@ func TestCheck_KubeVersion(t *testing.T) {
 			wantAll(t, tc.server, err, []string{tc.fail})
 		} else {
 			wantAll(t, tc.server, got.Warnings, []string{tc.warning})
+		}
+	}
+}
+
+func TestCheck_SignInURLsChangeNoDeployedRevision(t *testing.T) {
+	src, fetcher := push(t, writeFiles(t, map[string]string{
+		"Chart.yaml":       demoChart,
+		"templates/a.yaml": `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {all: {{ toJson .Values | quote }} }}`,
+	}))
+	e := &engine.Engine{Fetch: fetcher, Worker: newPool(t)}
+	archive, err := e.Fetch.Fetch(t.Context(), src)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, legacy := range map[int]map[string]int32{2: nil, 0: {archive.Digest: 1}} {
+		request := exampleRequest(src)
+		request.Route, request.Legacy = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}, legacy
+		got, err := e.Check(t.Context(), request)
+		if err != nil || len(got.Objects) == 0 || strings.Count(fmt.Sprint(got.Objects), "/.zae/sign-") != want {
+			t.Errorf("got %+v, %v; want %d URLs", got, err, want)
 		}
 	}
 }

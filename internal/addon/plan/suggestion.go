@@ -25,6 +25,7 @@ const maxSuggestionBytes = 4096
 
 var (
 	publicPath = lazy.Regexp(`^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$`)
+	userHeader = lazy.Regexp(`^[Xx]-[A-Za-z0-9-]{1,62}$`)
 
 	modes       = map[string]v1alpha1.RouteMode{"isolated": v1alpha1.RouteIsolated, "shared": v1alpha1.RouteShared}
 	accessRules = map[string]v1alpha1.Access{
@@ -51,7 +52,10 @@ func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSu
 	}
 	mode := ParseMode(annotations[v1alpha1.ChartAnnotationMode])
 	if check(v1alpha1.ChartAnnotationMode, mode != "", "use isolated or shared") && mode == v1alpha1.RouteShared {
-		for _, annotation := range []string{v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths} {
+		for _, annotation := range []string{
+			v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths,
+			v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader,
+		} {
 			check(annotation, false, "it needs the mode isolated")
 		}
 		return &v1alpha1.Route{Mode: mode}, invalid
@@ -70,9 +74,18 @@ func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSu
 	case access == v1alpha1.AccessRoles:
 		check(v1alpha1.ChartAnnotationAccess, false, "it needs valid roles in "+v1alpha1.ChartAnnotationRoles)
 	}
-	paths, valid := splitList(annotations[v1alpha1.ChartAnnotationPublicPaths], publicPath().MatchString)
-	if check(v1alpha1.ChartAnnotationPublicPaths, valid, "list 1 to 64 path prefixes such as /api, separated by commas; / and wildcards are not allowed") {
-		route.PublicPaths = paths
+	paths := func(annotation string) []string {
+		paths, valid := splitList(annotations[annotation], publicPath().MatchString)
+		if !check(annotation, valid, "list 1 to 64 path prefixes such as /api, separated by commas; / and wildcards are not allowed") {
+			return nil
+		}
+		return paths
+	}
+	route.PublicPaths = paths(v1alpha1.ChartAnnotationPublicPaths)
+	route.SignInPaths = paths(v1alpha1.ChartAnnotationSignInPaths)
+	header := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationUserHeader])
+	if check(v1alpha1.ChartAnnotationUserHeader, userHeader().MatchString(header), "name a header that starts with X-, such as X-Remote-User") {
+		route.UserHeader = header
 	}
 	return route, invalid
 }

@@ -69,7 +69,7 @@ func (o *options) setTarget(target string) error {
 	switch {
 	case !strings.Contains(target, "/"):
 		o.addon = target
-	case strings.HasPrefix(target, "capabilities/"):
+	case strings.HasPrefix(target, "capabilities/"), strings.HasPrefix(target, "users/"):
 		o.resource = target
 	default:
 		ref, err := servicesv1.ParseRef(strings.TrimPrefix(target, "services/"))

@@ -2,21 +2,21 @@ package planview
 
 import (
 	"cmp"
-	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-var routeLabels = [...]string{"mode", "address", "access", "public paths", "peers"}
-
-// routeTexts returns a text for each of routeLabels, which is empty if it does not apply. r may be nil.
-func routeTexts(r *v1alpha1.RouteStatus) [len(routeLabels)]string {
-	if r == nil || !r.Isolated() {
-		return [len(routeLabels)]string{"shared", "", "anyone can read its pages, without sign-in"}
+// routeRows returns the same labels for every route, each with a text that is empty if it does not apply. r may be nil.
+func routeRows(r *v1alpha1.RouteStatus) [][2]string {
+	mode, access := "shared", "anyone can read its pages, without sign-in"
+	if r != nil && r.Isolated() {
+		mode, access = "isolated", apitype.DescribeAccess(&r.Route)
+	} else {
+		r = &v1alpha1.RouteStatus{}
 	}
-	return [...]string{"isolated", r.URL, apitype.DescribeAccess(&r.Route), strings.Join(r.PublicPaths, " "), strings.Join(apitype.FormatPeers(r.Peers), " ")}
+	return append([][2]string{{"mode", mode}, {"address", r.URL}, {"access", access}}, apitype.RouteSettings(&r.Route)...)
 }
 
 // AddRouteRows describes a deployed route, unless it is nil.
@@ -24,8 +24,8 @@ func AddRouteRows(t *ui.Table, r *v1alpha1.RouteStatus) {
 	if r == nil {
 		return
 	}
-	for i, text := range routeTexts(r) {
-		t.Field(routeLabels[i], text)
+	for _, row := range routeRows(r) {
+		t.Field(row[0], row[1])
 	}
 }
 
@@ -39,12 +39,13 @@ func (v *View) printRoute(p *ui.Printer) {
 		return
 	}
 	p.Printf("%s\n", ui.Style(ui.Strong, "Route"))
-	t, before := ui.Table{Indent: "  "}, routeTexts(deployed)
-	for i, text := range routeTexts(planned) {
-		if v.Doc.LastAppliedChart != nil && text != before[i] {
-			t.Row(routeLabels[i], ui.Style(ui.Changed, cmp.Or(before[i], "none")+" → "+cmp.Or(text, "none")))
+	t, before := ui.Table{Indent: "  "}, routeRows(deployed)
+	for i, row := range routeRows(planned) {
+		label, text := row[0], row[1]
+		if v.Doc.LastAppliedChart != nil && text != before[i][1] {
+			t.Row(label, ui.Style(ui.Changed, cmp.Or(before[i][1], "none")+" → "+cmp.Or(text, "none")))
 		} else {
-			t.Field(routeLabels[i], text)
+			t.Field(label, text)
 		}
 	}
 	t.Print(p)

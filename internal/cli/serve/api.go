@@ -132,6 +132,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.StringSliceVar(&o.Auth.ServiceAccounts, "service-accounts", nil, "`CLIENTS` of service accounts that may be admins")
 	flags.StringVar(&o.Auth.AdminRole, "admin-role", "zaentrum-admin", "`ROLE` that grants admin access")
 	flags.StringVar(&o.Auth.ViewerRole, "viewer-role", "zaentrum-addon-viewer", "`ROLE` that grants read access without values, previews or logs; empty to disable")
+	flags.StringVar(&o.Auth.UsernameClaim, "username-claim", "", "dotted `PATH` of the claim that names new users, instead of preferred_username")
 	flags.StringVar(&o.Auth.RoleClaim, "role-claim", "realm_access.roles", "dotted `PATH` of the claim that lists roles")
 	flags.StringVar(&o.Auth.Audience, "audience", "", "required token `AUDIENCE` (default: any)")
 	flags.StringSliceVar(&o.Auth.Scopes, "scopes", nil, "`SCOPES` that the CLI and the settings page request (default: openid,profile)")

@@ -32,9 +32,7 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 			Chart: *o.applied, ValuesFrom: slices.Clone(a.Spec.ValuesFrom), InstalledAt: now, Generation: a.Generation, RollbackTo: a.RollbackTo(),
 			ChangedBy: display.Fit(display.Visible(cmp.Or(a.ChangedBy(), specManager(a))), maxChangedBy),
 		}
-		if !isLegacy(a, o.applied.Digest) {
-			revision.RenderVersion = renderVersion
-		}
+		revision.RenderVersion = renderVersionOf(a, o.applied.Digest)
 		if o.plan != nil {
 			revision.ChartVersion = display.Fit(display.Visible(o.plan.Chart.Version), statuslimit.MaxChartText)
 		}

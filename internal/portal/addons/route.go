@@ -60,7 +60,7 @@ func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, route *v1alpha1.Rout
 			return httpx.Invalid("route.peers[%d] has an invalid pod label", i)
 		}
 	}
-	return nil
+	return s.checkRouteIdentity(route)
 }
 
 // networkWarning reports that other pods can connect to an isolated addon. It is empty otherwise.

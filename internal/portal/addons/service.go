@@ -14,6 +14,9 @@ import (
 
 // Service holds the handlers' dependencies.
 type Service struct {
+	// ReservedClients are the provider's clients that no route may name.
+	ReservedClients []string
+
 	Cluster      *cluster.Client
 	Store        store.Store
 	VersionCache *VersionCache

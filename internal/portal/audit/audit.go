@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net/http"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -19,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/telemetry/trace"
@@ -50,6 +52,9 @@ type Logger struct {
 	Limits Limits
 
 	count atomic.Int64
+	// recent holds the notices that are not repeated yet.
+	recent     memo.Cache[[3]string, Entry]
+	initRecent sync.Once
 }
 
 // Entry collects the audit record of a write in progress.
@@ -224,7 +229,7 @@ func (n *Entry) SetRollback(revision int64) { n.changes.RollbackTo = revision }
 // SetDryRun marks the request as a dry run.
 func (n *Entry) SetDryRun() { n.dryRun = true }
 
-var resourcePattern = lazy.Regexp(`^(services/[a-z]+|capabilities)/[a-z0-9-]+$`)
+var resourcePattern = lazy.Regexp(`^(services/[a-z]+|capabilities|users)/[a-z0-9-]+$`)
 
 // List serves GET /api/portal/audit.
 func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
@@ -247,7 +252,7 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 	}
 	resource := query.Get("resource")
 	if query.Has("resource") && !resourcePattern().MatchString(resource) {
-		return out, httpx.Malformed("parameter resource must be services/KIND/NAME or capabilities/NAME")
+		return out, httpx.Malformed("parameter resource must be services/KIND/NAME, capabilities/NAME or users/ID")
 	}
 	all, err := a.Store.Audit(c.Ctx, store.AuditQuery{Addon: addon, Resource: resource, Before: before, Limit: int(limit) + 1})
 	if err != nil {

@@ -47,6 +47,9 @@ type Config struct {
 	ServiceAccounts []string
 	// RoleClaim is the dotted path of the claim that lists roles. Default realm_access.roles.
 	RoleClaim string
+	// UsernameClaim is the dotted path of the claim that new users' names come from. By default, it is
+	// preferred_username, else the email address, else the subject.
+	UsernameClaim string
 	// AdminRole defaults to zaentrum-admin.
 	AdminRole string
 	// ViewerRole grants read access without values, previews or logs. If empty, there are no viewers.
@@ -92,7 +95,10 @@ func algorithmNames() (names []string) {
 // Authenticator identifies and authorizes callers.
 type Authenticator struct {
 	Config Config
-	issuer *issuer
+	// Observe optionally sees the user of each valid token on the portal's origin, and can refuse them. trusted is set
+	// for the tokens that Identify accepts.
+	Observe func(ctx context.Context, user *User, trusted bool) error
+	issuer  *issuer
 }
 
 // New validates the configuration. It does not contact the issuer.
@@ -167,6 +173,14 @@ func (a *Authenticator) Authenticate(ctx context.Context, r *http.Request) (Call
 }
 
 func (a *Authenticator) verify(ctx context.Context, r *http.Request) (Caller, map[string]any, error) {
+	who, claims, err := a.verifyToken(ctx, r)
+	if err == nil && a.Observe != nil && exact(who.Subject) != "" {
+		err = a.Observe(ctx, a.userOf(who, claims), a.checkClient(claims) == nil)
+	}
+	return who, claims, err
+}
+
+func (a *Authenticator) verifyToken(ctx context.Context, r *http.Request) (Caller, map[string]any, error) {
 	raw, err := BearerToken(r)
 	if err != nil {
 		return Caller{}, nil, err
@@ -285,9 +299,9 @@ func stringClaim(claims map[string]any, name string) string {
 	return s
 }
 
-// stringsAt returns the strings at a dotted path. A top-level claim whose name is the whole path, including the dots,
+// claimAt returns the value at a dotted path, or nil. A top-level claim whose name is the whole path, including the dots,
 // takes precedence.
-func stringsAt(claims map[string]any, path string) (all []string) {
+func claimAt(claims map[string]any, path string) any {
 	at, ok := claims[path]
 	if !ok {
 		at = claims
@@ -299,6 +313,11 @@ func stringsAt(claims map[string]any, path string) (all []string) {
 			at = object[segment]
 		}
 	}
+	return at
+}
+
+func stringsAt(claims map[string]any, path string) (all []string) {
+	at := claimAt(claims, path)
 	list, ok := at.([]any)
 	if !ok {
 		list = []any{at}

@@ -10,26 +10,30 @@ import (
 	"strings"
 	"time"
 	"unicode"
+
+	"zaentrum.io/zae/internal/portal/store"
 )
 
-// User is what an isolated addon learns about its user. Sessions store it as JSON.
+// MaxName is the length in bytes of the longest name or email address that applications receive.
+const MaxName = 256
+
+// User is a person, either as one token describes them or as package people does. Only the latter may reach an addon.
 type User struct {
-	Subject string `json:"sub"`
-	// Username is the preferred user name, else the email address, else the subject.
-	Username string   `json:"username"`
-	Email    string   `json:"email,omitempty"`
-	Name     string   `json:"name,omitempty"`
-	Roles    []string `json:"roles,omitempty"`
-	// Groups holds the roles and the claim groups.
-	Groups []string `json:"groups,omitempty"`
+	store.Claims
+	// ID is the key of the user's record, and Revision changes with that record.
+	ID       string
+	Revision int64
+	Subject  string
+	// Client is the provider's client, if the user sent a token.
+	Client string
 	// Expires is when the user's token or session expires.
-	Expires time.Time `json:"-"`
+	Expires time.Time
 }
 
 // Identify is like Authenticate, but accepts only the tokens of zae's own clients. An application that has a client of
-// its own at the provider therefore cannot use its users' tokens on other addons.
+// its own at the provider therefore cannot use its users' tokens on other addons. It does not call Observe.
 func (a *Authenticator) Identify(ctx context.Context, r *http.Request) (*User, error) {
-	who, claims, err := a.verify(ctx, r)
+	who, claims, err := a.verifyToken(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -39,14 +43,43 @@ func (a *Authenticator) Identify(ctx context.Context, r *http.Request) (*User, e
 	if exact(who.Subject) == "" {
 		return nil, invalidToken("the token has no usable sub claim")
 	}
-	user := &User{Subject: who.Subject, Name: exact(stringClaim(claims, "name")), Roles: stringsAt(claims, a.Config.RoleClaim), Expires: who.Expires}
-	if verified := claims["email_verified"]; verified != false && verified != "false" {
-		user.Email = exact(stringClaim(claims, "email"))
-	}
-	user.Username = cmp.Or(exact(stringClaim(claims, "preferred_username")), user.Email, user.Subject)
-	user.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(user.Roles, stringsAt(claims, "groups")))))
-	return user, nil
+	return a.userOf(who, claims), nil
 }
+
+func (a *Authenticator) userOf(who Caller, claims map[string]any) *User {
+	name := func(path string) string {
+		if value, _ := claimAt(claims, path).(string); ValidName(value) {
+			return value
+		}
+		return ""
+	}
+	user := &User{ID: store.Account{Issuer: a.Config.Issuer, Subject: who.Subject}.ID(), Subject: who.Subject, Client: who.Client, Expires: who.Expires}
+	user.Name = name("name")
+	if verified := claims["email_verified"]; verified != false && verified != "false" {
+		user.Email = name("email")
+		user.EmailVerified = user.Email != "" && (verified == true || verified == "true")
+	}
+	switch a.Config.UsernameClaim {
+	case "":
+		user.Username = cmp.Or(name("preferred_username"), user.Email, user.Subject)
+	case "email":
+		user.Username = user.Email
+	default:
+		user.Username = name(a.Config.UsernameClaim)
+	}
+	user.Roles = stringsAt(claims, a.Config.RoleClaim)
+	user.RolesKnown = claimAt(claims, a.Config.RoleClaim) != nil
+	user.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(user.Roles, stringsAt(claims, "groups")))))
+	// Without iat, the expiry orders a client's tokens.
+	user.Issued = time.Unix(min(who.Expires.Add(-24*time.Hour).Unix(), a.issuer.now().Unix()), 0)
+	if issued, ok := claims["iat"].(float64); ok {
+		user.Issued = time.Unix(int64(issued), 0)
+	}
+	return user
+}
+
+// ValidName reports whether applications can receive a name.
+func ValidName(name string) bool { return exact(name) != "" && len(name) <= MaxName }
 
 // HeaderGroups returns the groups that a comma-separated list can hold without ambiguity.
 func (u *User) HeaderGroups() string {
@@ -63,13 +96,21 @@ func exact(s string) string {
 	return s
 }
 
-// IsProviderToken reports whether a token claims to come from the provider. It may be invalid or expired.
-func (a *Authenticator) IsProviderToken(token string) bool {
+// IsProviderToken reports whether a token, which may be invalid or expired, claims to come from the provider. It is
+// false for the tokens of an application's own clients, unless zae trusts that client too.
+func (a *Authenticator) IsProviderToken(token string, ownClients []string) bool {
 	_, rest, _ := strings.Cut(token, ".")
 	encoded, _, _ := strings.Cut(rest, ".")
 	payload, err := base64.RawURLEncoding.DecodeString(encoded)
-	var claims struct {
-		Issuer string `json:"iss"`
+	var claims map[string]any
+	if err != nil || json.Unmarshal(payload, &claims) != nil || a.Config.Issuer == "" || stringClaim(claims, "iss") != a.Config.Issuer {
+		return false
 	}
-	return err == nil && json.Unmarshal(payload, &claims) == nil && claims.Issuer != "" && claims.Issuer == a.Config.Issuer
+	client := a.issuedTo(claims)
+	return !slices.Contains(ownClients, client) || slices.Contains(a.Config.ReservedClients(), client) || a.checkClient(claims) == nil
+}
+
+// ReservedClients returns the clients whose tokens never reach an isolated addon.
+func (a Config) ReservedClients() []string {
+	return slices.Concat(a.Clients, a.ServiceAccounts, []string{a.ClientID, a.WebClient})
 }

@@ -32,12 +32,12 @@ func Drain(r *http.Request) {
 
 // WriteProblem writes err as an RFC 9457 problem.
 func WriteProblem(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) {
-	p := problemOf(log, w, r, err)
+	p := ProblemOf(log, w, r, err)
 	WriteJSON(w, p.Status, apitype.ProblemType, p)
 }
 
-// problemOf describes err, sets its response headers, and logs what the response leaves out.
-func problemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) apitype.Problem {
+// ProblemOf describes err, sets its response headers, and logs what the response leaves out.
+func ProblemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err error) apitype.Problem {
 	f := fault.From(err)
 	meaning := f.Code.Meaning()
 	p := apitype.Problem{

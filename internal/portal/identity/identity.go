@@ -38,11 +38,14 @@ type Issuer struct {
 	Apps  values.Apps
 	// RoleClaim is the dotted path at which the provider lists roles. Tokens use the same one.
 	RoleClaim string
+	AdminRole string
 	Now       func() time.Time
 
 	mu       sync.Mutex
 	signer   jose.Signer
 	rotateAt time.Time
+	// usableUntil is when the key must stop signing, even if no other can be published.
+	usableUntil time.Time
 }
 
 // Token returns a token for one addon. It expires no later than the user's own token or session.
@@ -103,9 +106,14 @@ func (i *Issuer) currentSigner(ctx context.Context) (jose.Signer, error) {
 		return nil, err
 	}
 	if err := i.Store.PublishKey(ctx, key.KeyID, string(public), now, now.Add(keyLifetime+keyOverlap)); err != nil {
+		if now.Before(i.usableUntil) {
+			i.rotateAt = now.Add(tokenLifetime)
+			return i.signer, nil
+		}
 		return nil, err
 	}
 	i.signer, i.rotateAt = signer, now.Add(keyLifetime)
+	i.usableUntil = i.rotateAt.Add(keyOverlap - 2*tokenLifetime)
 	return signer, nil
 }
 

@@ -6,6 +6,9 @@ import (
 	"time"
 )
 
+// maxEntries limits the memory of each cache.
+const maxEntries = 10_000
+
 // Cache holds values for at most MaxAge. It forgets all of them at once, so it needs no eviction.
 type Cache[K comparable, V any] struct {
 	MaxAge time.Duration
@@ -20,7 +23,7 @@ type Cache[K comparable, V any] struct {
 func (c *Cache[K, V]) Get(key K, load func() (*V, error)) (*V, error) {
 	now := c.Now()
 	c.mu.Lock()
-	if c.values == nil || now.Sub(c.since).Abs() >= c.MaxAge {
+	if c.values == nil || len(c.values) >= maxEntries || now.Sub(c.since).Abs() >= c.MaxAge {
 		c.values, c.since = map[K]*V{}, now
 	}
 	values := c.values // a slow load must not store its result in a later generation
@@ -37,11 +40,4 @@ func (c *Cache[K, V]) Get(key K, load func() (*V, error)) (*V, error) {
 	defer c.mu.Unlock()
 	values[key] = value
 	return value, nil
-}
-
-// Clear forgets all values, including those that are being loaded.
-func (c *Cache[K, V]) Clear() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.values = nil
 }

@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"cmp"
 	"net/http"
 	"strings"
 
@@ -8,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/proxy/apppath"
 	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/values"
 )
@@ -32,6 +34,9 @@ func (p *Proxy) ServeHost(w http.ResponseWriter, r *http.Request) {
 }
 
 func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) error {
+	if name == relayHost {
+		return p.serveRelay(w, r)
+	}
 	addon, err := p.Sessions.Addon(name)
 	if err != nil {
 		return err
@@ -40,10 +45,8 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	switch {
 	case r.Method == http.MethodConnect:
 		return httpx.MethodNotAllowed("")
-	case ex.rest == sessions.CallbackPath && r.Method == http.MethodGet:
-		return p.completeSignIn(w, r, addon)
 	case strings.HasPrefix(ex.rest, sessions.ReservedPrefix):
-		return httpx.ErrUnknownEndpoint
+		return p.serveReserved(w, r, addon)
 	}
 	if socket, _ := isWebSocket(r); socket {
 		ex.protocols = []string{}
@@ -52,24 +55,30 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	}
 	ex.foreign = isForeign(r, ex.protocols != nil)
 	who, err := p.hostCaller(r, addon, ex)
-	public := access.Public(addon, ex.rest)
+	public := isPublic(addon, ex.rest)
 	switch {
 	case err != nil && (who.token || !public):
 		return err
 	case who.user != nil && access.Admits(addon, who.user.Roles):
+		if !who.token && p.renewIfDue(w, r, name, who.user) {
+			return nil
+		}
+	case who.user == nil && !ex.foreign && isFormOfEndedSession(r): // on a public path too, where its input would be lost
+		return cmp.Or[error](err, errNoSession)
 	case public:
 		who = caller{}
 	case ex.foreign && !who.token:
 		return fault.New(fault.Forbidden, "other sites may link to %s, but not send requests to it or embed it", name)
 	case isNavigation(r) && !who.token:
 		// This includes a user who is no longer admitted, since their roles may have changed too.
-		p.beginSignIn(w, r, name)
+		p.beginSignIn(w, r, name, ex.rest+rawQuery(r), false)
 		return nil
 	case who.user != nil:
-		return sessions.NotAdmitted(name)
+		return p.Sessions.Refuse(r.Context(), who.user, name)
 	default:
 		return errNoSession
 	}
+	ex.cookies = cookiePolicyFor(r, who, err == nil && !ex.foreign)
 	if err := p.isolate(r.Context(), ex, addon, who); err != nil {
 		return err
 	}
@@ -82,6 +91,16 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	return nil
 }
 
+// isPublic reports whether a raw path needs no sign-in.
+func isPublic(addon *v1alpha1.ZaentrumAddon, path string) bool {
+	needsSignIn := func(route *v1alpha1.Route) bool { return route != nil && apppath.MayBeWithin(path, route.SignInPaths) }
+	return access.Public(addon, path) && !needsSignIn(addon.DeployedRoute()) && !needsSignIn(access.Confirmed(addon))
+}
+
+func isFormOfEndedSession(r *http.Request) bool {
+	return r.Method == http.MethodPost && r.Header.Get("Sec-Fetch-Mode") == "navigate" && cookieValue(r, userCookie) != ""
+}
+
 var errNoSession = &httpx.Error{
 	Fault: fault.New(fault.Unauthenticated, "this path requires a sign-in").
 		WithHint("reload the page, or send the token of zae login as a bearer token; an application's own credentials work only on its public paths"),
@@ -90,8 +109,8 @@ var errNoSession = &httpx.Error{
 
 // hostCaller removes the provider's token from a request and returns its user, or else the user of the session.
 func (p *Proxy) hostCaller(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex *exchange) (who caller, err error) {
-	if token := p.takeProviderToken(r.Header); token != "" {
-		return p.tokenCaller(r.Context(), token)
+	if token := p.takeProviderToken(r.Header, addon.DeployedRoute().Clients); token != "" {
+		return p.tokenCaller(r.Context(), addon, token)
 	}
 	if who.credential = cookieValue(r, sessionCookie); who.credential != "" && !ex.foreign {
 		who.user, err = p.Sessions.User(r.Context(), addon, who.credential)
@@ -116,10 +135,14 @@ func rawQuery(r *http.Request) string {
 
 var sameOriginOnly = http.NewCrossOriginProtection()
 
+func isSameOrigin(r *http.Request) bool {
+	return sameOriginOnly.Check(&http.Request{Method: http.MethodPost, Host: r.Host, URL: r.URL, Header: r.Header}) == nil
+}
+
 // isForeign reports whether another origin's page caused a request, other than by navigating to it. Such a request
 // cannot use the session. Reads count too, because an application's CORS headers or scripts could reveal them.
 func isForeign(r *http.Request, socket bool) bool {
-	if sameOriginOnly.Check(&http.Request{Method: http.MethodPost, Host: r.Host, URL: r.URL, Header: r.Header}) == nil {
+	if isSameOrigin(r) {
 		return false
 	}
 	// A navigation that passes through a service worker has the destination empty.
@@ -140,14 +163,4 @@ func (p *Proxy) redirect(w http.ResponseWriter, to string, status int) {
 	httpx.SetSecurityHeaders(w.Header(), p.Origin)
 	w.Header().Set("Location", to)
 	w.WriteHeader(status)
-}
-
-// writeHostProblem writes an error as a page for a browser, and as JSON otherwise.
-func (p *Proxy) writeHostProblem(w http.ResponseWriter, r *http.Request, err error) {
-	httpx.SetSecurityHeaders(w.Header(), p.Origin)
-	if wantsPage(r) {
-		httpx.WriteProblemPage(p.Log, w, r, err, p.Origin)
-	} else {
-		httpx.WriteProblem(p.Log, w, r, err)
-	}
 }

@@ -21,7 +21,7 @@ func (p *Proxy) rewriteForHost(ex *exchange, in, out *http.Request) {
 	h := out.Header
 	maps.DeleteFunc(h, func(name string, _ []string) bool { return isProxyHeader(name) })
 	// SameSite does not keep a sibling's page from using the application's own cookies, so zae does.
-	if ex.foreign && h.Get("Sec-Fetch-Site") != "cross-site" {
+	if fromSibling := ex.foreign && h.Get("Sec-Fetch-Site") != "cross-site"; fromSibling || ex.cookies.withheld {
 		delete(h, "Cookie")
 	}
 	removeItems(h, "Cookie", ";", isOwnCookie)
@@ -31,9 +31,9 @@ func (p *Proxy) rewriteForHost(ex *exchange, in, out *http.Request) {
 }
 
 // takeProviderToken removes the provider's tokens from a request, valid or not, and returns one of them.
-func (p *Proxy) takeProviderToken(h http.Header) (token string) {
+func (p *Proxy) takeProviderToken(h http.Header, ownClients []string) (token string) {
 	take := func(candidate string) bool {
-		found := p.Auth.IsProviderToken(candidate)
+		found := p.Auth.IsProviderToken(candidate, ownClients)
 		if found {
 			token = candidate
 		}

@@ -6,23 +6,27 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
+	"unicode"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/auth"
-	"zaentrum.io/zae/internal/portal/sessions"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/identity"
 	"zaentrum.io/zae/internal/portal/store"
 )
 
 const (
-	// lookupAge is how long a registration or a verified token is reused.
+	// lookupAge is how long a verified token is reused.
 	lookupAge = time.Second
 	// identityAge is how long an addon's token is reused. It is a fraction of the token's lifetime.
 	identityAge = time.Minute
-	headerToken = "X-Zaentrum-Token"
+	// preloadInterval is how soon the registration of a new addon is cached.
+	preloadInterval = 2 * time.Second
 )
 
 // caller is who sends a request to an isolated addon. The zero value is anonymous.
@@ -49,7 +53,12 @@ type upstream struct {
 	knowsZae bool
 }
 
-type identityKey struct{ addon, credential string }
+// identityKey holds everything that the identity headers depend on.
+type identityKey struct {
+	addon, addonVersion, credential string
+	userRevision, expires           int64
+	bearer                          bool
+}
 
 // isolatedAddon returns the addon if an app is isolated, and nil if it is shared. It fails if that is uncertain, so that
 // the provider's token never reaches an isolated addon.
@@ -84,23 +93,32 @@ func (p *Proxy) replaceToken(ctx context.Context, ex *exchange, admits func(*v1a
 	if ex.token == "" {
 		return errNoSession
 	}
-	who, err := p.tokenCaller(ctx, ex.token)
+	who, err := p.tokenCaller(ctx, addon, ex.token)
 	if err != nil {
 		return err
 	}
 	if !admits(addon, who.user.Roles) {
-		return sessions.NotAdmitted(addon.Name)
+		return p.Sessions.Refuse(ctx, who.user, addon.Name)
 	}
 	return p.isolate(ctx, ex, addon, who)
 }
 
-// tokenCaller verifies the provider's token.
-func (p *Proxy) tokenCaller(ctx context.Context, token string) (caller, error) {
+// tokenCaller verifies the provider's token, and finds its user's record.
+func (p *Proxy) tokenCaller(ctx context.Context, addon *v1alpha1.ZaentrumAddon, token string) (caller, error) {
 	user, err := p.users.Get(token, func() (*auth.User, error) {
 		ctx, cancel := context.WithTimeout(ctx, p.RequestTimeout)
 		defer cancel()
 		return p.Auth.Identify(ctx, &http.Request{Header: http.Header{"Authorization": {"Bearer " + token}}})
 	})
+	switch { // the API's own errors advise admins
+	case err == nil:
+		user, err = p.Sessions.People.Resolve(ctx, addon, user)
+	case fault.CodeOf(err) == fault.Forbidden:
+		err = fault.New(fault.Forbidden, "%s does not accept the tokens of this client", addon.Name).
+			WithHint("if it is the application's own client, ask an admin to add it to the addon's route")
+	case fault.CodeOf(err) == fault.Unauthenticated:
+		err = httpx.WithHint(err, "sign in again")
+	}
 	return caller{user: user, credential: token, token: true}, err
 }
 
@@ -108,29 +126,57 @@ func (p *Proxy) tokenCaller(ctx context.Context, token string) (caller, error) {
 // caller's credential.
 func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.ZaentrumAddon, who caller) error {
 	ex.token = ""
-	to, err := p.upstreams.Get(addon.Name, func() (*upstream, error) { return p.loadUpstream(ctx, addon.Name) })
+	to, err := p.upstream(ctx, addon.Name)
 	if err != nil {
 		return err
 	}
 	ex.app, ex.target = to.app, to.target
+	ex.userHeader = addon.DeployedRoute().UserHeader
 	ex.allowed = func(ctx context.Context) bool { return p.stillAllowed(ctx, addon, who, ex.rest) }
 	if who.user == nil {
 		return nil
 	}
-	identity, err := p.identities.Get(identityKey{addon.Name, who.credential}, func() (*http.Header, error) {
-		return p.identityHeaders(ctx, addon.Name, who.user)
+	bearer := who.token || to.knowsZae
+	key := identityKey{addon.Name, addon.ResourceVersion, who.credential, who.user.Revision, who.user.Expires.Unix(), bearer}
+	headers, err := p.identities.Get(key, func() (*http.Header, error) {
+		h, err := p.Identity.Headers(ctx, addon, who.user, bearer)
+		if omitted := h.Get(identity.HeaderOmitted); omitted != "" {
+			note := omitted + " of the user's groups do not fit into the identity headers; select groups with zae addon upgrade --group"
+			p.Sessions.Audit.Notice(ctx, store.VerbOmitGroups, who.user, addon.Name, note)
+		}
+		return &h, err
 	})
 	if err != nil {
 		return err
 	}
-	ex.identity = *identity
-	if who.token || to.knowsZae {
-		ex.token = identity.Get(headerToken)
+	ex.identity = *headers
+	if bearer {
+		ex.token = headers.Get(identity.HeaderToken)
 	}
 	if who.token {
 		ex.expires = who.user.Expires
 	}
 	return nil
+}
+
+func (p *Proxy) upstream(ctx context.Context, name string) (*upstream, error) {
+	return p.upstreams.Get(ctx, name, func(ctx context.Context) (*upstream, error) { return p.loadUpstream(ctx, name) })
+}
+
+// Preload caches the registration of each isolated addon until ctx is done, so that even one without visitors so far
+// survives a database outage.
+func (p *Proxy) Preload(ctx context.Context) {
+	versions := map[string]string{}
+	for async.Sleep(ctx, preloadInterval) {
+		for _, addon := range p.Sessions.Cluster.AllCached() {
+			if !access.Isolated(addon) || versions[addon.Name] == addon.ResourceVersion {
+				continue
+			}
+			if _, err := p.upstream(ctx, addon.Name); err == nil {
+				versions[addon.Name] = addon.ResourceVersion
+			}
+		}
+	}
 }
 
 func (p *Proxy) loadUpstream(ctx context.Context, name string) (*upstream, error) {
@@ -153,18 +199,21 @@ func (p *Proxy) loadUpstream(ctx context.Context, name string) (*upstream, error
 	return &upstream{app: app, target: target, knowsZae: !manifest.Declared}, err
 }
 
-func (p *Proxy) identityHeaders(ctx context.Context, addon string, user *auth.User) (*http.Header, error) {
-	token, err := p.Identity.Token(ctx, addon, user)
-	h := http.Header{
-		headerToken: {token}, "Remote-User": {user.Username}, "Remote-Subject": {user.Subject},
-		"Remote-Email": {user.Email}, "Remote-Name": {user.Name}, "Remote-Groups": {user.HeaderGroups()},
+// foldHeaderRune maps the spellings of a header's name to one, as CGI-style servers do.
+func foldHeaderRune(r rune) rune {
+	if unicode.IsLetter(r) || unicode.IsDigit(r) {
+		return unicode.ToLower(r)
 	}
-	maps.DeleteFunc(h, func(_ string, values []string) bool { return values[0] == "" })
-	return &h, err
+	return '-'
 }
 
 // setIdentity adds the user's identity, if any. An application's own Authorization header takes precedence.
 func (ex *exchange) setIdentity(h http.Header) {
+	if ex.userHeader != "" {
+		maps.DeleteFunc(h, func(name string, _ []string) bool {
+			return len(name) == len(ex.userHeader) && strings.Map(foldHeaderRune, name) == strings.Map(foldHeaderRune, ex.userHeader)
+		})
+	}
 	maps.Copy(h, ex.identity)
 	if ex.token != "" && len(h["Authorization"]) == 0 {
 		h["Authorization"] = []string{"Bearer " + ex.token}
@@ -178,14 +227,18 @@ func (p *Proxy) stillAllowed(ctx context.Context, was *v1alpha1.ZaentrumAddon, w
 	case err != nil, addon.UID != was.UID:
 		return false
 	case who.user == nil:
-		return access.Public(addon, path)
-	case !access.Admits(addon, who.user.Roles):
-		return false
-	case who.token:
-		return true
+		return isPublic(addon, path)
 	}
-	user, err := p.Sessions.User(ctx, addon, who.credential)
-	return user != nil || (err != nil && p.Now().Before(who.user.Expires))
+	var user *auth.User
+	if who.token {
+		user, err = p.Sessions.People.User(ctx, addon, who.user.ID)
+	} else {
+		user, err = p.Sessions.User(ctx, addon, who.credential)
+	}
+	if err != nil && fault.CodeOf(err) != fault.Forbidden && p.Now().Before(who.user.Expires) {
+		user = who.user
+	}
+	return user != nil && user.Username == who.user.Username && access.Admits(addon, user.Roles)
 }
 
 // cancelWhenRevoked ends a long request once it is no longer allowed. Short requests cost only a timer.

@@ -8,6 +8,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"log/slog"
+	"math"
 	"net"
 	"net/http"
 	"net/http/httputil"
@@ -58,7 +59,7 @@ type Proxy struct {
 	transport, hostTransport *rotatingTransport
 	reverse, hostReverse     *httputil.ReverseProxy
 	open                     httpx.ConcurrencyLimiter
-	upstreams                memo.Cache[string, upstream]
+	upstreams                memo.Fallback[upstream]
 	users                    memo.Cache[string, auth.User]
 	identities               memo.Cache[identityKey, http.Header]
 	// closed is done after Close.
@@ -71,7 +72,7 @@ func New(d *Dialer, o Options) *Proxy {
 	o.Limits = o.Limits.withDefaults()
 	p := &Proxy{
 		Options:    o,
-		upstreams:  memo.Cache[string, upstream]{MaxAge: lookupAge, Now: o.Now},
+		upstreams:  memo.Fallback[upstream]{Grace: math.MaxInt64, Now: o.Now},
 		users:      memo.Cache[string, auth.User]{MaxAge: lookupAge, Now: o.Now},
 		identities: memo.Cache[identityKey, http.Header]{MaxAge: identityAge, Now: o.Now},
 	}
@@ -135,6 +136,9 @@ type exchange struct {
 	expires time.Time
 	// identity holds the headers that name the user to an isolated addon.
 	identity http.Header
+	// userHeader is the additional header in which the addon expects the user's name, or "".
+	userHeader string
+	cookies    cookiePolicy
 	// allowed is set for an isolated addon, and reports whether the request may continue.
 	allowed func(context.Context) bool
 	// foreign is set on an addon's host if another origin's page sent the request.
@@ -400,6 +404,7 @@ func (p *Proxy) modifyResponse(res *http.Response) error {
 	}
 	if ex.mount == mountHost {
 		confineResponse(res.Header)
+		ex.cookies.applyToResponse(res.Header)
 	} else if err := ex.rewriteResponseHeaders(res); err != nil {
 		return err
 	}

@@ -11,19 +11,19 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
 	"net/url"
-	"strings"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/access"
+	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/memo"
+	"zaentrum.io/zae/internal/portal/people"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/values"
 )
@@ -35,16 +35,18 @@ const (
 	CallbackPath = ReservedPrefix + "callback"
 
 	codeLifetime = time.Minute
-	// cacheAge is how long another replica may still accept a session that has ended.
-	cacheAge = time.Second
-	// maxReturn keeps the redirect to the portal within the header limits of common ingress controllers.
-	maxReturn = 3000
+	// maxReturn is the server's limit on a request's headers.
+	maxReturn = 64 << 10
+	// maxReturnInQuery keeps the portal's URL within the limits of common ingress controllers.
+	maxReturnInQuery = 3000
 )
 
 // Options configures a Service.
 type Options struct {
 	Store    store.Sessions
 	Auth     *auth.Authenticator
+	People   *people.Service
+	Audit    *audit.Logger
 	Cluster  *cluster.Client
 	Apps     values.Apps
 	Portal   string // the portal's origin
@@ -55,17 +57,12 @@ type Options struct {
 // Service starts, finds and ends sessions.
 type Service struct {
 	Options
-	cache memo.Cache[string, session]
-}
-
-type session struct {
-	addonUID string
-	user     auth.User
+	cache memo.Fallback[store.Session]
 }
 
 // New returns a Service.
 func New(o Options) *Service {
-	return &Service{Options: o, cache: memo.Cache[string, session]{MaxAge: cacheAge, Now: o.Now}}
+	return &Service{Options: o, cache: memo.Fallback[store.Session]{Grace: people.OutageGrace, Now: o.Now}}
 }
 
 func hash(secret string) string {
@@ -87,12 +84,22 @@ func (s *Service) Addon(name string) (*v1alpha1.ZaentrumAddon, error) {
 	return addon, nil
 }
 
+// OpenURL returns the portal's page that opens an addon as the portal's user.
+func (s *Service) OpenURL(addon string) string {
+	return s.Portal + apitype.PathSettingsPage + "/open/" + addon
+}
+
 // SignInURL returns the portal's page that signs in the browser that holds nonce, and then returns to a path and query.
-func (s *Service) SignInURL(addon, nonce, to string) string {
-	if to = url.QueryEscape(to); len(to) > maxReturn {
-		to = ""
+// A renewal asks the user nothing, and also returns if it fails.
+func (s *Service) SignInURL(addon, nonce, to string, renewal bool) string {
+	page := s.OpenURL(addon) + "?challenge=" + hash(nonce)
+	if renewal {
+		page += "&renew=1"
 	}
-	return s.Portal + apitype.PathSettingsPage + "/open/" + addon + "?challenge=" + hash(nonce) + "&to=" + to
+	if to = url.QueryEscape(to); len(to) > maxReturnInQuery {
+		return page + "#to=" + to
+	}
+	return page + "&to=" + to
 }
 
 // Begin serves POST /api/portal/sessions.
@@ -109,21 +116,27 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if err != nil {
 		return zero, err
 	}
-	user, err := s.Auth.Identify(c.Ctx, c.Request)
+	if _, err := s.ClaimBrowser(c, apitype.BrowserRequest{Browser: in.Browser}); err != nil {
+		return zero, err
+	}
+	token, err := s.Auth.Identify(c.Ctx, c.Request)
+	if err != nil {
+		return zero, err
+	}
+	user, err := s.People.Resolve(c.Ctx, addon, token)
 	if err != nil {
 		return zero, err
 	}
 	if !access.Admits(addon, user.Roles) {
-		return zero, NotAdmitted(addon.Name)
-	}
-	claims, err := json.Marshal(user)
-	if err != nil {
-		return zero, err
+		return zero, s.Refuse(c.Ctx, user, addon.Name)
 	}
 	code, now := rand.Text(), s.Now()
 	begun := store.Session{
-		ID: hash(code), AddonUID: string(addon.UID), Subject: user.Subject, Claims: string(claims),
+		ID: hash(code), AddonUID: string(addon.UID), UserID: user.ID, Subject: user.Subject,
 		Challenge: in.Challenge, ReturnTo: to, Expires: now.Add(codeLifetime),
+	}
+	if in.Browser != "" {
+		begun.Browser = hash(in.Browser)
 	}
 	if err := s.Store.BeginSession(c.Ctx, begun, now); err != nil {
 		return zero, err
@@ -131,51 +144,85 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	return apitype.SessionLink{URL: s.Apps.URL(addon.Name) + CallbackPath + "?code=" + code}, nil
 }
 
-// NotAdmitted is the error for a user whom an addon's access rule does not admit.
-func NotAdmitted(addon string) error {
-	return fault.New(fault.Forbidden, "you do not have a role that may use %s", addon).WithHint("ask an admin for access")
+// Refuse audits and returns the error for a user whom an addon's access rule does not admit.
+func (s *Service) Refuse(ctx context.Context, user *auth.User, addon string) error {
+	err := fault.New(fault.Forbidden, "you do not have a role that may use %s", addon).WithHint("ask an admin for access")
+	s.Audit.Refusal(ctx, user, addon, err)
+	return err
 }
 
-// Complete redeems a code in the browser that holds nonce. It returns the session's secret and the URL to return to.
-func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, code, nonce string) (secret, to string, _ error) {
-	secret = rand.Text()
-	now := s.Now()
-	begun := store.Session{ID: hash(code), AddonUID: string(addon.UID), Challenge: hash(nonce)}
-	to, err := s.Store.CompleteSession(ctx, begun, hash(secret), now, now.Add(s.Lifetime))
-	if err != nil {
-		return "", "", err
-	}
-	if nonce == "" || !strings.HasPrefix(to, "/") {
-		return "", "", fault.New(fault.Forbidden, "this sign-in has expired, was already used, or was started in another browser").
-			WithHint("allow cookies for this site, and open the application again")
-	}
-	// The URL is absolute, so that a path such as //example.org cannot name another host.
-	return secret, s.Apps.URL(addon.Name) + to, nil
+// Browser is what a browser holds for an addon's host.
+type Browser struct {
+	Nonces []string
+	// Secret is that of its session, or "".
+	Secret string
 }
 
-// User returns the user of an unexpired session on this addon, or nil. The caller must not modify it.
+// SignIn is a completed sign-in.
+type SignIn struct {
+	User *auth.User
+	// Secret is unchanged if the browser's session was renewed, so that its open streams continue.
+	Secret string
+	// ReturnURL is absolute, so that a path such as //example.org cannot name another host.
+	ReturnURL string
+}
+
+var errInvalidCode = fault.New(fault.Forbidden, "this sign-in has expired, was already used, or was started in another browser").
+	WithHint("allow cookies for this site, and open the application again")
+
+// Complete redeems a code in the browser that began the sign-in.
+func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, code string, browser Browser) (*SignIn, error) {
+	secret, now := rand.Text(), s.Now()
+	completion := store.Completion{
+		Code: hash(code), AddonUID: string(addon.UID), Previous: hash(browser.Secret), ID: hash(secret), Now: now, Expires: now.Add(s.Lifetime),
+	}
+	for _, nonce := range browser.Nonces {
+		completion.Challenges = append(completion.Challenges, hash(nonce))
+	}
+	session, err := s.Store.CompleteSession(ctx, completion)
+	if err != nil || session == nil {
+		return nil, cmp.Or[error](err, errInvalidCode)
+	}
+	s.cache.Forget(completion.Previous)
+	renewed := session.ID == completion.Previous
+	if renewed {
+		secret = browser.Secret
+	}
+	user, err := s.User(ctx, addon, secret)
+	if user == nil {
+		return nil, cmp.Or[error](err, errInvalidCode)
+	}
+	if !renewed {
+		s.Audit.UserEvent(ctx, store.VerbSignIn, user, addon.Name)
+	}
+	return &SignIn{User: user, Secret: secret, ReturnURL: s.Apps.URL(addon.Name) + session.ReturnTo}, nil
+}
+
+// User returns the user of an unexpired session on this addon, or nil. An error means that this is unknown.
 func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, secret string) (*auth.User, error) {
-	found, err := s.cache.Get(secret, func() (*session, error) {
-		row, err := s.Store.Session(ctx, hash(secret))
-		if err != nil || row == nil {
-			return nil, err
-		}
-		found := &session{addonUID: row.AddonUID, user: auth.User{Expires: row.Expires}}
-		return found, json.Unmarshal([]byte(row.Claims), &found.user)
-	})
-	if found == nil || found.addonUID != string(addon.UID) || !s.Now().Before(found.user.Expires) {
+	id := hash(secret)
+	session, err := s.cache.Get(ctx, id, func(ctx context.Context) (*store.Session, error) { return s.load(ctx, addon, id) })
+	if session == nil || session.AddonUID != string(addon.UID) || !s.Now().Before(session.Expires) {
 		return nil, err
 	}
-	return &found.user, nil
+	user, err := s.People.User(ctx, addon, session.UserID)
+	switch {
+	case err == nil:
+		user.Expires = session.Expires
+	case fault.CodeOf(err) == fault.Forbidden: // the next sign-in gives the reason, and offers another account
+		return nil, nil
+	}
+	return user, err
 }
 
-// End serves DELETE /api/portal/sessions.
-func (s *Service) End(c *httpx.Call, _ httpx.Empty) (apitype.SessionsEnded, error) {
-	user, err := s.Auth.Identify(c.Ctx, c.Request)
-	if err != nil {
-		return apitype.SessionsEnded{}, err
+// load also finds a session that a replica of an earlier release has just started.
+func (s *Service) load(ctx context.Context, addon *v1alpha1.ZaentrumAddon, id string) (*store.Session, error) {
+	session, err := s.Store.Session(ctx, id)
+	if session == nil || session.UserID != "" {
+		return session, err
 	}
-	defer s.cache.Clear()
-	ended, err := s.Store.EndSessions(c.WriteCtx, user.Subject)
-	return apitype.SessionsEnded{Ended: ended}, err
+	if err := s.People.LinkSessions(ctx, addon); err != nil {
+		return nil, err
+	}
+	return s.Store.Session(ctx, id)
 }

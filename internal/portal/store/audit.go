@@ -24,6 +24,15 @@ const (
 	AuditFailed    Outcome = "failed" // possibly applied in part
 )
 
+// The verbs of events that any user can cause. They cannot displace other entries.
+const (
+	VerbSignIn     = "signIn"
+	VerbSignOut    = "signOut"
+	VerbOmitGroups = "omitGroups"
+
+	isUserEvent = "verb IN ('" + VerbSignIn + "', '" + VerbSignOut + "', '" + VerbOmitGroups + "')"
+)
+
 // AuditEntry records one write request.
 type AuditEntry struct {
 	// ID increases over time. It is based on Unix microseconds, so it fits in a JavaScript number.
@@ -105,13 +114,16 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error
 }
 
 func (s *sqlStore) TrimAudit(ctx context.Context, before time.Time, limit int) error {
+	keep := func(where string, n int) statement {
+		return stmt("DELETE FROM audit WHERE "+where+" AND id <= (SELECT id FROM audit WHERE "+where+" ORDER BY id DESC LIMIT 1 OFFSET $1)", n)
+	}
 	return s.updateUnserialized(ctx, func(ctx context.Context, tx querier) error {
 		return execAll(ctx, tx,
 			stmt("DELETE FROM audit WHERE at < $1", before.UnixMilli()),
 			// Trim forbidden entries first, so that unauthorized callers cannot push out real writes.
-			stmt(`DELETE FROM audit WHERE outcome = $1 AND id <=
-				(SELECT id FROM audit WHERE outcome = $1 ORDER BY id DESC LIMIT 1 OFFSET $2)`, string(AuditForbidden), limit/10),
-			stmt("DELETE FROM audit WHERE id <= (SELECT id FROM audit ORDER BY id DESC LIMIT 1 OFFSET $1)", limit),
+			keep("outcome = '"+string(AuditForbidden)+"' AND NOT "+isUserEvent, limit/10),
+			keep("NOT "+isUserEvent, limit),
+			keep(isUserEvent, limit),
 		)
 	})
 }

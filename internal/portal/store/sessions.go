@@ -3,7 +3,8 @@ package store
 import (
 	"context"
 	"database/sql"
-	"errors"
+	"encoding/hex"
+	"slices"
 	"time"
 )
 
@@ -15,25 +16,47 @@ type Session struct {
 	// ID is a hash of the secret that the browser holds.
 	ID       string
 	AddonUID string
-	Subject  string
-	Claims   string // JSON
+	// UserID is empty until a session of an earlier release is linked to its user.
+	UserID  string
+	Subject string
+	// Browser is a hash of the ID by which the portal's page knows the browser, or "".
+	Browser string
 	// Challenge is set until the browser completes the sign-in. ReturnTo is the path that it asked for.
 	Challenge string
 	ReturnTo  string
+	Started   time.Time
 	Expires   time.Time
+}
+
+// PublicID identifies a session among those of its user.
+func (s Session) PublicID() string { return hex.EncodeToString([]byte(s.ID[:min(len(s.ID), 6)])) }
+
+// Completion redeems the code of a sign-in.
+type Completion struct {
+	// Code is the ID of the begun session, which must have this addon and one of the challenges.
+	Code, AddonUID string
+	Challenges     []string
+	// Previous is the ID of the browser's session. It is extended if it is the same user's, and otherwise replaced by ID.
+	Previous, ID string
+	Now, Expires time.Time
 }
 
 // Sessions is the part of the Store that signs users in to isolated addons.
 type Sessions interface {
 	// BeginSession stores a session with a challenge, and deletes expired ones.
 	BeginSession(ctx context.Context, s Session, now time.Time) error
-	// CompleteSession gives a new ID and expiry to the unexpired session that has the ID, addon and challenge of begun,
-	// and clears its challenge. It returns the session's ReturnTo, or "" if there is no such session.
-	CompleteSession(ctx context.Context, begun Session, id string, now, expires time.Time) (string, error)
+	// CompleteSession returns the completed session, or nil if the code is not valid.
+	CompleteSession(ctx context.Context, c Completion) (*Session, error)
 	// Session returns a completed session, which may have expired, or nil.
 	Session(ctx context.Context, id string) (*Session, error)
-	// EndSessions deletes a user's sessions and returns their number.
-	EndSessions(ctx context.Context, subject string) (int, error)
+	// SessionsOf returns a user's completed, unexpired sessions, newest first.
+	SessionsOf(ctx context.Context, userID string, now time.Time) ([]Session, error)
+	// UnlinkedSessions returns the Subject and the latest Expires of each user of sessions without a UserID, oldest first.
+	UnlinkedSessions(ctx context.Context) ([]Session, error)
+	// These delete one session, those of a user, and those of a browser's other users. They return the deleted IDs.
+	EndSession(ctx context.Context, id string) ([]string, error)
+	EndSessions(ctx context.Context, userID, subject string) ([]string, error)
+	EndOtherUsersSessions(ctx context.Context, browser, userID string) ([]string, error)
 	// PublishKey stores a public key until it expires, and deletes expired ones.
 	PublishKey(ctx context.Context, id, jwk string, now, expires time.Time) error
 	// PublicKeys returns the unexpired keys.
@@ -48,47 +71,85 @@ func (s *sqlStore) BeginSession(ctx context.Context, n Session, now time.Time) e
 			stmt("DELETE FROM sessions WHERE expires <= $1", now.UnixMilli()),
 			stmt(trim, n.Subject, true, maxSessions-1),
 			stmt(trim, n.Subject, false, maxSessions-1),
-			stmt("INSERT INTO sessions (id, addon_uid, subject, claims, challenge, return_to, expires) VALUES ($1, $2, $3, $4, $5, $6, $7)",
-				n.ID, n.AddonUID, n.Subject, n.Claims, n.Challenge, n.ReturnTo, n.Expires.UnixMilli()))
+			stmt("INSERT INTO sessions ("+sessionColumns+", claims) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, '')",
+				n.ID, n.AddonUID, n.UserID, n.Subject, n.Browser, n.Challenge, n.ReturnTo, now.UnixMilli(), n.Expires.UnixMilli()))
 	})
 }
 
-func (s *sqlStore) CompleteSession(ctx context.Context, begun Session, id string, now, expires time.Time) (returnTo string, err error) {
-	err = s.updateUnserialized(ctx, func(ctx context.Context, tx querier) error {
-		returnTo = ""
-		err := tx.QueryRowContext(ctx, `UPDATE sessions SET id = $1, challenge = '', expires = $2
-			WHERE id = $3 AND addon_uid = $4 AND challenge = $5 AND challenge <> '' AND expires > $6 RETURNING return_to`,
-			id, expires.UnixMilli(), begun.ID, begun.AddonUID, begun.Challenge, now.UnixMilli()).Scan(&returnTo)
-		if errors.Is(err, sql.ErrNoRows) {
-			return nil
+const (
+	sessionColumns = "id, addon_uid, user_id, subject, browser, challenge, return_to, started, expires"
+	selectSessions = "SELECT " + sessionColumns + " FROM sessions WHERE "
+)
+
+func scanSession(r *sql.Rows) (n Session, err error) {
+	err = r.Scan(&n.ID, &n.AddonUID, &n.UserID, &n.Subject, &n.Browser, &n.Challenge, &n.ReturnTo, (*millis)(&n.Started), (*millis)(&n.Expires))
+	return n, err
+}
+
+func (s *sqlStore) CompleteSession(ctx context.Context, c Completion) (done *Session, err error) {
+	err = s.update(ctx, func(ctx context.Context, tx querier) error {
+		done = nil
+		find := func(id string) (*Session, error) {
+			rows, err := tx.QueryContext(ctx, selectSessions+"id = $1 AND addon_uid = $2 AND expires > $3", id, c.AddonUID, c.Now.UnixMilli())
+			return only(collect(rows, err, scanSession))
 		}
-		return err
+		begun, err := find(c.Code)
+		if begun == nil || begun.Challenge == "" || !slices.Contains(c.Challenges, begun.Challenge) {
+			return err
+		}
+		previous, err := find(c.Previous)
+		if err != nil {
+			return err
+		}
+		done = begun
+		done.ID = c.ID
+		const complete = "UPDATE sessions SET id = $1, challenge = '', return_to = '', browser = $2, expires = $3 WHERE id = $4"
+		kept, deleted := c.Code, c.Previous
+		if previous != nil && previous.Challenge == "" && previous.UserID == begun.UserID && previous.Subject == begun.Subject {
+			done.ID = c.Previous
+			kept, deleted = c.Previous, c.Code
+		}
+		return execAll(ctx, tx, stmt(complete, done.ID, done.Browser, c.Expires.UnixMilli(), kept), stmt("DELETE FROM sessions WHERE id = $1", deleted))
 	})
-	return returnTo, err
+	return done, err
 }
 
 func (s *sqlStore) Session(ctx context.Context, id string) (*Session, error) {
-	found, err := rowsOf(ctx, s, "SELECT id, addon_uid, subject, claims, expires FROM sessions WHERE id = $1 AND challenge = ''",
-		func(r *sql.Rows) (n Session, err error) {
-			err = r.Scan(&n.ID, &n.AddonUID, &n.Subject, &n.Claims, (*millis)(&n.Expires))
-			return n, err
-		}, id)
-	if err != nil || len(found) == 0 {
-		return nil, err
-	}
-	return &found[0], nil
+	return only(rowsOf(ctx, s, selectSessions+"id = $1 AND challenge = ''", scanSession, id))
 }
 
-func (s *sqlStore) EndSessions(ctx context.Context, subject string) (int, error) {
-	var ended int64
-	err := s.update(ctx, func(ctx context.Context, tx querier) error {
-		result, err := tx.ExecContext(ctx, "DELETE FROM sessions WHERE subject = $1", subject)
-		if err == nil {
-			ended, err = result.RowsAffected()
-		}
+func (s *sqlStore) SessionsOf(ctx context.Context, userID string, now time.Time) ([]Session, error) {
+	const where = "user_id = $1 AND challenge = '' AND expires > $2 ORDER BY started DESC, id"
+	return rowsOf(ctx, s, selectSessions+where, scanSession, userID, now.UnixMilli())
+}
+
+func (s *sqlStore) UnlinkedSessions(ctx context.Context) ([]Session, error) {
+	const query = "SELECT subject, MAX(expires) FROM sessions WHERE user_id = '' AND challenge = '' GROUP BY subject ORDER BY MIN(expires)"
+	return rowsOf(ctx, s, query, func(r *sql.Rows) (n Session, err error) {
+		err = r.Scan(&n.Subject, (*millis)(&n.Expires))
+		return n, err
+	})
+}
+
+func (s *sqlStore) EndSession(ctx context.Context, id string) ([]string, error) {
+	return s.endSessions(ctx, "id = $1", id)
+}
+
+func (s *sqlStore) EndSessions(ctx context.Context, userID, subject string) ([]string, error) {
+	return s.endSessions(ctx, "subject = $1 AND user_id IN ($2, '')", subject, userID)
+}
+
+func (s *sqlStore) EndOtherUsersSessions(ctx context.Context, browser, userID string) ([]string, error) {
+	return s.endSessions(ctx, "browser = $1 AND user_id <> $2", browser, userID)
+}
+
+func (s *sqlStore) endSessions(ctx context.Context, where string, args ...any) (ids []string, err error) {
+	err = s.update(ctx, func(ctx context.Context, tx querier) error {
+		rows, err := tx.QueryContext(ctx, "DELETE FROM sessions WHERE "+where+" RETURNING id", args...)
+		ids, err = collect(rows, err, scanString)
 		return err
 	})
-	return int(ended), err
+	return ids, err
 }
 
 func (s *sqlStore) PublishKey(ctx context.Context, id, jwk string, now, expires time.Time) error {
@@ -100,8 +161,5 @@ func (s *sqlStore) PublishKey(ctx context.Context, id, jwk string, now, expires 
 }
 
 func (s *sqlStore) PublicKeys(ctx context.Context, now time.Time) ([]string, error) {
-	return rowsOf(ctx, s, "SELECT jwk FROM public_keys WHERE expires > $1 ORDER BY expires DESC", func(r *sql.Rows) (jwk string, err error) {
-		err = r.Scan(&jwk)
-		return jwk, err
-	}, now.UnixMilli())
+	return rowsOf(ctx, s, "SELECT jwk FROM public_keys WHERE expires > $1 ORDER BY expires DESC", scanString, now.UnixMilli())
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func begun(id, subject string, expires time.Time) store.Session {
-	return store.Session{ID: id, AddonUID: "uid", Subject: subject, Claims: "{}", Challenge: "challenge", ReturnTo: "/to", Expires: expires}
+	return store.Session{ID: id, AddonUID: "uid", Subject: subject, UserID: subject, Challenge: "challenge", ReturnTo: "/to", Expires: expires}
 }
 
 func TestSession_CompletesOnce(t *testing.T) {
@@ -28,18 +28,20 @@ func TestSession_CompletesOnce(t *testing.T) {
 		var group sync.WaitGroup
 		for range 8 {
 			group.Go(func() {
-				to, err := s.CompleteSession(t.Context(), code, "session", noon(), noon().Add(time.Hour))
+				done, err := s.CompleteSession(t.Context(), store.Completion{
+					Code: "code", AddonUID: "uid", Challenges: []string{"other", "challenge"}, ID: "session", Now: noon(), Expires: noon().Add(time.Hour),
+				})
 				if err != nil {
 					t.Error(err)
 				}
-				if to == "/to" {
+				if done != nil && done.ReturnTo == "/to" {
 					completed.Add(1)
 				}
 			})
 		}
 		group.Wait()
 		got, err := s.Session(t.Context(), "session")
-		want := store.Session{ID: "session", AddonUID: "uid", Subject: "ada", Claims: "{}", Expires: noon().Add(time.Hour)}
+		want := store.Session{ID: "session", AddonUID: "uid", Subject: "ada", UserID: "ada", Started: noon(), Expires: noon().Add(time.Hour)}
 		if completed.Load() != 1 || err != nil || got == nil || *got != want {
 			t.Errorf("completed %d times: got %+v, %v; want %+v once", completed.Load(), got, err, want)
 		}
@@ -58,8 +60,8 @@ func TestSession_LimitsEachUser(t *testing.T) {
 			}
 		}
 		for subject, want := range map[string]int{"ada": 200, "bo": 1} {
-			if got, err := s.EndSessions(t.Context(), subject); got != want || err != nil {
-				t.Errorf("%s had %d sessions, %v; want %d", subject, got, err, want)
+			if got, err := s.EndSessions(t.Context(), subject, subject); len(got) != want || err != nil {
+				t.Errorf("%s had %d sessions, %v; want %d", subject, len(got), err, want)
 			}
 		}
 	})
@@ -76,6 +78,22 @@ func TestPublicKeys_Expire(t *testing.T) {
 			if got, err := s.PublicKeys(t.Context(), noon().Add(after)); err != nil || !slices.Equal(got, want) {
 				t.Errorf("after %s: got %v, %v; want %v", after, got, err, want)
 			}
+		}
+	})
+}
+
+func TestSignIns_DisplaceNoAuditEntry(t *testing.T) {
+	each(t, func(t *testing.T, s store.Store) {
+		for _, verb := range []string{"patchUser", store.VerbSignIn, store.VerbSignOut, store.VerbSignIn, store.VerbOmitGroups} {
+			if _, err := s.AddAudit(t.Context(), store.AuditEntry{At: noon(), Verb: verb, Outcome: store.AuditDone}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := s.TrimAudit(t.Context(), noon(), 2); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := s.Audit(t.Context(), store.AuditQuery{Limit: 9}); err != nil || len(got) != 3 || got[2].Verb != "patchUser" {
+			t.Errorf("got %+v, %v; want two events and the admin's change", got, err)
 		}
 	})
 }

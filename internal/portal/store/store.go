@@ -1,5 +1,5 @@
 // Package store is the portal's database, in SQLite or PostgreSQL. It holds registered addons with their apps, tiles
-// and slots, sessions, idempotency keys and the audit log, but no secrets or input values.
+// and slots, users, sessions, idempotency keys and the audit log, but no secrets or input values.
 //
 // An addon's rows are replaced or removed in one transaction, never merged. Each key has one owner and cannot be taken
 // over, except that a chart addon replaces an addon registered by address with the same name and Service.
@@ -84,6 +84,7 @@ const (
 // Store is the database. It is safe for concurrent use.
 type Store interface {
 	Sessions
+	Users
 	// Register replaces an addon's rows and clears its registration failure. It fails with fault.NameTaken, changing
 	// nothing, if a key or workload has another owner or the addon is registered at a different address.
 	Register(ctx context.Context, r Registration) error
@@ -136,7 +137,7 @@ type Store interface {
 	// Audit returns entries, newest first.
 	Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error)
 	// TrimAudit deletes entries older than the given time, and keeps at most limit entries. Forbidden requests may use
-	// at most a tenth of that limit.
+	// at most a tenth of that limit. Users' own events have a separate limit of the same size.
 	TrimAudit(ctx context.Context, before time.Time, limit int) error
 	Ping(ctx context.Context) error
 	Close() error

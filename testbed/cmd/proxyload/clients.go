@@ -9,6 +9,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -16,22 +17,25 @@ import (
 
 const connections = 32
 
-// saturate sends requests for a while and returns their number. The client is minimal, because it shares the cores.
-func saturate(ctx context.Context, p *proxy, duration time.Duration) (int64, error) {
-	var request bytes.Buffer
-	if err := p.request(ctx, http.MethodGet, "/small").Write(&request); err != nil {
-		return 0, err
+// saturate sends requests for a while, with each of the cookies in turn, and returns their sorted latencies. The client is
+// minimal, because it shares the cores.
+func saturate(ctx context.Context, p *proxy, cookies []string, duration time.Duration) ([]time.Duration, error) {
+	requests := make([][]byte, len(cookies))
+	for i, cookie := range cookies {
+		requests[i] = fmt.Appendf(nil, "GET /small HTTP/1.1\r\nHost: %s\r\nUser-Agent: proxyload\r\nCookie: %s\r\n\r\n", p.host, cookie)
 	}
-	var requests atomic.Int64
+	var sent atomic.Int64
+	latencies := make([][]time.Duration, connections)
 	until := time.Now().Add(duration)
-	repeat := func() error {
+	repeat := func(i int) error {
 		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", p.address)
 		if err != nil {
 			return err
 		}
 		defer func() { _ = conn.Close() }()
-		for reader := bufio.NewReader(conn); time.Now().Before(until); requests.Add(1) {
-			if _, err := conn.Write(request.Bytes()); err != nil {
+		for reader := bufio.NewReader(conn); time.Now().Before(until); {
+			start := time.Now()
+			if _, err := conn.Write(requests[int(sent.Add(1))%len(requests)]); err != nil {
 				return err
 			}
 			if err := readHead(reader, "200"); err != nil {
@@ -40,16 +44,17 @@ func saturate(ctx context.Context, p *proxy, duration time.Duration) (int64, err
 			if _, err := reader.Discard(len(small)); err != nil {
 				return err
 			}
+			latencies[i] = append(latencies[i], time.Since(start))
 		}
 		return nil
 	}
 	errs := make([]error, connections)
 	var group sync.WaitGroup
 	for i := range errs {
-		group.Go(func() { errs[i] = repeat() })
+		group.Go(func() { errs[i] = repeat(i) })
 	}
 	group.Wait()
-	return requests.Load(), errors.Join(errs...)
+	return slices.Sorted(slices.Values(slices.Concat(latencies...))), errors.Join(errs...)
 }
 
 // readHead reads a response up to its body, and requires a status.

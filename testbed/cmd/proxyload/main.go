@@ -26,15 +26,20 @@ const (
 	rounds  = 5
 	large   = 2 << 30
 	sockets = 1000
+
+	sessionsPerUser = 5
+	// activeUsers send the requests of the first comparison.
+	activeUsers = 100
 )
 
 func main() {
 	zae := flag.String("zae", "", "path of the zae binary")
 	round := flag.Duration("round", 3*time.Second, "duration of each round of requests")
 	idle := flag.Duration("idle", 10*time.Second, "how long the WebSockets stay idle")
+	users := flag.Int("users", 10_000, "number of users to sign in, each with five sessions")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	err := run(ctx, *zae, *round, *idle)
+	err := run(ctx, *zae, max(*users, activeUsers), *round, *idle)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "proxyload:", err)
@@ -42,7 +47,7 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, binary string, round, idle time.Duration) (err error) {
+func run(ctx context.Context, binary string, users int, round, idle time.Duration) (err error) {
 	if binary == "" {
 		return errors.New("-zae is missing: run make bench-proxy")
 	}
@@ -64,32 +69,48 @@ func run(ctx context.Context, binary string, round, idle time.Duration) (err err
 	if err := withMemory(zae, "2 GiB upload and download", func() error { return transfer(ctx, zae) }); err != nil {
 		return err
 	}
-	if err := compare(ctx, round, zae, traefik); err != nil {
+	var cookies []string
+	start := time.Now()
+	err = withMemory(zae, fmt.Sprintf("%d users and %d sessions", users, users*sessionsPerUser), func() (err error) {
+		cookies, err = zae.signInUsers(ctx, users)
 		return err
+	})
+	if err != nil {
+		return err
+	}
+	fmt.Printf("  %.0f sign-ins/s\n", float64(len(cookies))/time.Since(start).Seconds())
+	for _, active := range [][]string{cookies[:activeUsers], cookies} { // with all sessions in turn, no cache helps
+		if err := withMemory(zae, "  memory", func() error { return compare(ctx, round, active, zae, traefik) }); err != nil {
+			return err
+		}
 	}
 	return withMemory(zae, fmt.Sprintf("%d WebSockets, idle for %s", sockets, idle), func() error { return holdSockets(ctx, zae, idle) })
 }
 
 // compare alternates between the proxies, and prints the medians.
-func compare(ctx context.Context, round time.Duration, zae, traefik *proxy) error {
+func compare(ctx context.Context, round time.Duration, cookies []string, zae, traefik *proxy) error {
 	rates, costs := map[*proxy][]float64{}, map[*proxy][]float64{}
+	tails := map[*proxy][]float64{}
 	for range rounds {
 		for _, p := range []*proxy{zae, traefik} {
 			before, _, beforeErr := bench.CPUTime(p.PID())
-			requests, err := saturate(ctx, p, round)
+			latencies, err := saturate(ctx, p, cookies, round)
 			after, _, afterErr := bench.CPUTime(p.PID())
 			if err := errors.Join(err, beforeErr, afterErr); err != nil {
 				return fmt.Errorf("%s: %w", p.Name(), err)
 			}
+			requests := len(latencies)
+			tails[p] = append(tails[p], latencies[requests*99/100].Seconds()*1000)
 			rates[p] = append(rates[p], float64(requests)/round.Seconds())
 			costs[p] = append(costs[p], float64((after-before).Microseconds())/float64(requests))
 		}
 	}
 	median := func(all []float64) float64 { return slices.Sorted(slices.Values(all))[len(all)/2] }
-	fmt.Printf("1 KiB responses on %d connections, medians of %d rounds\n", connections, rounds)
-	fmt.Printf("  zae, with a session  %6.0f requests/s, %3.0f µs of CPU each\n", median(rates[zae]), median(costs[zae]))
-	fmt.Printf("  Traefik              %6.0f requests/s, %3.0f µs of CPU each\n", median(rates[traefik]), median(costs[traefik]))
-	fmt.Printf("  ratio                %6.2f\n", median(rates[zae])/median(rates[traefik]))
+	fmt.Printf("1 KiB responses to %d sessions in turn on %d connections, medians of %d rounds\n", len(cookies), connections, rounds)
+	const row = "  %-8s %6.0f requests/s, p99 %5.1f ms, %3.0f µs of CPU each\n"
+	fmt.Printf(row, "zae", median(rates[zae]), median(tails[zae]), median(costs[zae]))
+	fmt.Printf(row, "Traefik", median(rates[traefik]), median(tails[traefik]), median(costs[traefik]))
+	fmt.Printf("  ratio    %6.2f, p99 %.2f\n", median(rates[zae])/median(rates[traefik]), median(tails[zae])/median(tails[traefik]))
 	return nil
 }
 

@@ -2,18 +2,24 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"crypto/rand"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/internal/bench"
+	"zaentrum.io/zae/testbed/oidc"
 	"zaentrum.io/zae/testbed/stack"
 )
 
@@ -21,6 +27,8 @@ import (
 type proxy struct {
 	*testbed.Process
 	address, host, cookie string
+	provider              *oidc.Provider
+	addon                 string
 }
 
 func (p *proxy) request(ctx context.Context, method, path string) *http.Request {
@@ -33,7 +41,12 @@ func startZae(ctx context.Context, bed *testbed.Bed, binary, app string) (*proxy
 	if err := stack.InstallCRDs(ctx, bed); err != nil {
 		return nil, err
 	}
-	s, err := stack.Start(ctx, stack.Options{Bed: bed, Zae: binary, Namespace: bench.Namespace, Apps: true, APIArgs: []string{"--resolve", "*=" + app}})
+	provider, err := oidc.Serve(ctx, oidc.Options{})
+	if err != nil {
+		return nil, err
+	}
+	args := []string{"--resolve", "*=" + app, "--issuer", provider.Issuer()}
+	s, err := stack.Start(ctx, stack.Options{Bed: bed, Zae: binary, Namespace: bench.Namespace, Apps: true, APIArgs: args})
 	if err != nil {
 		return nil, err
 	}
@@ -52,20 +65,50 @@ func startZae(ctx context.Context, bed *testbed.Bed, binary, app string) (*proxy
 			return nil, err
 		}
 	}
-	token, err := bed.Token("viewer", "zaentrum-web")
+	token, err := provider.Token("viewer", "zaentrum-web")
 	if err != nil {
 		return nil, err
 	}
-	p := &proxy{Process: s.API, address: strings.TrimPrefix(s.URL, "http://"), host: strings.TrimPrefix(s.AppURL(name), "http://")}
+	p := &proxy{Process: s.API, provider: provider, addon: name, address: strings.TrimPrefix(s.URL, "http://"), host: strings.TrimPrefix(s.AppURL(name), "http://")}
 	for deadline := time.Now().Add(5 * time.Minute); ; time.Sleep(time.Second) { // until the addon is registered
-		if err = p.signIn(ctx, name, token); err == nil || ctx.Err() != nil || time.Now().After(deadline) {
+		if err = p.signIn(ctx, token); err == nil || ctx.Err() != nil || time.Now().After(deadline) {
 			return p, err
 		}
 	}
 }
 
+// signInUsers starts sessionsPerUser sessions for each of a number of new users, and returns their Cookie headers. The
+// first ones belong to different users.
+func (p *proxy) signInUsers(ctx context.Context, users int) ([]string, error) {
+	cookies := make([]string, users*sessionsPerUser)
+	signIn := func(user int) error {
+		name := fmt.Sprint("user", user)
+		token, err := p.provider.Sign(map[string]any{
+			"iss": p.provider.Issuer(), "azp": "zaentrum-web", "iat": time.Now().Unix(), "exp": time.Now().Add(time.Hour).Unix(), "sub": rand.Text(),
+			"preferred_username": name, "email": name + "@example.org", "realm_access": map[string]any{"roles": []string{"user"}},
+		})
+		for i := user; i < len(cookies) && err == nil; i += users {
+			browser := *p
+			err = browser.signIn(ctx, token)
+			cookies[i] = browser.cookie
+		}
+		return err
+	}
+	errs := make([]error, http.DefaultMaxIdleConnsPerHost)
+	var group sync.WaitGroup
+	for worker := range errs {
+		group.Go(func() {
+			for user := worker; user < users && errs[worker] == nil; user += len(errs) {
+				errs[worker] = signIn(user)
+			}
+		})
+	}
+	group.Wait()
+	return cookies, errors.Join(errs...)
+}
+
 // signIn does what a browser and the settings page do.
-func (p *proxy) signIn(ctx context.Context, addon, token string) error {
+func (p *proxy) signIn(ctx context.Context, token string) error {
 	get := func(path string, status int) (location string, _ error) {
 		r := p.request(ctx, http.MethodGet, path)
 		r.Header.Set("Accept", "text/html")
@@ -77,9 +120,12 @@ func (p *proxy) signIn(ctx context.Context, addon, token string) error {
 		if response.StatusCode != status {
 			return "", fmt.Errorf("sign in: %s", response.Status)
 		}
+		_, _ = io.Copy(io.Discard, response.Body) // so that the connection is reused
+		var pairs []string
 		for _, cookie := range response.Cookies() {
-			p.cookie = cookie.Name + "=" + cookie.Value
+			pairs = append(pairs, cookie.Name+"="+cookie.Value)
 		}
+		p.cookie = cmp.Or(strings.Join(pairs, "; "), p.cookie)
 		return response.Header.Get("Location"), nil
 	}
 	p.cookie = ""
@@ -91,7 +137,7 @@ func (p *proxy) signIn(ctx context.Context, addon, token string) error {
 	if err != nil {
 		return err
 	}
-	body := fmt.Appendf(nil, `{"addon":%q,"challenge":%q}`, addon, page.Query().Get("challenge"))
+	body := fmt.Appendf(nil, `{"addon":%q,"challenge":%q}`, p.addon, page.Query().Get("challenge"))
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+p.address+"/api/portal/sessions", bytes.NewReader(body))
 	if err != nil {
 		return err

@@ -24,6 +24,7 @@ import type {
   Me,
   PatchRequest,
   PatchServiceRequest,
+  PatchUserRequest,
   Pods,
   Preview,
   PreviewRequest,
@@ -41,6 +42,8 @@ import type {
   TemplateInstances,
   Tiles,
   Updates,
+  User,
+  Users,
   ValuesSecrets,
   WriteAnswer,
 } from './types'
@@ -164,6 +167,14 @@ export class Api {
   async endSessions(): Promise<void> {
     await this.send({ method: 'DELETE', path: `${root}/sessions` })
   }
+
+  /** Ends the sessions that other users left in this browser. */
+  claimBrowser = (browser: string) => this.send({ method: 'PUT', path: `${root}/sessions/browser`, body: { browser } })
+
+  users = (query: Record<string, string>, signal?: AbortSignal) => this.read<Users>(withQuery(`${root}/users`, query), signal)
+  patchUser = (id: string, body: PatchUserRequest) => this.write<User>({ method: 'PATCH', path: `${root}/users/${id}`, body })
+  endUserSessions = (id: string, session?: string) =>
+    this.send({ method: 'DELETE', path: withQuery(`${root}/users/${id}/sessions`, session ? { session } : {}) })
 
   create = (body: CreateRequest) => this.write<WriteAnswer>({ method: 'POST', path: `${root}/addon-charts`, body })
   addAddress = (body: AddressRequest) => this.write<AddressAnswer>({ method: 'POST', path: `${root}/addons`, body })
@@ -338,7 +349,7 @@ async function readJson<T>(res: Response): Promise<T> {
 }
 
 /** Avoids crypto.randomUUID, which is unavailable over plain http. */
-function randomKey(): string {
+export function randomKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   return Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('')
 }

@@ -22,4 +22,6 @@ export interface PageConfig {
   scope?: string
   /** The server's source of claims, which determines the bearer token. */
   claimsFrom?: 'access-token' | 'id-token' | 'userinfo'
+  /** The origins of isolated addons, with * for the name. */
+  appOrigins?: string
 }

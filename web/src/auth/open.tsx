@@ -5,28 +5,39 @@ import { ApiError } from '../api/problem'
 import { useFetch } from '../flow/watch'
 import { Link } from '../router'
 import { Button, useEvent } from '../ui'
-import { safeLink } from '../ui/link'
 import { capitalize } from '../ui/text'
+import { signInToAddon } from './addon-host'
 import { AuthCard, Waiting } from './pages'
 
-/** Carries the sign-in to the host of an isolated addon, which redirects here if the browser has no session with it. */
-export function OpenPage({ api, name, userName, onSwitchUser }: { api: Api; name: string; userName: string; onSwitchUser: () => void }) {
+interface Props {
+  api: Api
+  name: string
+  origin: string | undefined
+  /** Where to go instead of showing an error, if the browser still has a session there. */
+  fallback: string | undefined
+  userName: string
+  onSwitchUser: () => void
+}
+
+/** Carries the sign-in to the host of an isolated addon. Tiles link here, and the host redirects here to start or renew a session. */
+export function OpenPage({ api, name, origin, fallback, userName, onSwitchUser }: Props) {
   const start = useCallback(
     async (signal: AbortSignal) => {
-      const query = new URLSearchParams(window.location.search)
-      const { url } = await api.startSession({ addon: name, challenge: query.get('challenge') ?? '', to: query.get('to') ?? undefined }, signal)
-      if (!safeLink(url)) throw new ApiError({ status: 0, code: 'foreign', detail: 'The server returned an invalid address' })
+      const url = await signInToAddon(api, name, origin, signal)
+      if (!url) throw new ApiError({ status: 0, code: 'foreign', detail: 'The server returned an invalid address' })
       return url
     },
-    [api, name],
+    [api, name, origin],
   )
   const { doc: url, error, reload } = useFetch(start)
   useEvent(window, signedInAgain, reload)
+  // AuthGate handles an ended sign-in.
+  const next = error && error.status !== 401 ? fallback : url
   useEffect(() => {
-    if (url) window.location.replace(url + window.location.hash)
-  }, [url])
+    if (next) window.location.replace(next)
+  }, [next])
 
-  if (!error) return <Waiting label={`Opening ${name}`} />
+  if (!error || fallback) return <Waiting label={`Opening ${name}`} />
   const forbidden = error.status === 403
   return (
     <AuthCard title={forbidden ? `You do not have access to ${name}` : `Cannot open ${name}`}>

@@ -148,12 +148,12 @@ export class Session implements TokenSource {
       if (route.page === 'signed-in') {
         const user = await this.manager.signinRedirectCallback(href)
         await this.tab.assignNewId()
-        const path = (user.state as RedirectState | undefined)?.path
+        const { path, quiet } = (user.state ?? {}) as Partial<RedirectState>
         const refusal = await this.testToken(user)
         if (refusal) {
           await this.manager.removeUser()
           this.setState(refusal)
-        } else if (!user.refresh_token && this.config.scope?.split(' ').includes('offline_access') && !this.store.getItem(consentKey)) {
+        } else if (!quiet && !user.refresh_token && this.config.scope?.split(' ').includes('offline_access') && !this.store.getItem(consentKey)) {
           this.store.setItem(consentKey, '1')
           await this.manager.signinRedirect({ state: user.state, prompt: 'consent' })
         } else this.setUser(user)
@@ -260,6 +260,9 @@ export class Session implements TokenSource {
       this.setState(failure(err))
     }
   }
+
+  /** Like signIn, but the provider may not ask the user anything. */
+  signInWithoutPrompt = () => this.signInSilently(currentAddress(), { state: 'out', why: 'ended' })
 
   /** Clears the local session first, so that no further request uses it, then signs out at the provider. */
   signOut = async () => {
@@ -392,7 +395,7 @@ export class Session implements TokenSource {
   private async signInSilently(path: string, was: AuthState) {
     this.setState({ state: 'checking' })
     try {
-      await this.manager.signinRedirect({ prompt: 'none', state: { path, quiet: true } satisfies RedirectState })
+      await this.manager.signinRedirect({ prompt: 'none', redirectMethod: 'replace', state: { path, quiet: true } satisfies RedirectState })
     } catch {
       this.setState(was)
       this.setPrompt({ asking: true })

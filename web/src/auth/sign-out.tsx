@@ -16,8 +16,8 @@ export function useSignOut(session: Pick<Session, 'token' | 'renew' | 'signOut' 
       await new Api({ bearer: { token: session.token, renew: session.renew, ended: () => undefined } }).endSessions()
     } catch (err) {
       const error = asApiError(err)
-      // A server without the endpoint has no sessions.
-      if (error.code !== 'not-found') return setFailure({ error, finish })
+      // A server without the endpoint has no sessions, and neither has a blocked user.
+      if (error.code !== 'not-found' && error.code !== 'forbidden') return setFailure({ error, finish })
     }
     await finish()
   }

@@ -4,12 +4,10 @@ import { sanitize } from '../ui/text'
 
 export const isIsolated = (route: AddonRoute | undefined) => route?.mode === 'Isolated'
 
-const withDefaults = ({ mode, access = 'SignedIn', roles = [], publicPaths = [], peers = [] }: AddonRoute = { mode: 'Shared' }) => ({
-  mode,
-  access,
-  roles,
-  publicPaths,
-  peers,
+/** Leaves out empty fields, which have no effect. */
+const withDefaults = (route: AddonRoute = { mode: 'Shared' }) => ({
+  access: 'SignedIn',
+  ...Object.fromEntries(Object.entries<{ length: number } | undefined>(route).filter(([, value]) => value !== undefined && value.length !== 0)),
 })
 
 /** Whether two routes have the same effect. An addon without one is shared. */
@@ -28,5 +26,14 @@ export function routeFacts(route: AddonRoute | undefined): Record<string, string
   const peers = route.peers?.map(({ namespace, podLabels = {} }) =>
     [namespace, ...Object.entries(podLabels).map((label) => label.join('='))].filter(Boolean).join(' '),
   )
-  return { Mode: 'Isolated', Access: accessText(route), 'Public paths': route.publicPaths?.join(', '), Peers: peers?.join(', ') }
+  return {
+    Mode: 'Isolated',
+    Access: accessText(route),
+    'Public paths': route.publicPaths?.join(', '),
+    'Sign-in paths': route.signInPaths?.join(', '),
+    'User header': route.userHeader,
+    Groups: route.groups?.map(sanitize).join(', '),
+    'Own clients': route.clients?.map(sanitize).join(', '),
+    Peers: peers?.join(', '),
+  }
 }

@@ -32,11 +32,11 @@ function listOf(text: string, separator: RegExp): string[] | undefined {
   return items.length > 0 ? [...new Set(items)] : undefined
 }
 
-function parse({ mode, access, roles, publicPaths }: Fields, peers: AddonRoute['peers']) {
+function parse({ mode, access, roles, publicPaths }: Fields, base: AddonRoute | undefined) {
   const route: AddonRoute =
     mode === 'Shared'
       ? { mode }
-      : { mode, access, roles: access === 'Roles' ? listOf(roles, /\n/) : undefined, publicPaths: listOf(publicPaths, /[\s,]/), peers }
+      : { ...base, mode, access, roles: access === 'Roles' ? listOf(roles, /\n/) : undefined, publicPaths: listOf(publicPaths, /[\s,]/) }
   const invalid = route.publicPaths?.find((path) => !publicPath.test(path))
   const errors = {
     roles: route.access === 'Roles' && !route.roles ? 'Enter at least one role' : undefined,
@@ -45,7 +45,7 @@ function parse({ mode, access, roles, publicPaths }: Fields, peers: AddonRoute['
   return { route, errors, valid: !errors.roles && !errors.publicPaths }
 }
 
-/** Edits an addon's mode, access rule and public paths. Its peers are left as they are. */
+/** Edits an addon's mode, access rule and public paths. Its other settings are left as they are. */
 export function RouteForm({ route, initial, host, disabled, unsaved, onChange }: Props) {
   // Holds the fields while they are invalid or being typed.
   const [edit, setEdit] = useState<Fields>()
@@ -56,10 +56,10 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
     roles: from?.roles?.join('\n') ?? '',
     publicPaths: from?.publicPaths?.join(', ') ?? '',
   }
-  const { route: edited, errors, valid } = parse(fields, from?.peers)
+  const { route: edited, errors, valid } = parse(fields, from)
 
   const send = (next: Fields) => {
-    const parsed = parse(next, from?.peers)
+    const parsed = parse(next, from)
     if (parsed.valid && !sameRoute(parsed.route, route)) onChange({ route: parsed.route })
     return parsed.valid
   }

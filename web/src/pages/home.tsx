@@ -3,12 +3,12 @@ import { signedInAgain } from '../api/auth-events'
 import type { Api } from '../api/client'
 import type { ApiError } from '../api/problem'
 import type { Tile } from '../api/types'
+import { openLink } from '../auth/addon-host'
 import { useFetch } from '../flow/watch'
 import { Link, usePage } from '../router'
 import { Layout } from '../shell'
 import { Button, Icon, Notice, useEvent } from '../ui'
 import { AppIcon } from '../ui/app-icon'
-import { safeLink } from '../ui/link'
 import { capitalize, sanitize } from '../ui/text'
 import { Loaded } from './loaded'
 import './home.css'
@@ -124,7 +124,7 @@ function Spaces({ tiles }: { tiles: Tile[] }) {
 function TileCard({ tile }: { tile: Tile }) {
   const description = useId()
   const title = sanitize(tile.title || tile.app)
-  const href = safeLink(tile.target)
+  const href = openLink(tile.app, tile.target)
   return (
     <li className="card tile">
       <AppIcon name={tile.icon} title={title} />

@@ -16,6 +16,29 @@ func Within(path string, prefixes []string) bool {
 	}) && Problem(path) == "" && !hasDotSegmentVariant(path)
 }
 
+// MayBeWithin reports whether some server could read a raw path as one of the prefixes or a path below it.
+func MayBeWithin(path string, prefixes []string) bool {
+	if len(prefixes) == 0 {
+		return false
+	}
+	if Problem(path) != "" || hasDotSegmentVariant(path) {
+		return true
+	}
+	for range maxDecoding {
+		path = unescaped(path)
+	}
+	segments := strings.Split(strings.ToLower(path), "/")
+	for i, segment := range segments {
+		segment, _, _ = strings.Cut(segment, ";")
+		segments[i] = strings.TrimRightFunc(segment, isPadding)
+	}
+	path = "/" + strings.Join(slices.DeleteFunc(segments, func(segment string) bool { return segment == "" }), "/") + "/"
+	return slices.ContainsFunc(prefixes, func(prefix string) bool {
+		rest, ok := strings.CutPrefix(path, strings.ToLower(strings.TrimRight(prefix, "/.+")))
+		return ok && strings.IndexAny(rest, "/.?#") == 0
+	})
+}
+
 // hasDotSegmentVariant finds segments that only some servers resolve as dot segments or separators: those that trim
 // spaces and dots, stop at a decoded ? or #, decode %u escapes, or normalize Unicode.
 func hasDotSegmentVariant(path string) bool {

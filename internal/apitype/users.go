@@ -1,0 +1,88 @@
+package apitype
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// The people who use applications.
+const (
+	// PathUsers lists them.
+	PathUsers = "/api/portal/users"
+	// PathUserMigrations passes their names on after a change of provider.
+	PathUserMigrations = "/api/portal/user-migrations"
+)
+
+// The values of User.Status.
+const (
+	UserActive         = "active"
+	UserNew            = "new"
+	UserNeedsName      = "needs-name"
+	UserBlocked        = "blocked"
+	UserFormerProvider = "former-provider"
+)
+
+// The values of UserMigrationRequest.Match.
+const (
+	MatchName    = "name"
+	MatchSubject = "subject"
+)
+
+// User is one subject of one identity provider.
+type User struct {
+	ID      string `json:"id"`
+	Issuer  string `json:"issuer"`
+	Subject string `json:"subject"`
+	// The name that applications see. It is absent until the user first opens one.
+	Name string `json:"name,omitempty"`
+	// One of active, new, needs-name, blocked and former-provider.
+	Status string `json:"status"`
+	// The user name in the newest token.
+	ProviderName string   `json:"providerName,omitempty"`
+	FullName     string   `json:"fullName,omitempty"`
+	Email        string   `json:"email,omitempty"`
+	Roles        []string `json:"roles,omitempty"`
+	// When the provider issued the newest token.
+	VerifiedAt *metav1.Time  `json:"verifiedAt,omitempty"`
+	Sessions   []UserSession `json:"sessions"`
+}
+
+// UserSession is the sign-in of one browser to one isolated addon.
+type UserSession struct {
+	// Identifies the session. It is not a credential.
+	ID    string `json:"id"`
+	Addon string `json:"addon"`
+	// Absent for a session that an earlier release started.
+	StartedAt *metav1.Time `json:"startedAt,omitempty"`
+	ExpiresAt metav1.Time  `json:"expiresAt"`
+}
+
+// Users is the response to GET /api/portal/users.
+type Users struct {
+	Users []User `json:"users"`
+	// The offset of the next page, if there is one.
+	Next int64 `json:"next,omitempty"`
+	// Set if the latest names and blocks cannot be saved for backups.
+	Warning string `json:"warning,omitempty"`
+}
+
+// PatchUserRequest is the body of PATCH /api/portal/users/{user}. A block or a new name ends the user's sessions.
+type PatchUserRequest struct {
+	Blocked *bool `json:"blocked,omitempty"`
+	// The name that applications see from now on.
+	Name *string `json:"name,omitempty"`
+	// Allows a name that another user has or had. This user then gets that user's accounts.
+	Take bool `json:"take,omitempty"`
+}
+
+// UserMigrationRequest is the body of POST /api/portal/user-migrations.
+type UserMigrationRequest struct {
+	// What is the same at both providers: name or subject.
+	Match  string `json:"match"`
+	DryRun bool   `json:"dryRun,omitempty"`
+}
+
+// UserMigration is the response to POST /api/portal/user-migrations.
+type UserMigration struct {
+	// The former providers.
+	Issuers []string `json:"issuers"`
+	// The number of their users whose name and block pass to the matching user of the current provider.
+	Users int `json:"users"`
+}

@@ -1,0 +1,43 @@
+package addon
+
+import (
+	"github.com/spf13/pflag"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// identityFlags change what an isolated addon learns about its users. Each is nil unless it is set.
+type identityFlags struct {
+	signInPaths, groups, clients []string
+	userHeader                   *string
+}
+
+func (f *identityFlags) register(flags *pflag.FlagSet) {
+	const list = "; repeatable, replaces the list, and '' clears it"
+	flags.StringSliceVar(&f.signInPaths, "sign-in-path", nil, "require a sign-in for the prefix `PATH` of a public addon"+list)
+	flags.StringSliceVar(&f.groups, "group", nil, "send the addon only this `GROUP` or PREFIX* of a user's groups"+list)
+	flags.StringSliceVar(&f.clients, "own-client", nil, "pass on the tokens of the application's own `CLIENT` at the provider"+list)
+	flags.Func("user-header", "also send the user's name in `HEADER`, such as X-Remote-User; '' clears it", func(name string) error {
+		f.userHeader = &name
+		return nil
+	})
+}
+
+func (f *identityFlags) isSet() bool {
+	return f.signInPaths != nil || f.groups != nil || f.clients != nil || f.userHeader != nil
+}
+
+func (f *identityFlags) apply(route *v1alpha1.Route) {
+	if f.signInPaths != nil {
+		route.SignInPaths = f.signInPaths
+	}
+	if f.groups != nil {
+		route.Groups = f.groups
+	}
+	if f.clients != nil {
+		route.Clients = f.clients
+	}
+	if f.userHeader != nil {
+		route.UserHeader = *f.userHeader
+	}
+}

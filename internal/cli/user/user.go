@@ -1,0 +1,146 @@
+// Package user implements zae user.
+package user
+
+import (
+	"cmp"
+	"context"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
+)
+
+// New returns the zae user command.
+func New(a *cmdutil.App) *cobra.Command {
+	cmd := cmdutil.Group(&cobra.Command{
+		Use:   "user",
+		Short: "see and end people's access to applications",
+		Long: `List the people who have signed in to the zae server, end their sessions, block them, and choose
+the names that applications see. Accounts and roles are managed at the identity provider.
+
+USER is a name, an email address, a subject, or the ID that zae user list shows.`,
+		Example: "  zae user list\n  zae user block sam",
+	})
+	cmd.AddCommand(newList(a), newShow(a), newSignOut(a), newBlock(a), newUnblock(a), newSetName(a), newMigrate(a))
+	return cmd
+}
+
+func label(u apitype.User) string { return cmp.Or(u.Name, u.ProviderName, u.Subject) }
+
+// fullLabel distinguishes users with the same name.
+func fullLabel(u apitype.User) string {
+	return label(u) + " (" + strings.Join(ui.NonEmpty(u.Email, "ID "+u.ID), ", ") + ")"
+}
+
+func newList(a *cmdutil.App) *cobra.Command {
+	var output cmdutil.Format
+	cmd := &cobra.Command{
+		Use:     "list [TEXT]",
+		Aliases: []string{"ls"},
+		Short:   "list the people who have signed in",
+		Long:    "List the people who have signed in, or those whose names, email address or subject contain TEXT.",
+		Example: "  zae user list\n  zae user list sam -o json",
+		Args:    cmdutil.OptionalArg("TEXT"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
+			all, err := readAll(ctx, a, strings.Join(args, ""))
+			if err != nil {
+				return err
+			}
+			if all.Warning != "" {
+				a.Err.Printf("warning: %s\n", all.Warning)
+			}
+			ids := cmdutil.Names(all.Users, func(u apitype.User) string { return u.ID })
+			return a.Print(output, all, ids, func() { printList(a, all.Users) })
+		}),
+	}
+	output.Register(cmd.Flags())
+	return cmd
+}
+
+func readAll(ctx context.Context, a *cmdutil.App, search string) (apitype.Users, error) {
+	all := apitype.Users{Users: []apitype.User{}}
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return all, err
+	}
+	for offset := int64(0); ; {
+		page, err := c.Users(ctx, search, offset)
+		if err != nil {
+			return all, err
+		}
+		all.Users = append(all.Users, page.Doc.Users...)
+		all.Warning = page.Doc.Warning
+		if page.Doc.Next <= offset {
+			return all, nil
+		}
+		offset = page.Doc.Next
+	}
+}
+
+func printList(a *cmdutil.App, users []apitype.User) {
+	if len(users) == 0 {
+		a.Err.Printf("no users found\n")
+		return
+	}
+	var t ui.Table
+	t.Header("NAME", "EMAIL", "STATUS", "SESSIONS", "VERIFIED", "ID")
+	statuses := map[string]bool{}
+	for _, u := range users {
+		t.Row(label(u), ui.OrDash(u.Email), u.Status, strconv.Itoa(len(u.Sessions)), ui.OrDash(a.Since(u.VerifiedAt)), u.ID)
+		statuses[u.Status] = true
+	}
+	t.Print(a.Out)
+	if statuses[apitype.UserNeedsName] {
+		a.Err.Printf("a user who needs a name cannot open applications; run zae user set-name ID NAME\n")
+		if statuses[apitype.UserFormerProvider] {
+			a.Err.Printf("after a change of provider, run zae user migrate\n")
+		}
+	}
+}
+
+func newShow(a *cmdutil.App) *cobra.Command {
+	var output cmdutil.Format
+	cmd := &cobra.Command{
+		Use:     "show USER",
+		Aliases: []string{"status", "get", "describe", "sessions"},
+		Short:   "show a person's roles and sessions",
+		Long:    "Show what the identity provider last stated about a person, and their sessions.",
+		Example: "  zae user show sam",
+		Args:    cmdutil.ExactArgs("USER"),
+		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
+			got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).User, args[0]))
+			if err != nil {
+				return err
+			}
+			return a.Print(output, got.Doc, []string{got.Doc.ID}, func() { printUser(a, got.Doc) })
+		}),
+	}
+	output.Register(cmd.Flags())
+	return cmd
+}
+
+func printUser(a *cmdutil.App, u apitype.User) {
+	var facts, sessions ui.Table
+	for _, field := range [][2]string{
+		{"name", u.Name}, {"status", u.Status}, {"id", u.ID}, {"provider", u.Issuer}, {"subject", u.Subject}, {"name at provider", u.ProviderName},
+		{"full name", u.FullName}, {"email", u.Email}, {"roles", strings.Join(u.Roles, ", ")}, {"verified", a.Since(u.VerifiedAt)},
+	} {
+		facts.Field(field[0], field[1])
+	}
+	facts.Print(a.Out)
+	a.Out.Printf("\n")
+	if len(u.Sessions) == 0 {
+		a.Out.Printf("no sessions\n")
+		return
+	}
+	sessions.Header("SESSION", "ADDON", "STARTED", "EXPIRES")
+	for _, s := range u.Sessions {
+		sessions.Row(s.ID, s.Addon, ui.OrDash(a.Since(s.StartedAt)), a.Until(s.ExpiresAt.Time))
+	}
+	sessions.Print(a.Out)
+}

@@ -1,0 +1,52 @@
+package audit
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+// repeatInterval is how often the same notice about a user is recorded.
+const repeatInterval = 10 * time.Minute
+
+// SetUser records which user the write affects.
+func (n *Entry) SetUser(id, name string) { n.changes.Resource, n.changes.Note = "users/"+id, name }
+
+func (a *Logger) userEntry(verb string, user *auth.User, addon, note string) *Entry {
+	n := &Entry{row: store.AuditEntry{
+		At: a.Now(), Subject: httpx.Sanitize(user.Subject), Client: httpx.Sanitize(user.Client), Username: httpx.Sanitize(user.Username),
+		Verb: verb, Addon: addon, Outcome: store.AuditDone,
+	}}
+	n.changes.Note = note
+	return n
+}
+
+// UserEvent records what a user did for themselves. verb is one of the store's Verb constants, which have their own quota.
+func (a *Logger) UserEvent(ctx context.Context, verb string, user *auth.User, addon string) {
+	a.finish(ctx, a.userEntry(verb, user, addon, ""))
+}
+
+// Notice is like UserEvent, for something that recurs with each request.
+func (a *Logger) Notice(ctx context.Context, verb string, user *auth.User, addon, note string) {
+	a.finishOnce(ctx, a.userEntry(verb, user, addon, note))
+}
+
+// Refusal records that a known user was not admitted.
+func (a *Logger) Refusal(ctx context.Context, user *auth.User, addon string, reason error) {
+	n := a.userEntry(store.VerbSignIn, user, addon, reason.Error())
+	n.row.Outcome, n.row.Code, n.row.Status = store.AuditForbidden, string(fault.Forbidden), http.StatusForbidden
+	a.finishOnce(ctx, n)
+}
+
+func (a *Logger) finishOnce(ctx context.Context, n *Entry) {
+	a.initRecent.Do(func() { a.recent.MaxAge, a.recent.Now = repeatInterval, a.Now })
+	first, _ := a.recent.Get([3]string{n.row.Subject, n.row.Addon, n.changes.Note}, func() (*Entry, error) { return n, nil })
+	if first == n {
+		a.finish(ctx, n)
+	}
+}

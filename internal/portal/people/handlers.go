@@ -1,0 +1,213 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+const defaultPageSize, maxPageSize = 50, 500
+
+// List serves GET /api/portal/users.
+func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
+	out := apitype.Users{Users: []apitype.User{}, Warning: ptr.Deref(s.mirror.warning.Load(), "")}
+	if err := httpx.CheckQuery(c.Request, "search", "offset", "limit"); err != nil {
+		return out, err
+	}
+	query := c.Request.URL.Query()
+	offset, err := httpx.PositiveParam(query, "offset", 0, math.MaxInt32)
+	if err != nil {
+		return out, err
+	}
+	limit, err := httpx.PositiveParam(query, "limit", defaultPageSize, maxPageSize)
+	if err != nil {
+		return out, err
+	}
+	users, err := s.Store.SearchUsers(c.Ctx, httpx.Sanitize(query.Get("search")), int(offset), int(limit)+1)
+	if err != nil {
+		return out, err
+	}
+	if len(users) > int(limit) {
+		users, out.Next = users[:limit], offset+limit
+	}
+	for _, user := range users {
+		described, err := s.describe(c.Ctx, &user)
+		if err != nil {
+			return out, err
+		}
+		out.Users = append(out.Users, described)
+	}
+	return out, nil
+}
+
+// Get serves GET /api/portal/users/{user}.
+func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.User, error) {
+	user, err := s.Target(c)
+	if err != nil {
+		return apitype.User{}, err
+	}
+	return s.describe(c.Ctx, user)
+}
+
+// Target returns the user in a request's path, and records them in its audit entry.
+func (s *Service) Target(c *httpx.Call) (*store.User, error) {
+	user, err := s.find(c.Ctx, httpx.Sanitize(c.Request.PathValue("user")))
+	if err == nil {
+		audit.From(c.WriteCtx).SetUser(user.ID(), label(user))
+	}
+	return user, err
+}
+
+func label(u *store.User) string { return httpx.Sanitize(cmp.Or(u.Name, u.Claims.Username, u.Subject)) }
+
+// find returns the user with this ID or name, or else the only one with this subject, email address or name at the provider.
+func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
+	for _, lookup := range []func(context.Context, string) (*store.User, error){s.Store.User, s.Store.UserByName} {
+		if user, err := lookup(ctx, ref); err != nil || (user != nil && user.Issuer != "") {
+			return user, err
+		}
+	}
+	users, err := s.Store.SearchUsers(ctx, ref, 0, maxPageSize)
+	if err != nil {
+		return nil, err
+	}
+	truncated := len(users) == maxPageSize
+	users = slices.DeleteFunc(users, func(u store.User) bool {
+		return u.Subject != ref && !strings.EqualFold(u.Claims.Username, ref) && !strings.EqualFold(u.Claims.Email, ref)
+	})
+	switch {
+	case truncated || len(users) > 1:
+		return nil, httpx.Invalid("%s matches several users", ref).WithHint("use the ID from zae user list")
+	case len(users) == 0:
+		return nil, fault.New(fault.NotFound, "user %s not found", ref).WithHint("run zae user list to see who has signed in")
+	}
+	return &users[0], nil
+}
+
+func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, error) {
+	out := apitype.User{
+		ID: u.ID(), Issuer: u.Issuer, Subject: u.Subject, Name: u.Name, ProviderName: u.Claims.Username, FullName: u.Claims.Name,
+		Email: u.Claims.Email, Roles: u.Claims.Roles, VerifiedAt: optionalTime(u.Claims.Issued), Sessions: []apitype.UserSession{},
+	}
+	sessions, err := s.Store.SessionsOf(ctx, out.ID, s.Now())
+	if err != nil {
+		return out, err
+	}
+	for _, session := range sessions {
+		if addon := s.imports.known()[types.UID(session.AddonUID)]; addon != nil {
+			out.Sessions = append(out.Sessions, apitype.UserSession{
+				ID: session.PublicID(), Addon: addon.Name, StartedAt: optionalTime(session.Started), ExpiresAt: metav1.NewTime(session.Expires),
+			})
+		}
+	}
+	out.Status, err = s.status(ctx, u)
+	return out, err
+}
+
+func optionalTime(t time.Time) *metav1.Time {
+	if t.Unix() <= 0 {
+		return nil
+	}
+	return &metav1.Time{Time: t}
+}
+
+func (s *Service) status(ctx context.Context, u *store.User) (string, error) {
+	switch {
+	case u.Blocked:
+		return apitype.UserBlocked, nil
+	case u.Issuer != s.Auth.Issuer:
+		return apitype.UserFormerProvider, nil
+	case u.Name != "":
+		return apitype.UserActive, nil
+	}
+	holder, err := s.Store.UserByName(ctx, u.Claims.Username)
+	taken := holder != nil && !slices.Contains(successorKeys(u.Subject, u.Claims.Username), holder.Successor)
+	if taken || u.Claims.Username == "" {
+		return apitype.UserNeedsName, err
+	}
+	return apitype.UserNew, err
+}
+
+// Patch serves PATCH /api/portal/users/{user}.
+func (s *Service) Patch(c *httpx.Call, in apitype.PatchUserRequest) (none apitype.User, _ error) {
+	target, err := s.Target(c)
+	if err != nil {
+		return none, err
+	}
+	entry := audit.From(c.WriteCtx)
+	_, caller, _ := strings.Cut(c.Caller, "\n")
+	switch {
+	case (in.Blocked == nil) == (in.Name == nil):
+		return none, httpx.Invalid("set either blocked or name")
+	case in.Name != nil && !auth.ValidName(*in.Name):
+		return none, httpx.Invalid("a name must have 1 to %d bytes, without control characters or surrounding spaces", auth.MaxName)
+	case in.Name != nil:
+		entry.SetNote(fmt.Sprintf("name of %s set to %s", label(target), httpx.Sanitize(*in.Name)))
+	case !*in.Blocked:
+		entry.SetNote("unblock " + label(target))
+	case target.Issuer == s.Auth.Issuer && target.Subject == caller:
+		return none, httpx.Invalid("you cannot block yourself").WithHint("ask another admin")
+	default:
+		entry.SetNote("block " + label(target))
+	}
+	err = s.updateEach(c.WriteCtx, []store.Account{target.Account}, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
+		target = user
+		if in.Name != nil {
+			return tx.assignName(ctx, user, *in.Name, in.Take)
+		}
+		tx.setBlocked(user, *in.Blocked)
+		return tx.putAccounts(ctx, user)
+	})
+	if err != nil {
+		return none, err
+	}
+	return s.describe(c.WriteCtx, target)
+}
+
+// Migrate serves POST /api/portal/user-migrations.
+func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apitype.UserMigration, error) {
+	out := apitype.UserMigration{Issuers: []string{}}
+	match := slices.Index(matches, in.Match)
+	if match < 0 {
+		return out, httpx.Invalid("match must be name or subject")
+	}
+	accounts, err := s.Store.Accounts(c.Ctx)
+	if err != nil {
+		return out, err
+	}
+	accounts = slices.DeleteFunc(accounts, func(a store.Account) bool {
+		nothingToPass := a.Name == "" && (!a.Blocked || a.Assigned)
+		return a.Issuer == "" || a.Issuer == s.Auth.Issuer || nothingToPass
+	})
+	for _, account := range accounts {
+		if !slices.Contains(out.Issuers, account.Issuer) {
+			out.Issuers = append(out.Issuers, account.Issuer)
+		}
+	}
+	out.Users = len(accounts)
+	entry := audit.From(c.WriteCtx)
+	entry.SetNote(fmt.Sprintf("%d matched by %s", out.Users, in.Match))
+	if in.DryRun {
+		entry.SetDryRun()
+		return out, nil
+	}
+	return out, s.updateEach(c.WriteCtx, accounts, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
+		user.Successor = successorKeys(user.Subject, cmp.Or(user.Claims.Username, user.Name, user.Subject))[match]
+		return tx.Put(ctx, user)
+	})
+}

@@ -1,0 +1,123 @@
+package people
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"sync/atomic"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+const (
+	// The operator saves the ConfigMap mirrorName with each backup, and a restore returns its content as restoredName.
+	mirrorName   = "zae-people"
+	restoredName = "zae-people-restored"
+	mirrorKey    = "people"
+
+	syncInterval = time.Second
+	// resyncInterval is how soon a mirror that was deleted, or that a crashed replica did not write, is corrected.
+	resyncInterval = 5 * time.Minute
+	retryInterval  = 10 * time.Second
+	clusterTimeout = 5 * time.Second
+	maxDecoded     = 32 << 20
+)
+
+type mirrorState struct {
+	// current is false while this replica has changed an account that is not in the mirror.
+	current atomic.Bool
+	warning atomic.Pointer[string]
+}
+
+// Run imports restored names and blocks, and mirrors the current ones into a ConfigMap for backups, until ctx is done.
+func (s *Service) Run(ctx context.Context) {
+	var due time.Time
+	for running := true; running; running = async.Sleep(ctx, syncInterval) {
+		s.importAll(ctx, true)
+		if !s.imports.started.Load() { // the mirror may hold more than the database
+			continue
+		}
+		if current := s.mirror.current.Swap(true); current && s.Now().Before(due) {
+			continue
+		}
+		due = s.Now().Add(resyncInterval)
+		if err := s.writeMirror(ctx); err == nil || ctx.Err() != nil {
+			s.mirror.warning.Store(nil)
+		} else {
+			due = s.Now().Add(retryInterval)
+			warning := "backups lack the latest names and blocks: " + err.Error()
+			if s.mirror.warning.Swap(&warning) == nil {
+				s.Log.WarnContext(ctx, warning)
+			}
+		}
+	}
+}
+
+// configMap returns an empty ConfigMap if there is none.
+func (s *Service) configMap(ctx context.Context, name string) (*corev1.ConfigMap, error) {
+	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
+	defer cancel()
+	var found corev1.ConfigMap
+	if err := s.Cluster.API.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: name}, &found); client.IgnoreNotFound(err) != nil {
+		return nil, cluster.Fault(err, "read ConfigMap "+name)
+	}
+	return &found, nil
+}
+
+func (s *Service) writeMirror(ctx context.Context) error {
+	mirror, err := s.configMap(ctx, mirrorName)
+	if err != nil {
+		return err
+	}
+	accounts, err := s.Store.Accounts(ctx)
+	if err != nil || len(accounts) == 0 {
+		return err
+	}
+	data, err := encodeAccounts(accounts)
+	switch {
+	case err != nil, bytes.Equal(data, mirror.BinaryData[mirrorKey]):
+		return err
+	case len(data) > corev1.MaxSecretSize:
+		return fmt.Errorf("%d users do not fit into ConfigMap %s", len(accounts), mirrorName)
+	}
+	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
+	defer cancel()
+	// Unlike a plain create, server-side apply lets RBAC limit the creation to this name.
+	desired := corev1apply.ConfigMap(mirrorName, s.Cluster.Namespace).WithBinaryData(map[string][]byte{mirrorKey: data})
+	if err := s.Cluster.API.Apply(ctx, desired, cluster.FieldManager, client.ForceOwnership); err != nil {
+		return cluster.Fault(err, "write ConfigMap "+mirrorName)
+	}
+	s.mirror.current.Store(false) // check again, because this may have overwritten another replica's newer write
+	return nil
+}
+
+func encodeAccounts(accounts []store.Account) ([]byte, error) {
+	var data bytes.Buffer
+	w := gzip.NewWriter(&data)
+	err := errors.Join(json.NewEncoder(w).Encode(accounts), w.Close())
+	return data.Bytes(), err
+}
+
+func decodeAccounts(data []byte) (accounts []store.Account, _ error) {
+	r, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	text, err := io.ReadAll(io.LimitReader(r, maxDecoded))
+	if err != nil {
+		return nil, err
+	}
+	err = json.Unmarshal(text, &accounts)
+	return accounts, err
+}

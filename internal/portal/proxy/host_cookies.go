@@ -1,0 +1,143 @@
+package proxy
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"net/http"
+	"path"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/internal/portal/auth"
+)
+
+const (
+	// Browsers accept a __Host- cookie only from the host itself, so a sibling cannot set one.
+	ownCookies    = "__Host-zae-"
+	sessionCookie = ownCookies + "session"
+	// nonceCookies is a prefix, so that tabs that start to sign in at once do not overwrite each other's nonce.
+	nonceCookies = ownCookies + "sign-in"
+	// renewalCookie exists for a while after each attempt to renew the session.
+	renewalCookie = ownCookies + "renewal"
+	// userCookie marks whose the application's cookies are. Many applications read the identity headers only until they
+	// have a session of their own, which outlives zae's.
+	userCookie = ownCookies + "user"
+	// pathCookies prefixes the encoded name and path of an application's cookie that requests for / do not carry.
+	pathCookies = ownCookies + "path-"
+
+	userLifetime = 400 * 24 * time.Hour // the longest that browsers keep a cookie
+	// maxPathCookieBytes limits what pathCookies add to each request.
+	maxPathCookieBytes = 2048
+)
+
+func newCookie(name, value string, lifetime time.Duration) *http.Cookie {
+	return &http.Cookie{
+		Name: name, Value: value, Path: "/", MaxAge: int(lifetime.Seconds()), Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
+	}
+}
+
+func cookieValue(r *http.Request, name string) string {
+	if cookie, err := r.Cookie(name); err == nil {
+		return cookie.Value
+	}
+	return ""
+}
+
+// cookieNames includes the cookies that net/http skips as invalid, such as those with JSON values.
+func cookieNames(r *http.Request) (names []string) {
+	for pair := range strings.SplitSeq(strings.Join(r.Header["Cookie"], ";"), ";") {
+		if name, _, ok := strings.Cut(pair, "="); ok {
+			names = append(names, strings.TrimSpace(name))
+		}
+	}
+	return names
+}
+
+func digest(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
+
+func markOf(user *auth.User) string { return digest(user.ID + "\n" + user.Username) }
+
+// expiredCookies returns the Set-Cookie headers that delete the application's cookies and the session.
+func expiredCookies(r *http.Request) (lines []string) {
+	expire := func(name, path string) { lines = append(lines, name+"=; Path="+path+"; Max-Age=0; Secure") }
+	for _, name := range cookieNames(r) {
+		if encoded, ok := strings.CutPrefix(name, pathCookies); ok {
+			decoded, _ := base64.RawURLEncoding.DecodeString(encoded)
+			if parts := strings.Split(string(decoded), ";"); len(parts) == 2 && !strings.Contains(parts[0], "=") {
+				expire(parts[0], parts[1])
+			}
+		}
+		if !strings.HasPrefix(name, nonceCookies) {
+			expire(name, "/")
+		}
+	}
+	return lines
+}
+
+// cookiePolicy is what happens to the application's cookies in one exchange.
+type cookiePolicy struct {
+	// withheld is set if they belong to a user who is not the caller.
+	withheld bool
+	// expired holds the Set-Cookie headers that delete them.
+	expired []string
+	// request is set if the caller has a session.
+	request *http.Request
+}
+
+// cookiePolicyFor withholds a previous user's cookies. Only a navigation deletes them, so that a background request does
+// not invalidate a form that the same user submits after signing in again. certain is false if the session is unchecked.
+func cookiePolicyFor(r *http.Request, who caller, certain bool) cookiePolicy {
+	if who.user != nil && !who.token {
+		return cookiePolicy{request: r}
+	}
+	mark := cookieValue(r, userCookie)
+	switch {
+	case mark == "", who.user != nil && mark == markOf(who.user):
+		return cookiePolicy{}
+	case certain && isNavigation(r):
+		return cookiePolicy{withheld: true, expired: expiredCookies(r)}
+	}
+	return cookiePolicy{withheld: true}
+}
+
+func (c cookiePolicy) applyToResponse(h http.Header) {
+	switch {
+	case c.expired != nil:
+		h["Set-Cookie"] = append(c.expired, h["Set-Cookie"]...)
+		h.Set("Cache-Control", "no-store")
+	case c.withheld:
+		delete(h, "Set-Cookie")
+	case c.request != nil && len(h["Set-Cookie"]) > 0:
+		trackPathCookies(c.request, h)
+	}
+}
+
+// trackPathCookies adds one of pathCookies, with the same lifetime, for each cookie that a response sets below /.
+func trackPathCookies(r *http.Request, h http.Header) {
+	room := maxPathCookieBytes
+	for _, name := range cookieNames(r) {
+		if strings.HasPrefix(name, pathCookies) {
+			room -= len(name)
+		}
+	}
+	for _, line := range h["Set-Cookie"] {
+		pair, attributes, _ := strings.Cut(line, ";")
+		name, _, _ := strings.Cut(pair, "=")
+		cookie, err := http.ParseSetCookie("name=;" + attributes)
+		if err != nil {
+			continue
+		}
+		if !strings.HasPrefix(cookie.Path, "/") {
+			cookie.Path = path.Dir(rawPath(r)) // RFC 6265 §5.1.4
+		}
+		if cookie.Path == "/" {
+			continue
+		}
+		tracker := newCookie(pathCookies+base64.RawURLEncoding.EncodeToString([]byte(name+";"+cookie.Path)), "1", 0)
+		tracker.MaxAge, tracker.Expires = cookie.MaxAge, cookie.Expires
+		if room -= len(tracker.Name); room >= 0 || cookieValue(r, tracker.Name) != "" {
+			h.Add("Set-Cookie", tracker.String())
+		}
+	}
+}
