@@ -153,6 +153,26 @@ type Managed struct {
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z][-_.@a-zA-Z0-9]*$`
 	Locale string `json:"locale,omitempty"`
+
+	// Extensions are created in a PostgreSQL database. Only permitted ones are accepted. Removing one does not drop it.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=63
+	Extensions []string `json:"extensions,omitempty"`
+
+	// Memory is the memory limit of each PostgreSQL or Redis instance. The default for a new datastore is 2Gi.
+	// +kubebuilder:validation:MaxLength=16
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[1-9][0-9]*([.][0-9]+)?[MGT]i?$')",message="must be a size such as 512Mi or 4Gi"
+	Memory string `json:"memory,omitempty"`
+
+	// CPU is the CPU limit of each PostgreSQL or Redis instance. By default there is none.
+	// +kubebuilder:validation:MaxLength=16
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([1-9][0-9]*m?|[0-9]+[.][0-9]{1,3})$')",message="must be an amount such as 500m or 2"
+	CPU string `json:"cpu,omitempty"`
+
+	// ConsumersOnly adds a NetworkPolicy to a PostgreSQL or Redis that admits only its consumers, its operator and zae.
+	ConsumersOnly bool `json:"consumersOnly,omitempty"`
+
 	// Overrides is merged into the spec of the third-party operator's custom resource, or into the chart's values. It
 	// must not contain credentials.
 	// +kubebuilder:pruning:PreserveUnknownFields

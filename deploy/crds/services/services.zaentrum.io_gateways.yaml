@@ -77,6 +77,28 @@ spec:
                 description: Managed configures the objects that zae creates. It is
                   ignored in adopt and external mode.
                 properties:
+                  consumersOnly:
+                    description: ConsumersOnly adds a NetworkPolicy to a PostgreSQL
+                      or Redis that admits only its consumers, its operator and zae.
+                    type: boolean
+                  cpu:
+                    description: CPU is the CPU limit of each PostgreSQL or Redis
+                      instance. By default there is none.
+                    maxLength: 16
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be an amount such as 500m or 2
+                      rule: self.matches('^([1-9][0-9]*m?|[0-9]+[.][0-9]{1,3})$')
+                  extensions:
+                    description: Extensions are created in a PostgreSQL database.
+                      Only permitted ones are accepted. Removing one does not drop
+                      it.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
                   instances:
                     description: Instances is the number of replicas. The default
                       is 1, or 2 for Redis replication.
@@ -91,6 +113,14 @@ spec:
                     maxLength: 64
                     pattern: ^[a-zA-Z][-_.@a-zA-Z0-9]*$
                     type: string
+                  memory:
+                    description: Memory is the memory limit of each PostgreSQL or
+                      Redis instance. The default for a new datastore is 2Gi.
+                    maxLength: 16
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a size such as 512Mi or 4Gi
+                      rule: self.matches('^[1-9][0-9]*([.][0-9]+)?[MGT]i?$')
                   name:
                     description: Name replaces the service's name in the names of
                       the objects. Changing it replaces the datastore.

@@ -27,6 +27,9 @@ var specFlags = []struct {
 	{name: "storage", path: "managed.storage", usage: "volume `SIZE` per replica, such as 10Gi"},
 	{name: "storage-class", path: "managed.storageClass", usage: "storage `CLASS` of the volumes"},
 	{name: "locale", path: "managed.locale", usage: "`LOCALE` of a new postgres database, such as de-DE or C (default C.UTF-8)"},
+	{name: "extensions", path: "managed.extensions", usage: "comma-separated `NAMES` of the extensions to create in a postgres database"},
+	{name: "memory", path: "managed.memory", usage: "memory `LIMIT` per postgres or redis replica (initially 2Gi)"},
+	{name: "cpu", path: "managed.cpu", usage: "CPU `LIMIT` per postgres or redis replica, such as 500m (default none)"},
 	{name: "accept-data-loss", path: "acceptDataLoss", usage: "continue without the data that the status reports, by the `ID` that it names"},
 	{name: "deletion-policy", path: "deletionPolicy", usage: "`POLICY` for managed data that is no longer needed: Delete or Retain"},
 	{name: "type", path: "type", usage: "`TYPE` of a redis service: standalone or replication"},
@@ -48,7 +51,10 @@ var specFlags = []struct {
 }
 
 // boolFlags maps the boolean flags to fields of the spec.
-var boolFlags = map[string]string{"deletion-protection": "deletionProtection", "skip-verify": "skipVerify", "copy-data": "copyData"}
+var boolFlags = map[string]string{
+	"deletion-protection": "deletionProtection", "skip-verify": "skipVerify", "copy-data": "copyData",
+	"consumers-only": "managed.consumersOnly",
+}
 
 func registerSpecFlags(flags *pflag.FlagSet, create bool) {
 	for _, f := range specFlags {
@@ -56,6 +62,7 @@ func registerSpecFlags(flags *pflag.FlagSet, create bool) {
 			flags.String(f.name, "", f.usage)
 		}
 	}
+	flags.Bool("consumers-only", false, "let only its consumers connect to a postgres or redis; turn it off with =false")
 	flags.Bool("no-backup", false, "turn off backups, and keep the existing ones")
 	flags.Bool("deletion-protection", false, "refuse any deletion or migration that deletes data; turn it off with =false")
 }
@@ -65,7 +72,8 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 	spec := map[string]any{}
 	for name, field := range boolFlags {
 		if flags.Changed(name) {
-			spec[field], _ = flags.GetBool(name) // it is registered as a bool
+			on, _ := flags.GetBool(name) // it is registered as a bool
+			values.Set(spec, strings.Split(field, "."), on)
 		}
 	}
 	for _, f := range specFlags {
@@ -77,8 +85,10 @@ func specFromFlags(flags *pflag.FlagSet) (map[string]any, error) {
 		switch {
 		case f.name == "meilisearch" && text == "":
 			path, value = "meilisearchRef", nil
-		case f.name == "backup-endpoint" && text == "":
+		case text == "" && (f.name == "backup-endpoint" || f.name == "extensions" || f.name == "cpu"):
 			value = nil
+		case f.name == "extensions":
+			value = strings.Fields(strings.ReplaceAll(text, ",", " "))
 		case text == "": // probably an unset shell variable, which must not reset a policy to Delete
 			return nil, fault.New(fault.Usage, "--%s must not be empty", f.name)
 		case f.name == "instances":

@@ -80,6 +80,13 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 		}
 	}
 	if modeText(s) == string(servicesv1.ModeManaged) {
+		m := cmp.Or(s.Spec.Managed, &servicesv1.Managed{})
+		t.Field("extensions", strings.Join(m.Extensions, ", "))
+		t.Field("memory limit", m.Memory)
+		t.Field("CPU limit", m.CPU)
+		if m.ConsumersOnly {
+			t.Row("network", "only its consumers can connect")
+		}
 		t.Field("deletion policy", string(s.Spec.DeletionPolicy))
 	}
 	if s.Spec.DeletionProtection {

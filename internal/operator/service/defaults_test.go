@@ -35,6 +35,59 @@ var defaultsTests = map[string]func(*fixture){
 		f.provision("redis/second", "")
 		f.equal("on OpenShift", "map[runAsNonRoot:true seccompProfile:map[type:RuntimeDefault]]", f.field("Redis/second-redis", "spec.podSecurityContext"))
 	},
+	"defaults/a new database has resources, and allows a drain while it has one instance": func(f *fixture) {
+		const defaults = "map[limits:map[memory:2Gi] requests:map[cpu:50m memory:256Mi]]"
+		f.provision(db, "")
+		f.provision(cache, "")
+		f.equal("PostgreSQL", defaults, f.field("Cluster/main", "spec.resources"))
+		f.equal("Redis", defaults, f.field("Redis/cache-redis", "spec.kubernetesConfig.resources"))
+		f.equal("budget", false, f.field("Cluster/main", "spec.enablePDB"))
+		f.update(db, "managed: {instances: 2, memory: 200Mi, cpu: '0.5'}", "Ready")
+		f.equal("changed", "map[limits:map[cpu:500m memory:200Mi] requests:map[cpu:50m memory:200Mi]]", f.field("Cluster/main", "spec.resources"))
+		f.equal("budget of two instances", true, f.field("Cluster/main", "spec.enablePDB") != false)
+		f.update(db, "managed: {memory: null, cpu: null, overrides: {resources: {requests: {memory: 8Gi}}}}", "Ready")
+		f.equal("overridden", "map[requests:map[memory:8Gi]]", f.field("Cluster/main", "spec.resources"))
+
+		f.patch("Cluster/main", "metadata: {annotations: {zaentrum.io/defaults: null}}") // as earlier releases created them
+		f.patch("Redis/cache-redis", "metadata: {annotations: {zaentrum.io/defaults: '2'}}")
+		f.update(db, "managed: null", "Ready")
+		f.equal("an existing database's limits", nil, f.field("Cluster/main", "spec.resources.limits"))
+		f.waitField("Redis/cache-redis", "spec.kubernetesConfig.resources", nil)
+	},
+	"defaults/superuser access lasts as long as its request": func(f *fixture) {
+		f.provision(db, "managed: {overrides: {enableSuperuserAccess: false}}")
+		f.patch("Secret/main-postgres-connection", "metadata: {annotations: {zaentrum.io/superuser-access: task}}")
+		f.waitField("Cluster/main", "spec.enableSuperuserAccess", true)
+		f.patch("Secret/main-postgres-connection", "metadata: {annotations: {zaentrum.io/superuser-access: null}}")
+		f.waitField("Cluster/main", "spec.enableSuperuserAccess", false)
+	},
+	"defaults/the connection waits for the extensions": func(f *fixture) {
+		const database = "Database/main-extensions"
+		f.create(db, "spec: {managed: {extensions: [file_fdw]}}")
+		f.waitMessage(db, "Rejected", `extension "file_fdw" is not permitted`)
+		f.patch(db, "spec: {managed: {extensions: [vector, earthdistance]}}")
+		f.waitMessage(db, "DatastoreNotReady", "creating the extensions cube, earthdistance, vector")
+		f.must(f.fakeStatus(database, "applied: false, extensions: [{name: vector, applied: false, message: not available}]"))
+		f.waitMessage(db, "ExtensionFailed", "vector: not available")
+		f.checkExists(false, "Secret/main-postgres-connection")
+		f.update(db, "managed: {extensions: [earthdistance]}", "DatastoreNotReady")
+		f.must(f.fakeStatus(database, "applied: true, observedGeneration: 2, extensions: null"))
+		f.wait(db, "Ready")
+		f.update(db, "managed: {extensions: null}", "Ready")
+		f.checkExists(false, database)
+	},
+	"defaults/the NetworkPolicy is restored, and deleted when zae stops managing it": func(f *fixture) {
+		const policy = "NetworkPolicy/zaentrum-redis-cache-redis"
+		f.provision(cache, "deletionPolicy: Retain, managed: {consumersOnly: true}")
+		f.delete(policy)
+		f.waitField(policy, "spec.podSelector.matchLabels.app", "cache-redis")
+		f.update(cache, "managed: {consumersOnly: false}", "Ready")
+		f.checkExists(false, policy)
+		f.update(cache, "managed: {consumersOnly: true}", "Ready")
+		f.checkExists(true, policy)
+		f.remove(cache)
+		f.checkExists(false, policy)
+	},
 	"defaults/a new database has a Unicode locale, and keeps it": func(f *fixture) {
 		f.provision(db, "")
 		f.equal("initdb", "map[encoding:UTF8 localeCType:C.UTF-8 localeCollate:C.UTF-8]", f.field("Cluster/main", "spec.bootstrap.initdb"))

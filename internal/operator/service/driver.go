@@ -30,6 +30,8 @@ type driver struct {
 
 	// restrictsPods is true if spec uses input.restricted.
 	restrictsPods bool
+	// limitsResources is true if spec uses input.resources.
+	limitsResources bool
 	// publishWhenReady is true if what consumers write before the datastore is first ready can be lost.
 	publishWhenReady bool
 	// passwordKey is the key of the generated Secret that holds the published password, if there is one.
@@ -154,7 +156,7 @@ func (in input) restrictedValues(defaults tree) tree {
 	})
 }
 
-// annotationDefaults marks a resource, or the pods of a release, that was created with the second set of defaults.
+// annotationDefaults numbers the set of defaults that a resource, or the pods of a release, was created with.
 const annotationDefaults = "zaentrum.io/defaults"
 
 // hasNewDefaults reports whether defaults apply that would restart the pods of a datastore that was created without them.

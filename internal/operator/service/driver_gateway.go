@@ -20,13 +20,15 @@ const envRevision = "ZAE_CONNECTION_REVISION"
 // liteLLMTag is the long-term release that new gateways run. The operator's default is main-latest.
 const liteLLMTag = "v1.108.18"
 
+const labelGateway = "litellm.palena.ai/instance"
+
 var gatewayDriver = driver{
 	bindingType:  "litellm",
 	protocol:     connection.LiteLLM,
 	referencedBy: services.KindChatUI,
 	spec:         gatewaySpec,
 	connect:      connectGateway,
-	pods:         func(name string) labels.Set { return labels.Set{"litellm.palena.ai/instance": name} },
+	pods:         func(name string) labels.Set { return labels.Set{labelGateway: name} },
 }
 
 func gatewaySpec(in input, _ string) tree {

@@ -29,13 +29,24 @@ var postgresDriver = driver{
 		return labels.Set{upstream.LabelCluster: name, "cnpg.io/pvcRole": "PG_DATA"}
 	},
 	storage: postgresStorage,
+
+	limitsResources: true,
 }
 
 // postgresSpec sets no image unless the service has, or had, a version. CloudNativePG writes its default to the Cluster
 // on creation, so a new operator version does not change it.
 func postgresSpec(in input, _ string) tree {
 	defaults := tree{"instances": in.replicas(1), "storage": in.withStorageClass("storageClass", tree{"size": in.Storage})}
+	if resources := in.resources("resources", "postgresql.parameters.shared_buffers"); len(resources) > 0 {
+		defaults["resources"] = resources
+	}
 	spec := in.merge(values.Overlay(defaults, values.CloneTree(in.postgres.defaults)), nil)
+	if in.hasResourceDefaults() && spec["instances"] == int64(1) && spec["enablePDB"] == nil {
+		spec["enablePDB"] = false // without a replica to promote, the budget would block every drain
+	}
+	if in.postgres.superuserAccess {
+		spec["enableSuperuserAccess"] = true
+	}
 	if in.postgres.image != "" {
 		spec["imageName"] = in.postgres.image
 	}

@@ -33,6 +33,7 @@ var redisDriver = driver{
 	storage:     pvcRequest("storage.volumeClaimTemplate.spec"),
 
 	labelsRestartPods: true,
+	limitsResources:   true,
 	restrictsPods:     true,
 }
 
@@ -43,6 +44,9 @@ func redisSpec(in input, kind string) tree {
 	}
 	if in.hasNewDefaults() {
 		spec["podSecurityContext"], spec["securityContext"] = in.restricted(1000)
+	}
+	if resources := in.resources("kubernetesConfig.resources"); len(resources) > 0 {
+		spec["kubernetesConfig"] = tree{"resources": resources}
 	}
 	if kind == serviceplan.KindRedisReplication {
 		spec["clusterSize"] = in.replicas(2)

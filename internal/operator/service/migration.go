@@ -151,6 +151,9 @@ func (p *pass) checkPublishable(ctx context.Context, c connection.Connection, d 
 	if err := p.checkSameDatabase(d); err != nil {
 		return err
 	}
+	if err := p.createExtensions(ctx, d); err != nil {
+		return err
+	}
 	if p.driver.publishWhenReady && p.Service.Status.Binding == nil && d.notReady != nil {
 		return d.notReady
 	}

@@ -118,7 +118,7 @@ func (p *pass) checkChange(ctx context.Context, in input) error {
 	if err := serviceplan.CheckInstances(p.Service); err != nil && fmt.Sprint(in.deployed["replicaCount"]) != strconv.Itoa(int(in.Instances)) {
 		return pending.Rejected(err)
 	}
-	if err := serviceplan.CheckLocale(p.Service); err != nil {
+	if err := cmp.Or(serviceplan.CheckLocale(p.Service), serviceplan.CheckSettings(p.Service)); err != nil {
 		return pending.Rejected(err)
 	}
 	if err := serviceplan.CheckVersion(p.Service.Kind, in.running, in.Version); err != nil {
@@ -154,7 +154,9 @@ func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, cha
 func (p *pass) newResource(o services.ObjectReference, in input) *unstructured.Unstructured {
 	u := upstream.New(o.Kind, o.Name, p.driver.spec(in, o.Kind))
 	p.Mark(u)
-	if p.driver.restrictsPods && in.hasNewDefaults() {
+	if p.driver.limitsResources && in.hasResourceDefaults() {
+		upstream.Annotate(u, annotationDefaults, resourceDefaults)
+	} else if p.driver.restrictsPods && in.hasNewDefaults() {
 		upstream.Annotate(u, annotationDefaults, "2")
 	}
 	return u

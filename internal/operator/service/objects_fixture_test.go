@@ -21,6 +21,8 @@ import (
 
 var apiVersions = map[string]string{
 	"Cluster":                  "postgresql.cnpg.io/v1",
+	"Database":                 "postgresql.cnpg.io/v1",
+	"NetworkPolicy":            "networking.k8s.io/v1",
 	"KeeperCluster":            "clickhouse.com/v1alpha1",
 	"ClickHouseCluster":        "clickhouse.com/v1alpha1",
 	"Redis":                    "redis.redis.opstreelabs.in/v1beta2",

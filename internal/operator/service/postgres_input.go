@@ -28,6 +28,7 @@ type postgresInput struct {
 	archive         string
 	restore         *services.RestoreStatus
 	defaults        tree // describe the database, and yield to overrides
+	superuserAccess bool
 }
 
 func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
@@ -39,6 +40,11 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	if err := p.prepareContent(ctx, in); err != nil {
 		return err
 	}
+	published, err := p.GetSecret(ctx, p.Service.Ref().ConnectionSecretName())
+	if err != nil {
+		return err
+	}
+	out.superuserAccess = published != nil && metav1.HasAnnotation(published.ObjectMeta, services.AnnotationSuperuserAccess)
 	image := upstream.StringAt(in.overrides, "imageName")
 	if out.restore != nil && out.restore.Database != nil && image == "" && in.overrides["imageCatalogRef"] == nil {
 		image, out.image = out.restore.Database.Image, out.restore.Database.Image

@@ -105,7 +105,8 @@ func (p *pass) serve(ctx context.Context) error {
 	err = p.finishCopy(ctx, err)
 	err = p.reconcileBackups(ctx, err)
 	p.setResult(services.ConditionDatastoreReady, err)
-	return cmp.Or(p.syncBindings(ctx), err)
+	policyErr := p.syncPolicies(ctx) // admits a new consumer before it receives the connection
+	return cmp.Or(p.syncBindings(ctx), policyErr, err)
 }
 
 func runSteps(ctx context.Context, steps ...func(context.Context) error) error {

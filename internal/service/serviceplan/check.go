@@ -24,6 +24,9 @@ func Check(current, desired *services.Service) error {
 		return fmt.Errorf("the service reports no data loss with this ID; see zae service status %s", current.Ref())
 	}
 	from, to := managed(current), managed(desired)
+	if err := CheckSettings(desired); err != nil && (current == nil || CheckSettings(current) == nil) {
+		return err
+	}
 	if !keepsDatastore(current, desired) {
 		return cmp.Or(CheckName(desired), CheckInstances(desired), CheckLocale(desired), CheckVersion(desired.Kind, "", to.Version))
 	}
@@ -86,6 +89,19 @@ func CheckLocale(s *services.Service) error {
 		return errors.New("managed.locale is only supported for postgres")
 	case Restoring(s):
 		return errors.New("a restored database keeps its locale; omit managed.locale")
+	}
+	return nil
+}
+
+// CheckSettings returns an error if a service has a setting that its kind lacks, or an extension that is not permitted.
+func CheckSettings(s *services.Service) error {
+	switch m := managed(s); {
+	case s.Kind == services.KindPostgres:
+		return services.CheckExtensions(m.Extensions)
+	case len(m.Extensions) > 0:
+		return errors.New("managed.extensions is only supported for postgres")
+	case s.Kind != services.KindRedis && (m.Memory != "" || m.CPU != "" || m.ConsumersOnly):
+		return errors.New("managed.memory, managed.cpu and managed.consumersOnly are only supported for postgres and redis")
 	}
 	return nil
 }

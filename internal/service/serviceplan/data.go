@@ -10,9 +10,10 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// UpstreamResources maps the kinds of the third-party operators to their API resources.
+// UpstreamResources maps the kinds that the controller applies as unstructured objects to their API resources.
 var UpstreamResources = map[string]schema.GroupVersionResource{
 	KindCluster:          {Group: "postgresql.cnpg.io", Version: "v1", Resource: "clusters"},
+	KindDatabase:         {Group: "postgresql.cnpg.io", Version: "v1", Resource: "databases"},
 	KindBackup:           {Group: "postgresql.cnpg.io", Version: "v1", Resource: "backups"},
 	KindScheduledBackup:  {Group: "postgresql.cnpg.io", Version: "v1", Resource: "scheduledbackups"},
 	KindObjectStore:      {Group: "barmancloud.cnpg.io", Version: "v1", Resource: "objectstores"},
@@ -21,6 +22,7 @@ var UpstreamResources = map[string]schema.GroupVersionResource{
 	KindRedis:            {Group: "redis.redis.opstreelabs.in", Version: "v1beta2", Resource: "redis"},
 	KindRedisReplication: {Group: "redis.redis.opstreelabs.in", Version: "v1beta2", Resource: "redisreplications"},
 	KindLiteLLM:          {Group: "litellm.palena.ai", Version: "v1alpha1", Resource: "litellminstances"},
+	KindNetworkPolicy:    {Group: "networking.k8s.io", Version: "v1", Resource: "networkpolicies"},
 }
 
 // IsData reports whether deleting an object of a service destroys stored data.

@@ -12,6 +12,8 @@ const (
 	KindSecret           = "Secret"
 	KindRelease          = "HelmRelease"
 	KindCluster          = "Cluster"
+	KindDatabase         = "Database"
+	KindNetworkPolicy    = "NetworkPolicy"
 	KindKeeper           = "KeeperCluster"
 	KindClickHouse       = "ClickHouseCluster"
 	KindRedis            = "Redis"

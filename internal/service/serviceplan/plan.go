@@ -5,6 +5,7 @@ package serviceplan
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -161,12 +162,31 @@ func (p *planner) provision(s *services.Service) {
 			case lost:
 				p.add(Wait, o, "deleted outside zae")
 			case !slices.ContainsFunc(Owned(s), o.Is):
-				p.add(Create, o, "")
+				p.add(Create, o, settingsOf(s, o))
 			case o.Kind != KindSecret:
-				p.add(Update, o, "")
+				p.add(Update, o, settingsOf(s, o))
 			}
 		}
 	}
+}
+
+// settingsOf describes the settings of a datastore that a chart can request, so that the admin confirms them.
+func settingsOf(s *services.Service, o services.ObjectReference) string {
+	if o != Primary(s) {
+		return ""
+	}
+	m := managed(s)
+	var parts []string
+	if m.Locale != "" {
+		parts = append(parts, "locale "+m.Locale)
+	}
+	if len(m.Extensions) > 0 {
+		parts = append(parts, "extensions "+strings.Join(services.ResolveExtensions(m.Extensions), ", "))
+	}
+	if m.ConsumersOnly {
+		parts = append(parts, "only its consumers can connect")
+	}
+	return strings.Join(parts, "; ")
 }
 
 func (p *planner) ensure(o services.ObjectReference) {

@@ -21,7 +21,7 @@ var apis = map[string]struct{ apiVersion, kinds string }{
 	"argo-cd":             {"argoproj.io/v1alpha1", "AppProject Application"},
 	"cert-manager":        {"cert-manager.io/v1", "Certificate Issuer"},
 	"clickhouse-operator": {"clickhouse.com/v1alpha1", "ClickHouseCluster KeeperCluster"},
-	"cloudnative-pg":      {"postgresql.cnpg.io/v1", "Backup Cluster ScheduledBackup"},
+	"cloudnative-pg":      {"postgresql.cnpg.io/v1", "Backup Cluster Database ScheduledBackup"},
 	"external-secrets":    {"external-secrets.io/v1", "ExternalSecret SecretStore"},
 	"litellm-operator":    {"litellm.palena.ai/v1alpha1", "LiteLLMInstance LiteLLMVirtualKey"},
 	"redis-operator":      {"redis.redis.opstreelabs.in/v1beta2", "Redis RedisReplication"},

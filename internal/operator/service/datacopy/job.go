@@ -39,8 +39,8 @@ const (
 )
 
 const (
-	// labelCopy on the pods of a copy names the service, for NetworkPolicies.
-	labelCopy = "zaentrum.io/copy"
+	// LabelCopy on the pods of a copy names the service, for NetworkPolicies.
+	LabelCopy = "zaentrum.io/copy"
 	// jobStartTimeout limits how long a Job's pod may take to start. The copy itself has no limit.
 	jobStartTimeout = 5 * time.Minute
 )
@@ -148,7 +148,7 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	}
 	c.WorkingDir, c.VolumeMounts = workDir, []corev1.VolumeMount{{Name: "work", MountPath: workDir}}
 	pod.Containers[0] = c
-	id, labels := p.copyJobKey(name), map[string]string{labelCopy: p.Service.Name}
+	id, labels := p.copyJobKey(name), map[string]string{LabelCopy: p.Service.Name}
 	job := &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace, Name: id.Name},
 		Spec:       batchv1.JobSpec{BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: *pod}},

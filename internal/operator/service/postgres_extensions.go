@@ -1,0 +1,69 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/upstream"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+const reasonExtensionFailed = "ExtensionFailed"
+
+// createExtensions has CloudNativePG create managed.extensions, and records in d whether it has. Unlike the SQL in
+// bootstrap.initdb, a Database resource also works for an existing database. The first connection is held until then.
+func (p *pass) createExtensions(ctx context.Context, d *datastore) error {
+	if d.Kind != serviceplan.KindCluster || d.adopted {
+		return nil
+	}
+	ref := services.ObjectReference{Kind: serviceplan.KindDatabase, Name: d.Name + "-extensions"}
+	names := services.ResolveExtensions(cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Extensions)
+	if len(names) == 0 {
+		return p.detach(ctx, ref)
+	}
+	if d.notReady == nil {
+		d.waitFor(p.applyExtensions(ctx, d, ref, names))
+	}
+	if p.Service.Status.Binding == nil {
+		return d.notReady
+	}
+	return nil
+}
+
+func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref services.ObjectReference, names []string) error {
+	var extensions []any
+	for _, name := range names {
+		extensions = append(extensions, tree{"name": name})
+	}
+	database := upstream.DatabaseOf(d.object)
+	live, err := p.attach(ctx, d.object, ref, tree{
+		"cluster": tree{"name": d.Name}, "name": database.Name, "owner": database.Owner,
+		"databaseReclaimPolicy": "retain", "extensions": extensions,
+	})
+	if apierrors.IsNotFound(err) {
+		return pending.Blocked(reasonExtensionFailed, "managed.extensions needs the Database resource of CloudNativePG 1.26 or later")
+	}
+	if err != nil {
+		return err
+	}
+	// CloudNativePG updates observedGeneration only after a success, so a failure may be that of an earlier list.
+	status, _ := live.Object["status"].(tree)
+	if status["applied"] == true && status["observedGeneration"] == live.GetGeneration() {
+		return nil
+	}
+	results, _ := status["extensions"].([]any)
+	for _, result := range results {
+		result, _ := result.(tree)
+		if name := upstream.StringAt(result, "name"); result["applied"] == false && slices.Contains(names, name) {
+			return pending.Blocked(reasonExtensionFailed, "cannot create extension %s: %s; use an image that has it, or remove it with --extensions",
+				name, upstream.StringAt(result, "message"))
+		}
+	}
+	return notReady(ref, cmp.Or(upstream.StringAt(status, "message"), "creating the extensions "+strings.Join(names, ", ")))
+}
