@@ -61,6 +61,7 @@ type Descriptor struct {
 	Chart         Chart                `json:"chart"`
 	UpgradeFrom   string               `json:"upgradeFrom"`
 	Values        map[string]any       `json:"values"`
+	InitialValues map[string]any       `json:"initialValues"`
 	Prerequisites []string             `json:"prerequisites"`
 	CRDs          []string             `json:"crds"`
 	CRDsRequired  []string             `json:"crdsRequired"`

@@ -7,6 +7,8 @@ capabilities:
       version: v1.21.1
     values:
       crds: {enabled: true}
+    initialValues: # GKE Autopilot forbids writes to the default, kube-system
+      global: {leaderElection: {namespace: cert-manager}} # must equal release.namespace
     identity:
       labels: [{app.kubernetes.io/name: cert-manager}]
       images: [quay.io/jetstack/cert-manager-controller]
@@ -26,6 +28,8 @@ capabilities:
       repo: https://cloudnative-pg.github.io/charts
       version: 0.29.0
       digest: sha256:668e065ff53508d58238788fd35b355a925060843629a951df0e6a9362e6d32f
+    initialValues: # OpenShift assigns the user; elsewhere, the image's applies
+      containerSecurityContext: {runAsUser: null, runAsGroup: null}
     identity:
       labels: [{app.kubernetes.io/name: cloudnative-pg}]
       images: [ghcr.io/cloudnative-pg/cloudnative-pg]

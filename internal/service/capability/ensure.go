@@ -82,7 +82,9 @@ func (m *Manager) apply(ctx context.Context, d *Descriptor, state *releaseState,
 	if plan(d, o, m.opts.Upgrade) != op {
 		return errPostponed
 	}
-	spec := helmrelease.Spec{Release: d.Release, Archive: archive, Values: d.Values, KeepValues: op.checksum == "", Timeout: d.timeout()}
+	spec := helmrelease.Spec{
+		Release: d.Release, Archive: archive, Values: d.valuesFor(o.record), KeepValues: op.checksum == "", Timeout: d.timeout(),
+	}
 	if op.verb == install && !d.isWorkload() {
 		if err := m.checkOrphanedCRDs(ctx, d, spec, o); err != nil {
 			return err

@@ -7,6 +7,7 @@ import (
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/values"
 )
 
 // UpgradePolicy controls whether owned operators are upgraded to the version that the catalog pins. No policy
@@ -70,7 +71,7 @@ func (op operation) sameGoal(other operation) bool {
 // plan returns the operation for a release that is needed. It is a pure function.
 func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 	s := detect(d, o)
-	op := operation{install, d.Chart.Version, helmrelease.Checksum(d.Values)}
+	op := operation{install, d.Chart.Version, helmrelease.Checksum(d.valuesFor(o.record))}
 	if s.Provenance == Absent {
 		return op
 	}
@@ -103,4 +104,31 @@ func plan(d *Descriptor, o *observation, policy UpgradePolicy) operation {
 		op.checksum = ""
 	}
 	return op
+}
+
+// valuesFor returns the values for a release, which is nil before the install. An existing release gets only those
+// initial values that it already has, so that a new default does not restart it.
+func (d *Descriptor) valuesFor(record *helmrelease.Record) map[string]any {
+	initial := values.CloneTree(d.InitialValues)
+	if record != nil {
+		keepCommonKeys(initial, record.Values)
+	}
+	if len(initial) == 0 {
+		return d.Values
+	}
+	return values.Overlay(initial, d.Values)
+}
+
+func keepCommonKeys(tree, other map[string]any) {
+	for key, value := range tree {
+		otherValue, keep := other[key]
+		if child, ok := value.(map[string]any); ok {
+			otherChild, _ := otherValue.(map[string]any)
+			keepCommonKeys(child, otherChild)
+			keep = len(child) > 0
+		}
+		if !keep {
+			delete(tree, key)
+		}
+	}
 }

@@ -39,11 +39,17 @@ func newLiveWorkload(object metav1.Object) *liveWorkload {
 		terminating: object.GetDeletionTimestamp() != nil,
 	}
 	var observed int64
+	var refusal string
 	var desired, total, updated, available int32
 	switch o := object.(type) {
 	case *appsv1.Deployment:
 		w.Kind, w.pod, observed, desired = "Deployment", o.Spec.Template, o.Status.ObservedGeneration, ptr.Deref(o.Spec.Replicas, 1)
 		total, updated, available = o.Status.Replicas, o.Status.UpdatedReplicas, o.Status.AvailableReplicas
+		for _, c := range o.Status.Conditions {
+			if c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue {
+				refusal = c.Message
+			}
+		}
 	case *appsv1.StatefulSet:
 		w.Kind, w.pod, observed, desired = "StatefulSet", o.Spec.Template, o.Status.ObservedGeneration, ptr.Deref(o.Spec.Replicas, 1)
 		total, updated, available = o.Status.Replicas, o.Status.UpdatedReplicas, o.Status.AvailableReplicas
@@ -60,6 +66,9 @@ func newLiveWorkload(object metav1.Object) *liveWorkload {
 		w.problem = fmt.Sprintf("%d of %d pods available", available, desired)
 	case observed < object.GetGeneration() || updated < desired || total > desired:
 		w.problem = "rollout in progress"
+	}
+	if w.problem != "" && w.problem != scaledToZero && refusal != "" {
+		w.problem += ": " + refusal
 	}
 	return w
 }
