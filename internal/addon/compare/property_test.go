@@ -167,6 +167,7 @@ func TestPlan_EverySchemaFieldIsHeldOrListed(t *testing.T) {
 		"HoldsSecrets":     {add(`"type": "array"`, `"items": {"writeOnly": true}`), true},
 		"Generate":         {add(text+`, "writeOnly": true`, `"x-zaentrum-generate": "random-hex-32"`), true},
 		"Service":          {add(text+`, "writeOnly": true`, `"x-zaentrum-service": "postgres"`), true},
+		"ServiceSettings":  {add(text+`, "writeOnly": true, "x-zaentrum-service": "postgres"`, `"x-zaentrum-postgres": {"extensions": ["vector"]}`), true},
 		"Required":         {[2]string{input(text), input(text) + `, "required": ["a"]`}, true},
 		"RequiredInGroup":  {schemas: [2]string{group(input(text)), group(input(text) + `, "required": ["a"]`)}},
 		"RequiredWhen":     {schemas: [2]string{`"properties": {"a": {}, "b": {}}`, `"properties": {"a": {}, "b": {}}, "if": {"required": ["b"], "properties": {"b": {"const": true}}}, "then": {"required": ["a"]}`}},

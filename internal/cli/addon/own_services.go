@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -18,7 +19,8 @@ import (
 
 // ownService is a service that is named after the addon it is for.
 type ownService struct {
-	ref servicesv1.Ref
+	ref  servicesv1.Ref
+	spec map[string]any
 	// creation is the dry run that creates the service, or nil if it exists.
 	creation *apitype.ServiceChange
 	created  bool
@@ -33,7 +35,7 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 		}
 	}
 	for _, kind := range slices.Sorted(maps.Keys(paths)) {
-		own, err := ch.planOwnService(ctx, kind)
+		own, err := ch.planOwnService(ctx, kind, ownServiceSpec(v.Doc.Inputs, paths[kind]))
 		if err != nil && (all || ctx.Err() != nil) {
 			return err
 		}
@@ -62,9 +64,23 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 	return nil
 }
 
+// ownServiceSpec returns the spec of the service that the inputs at paths share. Older servers report no settings.
+func ownServiceSpec(all []apitype.Input, paths []string) (spec map[string]any) {
+	var managed servicesv1.Managed
+	for _, in := range all {
+		if s := in.ServiceSettings; s != nil && slices.Contains(paths, in.Path) {
+			managed.Extensions = append(managed.Extensions, s.Extensions...)
+			managed.Locale = cmp.Or(managed.Locale, s.Locale)
+			managed.ConsumersOnly = s.ConsumersOnly
+			spec = map[string]any{"managed": managed}
+		}
+	}
+	return spec
+}
+
 // planOwnService plans the addon's service of a kind. An unused one is reused: a removed addon or an interrupted
 // command left it.
-func (ch *change) planOwnService(ctx context.Context, kind string) (*ownService, error) {
+func (ch *change) planOwnService(ctx context.Context, kind string, spec map[string]any) (*ownService, error) {
 	const bind = "create another one with zae service create, and pass --bind PATH=KIND/NAME"
 	ref, err := servicesv1.ParseRef(kind + "/" + ch.name)
 	if err != nil {
@@ -72,11 +88,11 @@ func (ch *change) planOwnService(ctx context.Context, kind string) (*ownService,
 	}
 	got, err := ch.c.Service(ctx, ref)
 	if fault.CodeOf(err) == fault.NotFound {
-		planned, err := ch.c.CreateService(ctx, ref, nil, client.WriteOptions{DryRun: true})
+		planned, err := ch.c.CreateService(ctx, ref, spec, client.WriteOptions{DryRun: true})
 		if err != nil {
 			return nil, err
 		}
-		return &ownService{ref: ref, creation: &planned.Doc}, nil
+		return &ownService{ref: ref, spec: spec, creation: &planned.Doc}, nil
 	}
 	if err != nil {
 		return nil, err
@@ -121,7 +137,7 @@ func (ch *change) addWithServices(ctx context.Context, body apitype.CreateReques
 			continue
 		}
 		writeCtx, cancel := ch.a.WriteContext(ctx)
-		_, err := ch.c.CreateService(writeCtx, own.ref, nil, client.WriteOptions{Confirm: own.creation.Confirm})
+		_, err := ch.c.CreateService(writeCtx, own.ref, own.spec, client.WriteOptions{Confirm: own.creation.Confirm})
 		cancel()
 		if err != nil {
 			return err

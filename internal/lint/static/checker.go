@@ -178,31 +178,43 @@ func (s *Checker) checkMisplacedKeywords() {
 	})
 }
 
-// checkServiceKeywords reports each service keyword that no input uses.
+// checkServiceKeywords reports each service keyword that is invalid, or that no input uses.
 func (s *Checker) checkServiceKeywords() {
-	used := map[*source.JSONNode]bool{}
+	used := map[*source.JSONNode]string{}
 	for _, in := range s.inputs {
 		if in.Service == "" {
 			continue
 		}
 		for _, declared := range s.document.Properties(strings.Split(in.Path, ".")) {
 			for _, n := range s.document.Expand(declared) {
-				used[n] = true
+				used[n] = in.Service
 			}
 		}
 	}
 	s.document.Root.Walk(nil, func(path []string, n *source.JSONNode) {
-		k := n.Fields[inputs.ServiceKeyword]
-		if k == nil || used[n] || len(path) > 0 && nameMaps[path[len(path)-1]] {
+		if len(path) > 0 && nameMaps[path[len(path)-1]] {
 			return
 		}
-		message := "has no effect here"
-		kind, _ := k.Value().(string)
-		if _, err := services.ParseKind(kind); err != nil {
-			message = "names an " + err.Error()
+		add := func(keyword, message string) {
+			place := "#/" + strings.Join(append(slices.Clone(path), keyword), "/")
+			finding := report.Finding{Rule: "service-keyword", File: source.SchemaFile, Path: place, Message: keyword + message}
+			s.Add(finding, s.document.Position(n.Fields[keyword]))
 		}
-		place := "#/" + strings.Join(append(slices.Clone(path), inputs.ServiceKeyword), "/")
-		s.Add(report.Finding{Rule: "service-keyword", File: source.SchemaFile, Path: place, Message: inputs.ServiceKeyword + " " + message}, s.document.Position(k))
+		if k := n.Fields[inputs.ServiceKeyword]; k != nil && used[n] == "" {
+			message := " has no effect here"
+			kind, _ := k.Value().(string)
+			if _, err := services.ParseKind(kind); err != nil {
+				message = " names an " + err.Error()
+			}
+			add(inputs.ServiceKeyword, message)
+		}
+		if k := n.Fields[inputs.PostgresKeyword]; k != nil {
+			if used[n] != services.KindPostgres.Alias() {
+				add(inputs.PostgresKeyword, " has no effect here")
+			} else if _, err := inputs.ParsePostgres(k.Value()); err != nil {
+				add(inputs.PostgresKeyword, ": "+err.Error())
+			}
+		}
 	})
 }
 

@@ -111,5 +111,21 @@ func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAd
 		}
 		warnings = append(warnings, text)
 	}
+	return append(warnings, r.databaseWarnings(ctx, a, declared)...)
+}
+
+// databaseWarnings reports what the chart asks of a bound database that the service is not known to have.
+func (r *reconciler) databaseWarnings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input) (warnings []string) {
+	for _, src := range a.Spec.ValuesFrom {
+		b, bound := services.BindingOf(a.Name, src)
+		i := slices.IndexFunc(declared, func(in inputs.Input) bool { return in.Path == b.Path && in.ServiceSettings != nil })
+		if !bound || i < 0 {
+			continue
+		}
+		if service, err := r.getService(ctx, a.Namespace, b.Service); err == nil {
+			needs := declared[i].ServiceSettings
+			warnings = append(warnings, serviceplan.Unmet(service, needs.Extensions, needs.Locale)...)
+		}
+	}
 	return warnings
 }

@@ -310,6 +310,7 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 	}
 	if service, err := services.ParseKind(v.text(ServiceKeyword)); err == nil && in.Secret && kind == TypeString && generate == "" && !in.Unaddressable {
 		in.Service = service.Alias()
+		in.ServiceSettings = d.serviceSettings(v, service)
 	}
 	if d.enumFits(v) {
 		in.Enum = v.enum()

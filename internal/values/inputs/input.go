@@ -55,6 +55,8 @@ type Input struct {
 	Generate string `json:"generate,omitempty"`
 	// Service is the kind of service, such as postgres, whose connection URI a secret input expects.
 	Service string `json:"service,omitempty"`
+	// ServiceSettings is the spec.managed of a service that is created for this input.
+	ServiceSettings *ServiceSettings `json:"serviceSettings,omitempty"`
 	// Unaddressable means that a key in the path is empty or contains a dot, so Path is ambiguous.
 	Unaddressable bool `json:"unaddressable,omitempty"`
 	// Keys is the exact path of an unaddressable input.

@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useRef, useState } from 'react'
 import type { Api } from '../api/client'
 import { ApiError, asApiError } from '../api/problem'
-import type { AddonChart, Service, ServiceChange, ServiceStep } from '../api/types'
+import type { AddonChart, CreateServiceRequest, Input, Service, ServiceChange, ServiceStep } from '../api/types'
 import { useServices } from '../services'
 import { boundService, parseServiceId, serviceId, type ServiceRef } from './binding'
 import type { Draft } from './draft'
@@ -18,31 +18,43 @@ const ownServices = (draft: Draft | undefined) => [
   ),
 ]
 
+/** Returns the request that creates a service with the settings of the inputs that ask for its kind. */
+function creationOf(id: string, inputs: Input[]): CreateServiceRequest {
+  const ref = parseServiceId(id)
+  const settings = inputs.flatMap((input) => (input.service === ref.kind ? (input.serviceSettings ?? []) : []))
+  if (settings.length === 0) return ref
+  const extensions = settings.flatMap((s) => s.extensions ?? [])
+  const locale = settings.find((s) => s.locale)?.locale
+  return { ...ref, spec: { managed: { ...settings[0], ...(extensions.length > 0 && { extensions }), ...(locale && { locale }) } } }
+}
+
 const stepId = (step: ServiceStep) => `${step.action} ${step.kind}/${step.name}`
 
 /**
- * Creates a service with the default settings, unless its plan has steps that the user has not seen. `sent` collects the
+ * Creates a service, unless its plan has steps that the user has not seen. `sent` collects the
  * services whose creation was requested, and may have succeeded even if the response was lost.
  */
-async function createReviewed(api: Api, { service: { kind, name }, plan }: ServiceChange, sent: Set<string>): Promise<Service> {
-  const id = serviceId({ kind, name })
+async function createReviewed(api: Api, { service, plan }: ServiceChange, inputs: Input[], sent: Set<string>): Promise<Service> {
+  const id = serviceId(service)
+ const request = creationOf(id, inputs)
   const existing = sent.has(id) ? (await api.services()).services.find((s) => serviceId(s) === id) : undefined
   if (existing && !existing.status.usedBy?.length) return existing
   // Creating another service may have made some of the reviewed steps unnecessary.
-  const now = await api.createService({ kind, name }, { dryRun: 'true' })
+  const now = await api.createService(request, { dryRun: 'true' })
   const reviewed = new Set(plan.steps.map(stepId))
   if (!now.plan.steps.every((step) => reviewed.has(stepId(step)))) {
     throw new ApiError({ status: 0, code: 'conflict', detail: `The plan for ${id} has changed. Review it again.` })
   }
   sent.add(id)
-  return (await api.createService({ kind, name }, { confirm: now.confirm })).service
+  return (await api.createService(request, { confirm: now.confirm })).service
 }
 
-/** Plans the creation of services, separated by spaces. */
-function useDryRuns(ids: string) {
+/** Plans the creation of services. */
+function useDryRuns(requests: CreateServiceRequest[]) {
+ const key = JSON.stringify(requests) // stable across renders
   const { api } = useServices()
-  const plan = useCallback(() => Promise.all(ids.split(' ').map((id) => api.createService(parseServiceId(id), { dryRun: 'true' }))), [api, ids])
-  return useFetch(ids ? plan : undefined)
+  const plan = useCallback(() => Promise.all((JSON.parse(key) as CreateServiceRequest[]).map((request) => api.createService(request, { dryRun: 'true' }))), [api, key])
+  return useFetch(requests.length > 0 ? plan : undefined)
 }
 
 export type OwnServices = ReturnType<typeof useOwnServices>
@@ -63,7 +75,7 @@ export function useOwnServices(doc: AddonChart | undefined, draft: Draft | undef
   const own = services ? ownServices(draft) : []
   const missing = own.filter((id) => !services?.some((s) => serviceId(s) === id))
 
-  const dryRuns = useDryRuns(missing.join(' '))
+  const dryRuns = useDryRuns(missing.map((id) => creationOf(id, inputs)))
   const plans = (dryRuns.doc ?? []).filter((change) => missing.includes(serviceId(change.service)))
 
   const [waitingFor, setWaitingFor] = useState<Service>()
@@ -87,7 +99,7 @@ export function useOwnServices(doc: AddonChart | undefined, draft: Draft | undef
     stopped.current = false
     try {
       for (const change of plans) {
-        const service = await createReviewed(api, change, sent.current).catch((err: unknown) => {
+        const service = await createReviewed(api, change, inputs, sent.current).catch((err: unknown) => {
           const { code } = asApiError(err)
           if (code === 'name-taken') {
             onTaken(serviceId(change.service))
