@@ -224,6 +224,12 @@ components:
           type: string
         observedGeneration:
           type: integer
+        operations:
+          description: What the addon is doing or waiting for, the most significant
+            first.
+          items:
+            $ref: '#/components/schemas/Operation'
+          type: array
         pending:
           $ref: '#/components/schemas/PendingChange'
           description: Set if the addon is installed and suspended, and its spec differs
@@ -499,6 +505,9 @@ components:
         generation:
           description: The generation that the install request wrote.
           type: integer
+        irreversible:
+          description: Whether a failure will not be undone.
+          type: boolean
         note:
           description: Why the install cannot be undone, or what the rollback could
             not restore.
@@ -1923,6 +1932,10 @@ components:
           description: Service is the kind of service, such as postgres, whose connection
             URI a secret input expects.
           type: string
+        serviceSettings:
+          $ref: '#/components/schemas/ServiceSettings'
+          description: ServiceSettings is the spec.managed of a service that is created
+            for this input.
         state:
           description: Where the value comes from. Omitted if the plan does not record
             it.
@@ -2333,6 +2346,23 @@ components:
       required:
       - kind
       - name
+      type: object
+    Operation:
+      description: Operation is something that an addon is doing or waiting for.
+      properties:
+        exit:
+          description: Exit says when the operation ends, or how to end it.
+          type: string
+        kind:
+          description: Kind identifies the operation, such as BackingUp or Suspended.
+          type: string
+        state:
+          description: State completes a sentence that starts with the addon's name.
+          type: string
+      required:
+      - kind
+      - state
+      - exit
       type: object
     OutdatedAddon:
       description: OutdatedAddon is an installed addon with either an update or an
@@ -3874,6 +3904,20 @@ components:
     ServiceManaged:
       description: Managed configures the objects that zae creates.
       properties:
+        consumersOnly:
+          description: ConsumersOnly adds a NetworkPolicy to a PostgreSQL or Redis
+            that admits only its consumers, its operator and zae.
+          type: boolean
+        cpu:
+          description: CPU is the CPU limit of each PostgreSQL or Redis instance.
+            By default there is none.
+          type: string
+        extensions:
+          description: Extensions are created in a PostgreSQL database. Only permitted
+            ones are accepted. Removing one does not drop it.
+          items:
+            type: string
+          type: array
         instances:
           description: Instances is the number of replicas. The default is 1, or 2
             for Redis replication.
@@ -3882,6 +3926,10 @@ components:
           description: 'Locale is the locale of a new PostgreSQL database: a language
             tag for ICU, such as de-DE, or a locale of the image, such as C or de_DE.UTF-8.
             The default is C.UTF-8, or that of the database that is copied.'
+          type: string
+        memory:
+          description: Memory is the memory limit of each PostgreSQL or Redis instance.
+            The default for a new datastore is 2Gi.
           type: string
         name:
           description: Name replaces the service's name in the names of the objects.
@@ -4014,6 +4062,22 @@ components:
           type: string
       required:
       - archive
+      type: object
+    ServiceSettings:
+      description: ServiceSettings configures a service that is created for one addon.
+      properties:
+        consumersOnly:
+          description: ConsumersOnly keeps other pods from connecting. A chart cannot
+            turn it off.
+          type: boolean
+        extensions:
+          description: Extensions are the PostgreSQL extensions that the chart needs.
+          items:
+            type: string
+          type: array
+        locale:
+          description: Locale is the PostgreSQL locale that the chart needs.
+          type: string
       type: object
     ServiceSpec:
       description: ServiceSpec is the union of the specs of all kinds.

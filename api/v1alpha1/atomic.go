@@ -54,6 +54,12 @@ type AtomicRequest struct {
 	Route        *Route `json:"route,omitempty"`
 	// Registered is true if the addon had a working manifest, which the install must not break.
 	Registered bool `json:"registered,omitempty"`
+	// Irreversible is true if a failure must not be undone.
+	Irreversible bool `json:"irreversible,omitempty"`
+	// RollbackStalled is true in the state Failed if the spec has the previous revision, which could not be applied.
+	RollbackStalled bool `json:"rollbackStalled,omitempty"`
+	// ApplyBy is when the window of an automatic update closes. An update that still waits for its backup is then withdrawn.
+	ApplyBy metav1.Time `json:"applyBy,omitzero"`
 	// User requested the install.
 	User string `json:"user,omitempty"`
 	// Reason is why the install failed.
@@ -68,6 +74,9 @@ func (a *ZaentrumAddon) LastAtomicRequest() *AtomicRequest {
 	var request AtomicRequest
 	if text == "" || json.Unmarshal([]byte(text), &request) != nil || request.UID != a.UID {
 		return nil
+	}
+	if request.State == AtomicPending && request.Note != "" { // earlier releases stored only the note
+		request.Irreversible = true
 	}
 	return &request
 }
@@ -88,7 +97,12 @@ func (r *AtomicRequest) IsPending() bool { return r != nil && r.State == AtomicP
 
 // IsRollback reports whether the request has restored the previous spec, applied or not. It is false for nil.
 func (r *AtomicRequest) IsRollback() bool {
-	return r != nil && (r.State == AtomicRollingBack || r.State == AtomicRolledBack)
+	return r != nil && (r.State == AtomicRollingBack || r.State == AtomicRolledBack || r.RollbackStalled)
+}
+
+// MissedWindow reports whether the request is pending although ApplyBy has passed. It is false for nil.
+func (r *AtomicRequest) MissedWindow(now metav1.Time) bool {
+	return r.IsPending() && !r.ApplyBy.IsZero() && !now.Before(&r.ApplyBy)
 }
 
 // AtomicOpen reports whether the API server has yet to decide or finish an atomic request.

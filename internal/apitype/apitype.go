@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -226,6 +227,8 @@ type AddonChart struct {
 	Backups *v1alpha1.AddonBackups `json:"backups,omitempty"`
 	// WaitingForBackup or BackupFailed while a change of chart version waits for a backup. The message has the details.
 	BackupWait string `json:"backupWait,omitempty"`
+	// What the addon is doing or waiting for, the most significant first.
+	Operations []operation.Operation `json:"operations,omitempty"`
 }
 
 // EventStreamType is the media type of event streams.

@@ -85,6 +85,8 @@ type AtomicStatus struct {
 	Revision int64 `json:"revision,omitempty"`
 	// When the install fails unless the addon is healthy.
 	Deadline metav1.Time `json:"deadline"`
+	// Whether a failure will not be undone.
+	Irreversible bool `json:"irreversible,omitempty"`
 	// Why the install failed.
 	Reason string `json:"reason,omitempty"`
 	// Why the install cannot be undone, or what the rollback could not restore.

@@ -127,6 +127,8 @@ const (
 	AutoUpdateFailed AutoUpdateOutcome = "Failed"
 	// AutoUpdateInterrupted means that someone changed the addon during the update, which ends the automatic rollback.
 	AutoUpdateInterrupted AutoUpdateOutcome = "Interrupted"
+	// AutoUpdateWithdrawn means that the window closed before the version was applied. It is tried in the next one.
+	AutoUpdateWithdrawn AutoUpdateOutcome = "Withdrawn"
 )
 
 // Reasons for holding a version.

@@ -605,6 +605,12 @@ func (p *fakePortal) plan(addon *fakeAddon) {
 	plan := *fp.Plan.DeepCopy()
 	if schema, err := inputs.Describe([]byte(plan.ValuesSchema)); err == nil && plan.Inputs == nil {
 		defaults := map[string]any{"worker": map[string]any{"replicas": int64(1), "logLevel": "info"}}
+		addon.Inputs = nil
+		for _, in := range schema.Inputs() {
+			if in.ServiceSettings != nil { // the CLI reads the other inputs from the schema
+				addon.Inputs = append(addon.Inputs, apitype.Input{Input: in})
+			}
+		}
 		plan.Inputs = schema.States(defaults, func(path []string) (any, bool) {
 			if slices.Contains(addon.SecretKeys, strings.Join(path, ".")) {
 				return "set", true

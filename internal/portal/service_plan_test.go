@@ -63,7 +63,7 @@ func TestServicePlan_FindsAddonsThatTheStatusLacks(t *testing.T) {
 
 	a.Status.LastAppliedChart = &v1alpha1.AppliedChart{}
 	b.must(b.cluster.Status().Update(t.Context(), a))
-	if r := b.do("PATCH", mainPath, rotate); r.status != 409 || !strings.Contains(r.String(), "addon/example is suspended") {
+	if r := b.do("PATCH", mainPath, rotate); r.status != 409 || !strings.Contains(r.String(), "addon/example has a pending change") {
 		t.Errorf("rotation with a suspended addon: got %s, want a refusal", r)
 	}
 }

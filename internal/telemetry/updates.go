@@ -26,7 +26,7 @@ func newUpdateMetrics(registry *prometheus.Registry) *updateMetrics {
 	// An alert on an increase misses a series that starts at 1.
 	for _, outcome := range []apitype.AutoUpdateOutcome{
 		apitype.AutoUpdateStarted, apitype.AutoUpdateInstalled, apitype.AutoUpdateHeld,
-		apitype.AutoUpdateRolledBack, apitype.AutoUpdateFailed, apitype.AutoUpdateInterrupted,
+		apitype.AutoUpdateRolledBack, apitype.AutoUpdateFailed, apitype.AutoUpdateInterrupted, apitype.AutoUpdateWithdrawn,
 	} {
 		m.outcomes.WithLabelValues(string(outcome))
 	}

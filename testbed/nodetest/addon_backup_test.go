@@ -152,12 +152,12 @@ func (b *backupHarness) testRollbackWithData() {
 	b.setEntries(3)
 	b.pushLedger("version: 1.0.0", "version: 1.1.0", "migration: CREATE TABLE IF NOT EXISTS entries (n int PRIMARY KEY, tag text DEFAULT 'kept')",
 		"migration: ALTER TABLE entries DROP COLUMN tag; SELECT 1/0")
-	b.Log(b.run(1, "addon upgrade ledger --version 1.1.0 --atomic --yes", "backs up the addon first", "rolled back", "zae addon rollback ledger --with-data"))
+	b.Log(b.run(1, "addon upgrade ledger --version 1.1.0 --atomic --yes", "backs up the addon first", "rolled back", "zae addon rollback ledger --with-data --revision 1"))
 	const columns = "select string_agg(column_name, ',' order by column_name) from information_schema.columns where table_name = 'entries'"
 	if got := b.psql("ledger", columns); got != "n" {
 		b.Fatalf("after the failed migration, the columns are %q", got)
 	}
-	b.Log(b.run(0, "addon rollback ledger --with-data --yes"))
+	b.Log(b.run(0, "addon rollback ledger --with-data --revision 1 --yes"))
 	if got := b.psql("ledger", "select count(*) from entries where tag = 'kept'"); got != "3" || b.entries() != 3 {
 		b.Errorf("%s rows have their column back, want 3", got)
 	}

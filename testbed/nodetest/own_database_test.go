@@ -24,6 +24,9 @@ func TestOwnDatabase(t *testing.T) {
 	}
 	check("after the install")
 	b.setEntries(3)
+	if revisions := b.kubectl("get", "secrets", "-A", "-l", "owner=helm,name in (cnpg,cert-manager),version!=1", "-o", "name"); revisions != "" {
+		t.Errorf("an operator was reconfigured after its install: %s", revisions)
+	}
 
 	b.kubectl("label", "namespace", b.Namespace, "pod-security.kubernetes.io/enforce-")
 	b.startPod("stranger", "{app: stranger}")

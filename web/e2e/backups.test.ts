@@ -94,7 +94,7 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
   await v.button('Roll back').click()
   await v.button('Roll back with data').click()
   const plan = { backup, deployedVersion: '1.3.0', replaces: ['pvc/files', 'postgres/main'], deletes: ['pvc/thumbnails'] }
-  const restore = await fakeController.accept({ action: 'Restore', addon: 'example', beforeUpgrade: true }, { phase: 'Planned', plan })
+  const restore = await fakeController.accept({ action: 'Restore', addon: 'example', revision: 1 }, { phase: 'Planned', plan })
   await text('Deletes pvc/thumbnails')
   expect(await v.button('Restore example').isDisabled()).toBe(true)
   await v.checkPage()

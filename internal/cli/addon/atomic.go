@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/addondebug"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -30,7 +31,7 @@ const (
 // awaitAtomic waits until an atomic install or automatic update is decided, and updates ch.before. Any write would end its
 // automatic rollback, and this admin may not know about it.
 func (ch *change) awaitAtomic(ctx context.Context) error {
-	if ch.before == nil || !atomicUndecided(ch.before) || ch.flags.skipAtomicWait {
+	if ch.before == nil || !changeWaits(ch.before) || ch.flags.skipAtomicWait {
 		return nil
 	}
 	if ch.flags.dryRun {
@@ -41,7 +42,7 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 	ch.a.Err.Printf("waiting for the atomic install of %s, because a change would end its automatic rollback\n%s\n", ch.name, hint)
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
 		ch.before = &got.Doc
-		return !atomicUndecided(ch.before), nil
+		return !changeWaits(ch.before), nil
 	})
 	if errors.Is(err, watch.ErrTimeout) {
 		return fault.New(fault.Conflict, "the atomic install of %s is still undecided; %s", ch.name, valueflags.NothingSent).WithHint("%s", hint)
@@ -52,12 +53,15 @@ func (ch *change) awaitAtomic(ctx context.Context) error {
 	return err
 }
 
-// atomicUndecided reports whether the server has yet to write the outcome of an atomic install or automatic update.
-func atomicUndecided(doc *apitype.AddonChart) bool {
+// changeWaits reports whether a change has to wait. It reads the fields that older servers have too.
+func changeWaits(doc *apitype.AddonChart) bool {
+	var kind operation.Kind
 	if auto := doc.AutoUpdate; auto != nil && auto.Last != nil && auto.Last.Outcome == apitype.AutoUpdateStarted {
-		return true
+		kind = operation.Atomic // until its outcome is recorded
+	} else if doc.Atomic != nil {
+		kind = operation.OfAtomic(doc.Atomic.State)
 	}
-	return doc.Atomic != nil && (doc.Atomic.State == v1alpha1.AtomicPending || doc.Atomic.State == v1alpha1.AtomicRollingBack)
+	return kind.Decide(operation.Change) == operation.Wait
 }
 
 // prepareAtomic decides whether the server can restore the deployed revision. If it cannot, the CLI has to.

@@ -29,7 +29,7 @@ func backupFailure(doc *apitype.AddonChart) error {
 		WithHint("to retry the backup: zae addon backup %[1]s; to proceed without one: zae addon backup %[1]s --skip", doc.Name)
 }
 
-// rollBackWithData restores the backup from before the last upgrade, or that of the selected revision. The backup also
+// rollBackWithData restores the newest backup of the revision that a rollback would return to. The backup also
 // holds the chart and the values, so this replaces the ordinary rollback.
 func rollBackWithData(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, name string, o *rollbackOptions) error {
 	if flag := cmdutil.FirstFlagExcept(cmd, []string{"with-data", "revision", "yes", "wait", "timeout", "dry-run"}); flag != "" {
@@ -38,9 +38,33 @@ func rollBackWithData(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, n
 	if !o.timeoutFlag.Changed {
 		o.timeout = addonbackup.DefaultTimeout
 	}
+	revision := int64(o.revision) // its backups can outlast its entry in the history
+	if revision == 0 {
+		c, err := a.Connect(ctx)
+		if err != nil {
+			return err
+		}
+		got, err := cmdutil.FindAddon(ctx, c, name)
+		if err != nil {
+			return err
+		}
+		if atomic := got.Doc.Atomic; atomic != nil && atomic.State == v1alpha1.AtomicRolledBack {
+			return fault.New(fault.Invalid, "%s is already rolled back, so --with-data would return to an even older revision", name).
+				WithHint("to restore the data from before the failed install, add --revision %d", atomic.Revision)
+		}
+		ch := &change{a: a, c: c, name: name, before: &got.Doc}
+		rollback, err := ch.planRollback(ctx, 0, 0)
+		if err != nil {
+			return err
+		}
+		if revision = rollback.Target.Revision; revision == 0 {
+			return noHealthyRevision(name)
+		}
+		a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(rollback.Target))
+	}
 	return addonbackup.Restore(ctx, a, &addonbackup.RestoreOptions{
 		Flags: addonbackup.Flags{Timeout: o.timeout, Output: o.output}, Yes: o.yes, DryRun: o.dryRun, WaitReady: waitRestored,
-		Request: apitype.RestoreRequest{Addon: name, Revision: int64(o.revision), BeforeUpgrade: o.revision == 0},
+		Request: apitype.RestoreRequest{Addon: name, Revision: revision},
 	})
 }
 

@@ -33,8 +33,8 @@ func newRollback(a *cmdutil.App) *cobra.Command {
 zae names anything that it cannot restore, shows the plan and installs it when you confirm. The
 addon's data is not rolled back, and a PVC that has grown keeps its size.
 
---with-data instead restores the backup from before the last upgrade, or the newest backup of
---revision: chart, values and data together, like zae addon restore.
+--with-data instead restores the newest backup of that revision: chart, values and data together,
+like zae addon restore. It fails if the revision has no backup.
 
 The operator keeps the last 10 revisions: list them with zae addon history and select one with
 --revision. --to instead takes a position in --list, where 1 is always the newest.`,

@@ -42,7 +42,7 @@ func WithDataHint(doc *apitype.AddonChart, revision int64) string {
 		return ""
 	}
 	hint := "; to roll it back too: zae addon rollback " + doc.Name + " --with-data"
-	if revision != 0 && revision != doc.Backups.BeforeUpgrade.Revision {
+	if revision != 0 { // after this rollback, the default target is another one
 		hint += fmt.Sprintf(" --revision %d", revision)
 	}
 	return hint

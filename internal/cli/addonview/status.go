@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -74,6 +75,11 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	t.Row("addon", doc.Name)
 	t.Row("phase", phaseText(doc.Phase, doc.Suspended))
 	t.Field("message", doc.Message)
+	for _, current := range doc.Operations {
+		if current.Kind != operation.Suspended && current.Kind != operation.ApplyFailed { // the phase and the hints report these
+			t.Row("operation", doc.Name+" "+current.State+"; "+current.Exit)
+		}
+	}
 	t.Row("chart", chartText(doc.Chart))
 	if doc.Plan != nil && doc.Plan.Chart.Signature != nil {
 		t.Row("signature", doc.Plan.Chart.Signature.String())

@@ -112,7 +112,7 @@ func updateText(u *apitype.Update) ui.Styled {
 var outcomes = map[apitype.AutoUpdateOutcome]string{
 	apitype.AutoUpdateStarted: "is being installed", apitype.AutoUpdateInstalled: "was installed",
 	apitype.AutoUpdateHeld: "is waiting for review", apitype.AutoUpdateRolledBack: "is waiting for review",
-	apitype.AutoUpdateFailed: "failed", apitype.AutoUpdateInterrupted: "was interrupted",
+	apitype.AutoUpdateFailed: "failed", apitype.AutoUpdateInterrupted: "was interrupted", apitype.AutoUpdateWithdrawn: "was withdrawn",
 }
 
 // AddAutoUpdateRows adds an addon's policy for automatic updates, and their last outcome, to a table of details.

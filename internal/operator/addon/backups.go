@@ -3,8 +3,10 @@ package addon
 import (
 	"context"
 	"errors"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
@@ -12,18 +14,61 @@ import (
 	"zaentrum.io/zae/internal/operator/addonbackup"
 )
 
-// awaitBackup holds a change of chart until the addon is backed up. An automatic rollback must not depend on the
+// awaitBackup holds a change of chart or image until the addon is backed up. An automatic rollback must not depend on the
 // repository, and returns to a revision that was backed up just before.
 func (r *reconciler) awaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon, p *engine.Previewed) error {
-	if !changesChart(a, p) || a.AtomicRequest().IsRollback() {
+	switch request := a.AtomicRequest(); {
+	case !needsBackup(a, p) || request.IsRollback():
 		return nil
+	case a.Status.Backups != nil && request.MissedWindow(metav1.NewTime(r.now())):
+		if err := r.cancelUpgradeBackups(ctx, a); err != nil {
+			return err
+		}
+		return &addonbackup.Hold{Reason: v1alpha1.ReasonWaitingForBackup, Message: "the update window has closed, so the update is being withdrawn"}
 	}
 	return r.backups.AwaitBackup(ctx, a)
 }
 
+// cancelUpgradeBackups deletes the tasks that would still stop the addon for a change.
+func (r *reconciler) cancelUpgradeBackups(ctx context.Context, a *v1alpha1.ZaentrumAddon) error {
+	var tasks v1alpha1.ZaentrumBackupTaskList
+	if err := r.live.List(ctx, &tasks, client.InNamespace(a.Namespace)); err != nil {
+		return err
+	}
+	for _, t := range tasks.Items {
+		if t.Spec.Addon == a.Name && t.Spec.Cause == v1alpha1.CauseUpgrade && t.Status.StoppedAt == nil && !t.Status.Phase.Finished() {
+			if err := r.client.Delete(ctx, &t); client.IgnoreNotFound(err) != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// needsBackup reports whether a plan runs new code, which can migrate the addon's data.
+func needsBackup(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) bool {
+	if changesChart(a, p) {
+		return true
+	}
+	isNew := func(change v1alpha1.ImageChange) bool { return !appliedImage(a, change.To) }
+	return len(a.Status.History) > 0 && slices.ContainsFunc(p.Plan.Changes.Images, isNew)
+}
+
+// appliedImage reports whether the current spec has been applied with an image. Setting it again only corrects drift, or
+// completes that rollout.
+func appliedImage(a *v1alpha1.ZaentrumAddon, image string) bool {
+	deployed, plan := a.Status.History[0], a.Status.Plan
+	if a.Spec.Suspend || a.Status.ObservedGeneration != a.Generation || plan == nil || plan.Blocked() {
+		return false
+	}
+	sameInputs := deployed.HasValues(a.Spec.Values) && slices.Equal(deployed.ValuesFrom, a.Spec.ValuesFrom)
+	planned := slices.ContainsFunc(plan.Workloads, func(w v1alpha1.Workload) bool { return slices.Contains(w.Images, image) })
+	return planned && (sameInputs || deployed.Generation == a.Generation)
+}
+
 // backupEffects announces that backup in a plan.
 func (r *reconciler) backupEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) []string {
-	if p.Blocked() || !changesChart(a, p) {
+	if p.Blocked() || !needsBackup(a, p) {
 		return nil
 	}
 	return r.backups.Effects(a)

@@ -43,6 +43,7 @@ import (
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
+	"zaentrum.io/zae/internal/operator/addonbackup"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/test/charttest"
@@ -142,6 +143,7 @@ type fixture struct {
 	metrics        *prometheus.Registry // of the most recently started operator
 	collector      string               // OTLP endpoint; empty disables tracing
 	apps           values.Apps
+	backups        addonbackup.Options
 	prober         *netpol.Prober
 	elect          bool
 	resync         time.Duration
@@ -261,7 +263,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 				MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: logger, Now: h.clock.now,
 			},
 			Fetcher: counted, Worker: counted, Telemetry: reported, AllowRules: h.allowRules, PlatformCompat: h.platformCompat,
-			Apps: h.apps, Prober: h.prober, Resync: h.resync, FetchWait: h.fetchWait, MaxRetryDelay: time.Second,
+			Apps: h.apps, Prober: h.prober, Resync: h.resync, FetchWait: h.fetchWait, MaxRetryDelay: time.Second, Backups: h.backups,
 		})
 	}()
 	var once sync.Once

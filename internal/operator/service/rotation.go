@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
@@ -83,8 +84,8 @@ func (p *pass) checkRotatable(ctx context.Context, c connection.Connection) (ref
 		return "", err
 	}
 	for _, a := range bound {
-		if err := serviceplan.CheckReconnects(a); err != nil {
-			return err.Error(), nil //nolint:nilerr // it is the refusal
+		if blocker := operation.Check(a, operation.Rotation); blocker != nil {
+			return "the password cannot change while " + blocker.Error(), nil
 		}
 	}
 	if err := p.Dial.Ping(ctx, c); err != nil {

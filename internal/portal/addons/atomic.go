@@ -3,6 +3,7 @@ package addons
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"slices"
 	"time"
 
@@ -34,7 +35,11 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	request := &v1alpha1.AtomicRequest{
 		State: v1alpha1.AtomicPending, UID: a.UID, Generation: a.Generation + 1, Current: a.Generation + 1,
 		Deadline: metav1.NewTime(s.Now().Add(timeout)), TimeoutSeconds: int64(timeout.Seconds()),
-		User: audit.From(ctx).User(), Note: undoObstacle(a),
+		User: audit.From(ctx).User(),
+	}
+	if err := checkReversible(a); err != nil {
+		request.Irreversible = true
+		request.Note = err.Error()
 	}
 	if a.Status.LastAppliedChart == nil {
 		return request, nil
@@ -55,21 +60,21 @@ func (s *Service) NewAtomicRequest(ctx context.Context, a *v1alpha1.ZaentrumAddo
 	return request, err
 }
 
-// undoObstacle explains why undoing a's plan could delete objects that the install does not create, or returns "".
-func undoObstacle(a *v1alpha1.ZaentrumAddon) string {
+// checkReversible fails if undoing a's plan could delete objects that the install does not create.
+func checkReversible(a *v1alpha1.ZaentrumAddon) error {
 	plan := a.Status.Plan
 	if a.Status.LastAppliedChart != nil {
 		if len(plan.Changes.Adopted) > 0 {
-			return "rolling back could delete the objects that this install adopted"
+			return errors.New("rolling back could delete the objects that this install adopted")
 		}
-		return ""
+		return nil
 	}
 	existed := func(o v1alpha1.ObjectRef) bool { return !slices.Contains(plan.Changes.Added, o) }
 	adopts := a.Annotations[v1alpha1.AnnotationAdopt] != "" || len(plan.Changes.Adopted) > 0
 	if adopts || len(plan.Changes.Removed) > 0 || slices.ContainsFunc(plan.Objects, existed) {
-		return "removing it would delete objects that this install did not create"
+		return errors.New("removing it would delete objects that this install did not create")
 	}
-	return ""
+	return nil
 }
 
 // loadDeployedValues calls LoadValues for the deployed revision, if there is one.
@@ -110,6 +115,6 @@ func atomicStatus(a *v1alpha1.ZaentrumAddon) *apitype.AtomicStatus {
 	}
 	return &apitype.AtomicStatus{
 		State: request.State, Generation: request.Generation, Revision: request.Revision, Deadline: request.Deadline,
-		Reason: request.Reason, Note: request.Note,
+		Reason: request.Reason, Note: request.Note, Irreversible: request.Irreversible,
 	}
 }

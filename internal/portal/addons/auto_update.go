@@ -132,8 +132,6 @@ func AutoUpdateObstacle(a *v1alpha1.ZaentrumAddon) string {
 		return "the addon is not installed"
 	case obstacle != "":
 		return obstacle
-	case a.DeletionTimestamp != nil:
-		return "the addon is being deleted"
 	case !listable:
 		return noteOneVersion
 	case !chart.IsNewer(deployed, "0.0.0-0"):

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -49,6 +50,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 	}
 	out.Backups, out.BackupWait = a.Status.Backups, a.BackupWait()
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
+	out.Operations = operation.Current(a)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
 	out.RegistrationState = registration.StateOf(a, registered.Attempt)
 	out.Inputs, out.Groups = chartInputs(a.Status.Plan)

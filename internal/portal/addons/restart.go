@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -49,8 +50,11 @@ func (s *Service) requestRestart(c *httpx.Call, request restart) (apitype.Restar
 	_, err := s.write(c.WriteCtx, mutation{
 		name: c.Name,
 		validate: func(a *v1alpha1.ZaentrumAddon) (err error) {
-			if err := checkApplying(a); err != nil {
+			if err := checkInstalled(a); err != nil {
 				return err
+			}
+			if blocker := operation.Check(a, operation.Restart); blocker != nil {
+				return httpx.Invalid("addon %s %s", a.Name, blocker.State).WithHint("%s", blocker.Exit)
 			}
 			if request.validate != nil {
 				if err := request.validate(a); err != nil {
@@ -104,24 +108,6 @@ func (request restart) latest(a *v1alpha1.ZaentrumAddon, workloads []string) (la
 		consider(j.Name, j.RerunAt)
 	}
 	return latest
-}
-
-// checkApplying fails unless the operator is applying the addon. A request would otherwise take effect unexpectedly,
-// at some later time.
-func checkApplying(a *v1alpha1.ZaentrumAddon) error {
-	if err := checkInstalled(a); err != nil {
-		return err
-	}
-	switch pending := pendingChange(a); {
-	case pending != nil:
-		return httpx.Invalid("addon %s has a pending change (%s)", a.Name, pending.Summary).
-			WithHint("first apply it with zae addon install %s, or drop it with zae addon discard %[1]s", a.Name)
-	case a.Spec.Suspend:
-		return httpx.Invalid("addon %s is suspended", a.Name).WithHint("first run zae addon resume %s", a.Name)
-	case a.Status.Phase == v1alpha1.PhaseFailed:
-		return httpx.Invalid("the operator cannot apply addon %s: %s", a.Name, a.Status.Message).WithHint("see: zae addon status %s", a.Name)
-	}
-	return nil
 }
 
 // selectComponents returns the named component, or all of them if name is empty.

@@ -99,3 +99,14 @@ func WindowOpen(policy apitype.AutoUpdatePolicy, t time.Time) bool {
 	w, err := parseWindow(policy.Window)
 	return err == nil && w.contains(t)
 }
+
+// WindowEnd returns when the window that is open at t closes, or the zero time if it never does.
+func WindowEnd(policy apitype.AutoUpdatePolicy, t time.Time) time.Time {
+	w, err := parseWindow(policy.Window)
+	for end := t.Truncate(time.Minute); err == nil && end.Sub(t) < 8*24*time.Hour; end = end.Add(time.Minute) {
+		if !w.contains(end) {
+			return end
+		}
+	}
+	return time.Time{}
+}

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/portal/cluster"
@@ -181,17 +182,11 @@ func (l *VersionCache) IsUnverified(ctx context.Context, source v1alpha1.ChartSo
 
 // upgradeObstacle explains why only a command that names the addon may upgrade it, or returns "".
 func upgradeObstacle(a *v1alpha1.ZaentrumAddon) string {
-	switch manager := cluster.ManagedBy(a); {
-	case manager != "":
+	if manager := cluster.ManagedBy(a); manager != "" {
 		return "the addon is managed by " + manager
-	case pendingChange(a) != nil:
-		return "the addon has a pending change"
-	case a.Spec.Suspend:
-		return "the addon is suspended"
-	case a.Stopped():
-		return "a service has stopped the addon"
-	case a.AtomicOpen():
-		return "an atomic install is in progress"
+	}
+	if blocker := operation.Check(a, operation.Update); blocker != nil {
+		return "the addon " + blocker.State
 	}
 	return ""
 }

@@ -48,7 +48,7 @@ type openRequest struct {
 func (c *Controller) Run(ctx context.Context, watch *cluster.Watch) {
 	opened := make(chan struct{}, 1)
 	var handler informer.Handler[*v1alpha1.ZaentrumAddon] = func(_, a *v1alpha1.ZaentrumAddon) {
-		if a != nil && a.AtomicOpen() {
+		if a != nil && needsStep(a) {
 			async.Signal(opened)
 		}
 	}
@@ -73,7 +73,7 @@ func (c *Controller) reconcileAll(ctx context.Context, all []*v1alpha1.ZaentrumA
 	previous := c.open
 	c.open = map[types.UID]*openRequest{}
 	for _, a := range all {
-		if !a.AtomicOpen() {
+		if !needsStep(a) {
 			continue
 		}
 		request, state := a.AtomicRequest(), previous[a.UID]

@@ -17,6 +17,8 @@ const (
 	registrationGrace = 30 * time.Second
 	// startGrace is the least time that an addon gets to become healthy after a service has started it again.
 	startGrace = 4 * time.Minute
+	// rollbackGrace is how long the cluster may refuse a rollback before the request fails.
+	rollbackGrace = 30 * time.Second
 )
 
 // action is the effect that is stored together with a request's next state.
@@ -35,13 +37,17 @@ func next(a *v1alpha1.ZaentrumAddon, request v1alpha1.AtomicRequest, seen observ
 	switch {
 	case request.State == v1alpha1.AtomicRemoving:
 		return remove, request
-	case request.State == v1alpha1.AtomicRollingBack && specApplied(a):
+	case request.IsRollback() && specApplied(a):
+		if request.RollbackStalled {
+			request.RollbackStalled = false
+			request.Note = ""
+		}
 		request.State = v1alpha1.AtomicRolledBack
 		return unpin, request
-	case request.State == v1alpha1.AtomicRollingBack:
-		return wait, request
 	case seen.progress == stopped || seen.progress == backingUp:
 		return postpone(request, seen.progress, now)
+	case request.IsRollback():
+		return awaitRollback(request, seen, now)
 	}
 	decided, failure := verdict(&request, seen, now)
 	if !decided {
@@ -51,7 +57,7 @@ func next(a *v1alpha1.ZaentrumAddon, request v1alpha1.AtomicRequest, seen observ
 	switch revision, err := addons.RollbackTarget(a, request.Revision); {
 	case failure == "":
 		request.State, request.Note = v1alpha1.AtomicSucceeded, ""
-	case request.Note != "":
+	case request.Irreversible:
 		request.State = v1alpha1.AtomicFailed
 	case request.Revision == 0:
 		request.State = v1alpha1.AtomicRemoving
@@ -62,9 +68,29 @@ func next(a *v1alpha1.ZaentrumAddon, request v1alpha1.AtomicRequest, seen observ
 		return rollBack, request
 	default:
 		request.State = v1alpha1.AtomicRollingBack
+		request.Deadline.Time = now.Add(max(time.Duration(request.TimeoutSeconds)*time.Second, startGrace))
 		return rollBack, request
 	}
 	return record, request
+}
+
+// awaitRollback fails a request whose rollback is not applied, so that backups and restores no longer wait for it.
+func awaitRollback(request v1alpha1.AtomicRequest, seen observation, now time.Time) (action, v1alpha1.AtomicRequest) {
+	refused := seen.progress == broken && seen.lasted >= rollbackGrace
+	expired := !now.Before(request.Deadline.Time) && seen.lasted >= settleTime
+	if !refused && !expired {
+		return wait, request
+	}
+	request.State = v1alpha1.AtomicFailed
+	request.RollbackStalled = true
+	request.Note = "the rollback cannot be applied: " + cmp.Or(seen.message, "the operator has not reconciled the addon")
+	return record, request
+}
+
+// needsStep reports whether the addon has an open request, or a stalled rollback that has been applied after all.
+func needsStep(a *v1alpha1.ZaentrumAddon) bool {
+	request := a.AtomicRequest()
+	return request != nil && (a.AtomicOpen() || (request.RollbackStalled && specApplied(a)))
 }
 
 func specApplied(a *v1alpha1.ZaentrumAddon) bool {
@@ -90,7 +116,7 @@ func postpone(request v1alpha1.AtomicRequest, p progress, now time.Time) (action
 func verdict(request *v1alpha1.AtomicRequest, o observation, now time.Time) (decided bool, failure string) {
 	expired, settled := !now.Before(request.Deadline.Time), o.lasted >= settleTime
 	switch {
-	case o.progress == crashing && request.Revision != 0 && request.Note == "":
+	case o.progress == crashing && request.Revision != 0 && !request.Irreversible:
 		// No old pod is serving, as with the Recreate strategy, and a rollback ends that outage.
 		return expired || settled, "kept crashing: " + o.message
 	case o.progress == rollingOut || o.progress == crashing:

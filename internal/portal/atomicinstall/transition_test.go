@@ -63,11 +63,11 @@ func TestNext(t *testing.T) {
 		do       action
 		state    v1alpha1.AtomicState
 	}{
-		"healthy":                       {v1alpha1.AtomicRequest{Revision: 1, Note: "adopts"}, healthy, record, v1alpha1.AtomicSucceeded},
+		"healthy":                       {v1alpha1.AtomicRequest{Revision: 1, Irreversible: true}, healthy, record, v1alpha1.AtomicSucceeded},
 		"broken":                        {v1alpha1.AtomicRequest{Revision: 1}, broken, rollBack, v1alpha1.AtomicRollingBack},
 		"broken, pinned by an admin":    {v1alpha1.AtomicRequest{Revision: 2}, broken, rollBack, v1alpha1.AtomicRolledBack},
 		"broken, revision is lost":      {v1alpha1.AtomicRequest{Revision: 7}, broken, record, v1alpha1.AtomicFailed},
-		"broken, adopts":                {v1alpha1.AtomicRequest{Revision: 1, Note: "adopts"}, broken, record, v1alpha1.AtomicFailed},
+		"broken, adopts":                {v1alpha1.AtomicRequest{Revision: 1, Irreversible: true}, broken, record, v1alpha1.AtomicFailed},
 		"broken first install":          {v1alpha1.AtomicRequest{}, broken, record, v1alpha1.AtomicRemoving},
 		"crashing first install":        {v1alpha1.AtomicRequest{}, crashing, wait, v1alpha1.AtomicPending},
 		"removing":                      {v1alpha1.AtomicRequest{State: v1alpha1.AtomicRemoving}, healthy, remove, v1alpha1.AtomicRemoving},
@@ -157,5 +157,26 @@ func TestExplain_NamesLastFailure(t *testing.T) {
 		if got := state.explain(a, rollingOut); got != step.want {
 			t.Errorf("got %q, want %q", got, step.want)
 		}
+	}
+}
+
+func TestNext_RollbackHasDeadline(t *testing.T) {
+	t.Parallel()
+	now, seen := time.Unix(1000, 0), observation{progress: rollingOut, lasted: time.Hour}
+	a := &v1alpha1.ZaentrumAddon{Status: v1alpha1.ZaentrumAddonStatus{History: []v1alpha1.Installation{{Revision: 1}}}}
+	_, request := next(a, v1alpha1.AtomicRequest{State: v1alpha1.AtomicPending, Revision: 1}, seen, now)
+	for after, want := range map[time.Duration]v1alpha1.AtomicState{time.Minute: v1alpha1.AtomicRollingBack, startGrace: v1alpha1.AtomicFailed} {
+		if _, got := next(a, request, seen, now.Add(after)); got.State != want || !got.IsRollback() {
+			t.Errorf("after %s: got %+v, want a rollback in the state %s", after, got, want)
+		}
+	}
+}
+
+func TestRequestOfEarlierRelease_StaysIrreversible(t *testing.T) {
+	t.Parallel()
+	var a v1alpha1.ZaentrumAddon
+	a.Annotations = map[string]string{v1alpha1.AnnotationAtomic: `{"state":"Pending","note":"adopts"}`}
+	if _, got := next(&a, *a.AtomicRequest(), observation{progress: broken}, time.Unix(1000, 0)); got.State != v1alpha1.AtomicFailed {
+		t.Errorf("got %s, want Failed", got.State)
 	}
 }

@@ -3,6 +3,7 @@ package autoupdate
 import (
 	"context"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -52,7 +53,7 @@ func (c *Controller) judge(ctx context.Context, a *v1alpha1.ZaentrumAddon, polic
 		j.hold = &apitype.Hold{Reason: apitype.HeldIrreversible, Detail: "the deployed values were not recorded"}
 	case err != nil:
 		return j, err
-	case j.request.Note != "":
+	case j.request.Irreversible:
 		j.hold = &apitype.Hold{Reason: apitype.HeldIrreversible, Detail: j.request.Note}
 	}
 	return j, nil
@@ -80,6 +81,7 @@ func (c *Controller) plan(ctx context.Context, a *v1alpha1.ZaentrumAddon, status
 	if !mayStart(candidate, policy, now) {
 		return false, c.record(ctx, a, status, candidate)
 	}
+	j.request.ApplyBy.Time = addons.WindowEnd(policy, now)
 	err = c.start(ctx, a, status, candidate.Version, j)
 	return err == nil, err
 }
@@ -138,6 +140,35 @@ func (c *Controller) finish(ctx context.Context, a *v1alpha1.ZaentrumAddon, stat
 	return c.report(ctx, a, addons.UpdateStatus{Last: decided.Review, Tried: status.Tried, Planned: status.Planned}, step)
 }
 
+// withdraw restores the deployed chart, which ends the atomic request, and makes the version a candidate again.
+func (c *Controller) withdraw(ctx context.Context, a *v1alpha1.ZaentrumAddon, status addons.UpdateStatus) error {
+	deployed, err := addons.RollbackTarget(a, a.AtomicRequest().Revision)
+	if err != nil {
+		return err
+	}
+	spec := a.Spec.DeepCopy()
+	spec.Chart = v1alpha1.ChartSource(deployed.Chart)
+	if !deployed.DigestPinned {
+		spec.Chart.Digest = ""
+	}
+	version := status.Last.Version
+	candidate := addons.Candidate{Version: version, Digest: a.Spec.Chart.Digest, FirstSeen: status.Last.Time.Time}
+	if auto := addons.AutoUpdateOf(a); auto != nil { // it has reached the minimum age
+		candidate.FirstSeen = candidate.FirstSeen.Add(-time.Duration(auto.MinAgeSeconds) * time.Second)
+	}
+	return c.report(ctx, a, addons.UpdateStatus{
+		Last: &apitype.AutoUpdateResult{
+			Version: version, Outcome: apitype.AutoUpdateWithdrawn,
+			Message: "the window closed before the addon was backed up; the update is tried again in the next one",
+		},
+		Tried:   slices.DeleteFunc(status.Tried, func(tried string) bool { return tried == version }),
+		Planned: append(status.Planned, candidate),
+	}, addons.Step{
+		Spec: spec, RollbackTo: deployed.Revision,
+		Precondition: func(live *v1alpha1.ZaentrumAddon) bool { return live.BackupWait() != "" },
+	})
+}
+
 // store writes a status together with a step.
 func (c *Controller) store(ctx context.Context, a *v1alpha1.ZaentrumAddon, status addons.UpdateStatus, step addons.Step) error {
 	annotate := step.Annotate
@@ -186,4 +217,5 @@ var outcomeTexts = map[apitype.AutoUpdateOutcome]string{
 	apitype.AutoUpdateRolledBack:  "was rolled back",
 	apitype.AutoUpdateFailed:      "failed and could not be rolled back",
 	apitype.AutoUpdateInterrupted: "was interrupted",
+	apitype.AutoUpdateWithdrawn:   "was withdrawn",
 }

@@ -112,7 +112,7 @@ func (c *Controller) reconcileAll(ctx context.Context, all []*v1alpha1.ZaentrumA
 		_, err := c.reconcile(ctx, a)
 		c.logFailure(ctx, a, err)
 	}
-	// A failed backup can delay an update indefinitely, which must not keep the other addons from being updated.
+	// A failed backup can delay an update for its whole window, which must not keep the other addons from being updated.
 	if slices.ContainsFunc(started, func(a *v1alpha1.ZaentrumAddon) bool { return a.BackupWait() != v1alpha1.ReasonBackupFailed }) {
 		return
 	}
@@ -146,7 +146,7 @@ func (c *Controller) reconcile(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	do := next(c.observe(a))
-	if do.kind != wait && do.kind != finish {
+	if do.kind != wait && do.kind != finish && do.kind != withdraw {
 		// The version may have been withdrawn, or another replica may have acted on a newer one.
 		if err := c.Addons.Recheck(ctx, a); err != nil {
 			return false, err
@@ -160,6 +160,8 @@ func (c *Controller) reconcile(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 		return false, c.record(ctx, a, do.status, do.candidate)
 	case forget:
 		return false, c.store(ctx, a, do.status, addons.Step{})
+	case withdraw:
+		return false, c.withdraw(ctx, a, do.status)
 	case finish:
 		return false, c.finish(ctx, a, do.status, do.candidate)
 	}

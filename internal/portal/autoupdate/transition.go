@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
@@ -15,6 +17,9 @@ import (
 // recheckPeriod is how long a refused or unverified version is planned again. A signature is pushed after its chart, and
 // the operator may have been unable to reach the registry.
 const recheckPeriod = time.Hour
+
+// withdrawalDelay lets the operator, which applies no update after its window, report one that it applied just before.
+const withdrawalDelay = time.Minute
 
 // observation is everything that decides the next action for an addon.
 type observation struct {
@@ -29,11 +34,12 @@ type observation struct {
 type actionKind int
 
 const (
-	wait   actionKind = iota
-	plan              // plan a candidate, then start it or record the result
-	hold              // report that a candidate was rolled back by an admin
-	forget            // drop the versions that are no longer candidates
-	finish            // record the outcome of the started update
+	wait     actionKind = iota
+	plan                // plan a candidate, then start it or record the result
+	hold                // report that a candidate was rolled back by an admin
+	forget              // drop the versions that are no longer candidates
+	finish              // record the outcome of the started update
+	withdraw            // revert a started update that was not applied in its window
 )
 
 // action is one write to an addon.
@@ -51,6 +57,9 @@ func next(o observation) action {
 	a := o.addon
 	status, auto := addons.UpdateStatusOf(a), addons.AutoUpdateOf(a)
 	if status.Started() {
+		if a.BackupWait() != "" && a.AtomicRequest().MissedWindow(metav1.NewTime(o.now.Add(-withdrawalDelay))) {
+			return action{kind: withdraw, status: status}
+		}
 		result := startedOutcome(a, status)
 		if result == nil {
 			return action{}

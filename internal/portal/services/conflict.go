@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -20,13 +21,19 @@ func (h *Handlers) checkConflicts(ctx context.Context, current, desired *service
 
 // checkBoundAddons refuses a copy or a rotation whose new connection would not reach a bound addon.
 func (h *Handlers) checkBoundAddons(ctx context.Context, current, desired *servicesv1.Service) error {
-	if !serviceplan.ReplacesConnection(current, desired) {
+	var request operation.Request
+	switch {
+	case serviceplan.Rotates(current, desired):
+		request = operation.Rotation
+	case serviceplan.StartsCopy(current, desired):
+		request = operation.Copy
+	default:
 		return nil
 	}
 	bound, err := h.refreshBoundAddons(ctx, current)
 	for _, a := range bound {
-		if err := serviceplan.CheckReconnects(a); err != nil {
-			return fault.New(fault.PlanBlocked, "%v", err)
+		if blocker := operation.Check(a, request); blocker != nil && blocker.Verdict == operation.Refuse {
+			return fault.New(fault.PlanBlocked, "the connection cannot change while %v", blocker)
 		}
 	}
 	return err

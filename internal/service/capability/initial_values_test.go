@@ -24,7 +24,9 @@ func TestInitialValues_ApplyOnlyToNewReleases(t *testing.T) {
 			t.Errorf("a new %s gets %v, want %s", id, installed, want)
 		}
 		for _, deployed := range []map[string]any{installed, d.Values} {
-			if got := d.valuesFor(&helmrelease.Record{Values: deployed}); helmrelease.Checksum(got) != helmrelease.Checksum(deployed) {
+			var record helmrelease.Record
+			record.Values = deployed
+			if got := d.valuesFor(&record); helmrelease.Checksum(got) != helmrelease.Checksum(deployed) {
 				t.Errorf("%s is reconfigured from %v to %v", id, deployed, got)
 			}
 		}

@@ -60,25 +60,8 @@ func IsBound(a *addons.ZaentrumAddon, s *services.Service) bool {
 	return slices.ContainsFunc(services.Bindings(a), func(b services.Binding) bool { return b.Service == s.Ref() })
 }
 
-// CheckReconnects returns an error if a bound addon would keep a connection that a copy or a rotation makes useless.
-func CheckReconnects(a *addons.ZaentrumAddon) error {
-	switch {
-	case a.Status.LastAppliedChart == nil:
-	case a.Spec.Suspend:
-		return fmt.Errorf("addon/%s is suspended, so it could not start with the new connection; resume it first", a.Name)
-	case a.Undecodable() || a.Status.Phase == addons.PhaseFailed:
-		return fmt.Errorf("addon/%s is Failed, so it could not start with the new connection; fix it first", a.Name)
-	}
-	return nil
-}
-
-// ReplacesConnection reports whether a change starts a copy or a rotation.
-func ReplacesConnection(current, desired *services.Service) bool {
-	return startsCopy(current, desired) || rotates(current, desired)
-}
-
-// startsCopy reports whether a change starts or retries a copy.
-func startsCopy(current, desired *services.Service) bool {
+// StartsCopy reports whether a change starts or retries a copy.
+func StartsCopy(current, desired *services.Service) bool {
 	if current == nil || desired == nil || !Copies(desired, Applied(current).Target) {
 		return false
 	}
@@ -117,7 +100,7 @@ func (p *planner) copyData(current, desired *services.Service) {
 	if to := Primary(desired); from != Target(desired) && slices.ContainsFunc(Applied(current).Orphans, to.Is) {
 		p.warn("%s still has its old data, and lacks the writes since the consumers switched to %s; to copy them back, migrate to a new name", to, from.Ref)
 	}
-	if !startsCopy(current, desired) {
+	if !StartsCopy(current, desired) {
 		if Copies(current, from) && !desired.Spec.CopyData && Target(current) == Target(desired) {
 			p.warn("consumers switch from %s to %s; data is not copied", from.Ref, Primary(desired))
 		}

@@ -42,13 +42,13 @@ func Rotating(s *services.Service) bool {
 	return c != nil && c.Reason == services.ReasonRotating
 }
 
-func rotates(current, desired *services.Service) bool {
+func Rotates(current, desired *services.Service) bool {
 	return current != nil && desired != nil && desired.Spec.PasswordRevision > max(current.Spec.PasswordRevision, current.Status.PasswordRevision)
 }
 
 // onlyRotates reports whether a change is a rotation and nothing else.
 func onlyRotates(current, desired *services.Service) bool {
-	if !rotates(current, desired) {
+	if !Rotates(current, desired) {
 		return false
 	}
 	rest := desired.Spec
@@ -64,7 +64,7 @@ func CheckRotation(current, desired *services.Service) error {
 	if Rotating(current) && Target(current) != Target(desired) {
 		return errors.New("a password rotation is in progress; migrate once the service is Ready")
 	}
-	if !rotates(current, desired) {
+	if !Rotates(current, desired) {
 		return nil
 	}
 	if Applied(current).Target != Target(desired) {
@@ -76,7 +76,7 @@ func CheckRotation(current, desired *services.Service) error {
 
 func (p *planner) rotatePassword(current, desired *services.Service) {
 	name, err := PasswordSecret(desired)
-	if err != nil || !rotates(current, desired) {
+	if err != nil || !Rotates(current, desired) {
 		return
 	}
 	p.add(Rotate, services.ObjectReference{Kind: KindSecret, Name: name}, "published once the server accepts the new password")

@@ -27,7 +27,7 @@ var layers = [][]string{
 	{"internal/render/worker", "internal/kube/helmrelease", "extensions", "deploy"},
 	{"internal/chart", "internal/render", "internal/kube/apply", "internal/kube/lenient", "internal/kube/informer", "internal/kube/fence", "internal/client", "internal/login", "internal/portal/store", "internal/cli/image", "internal/service/pgarchive"},
 	{"internal/apitype", "internal/chart/trust", "internal/addon/compare", "internal/addon/appmanifest"},
-	{"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/service/serviceplan"},
+	{"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/lazy", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
 	{"internal/base/display"},
 	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
@@ -43,7 +43,7 @@ var exempt = []string{
 
 // pure lists the packages that do no I/O.
 var pure = []string{
-	"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/service/serviceplan",
+	"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan",
 	"internal/addon/compare", "internal/fault", "internal/kube/manifest", "internal/redact", "internal/base/display", "api",
 }
 

@@ -36,7 +36,7 @@ const stepId = (step: ServiceStep) => `${step.action} ${step.kind}/${step.name}`
  */
 async function createReviewed(api: Api, { service, plan }: ServiceChange, inputs: Input[], sent: Set<string>): Promise<Service> {
   const id = serviceId(service)
- const request = creationOf(id, inputs)
+  const request = creationOf(id, inputs)
   const existing = sent.has(id) ? (await api.services()).services.find((s) => serviceId(s) === id) : undefined
   if (existing && !existing.status.usedBy?.length) return existing
   // Creating another service may have made some of the reviewed steps unnecessary.
@@ -51,9 +51,12 @@ async function createReviewed(api: Api, { service, plan }: ServiceChange, inputs
 
 /** Plans the creation of services. */
 function useDryRuns(requests: CreateServiceRequest[]) {
- const key = JSON.stringify(requests) // stable across renders
+  const key = JSON.stringify(requests) // stable across renders
   const { api } = useServices()
-  const plan = useCallback(() => Promise.all((JSON.parse(key) as CreateServiceRequest[]).map((request) => api.createService(request, { dryRun: 'true' }))), [api, key])
+  const plan = useCallback(
+    () => Promise.all((JSON.parse(key) as CreateServiceRequest[]).map((request) => api.createService(request, { dryRun: 'true' }))),
+    [api, key],
+  )
   return useFetch(requests.length > 0 ? plan : undefined)
 }
 

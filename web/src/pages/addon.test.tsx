@@ -109,6 +109,13 @@ describe('install progress', () => {
     await waitFor(() => expect(instance.writes()).toEqual([['POST /addon-charts/example/resume', { generation: 1 }]]))
   })
 
+  it('says what the addon waits for, and how to end that', async () => {
+    instance.put('example', { operations: [{ kind: 'BackupHold', state: 'waits for a backup', exit: 'to continue: skip it' }] })
+    visit(instance, { page: 'addon', name: 'example' })
+    expect(await screen.findByText('example waits for a backup')).toBeTruthy()
+    expect(screen.getByText('To continue: skip it')).toBeTruthy()
+  })
+
   it('shows registration errors', async () => {
     instance.put('example', { registered: false, registrationError: 'the manifest names the service other' })
     visit(instance, { page: 'addon', name: 'example' })

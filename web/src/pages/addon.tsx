@@ -63,6 +63,7 @@ export default function AddonPage({ name }: { name: string }) {
               <p>{capitalize(doc.networkWarning)}</p>
             </Notice>
           ) : null}
+          <OperationNotices doc={doc} />
           <AtomicNotice doc={doc} />
           {doc.suspended ? <ManagedNotice addon={doc} /> : null}
           {doc.pending ? <PendingNotice doc={doc} /> : doc.suspended && !planned ? <SuspendedNotice name={name} /> : null}
@@ -193,6 +194,19 @@ function useSetupLink({ name, hasSetup }: Pick<Addon, 'name' | 'hasSetup'>) {
       Setup
     </Link>
   ) : undefined
+}
+
+/** The operations that the summary or another notice already reports. */
+const reportedElsewhere = new Set(['Removing', 'Suspended', 'ApplyFailed', 'Atomic', 'Jobs'])
+
+function OperationNotices({ doc: { name, operations = [] } }: { doc: AddonChart }) {
+  return operations
+    .filter(({ kind }) => !reportedElsewhere.has(kind))
+    .map(({ kind, state, exit }) => (
+      <Notice key={kind} title={sanitize(`${name} ${state}`)}>
+        <p className="soft">{capitalize(exit)}</p>
+      </Notice>
+    ))
 }
 
 /** Summarizes an addon's status in one line. */

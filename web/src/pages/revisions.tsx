@@ -73,9 +73,9 @@ export function AtomicNotice({ doc }: { doc: AddonChart }) {
   if (atomic.state === 'Pending') {
     const undo = atomic.revision ? `rolls back to revision ${atomic.revision}` : 'removes it'
     return (
-      <Notice title={atomic.note ? 'This install cannot be undone automatically' : `If ${name} does not become healthy, the server ${undo}`}>
+      <Notice title={atomic.irreversible ? 'This install cannot be undone automatically' : `If ${name} does not become healthy, the server ${undo}`}>
         <p className="soft">
-          {atomic.note ? sanitize(atomic.note) : `The deadline is ${new Date(atomic.deadline).toLocaleTimeString()}. You can close this page.`}
+          {atomic.irreversible ? sanitize(atomic.note ?? '') : `The deadline is ${new Date(atomic.deadline).toLocaleTimeString()}. You can close this page.`}
         </p>
       </Notice>
     )

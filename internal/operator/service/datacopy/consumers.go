@@ -2,7 +2,6 @@ package datacopy
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	addons "zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -51,15 +51,12 @@ func (p Copier) checkStoppable(ctx context.Context) error {
 		return err
 	}
 	for _, a := range bound {
-		runsJob := slices.ContainsFunc(a.Status.Jobs, func(j addons.JobRun) bool { return !j.Deleted && j.State == addons.JobRunning })
-		switch err := serviceplan.CheckReconnects(a); {
-		case err != nil:
-			return pending.Blocked(reasonCopyRefused, "%v", err)
-		case a.Status.LastAppliedChart == nil:
-		case a.AtomicPending():
-			return pending.Waiting("WaitingForConsumers", "the copy starts once the atomic upgrade of addon/%s has ended", a.Name)
-		case runsJob:
-			return pending.Waiting("WaitingForConsumers", "the copy starts once the Jobs of addon/%s have finished", a.Name)
+		switch blocker := operation.Check(a, operation.Copy); {
+		case blocker == nil:
+		case blocker.Verdict == operation.Refuse:
+			return pending.Blocked(reasonCopyRefused, "the copy cannot start while %v", blocker)
+		default:
+			return pending.Waiting("WaitingForConsumers", "the copy waits while %v", blocker)
 		}
 	}
 	return nil

@@ -95,7 +95,7 @@ function Plan({ plan }: { plan: RestorePlan }) {
 /** Offers to restore a revision together with its data, if the installation has a repository. */
 export function RollbackWithData({ doc: { name, backups }, revision }: { doc: AddonChart; revision: number | undefined }) {
   if (!useServices().isAdmin || !backups || !revision) return null
-  const request = backups.beforeUpgrade?.revision === revision ? { addon: name, beforeUpgrade: true } : { addon: name, revision }
+  const request = { addon: name, revision }
   return (
     <div className="row">
       <RestoreButton request={request}>Roll back with data</RestoreButton>

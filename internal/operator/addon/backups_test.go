@@ -1,0 +1,91 @@
+package addon_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
+	"zaentrum.io/zae/internal/operator/addonbackup"
+)
+
+// withRepository configures a repository whose Secret does not exist, so that backups fail until a test creates it.
+func withRepository(h *fixture) {
+	h.backups = addonbackup.Options{
+		Repository: "s3:http://127.0.0.1:1/backups", Secret: "backups", Retention: "30d", MaxDowntime: time.Minute,
+		Image: "example/zae:1", ResticImage: "example/restic:1", PostgresImage: "example/postgres:1",
+	}
+}
+
+func (h *fixture) installTagged() {
+	h.pushChart("web", "1.0.0", deployment("app", "app", "{{ .Values.tag | default 1 }}"))
+	h.create(h.addon("web", "web", "1.0.0"), v1alpha1.PhaseInstalling)
+}
+
+func (h *fixture) runsTag(tag string) bool {
+	var d appsv1.Deployment
+	return h.exists(&d, "app") && d.Spec.Template.Spec.Containers[0].Image == "example/x:"+tag
+}
+
+func withValues(values string) func(*v1alpha1.ZaentrumAddon) {
+	return func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = &runtime.RawExtension{Raw: []byte(values)} }
+}
+
+func TestBackupHold_CoversNewImagesButNotDrift(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, withRepository)
+	h.installTagged()
+	h.change("web", withValues(`{"other":1}`))
+	h.waitFor("another value is applied", func() bool { return len(h.getAddon("web").Status.History) == 2 })
+	h.edit(&appsv1.Deployment{}, "app", `{"spec":{"template":{"spec":{"containers":[{"name":"c","image":"example/x:drift"}]}}}}`)
+	h.waitFor("the drift is corrected", func() bool { return h.runsTag("1") })
+
+	h.change("web", withValues(`{"tag":2}`))
+	h.waitFor("the backup fails", func() bool { return h.getAddon("web").BackupWait() == v1alpha1.ReasonBackupFailed })
+	if !h.runsTag("1") {
+		t.Fatal("the image changed without a backup")
+	}
+	for _, request := range []operation.Request{operation.Rotation, operation.Copy, operation.Restart} {
+		if b := operation.Check(h.getAddon("web"), request); b == nil || b.Verdict != operation.Refuse {
+			t.Errorf("request %d is not refused during the hold", request)
+		}
+	}
+	h.must(h.Create(t.Context(), &v1alpha1.ZaentrumBackupTask{
+		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "skip"}, Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "web"},
+	}))
+	h.waitFor("the image changes", func() bool { return h.runsTag("2") })
+}
+
+func TestBackupHold_CancelsBackupAfterUpdateWindow(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, withRepository)
+	h.must(h.Create(t.Context(), &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "backups"}, StringData: map[string]string{"RESTIC_PASSWORD": canary},
+	}))
+	h.installTagged()
+	h.change("web", withValues(`{"tag":2}`))
+	var task string
+	h.waitFor("a backup starts", func() bool { // no pod runs here, so it never finishes
+		task = h.getAddon("web").Status.Backups.Task
+		return task != ""
+	})
+	h.change("web", func(a *v1alpha1.ZaentrumAddon) {
+		request := fmt.Sprintf(`{"state":"Pending","uid":%q,"current":%d,"applyBy":"2020-01-01T00:00:00Z"}`, a.UID, a.Generation)
+		metav1.SetMetaDataAnnotation(&a.ObjectMeta, v1alpha1.AnnotationAtomic, request)
+	})
+	h.waitFor("the backup is canceled", func() bool {
+		var live v1alpha1.ZaentrumBackupTask
+		canceled := !h.exists(&live, task) || live.DeletionTimestamp != nil
+		return canceled && strings.Contains(h.getAddon("web").Status.Message, "window has closed")
+	})
+	if !h.runsTag("1") {
+		t.Error("the update was applied after its window")
+	}
+}
