@@ -166,6 +166,6 @@ func TestPage_SessionsAcrossSites(t *testing.T) { browseSessions(t, "apps.other.
 
 func TestPage_People(t *testing.T) {
 	slow(t)
-	addons := []localAddon{{"miniflux", "", startMiniflux}, {"gitea", "publicPaths: [/admin]", startGitea}}
+	addons := []localAddon{{"miniflux", "publicPaths: [/js]", startMiniflux}, {"gitea", "publicPaths: [/admin]", startGitea}}
 	newPeopleHarness(t, "apps.zaentrum.localhost", addons...).browse("people.test.ts")
 }
