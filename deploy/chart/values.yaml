@@ -90,6 +90,13 @@ addonBackups:
   retention: 30d
   # A backup fails, and the addon starts again, once it has been stopped for this long.
   maxDowntime: 30m
+  # When the repository is checked for damage, and how much of its data each check reads. Empty turns this off.
+  checkSchedule: 0 5 * * *
+  checkPercent: 5
+  # For each container of a backup or restore Job.
+  resources:
+    requests: {cpu: 20m, memory: 128Mi}
+    limits: {memory: 2Gi}
   # It needs restic 0.17 or later, and a shell.
   resticImage: docker.io/restic/restic:0.18.1
   # For external databases, which must not be newer. Others use the image of their server.

@@ -19,9 +19,24 @@ func (c *Client) SkipAddonBackup(ctx context.Context, addon string) (*apitype.Ba
 	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/skip", apitype.AddonSelector{Addon: addon})
 }
 
-// ListAddonBackups starts listing the backups of an addon, or of all addons if addon is empty.
-func (c *Client) ListAddonBackups(ctx context.Context, addon string) (*apitype.BackupTask, error) {
-	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/list", apitype.AddonSelector{Addon: addon})
+// ListAddonBackups starts listing the backups of an addon, or of all addons.
+func (c *Client) ListAddonBackups(ctx context.Context, body apitype.AddonSelector) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/list", body)
+}
+
+// CheckBackupRepository starts a check of the repository.
+func (c *Client) CheckBackupRepository(ctx context.Context, body apitype.CheckRepositoryRequest) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/check", body)
+}
+
+// VerifyAddonBackup starts a trial restore.
+func (c *Client) VerifyAddonBackup(ctx context.Context, body apitype.VerifyBackupRequest) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/verify", body)
+}
+
+// GiveUpRestore ends a blocked restore.
+func (c *Client) GiveUpRestore(ctx context.Context, name string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, backupTaskPath(name)+"/give-up", nil)
 }
 
 // PlanRestore starts a restore, which waits for ConfirmRestore once it is planned.

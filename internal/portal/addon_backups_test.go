@@ -55,6 +55,8 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 	}{
 		{"backup", `{"addon":"example","live":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: "example", Live: true}},
 		{"skip", `{"addon":"example"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "example"}},
+		{"check", `{"readPercent":5}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: 5}},
+		{"verify", `{"addon":"gone"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionVerify, Addon: "gone"}},
 		{"list", `{}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList}},
 		{"restore", `{"addon":"gone","backup":"4f2a91c0"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Backup: "4f2a91c0"}},
 		{"restore", `{"addon":"gone","beforeUpgrade":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", BeforeUpgrade: true}},
@@ -66,6 +68,8 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 	}
 	for _, tc := range []struct{ action, body, code string }{
 		{"backup", `{}`, "invalid"},
+		{"check", `{"readPercent":101}`, "invalid"},
+		{"restore", `{"addon":"example","origin":"prod"}`, "invalid"},
 		{"list", `{"addon":"Not A Name"}`, "invalid"},
 		{"restore", `{"addon":"example","backup":"latest"}`, "invalid"},
 		{"restore", `{"addon":"example","revision":-1}`, "invalid"},
@@ -115,6 +119,19 @@ func TestAddonBackups_OnlyAuditedRequestsChangeAnAddon(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("audit log (-want +got):\n%s", diff)
+	}
+}
+
+func TestAddonBackups_GivesUpOnlyBlockedRestore(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	task := b.plannedRestore()
+	b.expectProblem(b.do("POST", taskPath(task.Name)+"/give-up", nil), 400, "invalid")
+	task.Status.Phase = v1alpha1.BackupBlocked
+	b.must(b.cluster.Status().Update(t.Context(), task))
+	var out apitype.BackupTask
+	if b.expect("POST", taskPath(task.Name)+"/give-up", nil, 202, &out); !out.Spec.GiveUp {
+		t.Errorf("got %+v, want giveUp", out.Spec)
 	}
 }
 

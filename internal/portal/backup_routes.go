@@ -26,6 +26,14 @@ func (s *Server) backupRoutes() []route {
 			summary: "Start listing the backups in the repository.", detail: "The result is the task's status.backups.", codes: refused,
 		}, h.List),
 		endpoint(s, route{
+			method: "POST", path: base + "/check", id: "checkBackupRepository", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Start checking the repository for damage.", codes: refused,
+		}, h.Check),
+		endpoint(s, route{
+			method: "POST", path: base + "/verify", id: "verifyAddonBackup", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Start a trial restore, which does not affect the addon.", codes: refused,
+		}, h.Verify),
+		endpoint(s, route{
 			method: "POST", path: base + "/restore", id: "planAddonRestore", access: chartAdmin, status: http.StatusAccepted, readOnly: true,
 			summary: "Start planning a restore of an addon.", codes: refused,
 			detail: "The task stops in the phase Planned with status.plan, and changes nothing until it is confirmed.",
@@ -44,6 +52,10 @@ func (s *Server) backupRoutes() []route {
 			summary: "Cancel a backup or restore.", codes: append(refused, fault.NotJSON, fault.TooLarge),
 			detail: "The operator undoes a restore that has begun, starts the addon again and then deletes the task.",
 		}, h.Cancel),
+		endpoint(s, route{
+			method: "POST", path: task + "/give-up", id: "giveUpRestore", access: chartAdmin, status: http.StatusAccepted,
+			summary: "End a blocked restore, and start the addon on its data as it is.", codes: append(refused, fault.NotJSON, fault.TooLarge),
+		}, h.GiveUp),
 		endpoint(s, route{
 			method: "DELETE", path: task, id: "deleteBackupTask", access: chartAdmin, status: http.StatusOK, readOnly: true,
 			summary: "Delete a list task or an unconfirmed restore.", codes: refused,

@@ -17,6 +17,7 @@ metadata: {name: backups}
 rules:
   - {apiGroups: [zaentrum.io, services.zaentrum.io], resources: [zaentrumbackuptasks, zaentrumaddons, postgresclusters], verbs: [create]}
   - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+  - {apiGroups: [""], resources: [events], verbs: [list]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -27,8 +27,8 @@ spec: {policyName: hold, validationActions: [Deny]}
 
 var (
 	backupPhases  = strings.Fields("Pending Preparing Precopying Stopping Saving Recording Pruning")
-	restorePhases = strings.Fields("Reading Planned Pending Preparing Precopying Stopping Saving Recording Provisioning Replacing Applying Starting")
-	phasesWithJob = strings.Fields("Reading Preparing Precopying Saving Recording Pruning Replacing")
+	restorePhases = strings.Fields("Reading Planned Pending Provisioning Staging Preparing Precopying Stopping Saving Recording Replacing Applying Starting Cleaning")
+	phasesWithJob = strings.Fields("Reading Staging Precopying Saving Recording Pruning Replacing Cleaning")
 )
 
 func TestAddonBackup_SurvivesKilledController(t *testing.T) {
@@ -55,6 +55,8 @@ func testFault(t *testing.T, inject func(b *backupHarness, task string), phases 
 	const restored, old = 3, 7
 	b.setEntries(restored)
 	id := b.runTask(backUpLedger, "").Backup.ID
+	// This abandoned snapshot gives the phase Pruning a Job.
+	b.runRestic("backup", b.Node.CAFile, "--host", b.Namespace, "--time", "2020-01-01 00:00:00", "--tag", "zae,addon=ledger,backup=0")
 	for spec, all := range map[string][]string{"action: Backup": backupPhases, "action: Restore, confirmed: true, backup: '" + id + "'": restorePhases} {
 		remaining := slices.DeleteFunc(slices.Clone(all), func(p string) bool { return !slices.Contains(phases, p) })
 		for len(remaining) > 0 {
@@ -126,6 +128,13 @@ func (b *backupHarness) killJob(task string) {
 	b.stopS3()
 	defer b.startS3Server()
 	selector := fmt.Sprintf("zaentrum.io/backup-task=%.8s", b.get(task, ".metadata.uid"))
+	if step := map[string]string{"Replacing": "-switch-", "Cleaning": "-clean-"}[b.get(task, ".status.phase")]; step != "" {
+		// These Jobs need no storage and take a moment, so they are deleted wherever they are, and run again.
+		b.eventually("the Jobs exist", func() bool { return strings.Count(b.kubectl("get", "pods", "-l", selector), step) >= 2 })
+		b.killContainers(selector)
+		b.kubectl("delete", "jobs", "-l", selector)
+		return
+	}
 	b.eventually("the Job has a process to kill", func() bool { return b.killContainers(selector) })
 }
 

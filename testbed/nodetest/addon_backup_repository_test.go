@@ -13,17 +13,13 @@ import (
 	"syscall"
 	"testing"
 
-	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
 )
 
 // TestAddonBackup_Repository covers what happens to a repository and its databases over time.
 func TestAddonBackup_Repository(t *testing.T) {
 	tier.Slow(t)
-	h := newNode(t)
-	_, version, err := images.Postgres(h.ctx, nil)
-	h.must(err)
-	b := withBackups(h, t.TempDir(), "addonBackups.postgresImage="+h.Image("cloudnative-pg/postgresql:"+version))
+	b := withBackups(newNode(t), t.TempDir())
 	b.addLedger()
 	b.runCases([]backupCase{
 		{"retention", (*backupHarness).testRetention},

@@ -46,6 +46,9 @@ func withBackups(h *harness, storage string, values ...string) *backupHarness {
 	h.must(err)
 	b.startS3Server()
 	h.Cleanup(func() { b.dumpTasks(); b.stopS3() })
+	_, version, err := images.Postgres(h.ctx, nil)
+	h.must(err)
+	values = append(values, "addonBackups.postgresImage="+h.Image("cloudnative-pg/postgresql:"+version))
 	h.install(slices.Concat(services, apps, []string{"--set", strings.Join(append(values, "addonBackups.repository="+repository), ",")})...)
 	h.kubectl("create", "secret", "generic", "zae-backups", "--from-literal=RESTIC_PASSWORD="+resticPassword,
 		"--from-literal=AWS_ACCESS_KEY_ID="+s3AccessKey, "--from-literal=AWS_SECRET_ACCESS_KEY="+s3SecretKey)

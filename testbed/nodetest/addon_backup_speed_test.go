@@ -40,9 +40,11 @@ func TestAddonBackup_Benchmark(t *testing.T) {
 	b.runRestic("init")
 	b.runTask("action: List", "") // pulls the images
 	emptyJob := measure(func() {
-		b.kubectl("create", "job", "empty", "-n", "default", "--image", b.Image("busybox:1"), "--", "true")
-		b.kubectl("wait", "job/empty", "-n", "default", "--for=condition=Complete", "--timeout=2m")
-	})
+		for _, name := range []string{"a", "b", "c"} {
+			b.kubectl("create", "job", name, "-n", "default", "--image", b.Image("busybox:1"), "--", "true")
+			b.kubectl("wait", "job/"+name, "-n", "default", "--for=condition=Complete", "--timeout=2m")
+		}
+	}) / 3
 	countJobs := func() int {
 		return len(strings.Fields(b.kubectl("get", "events", "-o", "name", "--field-selector=involvedObject.kind=Job,reason=SuccessfulCreate")))
 	}
@@ -54,7 +56,11 @@ func TestAddonBackup_Benchmark(t *testing.T) {
 	}
 	compare("action: Backup, addon: webdav", resticBackup)
 	b.waitPhase("webdav", "Ready")
-	second := b.runTask("action: Backup, addon: webdav", "")
+	var second taskStatus
+	unchanged := measure(func() { second = b.runTask("action: Backup, addon: webdav", "") })
+	t.Logf("a backup without changes: %.1f s, or %.1f empty Jobs", unchanged, unchanged/emptyJob)
+	b.waitPhase("webdav", "Ready")
+	t.Logf("a restore stopped the addon for %d s", b.runTask("action: Restore, addon: webdav, confirmed: true", "").DowntimeSeconds)
 	b.waitPhase("webdav", "Ready")
 	b.run(0, "addon remove webdav --yes")
 	b.eventually("the PVC is deleted", func() bool { return b.get("pvc/webdav", ".metadata.name") == "" })

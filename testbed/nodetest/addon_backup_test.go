@@ -28,6 +28,7 @@ func TestAddonBackup_Drill(t *testing.T) {
 		t.Fatalf("PUT: %d %s %v", status, body, err)
 	}
 	b.setEntries(20)
+	b.psql("ledger", "create extension earthdistance cascade")
 	b.exec(b.ledgerPod(), "cd /data && mkdir -m 700 private empty && echo x >private/key && chmod 400 private/key && ln -s private/key link && chmod 500 private")
 	const describeFiles = `cd /data && find . -mindepth 1 -exec stat -c '%N %a %u:%g %F' {} + | sort && find . -type f -exec sha256sum {} + | sort`
 	spec := func(b *backupHarness, addon string) string { // false is the default
@@ -37,7 +38,7 @@ func TestAddonBackup_Drill(t *testing.T) {
 		return strings.Join([]string{
 			b.exec(b.ledgerPod(), describeFiles), b.exec(b.ledgerPod(), `echo "$KEY $TOKEN"`), b.get("secret/miniflux", ".data.ADMIN_PASSWORD"),
 			b.psql("miniflux", "select id, username, is_admin, password from users order by 1"), spec(b, "webdav"), spec(b, "miniflux"),
-			b.get("pvc/ledger", ".spec.storageClassName} {.spec.resources"), b.psql("ledger", "select datcollate, encoding from pg_database where datname = 'app'"),
+			b.get("pvc/ledger", ".spec.storageClassName} {.spec.resources"), b.psql("ledger", "select earth(), datcollate, encoding from pg_database where datname = 'app'"),
 		}, "\n")
 	}
 	before := describe(b)
@@ -55,16 +56,9 @@ func TestAddonBackup_Drill(t *testing.T) {
 	r, err := onNode(t.Context(), n, "zaentrum")
 	b.dumped = true // the first node is gone
 	b = withBackups(wrap(t, r, err), storage)
-	// The new registry has the applications, but not this chart.
-	t.Log(b.run(1, "addon restore ledger --yes", "its chart", "restic dump"))
-	if b.get("pvc/ledger", ".metadata.name")+b.get("postgresclusters/ledger", ".metadata.name") != "" {
-		t.Error("a restore that lacks its chart created objects")
-	}
-	archive := filepath.Join(t.TempDir(), "chart.tgz")
-	b.must(os.WriteFile(archive, []byte(b.runRestic("dump", "--tag", "addon=ledger,part=record", "latest", "/chart.tgz")), 0o600))
-	b.zae(0, "addon", "push", archive, "oci://"+b.Registry+"/charts")
-
+	// The new registry lacks the ledger's chart, which returns from the backup.
 	t.Log(b.run(0, "addon backups", "miniflux", "postgres/miniflux", "pvc/webdav"))
+	b.run(0, "addon backups ledger --verify", "passed")
 	t.Log(b.run(0, "addon restore --all --yes"))
 	if after := describe(b); after != before {
 		t.Errorf("before the loss:\n%s\nafter the restore:\n%s", before, after)
@@ -125,7 +119,9 @@ func TestAddonBackup_OneCluster(t *testing.T) {
 		{"rows and files agree", (*backupHarness).testConsistency},
 		{"rollback with data", (*backupHarness).testRollbackWithData},
 		{"failures are named", (*backupHarness).testFailures},
-		{"failed restore is undone", (*backupHarness).testUndo},
+		{"rejected dump", (*backupHarness).testRejectedDump},
+		{"quota", (*backupHarness).testQuota},
+		{"damaged pack", (*backupHarness).testDamagedPack},
 	})
 }
 
@@ -145,6 +141,10 @@ func (b *backupHarness) testConsistency() {
 		b.Errorf("the restored ledger started with %s, want %s", b.kubectl("logs", pod), want)
 	}
 	b.exec(pod, "rm /data/write; sleep 2")
+	b.eventually("the superuser has no password, and the application no privilege", func() bool {
+		return b.psql("ledger", "select count(*) from pg_authid where rolpassword is not null and (rolsuper or rolcreatedb)") == "0"
+	})
+	b.run(0, "addon backups ledger --verify", "passed")
 	b.entries()
 }
 
@@ -205,15 +205,41 @@ func (b *backupHarness) finishedTask(spec string) string {
 	return task
 }
 
-// testUndo restores a dump that the database rejects, after the files have been replaced.
-func (b *backupHarness) testUndo() {
+// testRejectedDump restores a dump that the database rejects.
+func (b *backupHarness) testRejectedDump() {
 	b.setEntries(5)
 	b.psql("ledger", "create extension pg_buffercache") // only a superuser can create it again
 	id := b.runTask(backUpLedger, "").Backup.ID
 	b.psql("ledger", "drop extension pg_buffercache")
 	b.setEntries(6)
+	pod := b.ledgerPod()
 	b.runTask("action: Restore, addon: ledger, confirmed: true, backup: '"+id+"'", "DatabaseFailed")
-	if got := b.entries(); got != 6 {
-		b.Errorf("the ledger has %d entries after the failed restore, want the previous 6", got)
+	if got := b.entries(); got != 6 || b.ledgerPod() != pod {
+		b.Errorf("the ledger has %d entries after the failed restore, want the previous 6 in the same pod", got)
+	}
+}
+
+func (b *backupHarness) testQuota() {
+	b.kubectl("create", "quota", "jobs", "--hard=limits.memory=64Gi")
+	defer b.kubectl("delete", "quota", "jobs")
+	b.eventually("the quota is in force", func() bool { return b.get("resourcequotas/jobs", ".status.used") != "" })
+	b.run(0, "addon backups")
+	b.kubectl("patch", "quota", "jobs", "-p", `{"spec": {"hard": {"limits.cpu": "64"}}}`)
+	b.eventually("it limits the CPU", func() bool { return strings.Contains(b.get("resourcequotas/jobs", ".status.used"), "cpu") })
+	b.run(1, "addon backups", "(Unavailable)", "must specify limits.cpu", "addonBackups.resources")
+}
+
+func (b *backupHarness) testDamagedPack() {
+	earlier := b.runTask(backUpLedger+", live: true", "").Backup.ID
+	photo := b.exec(b.ledgerPod(), "head -c 5000000 /dev/urandom >/data/photo; sha256sum /data/photo")
+	b.runTask(backUpLedger+", live: true", "")
+	b.run(0, "addon backups --check", "no damage")
+	const damage = `printf XXXX | dd of="$(ls -S "$0"/backups/data/*/* | head -n 1)" bs=1 seek=1000 conv=notrunc`
+	b.must(exec.CommandContext(b.ctx, "sh", "-c", damage, b.storage).Run())
+	b.run(1, "addon backups --check", "RepositoryDamaged")
+	b.eventually("the status reports it", func() bool { return b.get("zaddon/ledger", ".status.backups.repository.damagedAt") != "" })
+	b.Log(b.run(1, "addon restore ledger --yes --backup "+earlier, "safety backup", "damaged"))
+	if got := b.exec(b.ledgerPod(), "sha256sum /data/photo"); got != photo {
+		b.Errorf("the only good copy is %s, want %s", got, photo)
 	}
 }

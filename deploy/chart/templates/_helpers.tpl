@@ -115,6 +115,8 @@ securityContext:
 {{- define "zae.backupArgs" -}}
 {{- with $b := .Values.addonBackups }}{{ if $b.repository }}
 {{- $flags := dict "repository" $b.repository "secret" $b.secretName "schedule" $b.schedule "retention" $b.retention "max-downtime" $b.maxDowntime
+  "check-schedule" $b.checkSchedule "check-percent" ($b.checkPercent | default 5)
+  "pods" (set (pick $.Values "hostAliases" "nodeSelector" "tolerations") "resources" $b.resources | toJson)
   "restic-image" $b.resticImage "postgres-image" $b.postgresImage "image" (include "zae.image" $) "pull-secret" (join "," $.Values.imagePullSecrets) }}
 {{- range $flag, $value := $flags }}
 - {{ printf "--backup-%s=%s" $flag (toString ($value | default "")) | quote }}

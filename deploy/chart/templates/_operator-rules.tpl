@@ -24,6 +24,7 @@
   {{- if .Values.addonBackups.repository }}
   - {apiGroups: [zaentrum.io], resources: [zaentrumbackuptasks, zaentrumaddons], verbs: [create]}
   - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+  - {apiGroups: [""], resources: [events], verbs: [list]}
   {{- if not .Values.services.apiReadOnly }}
   - {apiGroups: [services.zaentrum.io], resources: [postgresclusters], verbs: [create]}
   {{- end }}

@@ -9,29 +9,84 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/fault"
 )
 
+type listOptions struct {
+	Flags
+	check, verify bool
+	backup        string
+	percent       int32
+}
+
 func newList(a *cmdutil.App) *cobra.Command {
-	var f Flags
+	var o listOptions
 	cmd := &cobra.Command{
 		Use:   "backups [NAME]",
-		Short: "list the backups of addons",
+		Short: "list, check and verify the backups of addons",
 		Long: `List the backups in the installation's repository, newest first, including those of addons that are
-not installed. This takes a few seconds, because a Job reads the repository.`,
+not installed. This takes a few seconds, because a Job reads the repository.
+
+--check reads the repository and reports damage. --verify tries one backup: it reads every file and
+loads each dump into a temporary server. Neither affects an addon.`,
 		Example: `  zae addon backups
-  zae addon backups example -o json`,
+  zae addon backups example -o json
+  zae addon backups --check
+  zae addon backups example --verify`,
 		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 0 {
+			switch changed := cmd.Flags().Changed; {
+			case o.check && (o.verify || len(args) > 0):
+				return fault.New(fault.Usage, "--check covers the whole repository, and cannot be combined with NAME or --verify")
+			case changed("read-percent") && (!o.check || o.percent < 1 || o.percent > 100):
+				return fault.New(fault.Usage, "--read-percent needs --check, and a number from 1 to 100")
+			case changed("backup") && (!o.verify || o.backup == ""):
+				return fault.New(fault.Usage, "--backup needs --verify, and an ID")
+			case len(args) == 0 && !o.verify:
 				return nil
 			}
 			return cmdutil.AddonArg(cmd, args)
 		},
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runList(ctx, a, strings.Join(args, ""), &f) }),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if !o.check && !o.verify {
+				return runList(cmd.Context(), a, strings.Join(args, ""), &o.Flags)
+			}
+			if !cmd.Flags().Changed("timeout") {
+				o.Timeout = DefaultTimeout
+			}
+			return runCheck(cmd.Context(), a, strings.Join(args, ""), &o)
+		},
 	}
-	f.register(cmd.Flags(), 10*time.Minute)
+	cmd.Flags().BoolVar(&o.check, "check", false, "check the repository for damage")
+	cmd.Flags().Int32Var(&o.percent, "read-percent", 100, "with --check, read only this `PERCENT` of the data")
+	cmd.Flags().BoolVar(&o.verify, "verify", false, "run a trial restore of the addon's last backup")
+	cmd.Flags().StringVar(&o.backup, "backup", "", "with --verify, try the backup with this `ID`")
+	o.register(cmd.Flags(), 10*time.Minute)
 	return cmd
+}
+
+func runCheck(ctx context.Context, a *cmdutil.App, name string, o *listOptions) error {
+	r, err := o.connect(ctx, a)
+	if err != nil {
+		return err
+	}
+	var task *apitype.BackupTask
+	if o.check {
+		task, err = send(ctx, r, r.c.CheckBackupRepository, apitype.CheckRepositoryRequest{ReadPercent: o.percent})
+	} else {
+		task, err = send(ctx, r, r.c.VerifyAddonBackup, apitype.VerifyBackupRequest{Addon: name, Backup: o.backup})
+	}
+	if err != nil {
+		return err
+	}
+	err = r.wait(ctx, task)
+	r.printWarnings(task.Status.Warnings)
+	if err != nil {
+		return err
+	}
+	return a.Print(o.Output, task, []string{task.Name}, func() { a.Out.Printf("%s%s\n", a.Out.Mark(ui.Good), task.Status.Message) })
 }
 
 func runList(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
@@ -39,7 +94,7 @@ func runList(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
 	if err != nil {
 		return err
 	}
-	backups, err := r.list(ctx, name)
+	backups, err := r.list(ctx, apitype.AddonSelector{Addon: name})
 	if err != nil {
 		return err
 	}
@@ -50,18 +105,22 @@ func runList(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
 			return
 		}
 		var t ui.Table
-		t.Header("ID", "ADDON", "TIME", "CAUSE", "VERSION", "SIZE", "DATA", "LEFT OUT")
+		t.Header("ID", "ADDON", "TIME", "CAUSE", "VERSION", "SIZE", "DATA", "LEFT OUT", "VERIFIED", "ORIGIN")
 		for _, b := range backups {
+			verified := "never"
+			if b.VerifiedAt != nil {
+				verified = a.Since(b.VerifiedAt)
+			}
 			t.Row(b.ID, b.Addon, a.Since(&b.Time), causeText(&b), ui.OrDash(b.Version), formatBytes(b.Bytes),
-				ui.OrDash(strings.Join(b.Data, ", ")), ui.OrDash(strings.Join(b.LeftOut, ", ")))
+				ui.OrDash(strings.Join(b.Data, ", ")), ui.OrDash(strings.Join(b.LeftOut, ", ")), verified, originText(&b))
 		}
 		t.Print(a.Out)
 	})
 }
 
-// list returns the backups of an addon, or of all addons if name is empty. The result is not nil.
-func (r *taskRunner) list(ctx context.Context, name string) ([]v1alpha1.Backup, error) {
-	task, err := send(ctx, r, r.c.ListAddonBackups, name)
+// list returns the backups of an addon, or of all addons. The result is not nil.
+func (r *taskRunner) list(ctx context.Context, selector apitype.AddonSelector) ([]v1alpha1.Backup, error) {
+	task, err := send(ctx, r, r.c.ListAddonBackups, selector)
 	if err != nil {
 		return nil, err
 	}

@@ -34,13 +34,13 @@ func newRestore(a *cmdutil.App, waitReady WaitReadyFunc) *cobra.Command {
 		Short: "restore an addon from a backup",
 		Long: `Restore an addon's chart, values, secrets, PVCs and PostgreSQL databases together, and wait until it
 is Ready. The addon need not be installed. The default is its newest backup that was not taken
-before a restore.
+before a restore. If several clusters or addons of that name have backups, you choose one.
 
-zae first shows the plan. If that replaces data, you must type the addon's name to confirm, and the
-current state is backed up first.
+zae first shows the plan. If that replaces data, you must type the addon's name to confirm. The data
+is restored beside the current data, which is backed up before zae switches.
 
 --all restores every addon that has a backup and is not installed, for example on a new cluster. It
-asks once, and continues after a failure.`,
+skips removed addons, asks once, and continues after a failure.`,
 		Example: `  zae addon restore example
   zae addon restore example --backup 4f2a91c0 --dry-run
   zae addon restore --all --yes`,
@@ -48,6 +48,8 @@ asks once, and continues after a failure.`,
 			switch {
 			case cmd.Flags().Changed("backup") && o.Request.Backup == "":
 				return fault.New(fault.Usage, "--backup must not be empty").WithHint("to list IDs: zae addon backups")
+			case cmd.Flags().Changed("origin") && (o.Request.Origin == "" || o.Request.Backup != ""):
+				return fault.New(fault.Usage, "--origin must not be empty, and cannot be combined with --backup")
 			case !all:
 				return cmdutil.AddonArg(cmd, args)
 			case len(args) > 0 || o.Request.Backup != "":
@@ -66,10 +68,16 @@ asks once, and continues after a failure.`,
 	flags := cmd.Flags()
 	flags.BoolVar(&all, "all", false, "restore every addon that has a backup and is not installed")
 	flags.StringVar(&o.Request.Backup, "backup", "", "restore the backup with this `ID`, as shown by zae addon backups")
+	flags.StringVar(&o.Request.Origin, "origin", "", "use only the backups of the installation or addon with this `ID`")
+	flags.BoolVar(&o.Request.InPlace, "in-place", false, "delete the current data first, if there is no room for two copies")
+	flags.BoolVar(&o.Request.AllowUnsaved, "allow-unsaved", false, "continue if the current data cannot be backed up; what is not saved is lost")
 	flags.BoolVarP(&o.Yes, "yes", "y", false, "skip the confirmation prompt")
 	flags.BoolVar(&o.DryRun, "dry-run", false, "show what would happen without changing anything")
 	o.register(flags, DefaultTimeout)
 	addCancel(a, cmd, &o.Flags)
+	addTaskFlag(cmd, "give-up", "end the blocked `TASK`, and start the addon on its data as it is", func(ctx context.Context, name string) error {
+		return runGiveUp(ctx, a, name, &o.Flags)
+	})
 	return cmd
 }
 
@@ -99,7 +107,16 @@ func Restore(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 		return err
 	}
 	defer r.discard(ctx, task)
-	if err := r.showPlan(ctx, task); err != nil {
+	err = r.showPlan(ctx, task)
+	if task.Status.Reason == v1alpha1.BackupAmbiguous && len(task.Status.Backups) > 0 {
+		chosen, err := r.chooseOrigin(ctx, task.Status.Backups)
+		if err != nil {
+			return err
+		}
+		o.Request.Backup, o.Request.Origin = chosen.ID, ""
+		return Restore(ctx, a, o)
+	}
+	if err != nil {
 		return err
 	}
 	if o.DryRun {
@@ -163,6 +180,15 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	default:
 		t.Row("restores", "version "+backup.Version+" with its values and secrets, in place of "+plan.DeployedVersion)
 	}
+	if plan.Route != nil {
+		t.Row("route", apitype.DescribeRoute(plan.Route))
+	}
+	t.Row("origin", originText(backup))
+	t.Row("size", formatBytes(backup.Bytes))
+	t.Field("extensions", strings.Join(backup.Extensions, ", "))
+	if len(plan.InPlace) > 0 {
+		t.Row(ui.Style(ui.Changed, "in place"), strings.Join(plan.InPlace, ", ")+": overwritten while the addon is stopped")
+	}
 	t.Field("left out", strings.Join(backup.LeftOut, ", "))
 	for _, need := range plan.Needs {
 		t.Row(ui.Style(ui.Bad, "needs"), need)
@@ -170,6 +196,9 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	t.Print(p)
 	if len(plan.Needs) == 0 && len(plan.Replaces)+len(plan.Deletes) > 0 {
 		p.Printf("changes to this data since the backup are lost; the current state is backed up first\n")
+		if r.o.Request.AllowUnsaved {
+			p.Printf("%s\n", ui.Style(ui.Bad, "current data that cannot be backed up is deleted permanently"))
+		}
 	}
 }
 

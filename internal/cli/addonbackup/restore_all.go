@@ -2,6 +2,7 @@ package addonbackup
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -21,6 +22,8 @@ type bulkRestore struct {
 	Result  string              `json:"result"`
 	Message string              `json:"message,omitempty"`
 	Task    *apitype.BackupTask `json:"task,omitempty"`
+
+	backup v1alpha1.Backup
 }
 
 const (
@@ -45,8 +48,17 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 			r.discard(ctx, addon.Task)
 		}
 	}()
+	filled := map[string]bool{} // a shared database gets the dump of the first addon, which is the newest
 	r.forEachPlanned(ctx, all, func(addon *bulkRestore) (err error) {
-		addon.Task, err = send(ctx, r.taskRunner, r.c.PlanRestore, apitype.RestoreRequest{Addon: addon.Name, Backup: addon.Backup})
+		request := o.Request
+		request.Addon, request.Backup, request.Origin = addon.Name, addon.Backup, ""
+		for _, part := range addon.backup.Data {
+			if filled[part] && !strings.HasPrefix(part, "pvc/") {
+				request.Shared = append(request.Shared, part)
+			}
+			filled[part] = true
+		}
+		addon.Task, err = send(ctx, r.taskRunner, r.c.PlanRestore, request)
 		return err
 	})
 	r.forEachPlanned(ctx, all, func(addon *bulkRestore) error { return r.showPlan(ctx, addon.Task) })
@@ -72,9 +84,9 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	return context.Cause(ctx)
 }
 
-// candidates returns each addon in the repository with its newest backup that was not taken before a restore.
+// candidates returns each addon in the repository with the backup to restore, newest first.
 func (r *restorer) candidates(ctx context.Context) ([]*bulkRestore, error) {
-	backups, err := r.list(ctx, "")
+	backups, err := r.list(ctx, apitype.AddonSelector{Origin: r.o.Request.Origin})
 	if err != nil {
 		return nil, err
 	}
@@ -82,27 +94,51 @@ func (r *restorer) candidates(ctx context.Context) ([]*bulkRestore, error) {
 	if err != nil {
 		return nil, err
 	}
-	seen, installed := map[string]bool{}, map[string]bool{}
+	installed := map[string]bool{}
 	for _, addon := range existing.Doc.Addons {
 		installed[addon.Name] = addon.Chart == nil || addon.Chart.LastApplied != nil
 	}
-	var all []*bulkRestore
-	for _, backup := range backups {
-		if backup.Cause == v1alpha1.CauseRestore || seen[backup.Addon] {
-			continue
+	byAddon := map[string][]v1alpha1.Backup{}
+	for _, b := range backups {
+		// An earlier server reports no origins.
+		onlyOrigin := b.AddonUID == "" && b.Cause != v1alpha1.CauseRestore && len(byAddon[b.Addon]) == 0
+		if b.Candidate || onlyOrigin {
+			byAddon[b.Addon] = append(byAddon[b.Addon], b)
 		}
-		seen[backup.Addon] = true
-		addon := &bulkRestore{Name: backup.Addon, Backup: backup.ID, Result: resultPlanned}
-		if installed[addon.Name] {
-			addon.Result, addon.Message = resultSkipped, "it is installed"
-			r.a.Err.Printf("skipping %s: it is installed\n", addon.Name)
-		}
-		all = append(all, addon)
 	}
+	var all []*bulkRestore
+	for _, name := range slices.Sorted(maps.Keys(byAddon)) {
+		all = append(all, r.selectBackup(ctx, byAddon[name], installed[name]))
+	}
+	slices.SortStableFunc(all, func(a, b *bulkRestore) int { return b.backup.Time.Compare(a.backup.Time.Time) })
 	if len(all) == 0 {
-		return nil, fault.New(fault.NotFound, "the repository has no backups to restore").WithHint("check addonBackups.repository")
+		return nil, fault.New(fault.NotFound, "the repository has no backups to restore").WithHint("check addonBackups.repository and --origin")
 	}
 	return all, nil
+}
+
+// selectBackup decides what happens to an addon, given the newest backup of each of its origins.
+func (r *restorer) selectBackup(ctx context.Context, newest []v1alpha1.Backup, installed bool) *bulkRestore {
+	addon := &bulkRestore{Name: newest[0].Addon, Result: resultPlanned, backup: newest[0]}
+	remaining := slices.DeleteFunc(slices.Clone(newest), func(b v1alpha1.Backup) bool { return b.Removed })
+	switch {
+	case installed:
+		addon.Result, addon.Message = resultSkipped, "it is installed; to replace its data: zae addon restore "+addon.Name
+	case len(remaining) == 0:
+		addon.Result, addon.Message = resultSkipped, "it was removed; to restore it anyway: zae addon restore "+addon.Name
+	case len(remaining) == 1 && (len(newest) == 1 || r.o.Request.Origin != ""):
+		addon.backup = remaining[0]
+	default:
+		var err error
+		if addon.backup, err = r.chooseOrigin(ctx, newest); err != nil {
+			addon.Result, addon.Message = resultFailed, fault.From(err).Message
+		}
+	}
+	if addon.Result == resultSkipped {
+		r.a.Err.Printf("skipping %s: %s\n", addon.Name, addon.Message)
+	}
+	addon.Backup = addon.backup.ID
+	return addon
 }
 
 // forEachPlanned runs a step for each addon that is still planned, and records its failure. It stops at an interrupt.
@@ -131,7 +167,7 @@ func (r *restorer) printResults(all []*bulkRestore) error {
 		var t ui.Table
 		t.Header("NAME", "BACKUP", "RESULT", "MESSAGE")
 		for _, addon := range all {
-			t.Row(addon.Name, addon.Backup, addon.Result, ui.OrDash(addon.Message))
+			t.Row(addon.Name, ui.OrDash(addon.Backup), addon.Result, ui.OrDash(addon.Message))
 		}
 		t.Print(r.a.Out)
 	})

@@ -108,7 +108,11 @@ var phaseTexts = map[v1alpha1.BackupPhase]string{
 	v1alpha1.BackupRecording:    "recording the backup",
 	v1alpha1.BackupPruning:      "deleting expired backups",
 	v1alpha1.BackupProvisioning: "creating missing services and PVCs",
-	v1alpha1.BackupReplacing:    "replacing the data",
+	v1alpha1.BackupReplacing:    "switching to the restored data",
+	v1alpha1.BackupStaging:      "restoring beside the current data",
+	v1alpha1.BackupReverting:    "switching back to the previous data",
+	v1alpha1.BackupCleaning:     "deleting the unused copy of the data",
+	v1alpha1.BackupChecking:     "reading the data",
 	v1alpha1.BackupApplying:     "restoring the values and the spec",
 	v1alpha1.BackupStarting:     "starting the addon",
 }
@@ -122,6 +126,10 @@ func describe(task *apitype.BackupTask) string {
 	switch task.Spec.Action {
 	case v1alpha1.ActionList:
 		return "listing of backups"
+	case v1alpha1.ActionCheck, v1alpha1.ActionSync:
+		return strings.ToLower(string(task.Spec.Action)) + " of the repository"
+	case v1alpha1.ActionVerify:
+		return "trial restore of " + task.Spec.Addon
 	case v1alpha1.ActionSkip:
 		return "request to skip the backup of " + task.Spec.Addon
 	}
@@ -136,7 +144,7 @@ func isReadOnly(task *apitype.BackupTask) bool {
 // wait updates task until it has finished or needs confirmation. It returns an error if the task has failed.
 func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
 	err := r.poll(ctx, task, func() bool {
-		return task.Status.Phase.Finished() || (task.Status.Phase == v1alpha1.BackupPlanned && !task.Spec.Confirmed)
+		return task.Status.Phase.Finished() || blocked(task) || (task.Status.Phase == v1alpha1.BackupPlanned && !task.Spec.Confirmed)
 	})
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
@@ -145,10 +153,14 @@ func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
 		return fault.From(err).WithHint("%s", continueHint(task))
 	case err != nil:
 		return err
-	case task.Status.Phase == v1alpha1.BackupFailed:
+	case task.Status.Phase == v1alpha1.BackupFailed, blocked(task):
 		return failure(task)
 	}
 	return nil
+}
+
+func blocked(task *apitype.BackupTask) bool {
+	return task.Status.Phase == v1alpha1.BackupBlocked && task.Status.Message != ""
 }
 
 func continueHint(task *apitype.BackupTask) string {
@@ -161,7 +173,7 @@ func continueHint(task *apitype.BackupTask) string {
 
 func failure(task *apitype.BackupTask) error {
 	status := &task.Status
-	f := fault.New(fault.Refused, "the %s failed (%s): %s", describe(task), status.Reason, cmp.Or(status.Error, status.Message))
+	f := fault.New(fault.Refused, "the %s failed (%s): %s", describe(task), status.Reason, cmp.Or(status.Message, status.Error))
 	switch status.Reason {
 	case v1alpha1.BackupNotConfigured:
 		f.Code, f.Hint = fault.Unavailable, "backups need addonBackups.repository and a Secret; see docs/addons/backups.md"
@@ -186,16 +198,22 @@ func (r *taskRunner) printWarnings(warnings []string) {
 	}
 }
 
-// addCancel adds --cancel, which replaces the command's arguments and action.
 func addCancel(a *cmdutil.App, cmd *cobra.Command, f *Flags) {
-	name := cmd.Flags().String("cancel", "", "cancel the running `TASK`, as shown by zae addon status")
+	addTaskFlag(cmd, "cancel", "cancel the running `TASK`, as shown by zae addon status", func(ctx context.Context, name string) error {
+		return runCancel(ctx, a, name, f)
+	})
+}
+
+// addTaskFlag adds a flag that names a task, and replaces the command's arguments and action.
+func addTaskFlag(cmd *cobra.Command, flag, usage string, action func(context.Context, string) error) {
+	name := cmd.Flags().String(flag, "", usage)
 	checkArgs, run := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch {
-		case !cmd.Flags().Changed("cancel"):
+		case !cmd.Flags().Changed(flag):
 			return checkArgs(cmd, args)
-		case len(args) > 0 || cmdutil.FirstFlagExcept(cmd, []string{"cancel", "timeout"}) != "":
-			return fault.New(fault.Usage, "--cancel cannot be combined with NAME, or with flags other than --timeout and --output")
+		case len(args) > 0 || cmdutil.FirstFlagExcept(cmd, []string{flag, "timeout"}) != "":
+			return fault.New(fault.Usage, "--%s cannot be combined with NAME, or with flags other than --timeout and --output", flag)
 		case cmdutil.CheckName(*name) != nil:
 			return fault.New(fault.Usage, "invalid task name").WithHint("zae addon status NAME shows the running task")
 		}
@@ -205,7 +223,7 @@ func addCancel(a *cmdutil.App, cmd *cobra.Command, f *Flags) {
 		if *name == "" {
 			return run(cmd, args)
 		}
-		return runCancel(cmd.Context(), a, *name, f)
+		return action(cmd.Context(), *name)
 	}
 }
 
@@ -218,7 +236,9 @@ func runCancel(ctx context.Context, a *cmdutil.App, name string, f *Flags) error
 	if err != nil {
 		return err
 	}
-	if err := r.poll(ctx, task, func() bool { return false }); fault.CodeOf(err) != fault.NotFound {
+	if err := r.poll(ctx, task, func() bool { return blocked(task) }); err == nil {
+		return failure(task)
+	} else if fault.CodeOf(err) != fault.NotFound {
 		return fault.From(err).WithHint("the cancellation continues; to check: zae addon status %s", task.Spec.Addon)
 	}
 	return a.Print(f.Output, task, []string{name}, func() {
@@ -227,5 +247,23 @@ func runCancel(ctx context.Context, a *cmdutil.App, name string, f *Flags) error
 			return
 		}
 		a.Out.Printf("the %s was canceled\n", describe(task))
+	})
+}
+
+func runGiveUp(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
+	r, err := f.connect(ctx, a)
+	if err != nil {
+		return err
+	}
+	task, err := send(ctx, r, r.c.GiveUpRestore, name)
+	if err != nil {
+		return err
+	}
+	// A task that was also canceled is deleted when it ends.
+	if err := r.poll(ctx, task, func() bool { return task.Status.Phase.Finished() }); err != nil && fault.CodeOf(err) != fault.NotFound {
+		return err
+	}
+	return a.Print(f.Output, task, []string{name}, func() {
+		a.Out.Printf("the %s was given up; the addon starts on data that may be incomplete\n", describe(task))
 	})
 }

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"time"
@@ -17,6 +18,11 @@ func registerBackups(flags *pflag.FlagSet, o *addonbackup.Options) {
 	flags.StringVar(&o.Schedule, "backup-schedule", "", "`CRON` expression for backups, in UTC")
 	flags.StringVar(&o.Retention, "backup-retention", "30d", "`AGE` at which backups are deleted")
 	flags.DurationVar(&o.MaxDowntime, "backup-max-downtime", 30*time.Minute, "maximum `DURATION` for which a backup stops an addon")
+	flags.StringVar(&o.CheckSchedule, "backup-check-schedule", "", "`CRON` expression for checks of the repository, in UTC")
+	flags.Int32Var(&o.CheckPercent, "backup-check-percent", 5, "`PERCENT` of the data that a scheduled check reads")
+	flags.Func("backup-pods", "`JSON` with the nodeSelector, tolerations, hostAliases and resources of backup Jobs", func(text string) error {
+		return json.Unmarshal([]byte(text), &o.Pods)
+	})
 	flags.StringVar(&o.Image, "backup-image", "", "zae's `IMAGE`, for backup Jobs")
 	flags.StringVar(&o.ResticImage, "backup-restic-image", "", "`IMAGE` with restic")
 	flags.StringVar(&o.PostgresImage, "backup-postgres-image", "", "`IMAGE` with the tools for external PostgreSQL databases")

@@ -71,6 +71,7 @@ func (c addonController) Permissions() []operator.Permission {
 		const only = "with a backup repository: "
 		optional(group, tasks, only+"start backups", "no scheduled backups, and changes of version wait", "create")
 		optional("", "pods/log", only+"read the progress and results of backup Jobs", noBackups, "get")
+		optional("", "events", only+"report why a backup Job has no pod", "the task times out without the cause", "list")
 		optional(group, "zaentrumaddons", only+"restore a missing addon", "that restore fails", "create")
 		optional(services.GroupVersion.Group, "postgresclusters", only+"restore a missing service, unless `services.apiReadOnly` is set", "create the service first", "create")
 	}

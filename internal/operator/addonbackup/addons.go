@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/Masterminds/semver/v3"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -28,17 +30,39 @@ import (
 
 func (c *Controller) enabled() bool { return c != nil && c.options.Repository != "" }
 
-// Source enqueues an addon when the phase of one of its tasks changes.
+// Source enqueues an addon when the phase of one of its tasks changes, or the health of the repository.
 func (c *Controller) Source() source.Source {
-	return source.Func(func(_ context.Context, queue queue) error {
+	return source.Func(func(ctx context.Context, queue queue) error {
 		_, err := c.tasks.AddEventHandler(informer.Handler[*v1alpha1.ZaentrumBackupTask](func(before, after *v1alpha1.ZaentrumBackupTask) {
 			t := cmp.Or(after, before)
-			if t.Spec.Action != v1alpha1.ActionList && (before == nil || after == nil || before.Status.Phase != after.Status.Phase) {
+			if affectsAddon(t) && (before == nil || after == nil || before.Status.Phase != after.Status.Phase) {
 				queue.Add(reconcile.Request{NamespacedName: addonKey(t)})
+			}
+		}))
+		if err != nil {
+			return err
+		}
+		_, err = c.ledgers.AddEventHandler(informer.Handler[*corev1.ConfigMap](func(before, after *corev1.ConfigMap) {
+			var addons v1alpha1.ZaentrumAddonList
+			if !equality.Semantic.DeepEqual(healthOf(before), healthOf(after)) {
+				_ = c.cache.List(ctx, &addons, client.InNamespace(cmp.Or(after, before).Namespace)) // the next resync also reports it
+			}
+			for i := range addons.Items {
+				queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&addons.Items[i])})
 			}
 		}))
 		return err
 	})
+}
+
+func affectsAddon(t *v1alpha1.ZaentrumBackupTask) bool {
+	return slices.Contains([]v1alpha1.BackupAction{v1alpha1.ActionBackup, v1alpha1.ActionRestore, v1alpha1.ActionSkip}, t.Spec.Action)
+}
+
+func healthOf(object *corev1.ConfigMap) v1alpha1.RepositoryHealth {
+	l := decodeLedger(object)
+	l.Health.Error = cmp.Or(l.Health.Error, l.SyncError)
+	return l.Health
 }
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -46,7 +70,7 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // tasksOf returns the cached tasks of an addon, oldest first.
 func (c *Controller) tasksOf(a *v1alpha1.ZaentrumAddon) []*v1alpha1.ZaentrumBackupTask {
 	tasks := slices.DeleteFunc(c.tasks.ByIndex(indexAddon, client.ObjectKeyFromObject(a).String()), func(t *v1alpha1.ZaentrumBackupTask) bool {
-		return t.Spec.Action == v1alpha1.ActionList || cmp.Or(t.Status.AddonUID, a.UID) != a.UID
+		return !affectsAddon(t) || cmp.Or(t.Status.AddonUID, a.UID) != a.UID
 	})
 	slices.SortFunc(tasks, func(a, b *v1alpha1.ZaentrumBackupTask) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
@@ -60,7 +84,10 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 		return nil
 	}
 	s := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).DeepCopy()
-	s.Task = ""
+	s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = "", "", "", ""
+	if object := c.ledgers.Get(a.Namespace, ledgerName); object != nil {
+		s.Repository = healthOf(object)
+	}
 	keepNewer := func(kept **v1alpha1.Backup, b *v1alpha1.Backup) {
 		if *kept == nil || (*kept).Time.Before(&b.Time) {
 			*kept = b.DeepCopy()
@@ -74,23 +101,42 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 			}
 		case t.Spec.Action == v1alpha1.ActionRestore && status.Phase == v1alpha1.BackupSucceeded:
 			keepNewer(&s.Last, &status.Plan.Backup)
+			if status.Plan.Backup.AddonUID != a.UID {
+				s.RestoredFrom = status.Plan.Backup.ID
+			}
 		case t.Spec.Action == v1alpha1.ActionBackup && status.Phase == v1alpha1.BackupFailed && !status.Since.Before(s.FailedAt):
 			s.FailedAt, s.Error = status.Since.DeepCopy(), status.Error
 		}
-		if !t.Status.Phase.Finished() && t.Status.Phase != v1alpha1.BackupReading && t.Status.Phase != v1alpha1.BackupPlanned {
-			s.Task = cmp.Or(s.Task, t.Name)
+		if urgency(t.Status.Phase) > 0 && (s.Task == "" || urgency(t.Status.Phase) > urgency(s.TaskPhase)) {
+			s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = t.Name, t.Spec.Action, t.Status.Phase, ""
+			if t.Status.Phase == v1alpha1.BackupBlocked && t.Status.Restore != nil {
+				s.TaskMessage = t.Status.Restore.LastError
+			}
 		}
 	}
 	if s.Last != nil && s.FailedAt != nil && !s.Last.Time.Before(s.FailedAt) {
 		s.FailedAt, s.Error = nil, ""
 	}
-	switch next := c.options.nextRun(c.now()); {
+	switch next := nextRun(c.options.Schedule, c.now()); {
 	case s.Last != nil:
-		s.DueAt = c.options.nextRun(later(s.Last.Time, a.CreationTimestamp))
+		s.DueAt = nextRun(c.options.Schedule, later(s.Last.Time, a.CreationTimestamp))
 	case next == nil || s.DueAt == nil || next.Before(s.DueAt):
 		s.DueAt = next
 	}
 	return s
+}
+
+// urgency decides which task an addon's status names. It names none with 0.
+func urgency(phase v1alpha1.BackupPhase) int {
+	switch phase {
+	case v1alpha1.BackupReading, v1alpha1.BackupPlanned, v1alpha1.BackupSucceeded, v1alpha1.BackupFailed:
+		return 0
+	case "", v1alpha1.BackupPending:
+		return 1
+	case v1alpha1.BackupBlocked:
+		return 2
+	}
+	return 3
 }
 
 func later(a, b metav1.Time) time.Time {
@@ -195,8 +241,16 @@ func (r *run) cause() v1alpha1.BackupCause {
 
 // createTask starts a backup, once per key.
 func (c *Controller) createTask(ctx context.Context, a *v1alpha1.ZaentrumAddon, cause v1alpha1.BackupCause, key string) error {
-	t := &v1alpha1.ZaentrumBackupTask{Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: a.Name, Cause: cause}}
-	t.Namespace, t.Name = a.Namespace, fmt.Sprintf("%s-%.4x", a.Name, sha256.Sum256([]byte(string(a.UID)+key)))
+	spec := v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: a.Name, Cause: cause}
+	return c.startTask(ctx, a.Namespace, a.Name, string(a.UID)+key, spec)
+}
+
+func (c *Controller) startTask(ctx context.Context, namespace, prefix, key string, spec v1alpha1.BackupTaskSpec) error {
+	t := &v1alpha1.ZaentrumBackupTask{Spec: spec}
+	t.Namespace, t.Name = namespace, fmt.Sprintf("%s-%.4x", prefix, sha256.Sum256([]byte(key)))
+	if c.tasks.Get(namespace, t.Name) != nil {
+		return nil
+	}
 	return client.IgnoreAlreadyExists(c.live.Create(ctx, t))
 }
 
@@ -204,10 +258,15 @@ const scheduleInterval = 5 * time.Second
 
 // runSchedule starts the backups that are due, one at a time per namespace, so that a request never waits for all of them.
 func (c *Controller) runSchedule(ctx context.Context) error {
-	for c.enabled() && c.options.Schedule != "" && async.Sleep(ctx, scheduleInterval) {
+	for c.enabled() && async.Sleep(ctx, scheduleInterval) {
 		var addons v1alpha1.ZaentrumAddonList
-		if usable, _ := c.shard.Cache.Usable(); !usable || !c.tasks.Current() || c.shard.Cache.List(ctx, &addons, client.UnsafeDisableDeepCopy) != nil {
+		if usable, _ := c.shard.Cache.Usable(); !usable || !c.tasks.Current() || c.cache.List(ctx, &addons, client.UnsafeDisableDeepCopy) != nil {
 			continue
+		}
+		if c.ledgers.Current() && c.users.Current() {
+			if err := c.maintain(ctx, addons.Items); err != nil {
+				ctrl.LoggerFrom(ctx).Info("cannot record a removal, or start a check or a sync", "error", err.Error())
+			}
 		}
 		busy := map[string]bool{}
 		for _, t := range c.tasks.List() {
@@ -236,7 +295,7 @@ func (c *Controller) dueAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
 	s := c.Summary(a)
 	due := s.DueAt
 	if s.FailedAt != nil && !s.FailedAt.Before(due) {
-		due = c.options.nextRun(s.FailedAt.Time)
+		due = nextRun(c.options.Schedule, s.FailedAt.Time)
 	}
 	if due == nil || due.After(c.now()) || s.Task != "" {
 		return nil

@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -38,34 +40,25 @@ func (r *run) begin(ctx context.Context) error {
 	return r.putBlob(ctx, blobKey, []byte(rand.Text()))
 }
 
-// awaitTurn waits until no other task writes to the repository or uses the addon, and then captures the addon. Tasks take
-// turns because pruning needs the repository to itself.
+// awaitTurn waits until nothing else uses the repository or the addon, and then captures the addon.
 func (r *run) awaitTurn(ctx context.Context) error {
-	var tasks v1alpha1.ZaentrumBackupTaskList
-	if err := r.list(ctx, &tasks, nil); err != nil {
+	others, err := r.otherTasks(ctx)
+	if err != nil {
 		return err
 	}
-	for _, t := range tasks.Items {
-		idle := []v1alpha1.BackupPhase{"", v1alpha1.BackupReading, v1alpha1.BackupPlanned, v1alpha1.BackupPending}
-		// An undo can last as long as an outage, and a starting addon as long as its services.
-		sameAddon, independent := t.Spec.Addon == r.task.Spec.Addon, t.Status.Reason != "" || t.Status.Phase == v1alpha1.BackupStarting
-		over := t.Status.Phase.Finished() && len(t.Finalizers) == 0
-		if t.UID != r.task.UID && !over && !slices.Contains(idle, t.Status.Phase) && (sameAddon || !independent) {
-			return waitf("waiting for the %s of addon %s", strings.ToLower(string(t.Spec.Action)), t.Spec.Addon)
-		}
+	if err := r.awaitRepository(others); err != nil || !affectsAddon(r.task) {
+		return err
+	}
+	if err := r.awaitShared(others); err != nil {
+		return err
 	}
 	if r.addonRemoved() {
 		return failf(v1alpha1.BackupInterrupted, "the addon was removed")
 	}
 	if a := r.addon; a != nil {
 		r.task.Status.AddonUID, r.task.Status.Generation = a.UID, a.Generation
-		switch {
-		case a.Stopped():
-			return waitf("waiting for the addon to be started")
-		case a.AtomicOpen() && a.BackupWait() == "" && r.task.Spec.Cause != v1alpha1.CauseUpgrade:
-			return waitf("waiting for the addon's atomic install to end")
-		case slices.ContainsFunc(a.Status.Jobs, func(j v1alpha1.JobRun) bool { return !j.Deleted && j.State == v1alpha1.JobRunning }):
-			return r.failAfter(time.Hour, "waiting for the addon's Jobs to finish")
+		if err := r.awaitAddon(); err != nil {
+			return err
 		}
 	}
 	target, err := r.confirmedTarget(ctx)
@@ -73,12 +66,13 @@ func (r *run) awaitTurn(ctx context.Context) error {
 		return err
 	}
 	current, err := r.capture(ctx, target, nil)
-	if err != nil || current.Addon.UID == "" && len(current.Backup.Data)+len(current.Secrets) == 0 {
+	if err != nil {
 		return err
 	}
-	src := current.Addon.Spec.Chart
-	src.Digest = current.Digest
-	if archive, err := r.addons.Fetch(ctx, src); err != nil {
+	if current.Addon.UID == "" && len(current.Secrets)+len(r.task.Status.Plan.Replaces) == 0 { // a restore has nothing to save
+		return nil
+	}
+	if archive, err := r.fetch(ctx, current, current.Digest); err != nil {
 		current.Backup.LeftOut = append(current.Backup.LeftOut, leftOutChart)
 	} else if err := r.putBlob(ctx, blobChart, archive.Bytes); err != nil {
 		return err
@@ -93,38 +87,50 @@ const leftOutChart = "chart archive"
 
 // failAfter waits until the phase has lasted that long.
 func (r *run) failAfter(limit time.Duration, activity string) error {
-	if r.now().Sub(r.task.Status.Since.Time) > limit {
+	if r.elapsed() > limit {
 		return failf(v1alpha1.BackupTimedOut, "timed out after %s %s", limit, activity)
 	}
 	return waiting(activity)
 }
 
 // simpleJob runs a step that needs none of the addon's data.
-func (r *run) simpleJob(step, activity string, args ...string) job {
-	return job{step, activity, func(context.Context) (*corev1.PodSpec, error) {
-		return r.newPod(ownSettings(), step, nil, args...), nil
+func (r *run) simpleJob(step, activity string, tags []string, args ...string) job {
+	return job{step: step, activity: activity, pod: func(context.Context) (*corev1.PodSpec, error) {
+		return r.newPod(r.ownSettings(), step, tags, args...), nil
 	}}
 }
 
 func (r *run) prepare(ctx context.Context) error {
-	_, err := r.runJobs(ctx, r.simpleJob(stepPrepare, "opening the repository"))
-	return err
+	if jobs, err := r.precopyJobs(ctx); err != nil || len(jobs) == 1 {
+		return err
+	}
+	return r.runJobs(ctx, r.simpleJob(stepPrepare, "opening the repository", nil))
+}
+
+// precopyJobs returns the Jobs of the first pass. A single one also prepares the repository, which saves a Job.
+func (r *run) precopyJobs(ctx context.Context) (jobs []job, _ error) {
+	rec, err := r.requireRecord(ctx, blobDraft)
+	if err != nil || !rec.stops() {
+		return nil, err
+	}
+	for _, v := range rec.Volumes {
+		if !v.Empty && !v.exclusive() {
+			jobs = append(jobs, r.volumeJob(stepPrecopy, "copying", rec, v))
+		}
+	}
+	if len(jobs) == 1 {
+		jobs[0] = jobs[0].with("PREPARE", "true")
+	}
+	return jobs, nil
 }
 
 // precopy copies the files while the addon runs, so that only changes are left for the time that it is stopped.
 func (r *run) precopy(ctx context.Context) error {
-	rec, err := r.requireRecord(ctx, blobDraft)
+	jobs, err := r.precopyJobs(ctx)
 	if err != nil {
 		return err
 	}
-	var jobs []job
-	for _, v := range rec.Volumes {
-		if !v.Empty && !slices.Contains(v.Spec.AccessModes, corev1.ReadWriteOncePod) {
-			jobs = append(jobs, r.volumeJob(stepPrecopy, "copying", v, partTags(rec.Addon.Name, r.id(), partPrecopy)))
-		}
-	}
-	_, err = r.runJobs(ctx, jobs...)
-	return err
+	return r.runJobs(ctx, jobs...)
 }
 
 // stopAndCapture captures the addon again once it is stopped, since values may have changed during the first pass.
@@ -141,6 +147,9 @@ func (r *run) stopAndCapture(ctx context.Context) error {
 	}
 	target, err := r.loadRecord(ctx, blobTarget)
 	if err != nil {
+		return err
+	}
+	if err := r.checkNotShared(ctx, target); err != nil {
 		return err
 	}
 	current, err := r.capture(ctx, target, earlier)
@@ -161,21 +170,16 @@ func (r *run) save(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var jobs []job
 	for _, v := range rec.Volumes {
-		if !v.Empty {
-			jobs = append(jobs, r.volumeJob(stepSaveVolume, "saving", v, partTags(rec.Addon.Name, r.id(), v.part())))
-		}
 		if v.Pod.UnknownUser && !v.Empty {
 			r.warn("the files of %s are read and restored as user %d; set runAsUser in the chart to use the workload's", v.part(), *v.Pod.SecurityContext.RunAsUser)
 		}
 	}
-	for i := range rec.Services {
-		ref := rec.Services[i].Ref()
-		jobs = append(jobs, r.databaseJob(stepSaveDump, stepDump, "dumping", ref, partTags(rec.Addon.Name, r.id(), ref.String())))
-	}
+	jobs := jobsFor(rec,
+		func(v volume) job { return r.volumeJob(stepSaveVolume, "saving", rec, v) },
+		func(s *services.Service) job { return r.dumpJob(stepSaveDump, stepDump, "dumping", rec, s.Ref()) })
 	// The Jobs are read first, so that the check covers all of their time.
-	_, err = r.runJobs(ctx, jobs...)
+	err = r.runSaveJobs(ctx, jobs)
 	if rec.stops() {
 		if err := r.checkStopped(ctx); err != nil {
 			return err
@@ -185,6 +189,33 @@ func (r *run) save(ctx context.Context) error {
 		r.task.Status.DowntimeSeconds = int32(r.now().Sub(stopped.Time) / time.Second)
 	}
 	return err
+}
+
+// runSaveJobs reads a restore's safety backup back, since it may share damaged data with earlier backups. With
+// spec.allowUnsaved, it notes the failures in the status.
+func (r *run) runSaveJobs(ctx context.Context, jobs []job) error {
+	if !r.restores() {
+		return r.runJobs(ctx, jobs...)
+	}
+	for i := range jobs {
+		if jobs[i] = jobs[i].with("READ_BACK", "true"); r.task.Spec.AllowUnsaved {
+			jobs[i] = jobs[i].with("ALLOW_PARTIAL", "true")
+		}
+	}
+	outcomes, err := r.observeJobs(ctx, jobs...)
+	for i, o := range outcomes {
+		if !isFailure(o.err) || !r.task.Spec.AllowUnsaved {
+			continue
+		}
+		parts := &r.task.Status.Restore.Unsaved
+		if exit := decisiveExit(o.pods); exit != nil && exit.ExitCode == exitPartial {
+			parts = &r.task.Status.Restore.PartlySaved
+		}
+		*parts = distinct(append(*parts, jobs[i].part))
+		r.warn("the safety backup is incomplete: %v", o.err)
+		outcomes[i].err = nil
+	}
+	return cmp.Or(err, combine(outcomes))
 }
 
 // record completes the backup.
@@ -198,10 +229,18 @@ func (r *run) record(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	out, err := r.runForResult(ctx, job{stepRecord, "saving the resources", func(ctx context.Context) (*corev1.PodSpec, error) {
-		pod := r.newPod(ownSettings(), stepRecord, recordTags(rec))
-		blobs, err := r.projectBlobs(ctx, blobCurrent, blobChart)
-		mount(pod, &pod.Containers[0], "IN", "/in", corev1.VolumeSource{Projected: blobs})
+	progress := cmp.Or(r.task.Status.Restore, &v1alpha1.RestoreProgress{})
+	rec.Backup.Data = slices.DeleteFunc(rec.Backup.Data, func(part string) bool { return slices.Contains(progress.Unsaved, part) })
+	rec.Backup.LeftOut = append(rec.Backup.LeftOut, progress.Unsaved...)
+	for _, part := range progress.PartlySaved {
+		rec.Backup.LeftOut = append(rec.Backup.LeftOut, "unreadable parts of "+part)
+	}
+	out, err := r.runForResult(ctx, job{step: stepRecord, activity: "saving the resources", pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+		pod := r.newPod(r.ownSettings(), stepRecord, recordTags(rec))
+		err := r.mountBlobs(ctx, pod, blobCurrent, blobChart)
+		if r.restores() {
+			setEnv(&pod.Containers[0], "READ_BACK", "true")
+		}
 		setEnv(&pod.Containers[0], "TIME", rec.Backup.Time.UTC().Format(time.DateTime))
 		return r.withResult(pod), err
 	}})
@@ -214,6 +253,10 @@ func (r *run) record(ctx context.Context) error {
 		return failf(v1alpha1.BackupInterrupted, "snapshots of the backup were deleted before it was complete")
 	}
 	if !r.restores() && !r.addonRemoved() {
+		r.warnOfLimits(complete[i], rec)
+		if healthOf(r.ledgers.Get(r.task.Namespace, ledgerName)).DamagedAt != nil {
+			r.warn("the repository is damaged, and this backup may be too; try it with zae addon backups %s --verify", r.addon.Name)
+		}
 		expired := expiredSnapshots(out.Snapshots, r.addon, r.options.expiry(r.now()), r.now())
 		if err := r.putBlob(ctx, blobExpired, []byte(strings.Join(expired[:min(len(expired), maxPruned)], " "))); err != nil {
 			return err
@@ -229,7 +272,7 @@ const maxPruned = 1000
 func (r *run) prune(ctx context.Context) error {
 	expired, err := r.getBlob(ctx, blobExpired)
 	if len(expired) > 0 {
-		_, err = r.runJobs(ctx, r.simpleJob(stepPrune, "deleting unneeded snapshots", strings.Fields(string(expired))...))
+		err = r.runJobs(ctx, r.simpleJob(stepPrune, "deleting unneeded snapshots", nil, strings.Fields(string(expired))...))
 	}
 	return err
 }

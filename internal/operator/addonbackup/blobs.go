@@ -12,12 +12,17 @@ import (
 
 // A task keeps what is secret or too large for its status in blobs. Each is split over Secrets of the task.
 const (
-	blobDraft   = "draft.json"  // the record from before the addon was stopped
-	blobCurrent = "record.json" // the record that the task saves
-	blobTarget  = "target.json" // the record that it restores
-	blobChart   = "chart.tgz"
-	blobExpired = "expired" // the snapshots to delete
-	blobKey     = "key"     // encrypts the results of Jobs
+	blobDraft       = "draft.json"  // the record from before the addon was stopped
+	blobCurrent     = "record.json" // the record that the task saves
+	blobTarget      = "target.json" // the record that it restores
+	blobChart       = "chart.tgz"
+	blobExpired     = "expired" // the snapshots to delete
+	blobKey         = "key"     // encrypts the results of Jobs
+	blobTargetChart = "target.tgz"
+	blobUsers       = "users"
+	blobDigest      = "digest"    // of what a Sync saves
+	blobPassword    = "password-" // followed by the name of a service
+	blobPasswd      = "passwd"
 
 	chunkSize = 900 << 10
 	chunkKey  = "data"
@@ -32,6 +37,9 @@ func (r *run) putBlob(ctx context.Context, blob string, data []byte) error {
 	for i := 0; i <= len(data)/chunkSize; i++ {
 		s := &corev1.Secret{ObjectMeta: r.objectMeta(""), Data: map[string][]byte{chunkKey: data[i*chunkSize : min(len(data), (i+1)*chunkSize)]}}
 		s.Name = r.chunkName(blob, i)
+		if r.restores() { // a restore that is deleted in the foreground needs them to switch back
+			s.OwnerReferences = nil
+		}
 		if err := r.live.Delete(ctx, s); client.IgnoreNotFound(err) != nil {
 			return err
 		}
@@ -59,13 +67,13 @@ func (r *run) getBlob(ctx context.Context, blob string) ([]byte, error) {
 	return bytes.Join(chunks, nil), err
 }
 
-// projectBlobs returns a volume with the files BLOB.NNN, and skips blobs that do not exist.
-func (r *run) projectBlobs(ctx context.Context, blobs ...string) (*corev1.ProjectedVolumeSource, error) {
+// mountBlobs mounts the files BLOB.NNN, and skips blobs that do not exist.
+func (r *run) mountBlobs(ctx context.Context, pod *corev1.PodSpec, blobs ...string) error {
 	volume := &corev1.ProjectedVolumeSource{}
 	for _, blob := range blobs {
 		chunks, err := r.getChunks(ctx, blob)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		for i := range chunks {
 			name := r.chunkName(blob, i)
@@ -75,13 +83,18 @@ func (r *run) projectBlobs(ctx context.Context, blobs ...string) (*corev1.Projec
 			}})
 		}
 	}
-	return volume, nil
+	mount(pod, &pod.Containers[0], "IN", "/in", corev1.VolumeSource{Projected: volume})
+	return nil
 }
 
 // fromBlob returns a variable with the content of a short blob.
 func (r *run) fromBlob(name, blob string) corev1.EnvVar {
+	return fromSecret(name, r.chunkName(blob, 0), chunkKey)
+}
+
+func fromSecret(name, secret, key string) corev1.EnvVar {
 	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
-		LocalObjectReference: corev1.LocalObjectReference{Name: r.chunkName(blob, 0)}, Key: chunkKey,
+		LocalObjectReference: corev1.LocalObjectReference{Name: secret}, Key: key,
 	}}}
 }
 

@@ -25,6 +25,10 @@ func (r *run) capture(ctx context.Context, target, earlier *record) (*record, er
 	rec := &record{Format: recordFormat, Backup: v1alpha1.Backup{
 		ID: r.id(), Addon: r.task.Spec.Addon, Time: metav1.NewTime(r.now()), Cause: r.cause(),
 	}}
+	var err error
+	if rec.Backup.Installation, err = r.installation(ctx); err != nil {
+		return nil, err
+	}
 	var claims []string
 	var refs []services.Ref
 	if a := r.addon; a != nil && a.Status.LastAppliedChart != nil {
@@ -36,6 +40,7 @@ func (r *run) capture(ctx context.Context, target, earlier *record) (*record, er
 		rec.Addon.UID, rec.Addon.Generation, rec.Digest = a.UID, a.Generation, a.Status.LastAppliedChart.Digest
 		rec.Backup.Version, rec.Backup.Revision = a.DeployedVersion(), a.Status.History[0].Revision
 		rec.Backup.Live = !r.restores() && (r.task.Spec.Live || a.Annotations[v1alpha1.AnnotationLiveBackup] == "true")
+		rec.RestoredFrom = r.Summary(a).RestoredFrom
 		claims = slices.Clone(a.Status.VolumeClaims)
 	} else {
 		rec.Addon, rec.Digest, rec.Backup.Version = *target.Addon.DeepCopy(), target.Digest, target.Backup.Version
@@ -60,7 +65,7 @@ func (r *run) capture(ctx context.Context, target, earlier *record) (*record, er
 	if err := r.captureValues(ctx, rec); err != nil {
 		return nil, err
 	}
-	if err := r.captureVolumes(ctx, rec, slices.Compact(slices.Sorted(slices.Values(claims))), known); err != nil {
+	if err := r.captureVolumes(ctx, rec, distinct(claims), known); err != nil {
 		return nil, err
 	}
 	slices.SortFunc(refs, func(a, b services.Ref) int { return cmp.Compare(a.String(), b.String()) })
@@ -125,7 +130,7 @@ func (r *run) captureVolumes(ctx context.Context, rec *record, claims []string, 
 		switch {
 		case err != nil:
 			return err
-		case r.restores() && (claim == nil || terminating(claim) && r.addon == nil):
+		case r.restores() && claim == nil, r.creates(claimPrefix + name), r.restores() && terminating(claim) && r.addon == nil:
 			continue
 		case claim == nil, terminating(claim):
 			return failf(v1alpha1.BackupUnavailable, "PVC %s does not exist or is being deleted", name)
@@ -178,7 +183,7 @@ func (r *run) captureServices(ctx context.Context, rec *record, refs []services.
 		switch {
 		case err != nil:
 			return err
-		case r.restores() && (s == nil || s.Status.Binding == nil):
+		case r.restores() && (s == nil || s.Status.Binding == nil), r.creates(ref.String()):
 			continue
 		case s == nil:
 			return failf(v1alpha1.BackupUnavailable, "service %s does not exist", ref)

@@ -11,8 +11,11 @@ import (
 	"errors"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/fields"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,7 +44,11 @@ type Controller struct {
 	addons  Addons
 	shard   *operator.Shard
 	live    client.Client
-	pods    corev1client.PodsGetter
+	cache   client.Reader
+	events  events.EventRecorder
+	logs    func(context.Context, *corev1.Pod, *corev1.PodLogOptions) ([]byte, error)
+	ledgers *informer.Informer[*corev1.ConfigMap]
+	users   *informer.Informer[*corev1.ConfigMap]
 	tasks   *informer.Informer[*v1alpha1.ZaentrumBackupTask]
 	now     func() time.Time
 }
@@ -54,7 +61,18 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 	if err != nil {
 		return nil, err
 	}
-	c := &Controller{options: o, addons: addons, shard: s, live: s.Live, pods: pods, now: now}
+	c := &Controller{options: o, addons: addons, shard: s, live: s.Live, cache: s.Cache, events: s.Events(), now: now}
+	c.logs = func(ctx context.Context, pod *corev1.Pod, options *corev1.PodLogOptions) ([]byte, error) {
+		return pods.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
+	}
+	watchConfigMap := func(name string) *informer.Informer[*corev1.ConfigMap] {
+		named := toolscache.NewListWatchFromClient(pods.RESTClient(), "configmaps", s.Namespace, fields.OneTermEqualSelector("metadata.name", name))
+		return informer.New(named, informer.Options[*corev1.ConfigMap]{Name: name})
+	}
+	c.ledgers, c.users = watchConfigMap(ledgerName), watchConfigMap(usersName)
+	if c.enabled() {
+		err = errors.Join(s.Manager.Add(c.ledgers), s.Manager.Add(c.users))
+	}
 	c.tasks = informer.New(lenient.ListWatch(s.Live, s.Namespace, &v1alpha1.ZaentrumBackupTaskList{}), informer.Options[*v1alpha1.ZaentrumBackupTask]{
 		Name: "zaentrumbackuptasks",
 		Indexers: toolscache.Indexers{indexAddon: func(t any) ([]string, error) {
@@ -62,7 +80,7 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 		}},
 	})
 	return c, errors.Join(
-		s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
+		err, s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
 		b.WatchesRawSource(&source.Informer{Informer: c.tasks, Handler: &handler.EnqueueRequestForObject{}}).
 			Watches(resources.New(resources.ClaimKind), handler.EnqueueRequestsFromMapFunc(c.tasksOfTerminating)).Complete(c),
 	)
@@ -105,7 +123,7 @@ func (c *Controller) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // expire deletes a finished task when it is due, and until then the Jobs that block the deletion of a PVC.
 func (r *run) expire(ctx context.Context) (ctrl.Result, error) {
 	ttl := taskTTL
-	if r.task.Spec.Action == v1alpha1.ActionList {
+	if r.task.Spec.Action == v1alpha1.ActionList || r.task.Spec.Action == v1alpha1.ActionSync {
 		ttl = listTTL
 	}
 	remaining := r.task.Status.Since.Add(ttl).Sub(r.now())

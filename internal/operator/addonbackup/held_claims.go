@@ -32,7 +32,7 @@ func (c *Controller) tasksOfTerminating(_ context.Context, claim client.Object) 
 
 // releaseClaims deletes the Jobs of a finished task that mount a Terminating PVC. It reports whether it has postponed that.
 func (r *run) releaseClaims(ctx context.Context) (postponed bool, _ error) {
-	claims, err := resources.ListCached(ctx, r.shard.Cache, addonKey(r.task), resources.ClaimKind, client.UnsafeDisableDeepCopy)
+	claims, err := resources.ListCached(ctx, r.cache, addonKey(r.task), resources.ClaimKind, client.UnsafeDisableDeepCopy)
 	var names []string
 	for i := range claims {
 		switch claim := &claims[i]; {
@@ -60,13 +60,12 @@ func mounts(claims ...string) func(*batchv1.Job) bool {
 
 // abandoned reports whether the task is a restore that created the PVC and then failed.
 func (r *run) abandoned(claim string) bool {
-	plan := r.task.Status.Plan
-	return r.in(v1alpha1.BackupFailed) && plan != nil && slices.Contains(plan.Creates, claimPrefix+claim)
+	return r.in(v1alpha1.BackupFailed) && r.creates(claimPrefix+claim)
 }
 
 // claimsNeeded reports whether the addon or another restore may be waiting to create its PVCs.
 func (r *run) claimsNeeded(ctx context.Context) bool {
 	key := addonKey(r.task)
 	provisions := func(t *v1alpha1.ZaentrumBackupTask) bool { return t.Status.Phase == v1alpha1.BackupProvisioning }
-	return r.shard.Cache.Get(ctx, key, &v1alpha1.ZaentrumAddon{}) == nil || slices.ContainsFunc(r.tasks.ByIndex(indexAddon, key.String()), provisions)
+	return r.cache.Get(ctx, key, &v1alpha1.ZaentrumAddon{}) == nil || slices.ContainsFunc(r.tasks.ByIndex(indexAddon, key.String()), provisions)
 }

@@ -1,4 +1,4 @@
-# Runs one step of a backup task; the first argument names it. failure.go explains the exit codes. The variables WORK, IN,
+# Runs one step with restic; the first argument names it. failure.go explains the exit codes. The variables WORK, IN,
 # PIPE and DATA are directories, TAGS selects or marks a snapshot, and HOST is the namespace.
 set -u
 export LC_ALL=C TMPDIR="$WORK" RESTIC_CACHE_DIR="$WORK/cache" RESTIC_PROGRESS_FPS=0.5
@@ -6,6 +6,8 @@ export LC_ALL=C TMPDIR="$WORK" RESTIC_CACHE_DIR="$WORK/cache" RESTIC_PROGRESS_FP
 exec 3</dev/null
 limit=0
 no_bucket='bucket does not exist'
+corrupt='ciphertext verification failed|(invalid|wrong) data returned|not found in (the )?(repository|index)'
+missing='<(data|index)/.*(does not exist|no such file|too short)|repository contains errors|packs from index missing|index is not complete'
 
 # restic removes its lock when it is terminated.
 child=
@@ -40,113 +42,110 @@ reported() { grep -Eiq "$1" "$WORK/errors"; }
 # fail exits with the code for restic's last error.
 fail() {
 	case $code in 3 | 10 | 11 | 12) exit $code ;; esac
+	! reported "$corrupt" || exit 24
 	! reported 'access ?denied|access ?key|signature|no credentials|unauthorized|forbidden|AuthenticationFailed' || exit 20
 	! reported 'no space left|quota|insufficient storage|storage ?full|minimum free' || exit 21
 	! reported 'did not respond|dial tcp|connection re|timeout|certificate|unavailable|bad gateway|internal (server )?error' || exit 22
+	! reported "$missing" || exit 24
 	! reported 'no snapshot found' || exit 23
 	exit 1
 }
 
 run() { attempt "$@" || fail; }
 save() { attempt backup --json --retry-lock 1m --host "$HOST" --tag "$TAGS" "$@"; }
-list() { run snapshots --json --no-lock --tag "$LISTED" >"$WORK/result/snapshots.json"; }
+list() { run snapshots --json --no-lock --tag "$LISTED" --tag part=installation >"$WORK/result/snapshots.json"; }
 
-PSQL='psql --no-psqlrc --no-password --quiet --no-align --tuples-only --set ON_ERROR_STOP=1 --set VERBOSITY=terse'
+# read_back reads a whole snapshot from the storage. restic checks the hash of everything that it reads.
+read_back() { run dump --no-lock --no-cache --host "$HOST" --tag "$TAGS" latest / >/dev/null; }
 
-# The Service of a new database can take a moment to route to it.
-connect() {
-	for _ in 1 2 3 4 5 6 7 8 9 10; do
-		! pg_isready --quiet --dbname "$DATABASE" || break
-		sleep 1
-	done
-	$PSQL --dbname "$DATABASE" --command SELECT >/dev/null || exit 30
-}
-
-# statements prints the SQL that replaces the database. pg_restore prints COMMIT only after it has read the whole dump.
-statements() {
-	cat <<'EOF'
-SET client_min_messages = error;
-SET statement_timeout = 0;
-SET lock_timeout = '60s';
-BEGIN;
-SELECT current_setting('is_superuser') AS superuser \gset
-\if :superuser
-SELECT format('DROP SCHEMA %I CASCADE', nspname) FROM pg_namespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema' \gexec
-SELECT lo_unlink(oid) FROM pg_largeobject_metadata;
-\else
-DROP OWNED BY CURRENT_USER CASCADE;
-\endif
-SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL \gexec
-EOF
-	# Only their owner may comment on these objects, and servers before version 17 have no transaction_timeout.
-	{ pg_restore --single-transaction --no-owner --no-privileges --no-tablespaces --file - <&3 || : >"$WORK/incomplete"; } |
-		sed -e '/^COPY .* FROM stdin;$/,/^\\\.$/b' -e '/^SET transaction_timeout/d' -e '/^COMMENT ON EXTENSION .*;$/d' \
-			-e '/^COMMENT ON SCHEMA public .*;$/d' -e '/^CREATE SCHEMA public;$/d'
-	echo 'ANALYZE;'
-}
-
-# restic and PostgreSQL's tools run in two containers, so that no dump can reach the repository's credentials. Each opens
-# the pipe first, so that its exit ends the other.
-pipe() { mkfifo "$PIPE/dump" 2>/dev/null || [ -p "$PIPE/dump" ]; }
-
-mkdir -p "$WORK/result"
-case $1 in
-prepare)
+# prepare creates the repository, unless an argument is passed, and removes abandoned locks.
+prepare() {
 	limit=45
-	attempt list locks --no-lock --quiet >"$WORK/locks" || { [ $code -eq 10 ] && run init || fail; }
+	if ! attempt list locks --no-lock --quiet >"$WORK/locks"; then
+		[ $code -eq 10 ] && [ $# -eq 0 ] || fail
+		run init
+	fi
 	# Tasks take turns, so a lock with this host name is from a Job that was killed. restic decides about any other.
 	own=--remove-all
 	while read -r lock; do
 		attempt cat lock --no-lock "$lock" | grep -q "\"hostname\": *\"$(uname -n)\"" || own=
 	done <"$WORK/locks"
 	[ ! -s "$WORK/locks" ] || run unlock $own
-	;;
-read)
-	limit=45
-	run cat config --no-lock >/dev/null
 	limit=0
-	list
-	[ -z "$TAGS" ] || run dump --no-lock --host "$HOST" --tag "$TAGS" latest /record.json >"$WORK/result/record.json"
-	;;
-precopy | save-volume)
-	# Files vanish while the addon runs, so only the second pass must be complete.
-	save --exclude "$DATA/lost+found" "$DATA" || { [ "$1" = precopy ] && [ $code -eq 3 ]; } || fail
-	;;
-restore-volume)
-	run restore --json --no-lock --host "$HOST" --tag "$TAGS" --delete --sparse --verify --exclude /lost+found --target "$DATA" "latest:$DATA"
-	sync
-	;;
-record)
+}
+
+# save_blobs joins the chunks in IN, and saves the files.
+save_blobs() {
 	mkdir "$WORK/record" && cd "$WORK/record" || exit 1
 	for part in "$IN"/*; do
 		name=${part##*/}
 		cat "$part" >>"${name%.*}" || exit 1
 	done
-	save --time "$TIME" ./* || fail
+	save "$@" ./* || fail
+}
+
+as_json() { printf '"' && base64 <"$1" | tr -d '\n' && printf '"'; }
+
+# read_users prints the newest users of each installation.
+read_users() {
+	printf '{"": null'
+	for tag in $(grep -Eo '"users=[0-9a-f]{8}"' "$WORK/result/snapshots.json" | tr -d '"' | sort -u); do
+		if attempt dump --no-lock --host "$HOST" --tag "$tag" latest /users >"$WORK/users"; then
+			printf ', "%s": ' "${tag#users=}" && as_json "$WORK/users"
+		else
+			reported "$corrupt|$missing|no snapshot found" || fail
+		fi
+	done
+	printf '}'
+}
+
+# postgres.sh has the other end of the pipe.
+pipe() { mkfifo "$PIPE/dump" 2>/dev/null || [ -p "$PIPE/dump" ]; }
+
+mkdir -p "$WORK/result"
+case $1 in
+prepare) prepare ;;
+read)
+	limit=45
+	run cat config --no-lock >/dev/null
+	limit=0
 	list
+	[ -n "$TAGS" ] || exit 0
+	run dump --no-lock --host "$HOST" --tag "$TAGS" latest /record.json >"$WORK/result/record.json"
+	if attempt dump --no-lock --host "$HOST" --tag "$TAGS" latest /chart.tgz >"$WORK/chart" && [ "$(wc -c <"$WORK/chart")" -le 1048576 ]; then
+		as_json "$WORK/chart" >"$WORK/result/chart.json"
+	fi
+	read_users >"$WORK/result/users.json"
+	;;
+read-back) read_back ;;
+record)
+	save_blobs --time "$TIME"
+	[ -z "${READ_BACK:-}" ] || read_back
+	list
+	;;
+sync)
+	prepare
+	save_blobs
+	attempt forget --quiet --host "$HOST" --tag "$2" --keep-last 10 # a repository may be append-only
+	;;
+check)
+	prepare existing
+	run check --retry-lock 1m --read-data-subset "$2"
 	;;
 prune)
 	shift
 	run forget --quiet --retry-lock 1m --prune "$@"
-	;;
-dump)
-	pipe && exec 4>"$PIPE/dump" || exit 1
-	connect
-	pg_dump --no-password --dbname "$DATABASE" --format custom --compress 0 --no-publications --no-subscriptions --no-security-labels \
-		--lock-wait-timeout 60000 >&4 || exit 31
+	exit
 	;;
 save-dump)
 	pipe && exec 3<"$PIPE/dump" || exit 1
+	read -r found <&3 || exit 3
+	TAGS=$TAGS$found
 	save --stdin --stdin-filename "$DATA" || fail
+	[ -z "${READ_BACK:-}" ] || read_back
 	;;
 read-dump)
 	pipe && exec 4>"$PIPE/dump" || exit 1
 	run dump --no-lock --host "$HOST" --tag "$TAGS" latest "$DATA" >&4
-	;;
-restore-dump)
-	pipe && exec 3<"$PIPE/dump" || exit 1
-	connect
-	statements | $PSQL --dbname "$DATABASE" --output /dev/null --file - && [ ! -e "$WORK/incomplete" ] || exit 32
-	cat <&3 >/dev/null
 	;;
 esac

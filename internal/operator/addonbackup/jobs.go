@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -23,6 +24,7 @@ import (
 // job is a Job that a phase needs.
 type job struct {
 	step     string
+	part     string // the PVC or the database that it saves or overwrites
 	activity string // such as "copying pvc/files"
 	pod      func(context.Context) (*corev1.PodSpec, error)
 }
@@ -34,42 +36,135 @@ const (
 	progressAfter = 4 * time.Second
 )
 
-// runJobs runs Jobs side by side, and returns their pods once all have succeeded. No Job is retried: a part must have only
-// one snapshot, and a volume only one writer.
-func (r *run) runJobs(ctx context.Context, jobs ...job) ([]corev1.Pod, error) {
-	var existing batchv1.JobList
-	var pods corev1.PodList
-	if err := cmp.Or(r.list(ctx, &existing, r.labels()), r.list(ctx, &pods, r.labels())); err != nil {
-		return nil, err
+// with returns the Job with a further variable in its containers.
+func (j job) with(name, value string) job {
+	build := j.pod
+	j.pod = func(ctx context.Context) (*corev1.PodSpec, error) {
+		pod, err := build(ctx)
+		for i := 0; err == nil && i < len(pod.Containers); i++ {
+			setEnv(&pod.Containers[i], name, value)
+		}
+		return pod, err
 	}
+	return j
+}
+
+// jobOutcome is the state of a Job. err is like the result of a step.
+type jobOutcome struct {
+	pods []corev1.Pod
+	err  error
+}
+
+// rolledBack reports whether a dump is known not to have been committed.
+func (o jobOutcome) rolledBack() bool {
+	return isFailure(o.err) && len(o.pods) == 1 && slices.ContainsFunc(o.pods[0].Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		exit := c.State.Terminated
+		return exit != nil && (exit.ExitCode == exitNoConnection || exit.ExitCode == exitRejected)
+	})
+}
+
+// runJobs runs Jobs side by side until all have succeeded, or one has failed.
+func (r *run) runJobs(ctx context.Context, jobs ...job) error {
+	outcomes, err := r.observeJobs(ctx, jobs...)
+	if err != nil {
+		return err
+	}
+	return combine(outcomes)
+}
+
+func combine(outcomes []jobOutcome) error {
 	var activities []string
-	for i, j := range jobs {
-		meta := r.objectMeta(fmt.Sprintf("%s-%d-%d", j.step, i, r.task.Status.Attempt))
-		n := slices.IndexFunc(existing.Items, func(e batchv1.Job) bool { return e.Name == meta.Name })
-		own := slices.DeleteFunc(slices.Clone(pods.Items), func(p corev1.Pod) bool { return p.Labels[batchv1.JobNameLabel] != meta.Name })
-		switch {
-		case n < 0 && len(own) > 0, n >= 0 && existing.Items[n].DeletionTimestamp != nil:
-			return nil, failf(v1alpha1.BackupJobFailed, "%s: Job %s was deleted", j.activity, meta.Name)
-		case n < 0:
-			if err := r.createJob(ctx, meta, j); err != nil {
-				return nil, err
-			}
-			activities = append(activities, j.activity)
-		case slices.ContainsFunc(own, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodSucceeded }):
-		case slices.ContainsFunc(own, operator.HasExited), existing.Items[n].Status.Failed+existing.Items[n].Status.Succeeded > 0:
-			return nil, j.explain(own)
-		default:
-			progress, err := r.progress(ctx, &existing.Items[n], own)
-			if err != nil {
-				return nil, failf(v1alpha1.BackupTimedOut, "%s: %v", j.activity, err)
-			}
-			activities = append(activities, j.activity+progress)
+	for _, o := range outcomes {
+		if isFailure(o.err) {
+			return o.err
+		}
+		if o.err != nil {
+			activities = append(activities, o.err.Error())
 		}
 	}
 	if len(activities) > 0 {
-		return nil, waiting(strings.Join(activities, "; "))
+		return waiting(strings.Join(activities, "; "))
 	}
-	return pods.Items, nil
+	return nil
+}
+
+// observeJobs creates the Jobs that do not exist, once those of earlier attempts have exited. Kubernetes retries none: a
+// volume must have only one writer.
+func (r *run) observeJobs(ctx context.Context, jobs ...job) (outcomes []jobOutcome, _ error) {
+	var existing batchv1.JobList
+	if err := r.list(ctx, &existing, r.labels()); err != nil {
+		return nil, err
+	}
+	var pods corev1.PodList
+	if err := r.list(ctx, &pods, r.labels()); err != nil {
+		return nil, err
+	}
+	earlier := func(name string) bool { return attemptOf(name) < r.task.Status.Attempt }
+	for i := range existing.Items {
+		if j := &existing.Items[i]; earlier(j.Name) && !r.keepsLog(j, pods.Items) {
+			if err := r.deleteJob(ctx, j); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool { return earlier(p.Labels[batchv1.JobNameLabel]) && !operator.HasExited(p) }) {
+		return nil, r.failAfter(shortTimeout, "waiting for the pods of the previous attempt to terminate")
+	}
+	for i, j := range jobs {
+		meta := r.objectMeta(fmt.Sprintf("%s-%d-%d", j.step, i, r.task.Status.Attempt))
+		n := slices.IndexFunc(existing.Items, func(e batchv1.Job) bool { return e.Name == meta.Name })
+		o := jobOutcome{pods: podsOf(meta.Name, pods.Items)}
+		switch {
+		case n < 0 && len(o.pods) > 0, n >= 0 && existing.Items[n].DeletionTimestamp != nil:
+			o.err = failf(v1alpha1.BackupJobFailed, "%s: Job %s was deleted", j.activity, meta.Name)
+		case n < 0:
+			if o.err = r.createJob(ctx, meta, j); o.err == nil {
+				o.err = waiting(j.activity)
+			}
+		case slices.ContainsFunc(o.pods, succeeded):
+		case slices.ContainsFunc(o.pods, operator.HasExited), existing.Items[n].Status.Failed+existing.Items[n].Status.Succeeded > 0:
+			o.err = j.explain(o.pods)
+		default:
+			progress, failed := r.progress(ctx, &existing.Items[n], o.pods)
+			if o.err = waiting(j.activity + progress); failed != nil {
+				o.err = failf(failed.reason, "%s: %s", j.activity, failed.message)
+			}
+		}
+		outcomes = append(outcomes, o)
+	}
+	return outcomes, nil
+}
+
+func attemptOf(jobName string) int32 {
+	n, _ := strconv.ParseInt(jobName[strings.LastIndex(jobName, "-")+1:], 10, 32) // observeJobs has named the Job
+	return int32(n)
+}
+
+func podsOf(jobName string, pods []corev1.Pod) []corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(p corev1.Pod) bool { return p.Labels[batchv1.JobNameLabel] != jobName })
+}
+
+// succeeded does not wait for the pod's phase, which the kubelet reports only after it has removed the sandbox.
+func succeeded(pod corev1.Pod) bool {
+	statuses := pod.Status.ContainerStatuses
+	unfinished := func(c corev1.ContainerStatus) bool {
+		return c.State.Terminated == nil || c.State.Terminated.ExitCode != 0
+	}
+	return pod.Status.Phase == corev1.PodSucceeded || (len(statuses) > 0 && !slices.ContainsFunc(statuses, unfinished))
+}
+
+// refusal returns why the cluster has refused a Job's pod, which only an event records, and whether waiting cannot help.
+func (r *run) refusal(ctx context.Context, j *batchv1.Job) (cause string, final bool) {
+	var events corev1.EventList
+	_ = r.live.List(ctx, &events, client.InNamespace(j.Namespace), client.MatchingFields{"involvedObject.name": j.Name}) // optional
+	for _, event := range events.Items {
+		if event.Reason == "FailedCreate" {
+			_, cause, final = strings.Cut(event.Message, "is forbidden: ")
+			// Other pods may free their share of a quota.
+			return cmp.Or(cause, event.Message), final && !strings.HasPrefix(cause, "exceeded quota")
+		}
+	}
+	return "", false
 }
 
 func (r *run) createJob(ctx context.Context, meta metav1.ObjectMeta, j job) error {
@@ -79,10 +174,14 @@ func (r *run) createJob(ctx context.Context, meta metav1.ObjectMeta, j job) erro
 	}
 	// restic's locks name the host, which thus identifies this namespace of this cluster.
 	secret := &corev1.Secret{}
-	if found, err := r.get(ctx, r.options.Secret, secret); !found {
-		return cmp.Or[error](err, failf(v1alpha1.BackupNotConfigured, "Secret %s was deleted", r.options.Secret))
+	switch found, err := r.get(ctx, r.options.Secret, secret); {
+	case err != nil:
+		return err
+	case found:
+		pod.Hostname = "zae-" + string(secret.UID)
+	case slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == containerRestic }):
+		return failf(v1alpha1.BackupNotConfigured, "Secret %s was deleted", r.options.Secret)
 	}
-	pod.Hostname = "zae-" + string(secret.UID)
 	err = r.live.Create(ctx, &batchv1.Job{ObjectMeta: meta, Spec: batchv1.JobSpec{
 		BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: r.labels()}, Spec: *pod},
 	}})
@@ -93,13 +192,20 @@ func (r *run) createJob(ctx context.Context, meta metav1.ObjectMeta, j job) erro
 }
 
 // progress describes a Job that has not finished, and fails if it is taking too long to start.
-func (r *run) progress(ctx context.Context, j *batchv1.Job, pods []corev1.Pod) (string, error) {
+func (r *run) progress(ctx context.Context, j *batchv1.Job, pods []corev1.Pod) (string, *failure) {
 	age := r.now().Sub(j.CreationTimestamp.Time)
 	started := len(pods) > 0 && (pods[0].Status.Phase != corev1.PodPending ||
 		slices.ContainsFunc(pods[0].Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running != nil }))
-	switch problem := health.PodProblem(pods); {
+	problem, final := health.PodProblem(pods), false
+	if len(pods) == 0 {
+		problem, final = r.refusal(ctx, j)
+	}
+	switch {
+	case final:
+		return "", failf(v1alpha1.BackupUnavailable, "the cluster refuses the pod: %s; addonBackups.resources sets its resources", problem)
 	case !started && age > startTimeout:
-		return "", fmt.Errorf("the Job %s did not start within %s: %s", j.Name, startTimeout, cmp.Or(problem, "see the namespace's events"))
+		return "", failf(v1alpha1.BackupTimedOut, "the Job %s did not start within %s: %s",
+			j.Name, startTimeout, cmp.Or(problem, "see the namespace's events"))
 	case !started && problem != "":
 		return ": " + problem, nil
 	case !started, age < progressAfter:
@@ -128,18 +234,17 @@ func (r *run) readLog(ctx context.Context, pod *corev1.Pod, container string) ([
 	}
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	return r.pods.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
+	return r.logs(ctx, pod, options)
 }
 
-// runForResult runs a Job whose pod was passed through withResult.
-func (r *run) runForResult(ctx context.Context, j job) (result, error) {
-	pods, err := r.runJobs(ctx, j)
-	if err != nil {
+// runForResult runs Jobs, and returns the result of the last, whose pod was passed through withResult.
+func (r *run) runForResult(ctx context.Context, jobs ...job) (result, error) {
+	outcomes, err := r.observeJobs(ctx, jobs...)
+	if err = cmp.Or(err, combine(outcomes)); err != nil {
 		return result{}, err
 	}
-	pod := &pods[slices.IndexFunc(pods, func(p corev1.Pod) bool {
-		return p.Status.Phase == corev1.PodSucceeded && strings.HasPrefix(p.Name, r.objectMeta(j.step+"-").Name)
-	})]
+	j, pods := jobs[len(jobs)-1], outcomes[len(jobs)-1].pods
+	pod := &pods[slices.IndexFunc(pods, succeeded)]
 	line, err := r.readLog(ctx, pod, containerResult)
 	if err != nil {
 		return result{}, fmt.Errorf("cannot read the log of pod %s: %w", pod.Name, err)
@@ -155,18 +260,25 @@ func (r *run) runForResult(ctx context.Context, j job) (result, error) {
 	return out, nil
 }
 
-// deleteJobs deletes the task's Jobs, except that failed ones stay for their logs unless they keep accumulating.
+// keptAttempts is how many of a task's last attempts keep their failed Jobs.
+const keptAttempts = 4 * maxFailures
+
+func (r *run) keepsLog(j *batchv1.Job, pods []corev1.Pod) bool {
+	failed := slices.ContainsFunc(podsOf(j.Name, pods), func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	return failed && r.task.Status.Attempt-attemptOf(j.Name) <= keptAttempts
+}
+
+func (r *run) deleteJob(ctx context.Context, j *batchv1.Job) error {
+	return client.IgnoreNotFound(r.live.Delete(ctx, j, client.PropagationPolicy(metav1.DeletePropagationBackground)))
+}
+
+// deleteJobs deletes the task's Jobs, except that failed ones stay for their logs.
 func (r *run) deleteJobs(ctx context.Context) error {
 	var pods corev1.PodList
 	if err := r.list(ctx, &pods, r.labels()); err != nil {
 		return err
 	}
-	return r.deleteJobsIf(ctx, func(j *batchv1.Job) bool {
-		failed := slices.ContainsFunc(pods.Items, func(p corev1.Pod) bool {
-			return p.Labels[batchv1.JobNameLabel] == j.Name && p.Status.Phase == corev1.PodFailed
-		})
-		return !failed || r.task.Status.Attempt > 2*maxAttempts
-	})
+	return r.deleteJobsIf(ctx, func(j *batchv1.Job) bool { return !r.keepsLog(j, pods.Items) })
 }
 
 func (r *run) deleteJobsIf(ctx context.Context, matches func(*batchv1.Job) bool) error {
@@ -179,7 +291,7 @@ func (r *run) deleteJobsIf(ctx context.Context, matches func(*batchv1.Job) bool)
 		if !matches(j) {
 			continue
 		}
-		if err := r.live.Delete(ctx, j, client.PropagationPolicy(metav1.DeletePropagationBackground)); client.IgnoreNotFound(err) != nil {
+		if err := r.deleteJob(ctx, j); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
@@ -24,10 +25,21 @@ type Options struct {
 	Schedule           string // a cron expression in UTC, or empty
 	Retention          string // such as 30d, 8w or 6m
 	MaxDowntime        time.Duration
+	CheckSchedule      string // like Schedule
+	CheckPercent       int32  // the share of the data that a scheduled check reads
+	Pods               PodOptions
 
 	// Image is zae's own image. PostgresImage has the tools for databases outside the cluster.
 	Image, ResticImage, PostgresImage string
 	PullSecrets                       []string
+}
+
+// PodOptions are the installation's settings for the pods of Jobs.
+type PodOptions struct {
+	NodeSelector map[string]string            `json:"nodeSelector"`
+	Tolerations  []corev1.Toleration          `json:"tolerations"`
+	HostAliases  []corev1.HostAlias           `json:"hostAliases"`
+	Resources    *corev1.ResourceRequirements `json:"resources"`
 }
 
 // backends are those of restic that need no local file or program.
@@ -57,15 +69,23 @@ func (o Options) Check() error {
 		return errors.New("addonBackups.maxDowntime must be a duration such as 30m")
 	case o.Image == "" || o.ResticImage == "" || o.PostgresImage == "":
 		return errors.New("backups need the images of zae, restic and PostgreSQL")
-	case o.Schedule != "" && (len(strings.Fields(o.Schedule)) != 5 || o.nextRun(time.Unix(0, 0)) == nil):
+	case !validSchedule(o.Schedule):
 		return errors.New("addonBackups.schedule must be a cron expression with five fields, such as 0 3 * * *")
+	case !validSchedule(o.CheckSchedule):
+		return errors.New("addonBackups.checkSchedule must be a cron expression with five fields, such as 0 5 * * *")
+	case o.CheckSchedule != "" && (o.CheckPercent < 1 || o.CheckPercent > 100):
+		return errors.New("addonBackups.checkPercent must be between 1 and 100")
 	}
 	return nil
 }
 
+func validSchedule(schedule string) bool {
+	return schedule == "" || (len(strings.Fields(schedule)) == 5 && nextRun(schedule, time.Unix(0, 0)) != nil)
+}
+
 // nextRun returns the first scheduled time after t, or nil if there is none.
-func (o Options) nextRun(t time.Time) *metav1.Time {
-	next, err := serviceplan.NextBackup(&services.Backup{Schedule: o.Schedule}, metav1.NewTime(t))
+func nextRun(schedule string, t time.Time) *metav1.Time {
+	next, err := serviceplan.NextBackup(&services.Backup{Schedule: schedule}, metav1.NewTime(t))
 	if err != nil {
 		return nil
 	}

@@ -3,10 +3,7 @@ package addonbackup
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,99 +13,16 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
-	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
-
-// maxListed limits the backups in a status. Each addon's newest are listed first.
-const maxListed = 1000
-
-// read lists the repository and, for a restore, plans it.
-func (r *run) read(ctx context.Context) error {
-	spec := r.task.Spec
-	if r.addon == nil && (spec.BeforeUpgrade || spec.Revision > 0) {
-		return failf(v1alpha1.BackupNotFound, "addon %s is not installed", spec.Addon)
-	}
-	out, err := r.runForResult(ctx, job{stepRead, "reading the repository", func(context.Context) (*corev1.PodSpec, error) {
-		return r.withResult(r.newPod(ownSettings(), stepRead, r.selection())), nil
-	}})
-	if err != nil {
-		return err
-	}
-	complete, damaged := completeBackups(out.Snapshots, r.task.Namespace)
-	if !r.restores() {
-		r.listBackups(out.Snapshots, complete, damaged)
-		return nil
-	}
-	target, err := decodeRecord(out.Record, spec.Addon)
-	if err != nil {
-		return err
-	}
-	i := slices.IndexFunc(complete, func(b stored) bool { return b.ID == target.Backup.ID })
-	if i < 0 {
-		return failf(v1alpha1.BackupNotFound, "snapshots of backup %s were deleted; select another one with --backup", target.Backup.ID)
-	}
-	if r.task.Status.Plan, err = r.plan(ctx, target); err != nil {
-		return err
-	}
-	r.task.Status.Plan.Backup = complete[i].Backup
-	if needs := r.task.Status.Plan.Needs; len(needs) > 0 {
-		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", strings.Join(needs, "; and "))
-	}
-	return r.putBlob(ctx, blobTarget, out.Record)
-}
-
-// selection returns the tags of the record to restore. restic takes the newest match.
-func (r *run) selection() []string {
-	spec := r.task.Spec
-	tags := []string{tagAddon + spec.Addon, tagPart + partRecord}
-	switch {
-	case !r.restores():
-		return nil
-	case spec.Backup != "":
-		return append(tags, tagBackup+spec.Backup)
-	case spec.Revision > 0:
-		return append(tags, tagUID+string(r.addon.UID), tagDefault, tagRevision+strconv.FormatInt(spec.Revision, 10))
-	case spec.BeforeUpgrade:
-		return append(tags, tagUID+string(r.addon.UID), tagCause+string(v1alpha1.CauseUpgrade))
-	}
-	return append(tags, tagDefault)
-}
-
-func (r *run) listBackups(snapshots []snapshot, complete []stored, damaged []string) {
-	limit := len(complete)
-	for status := &r.task.Status; ; limit /= 2 {
-		counts := map[string]int{}
-		status.Backups = nil
-		for _, b := range complete {
-			if counts[b.Addon]++; counts[b.Addon] <= limit {
-				status.Backups = append(status.Backups, b.Backup)
-			}
-		}
-		if len(status.Backups) <= maxListed || limit == 1 {
-			break
-		}
-	}
-	if limit < len(complete) {
-		r.warn("only the newest %d backups of each addon are listed; name an addon, or use restic snapshots", limit)
-	}
-	if len(damaged) > 0 {
-		r.warn("these backups are not listed, because some of their snapshots were deleted: %s", display.JoinFirst(damaged, 10))
-	}
-	others := map[string]bool{}
-	for _, s := range snapshots {
-		others[s.Host] = true
-	}
-	if delete(others, r.task.Namespace); len(others) > 0 {
-		r.warn("the repository also has backups from the namespaces %s; restore them there", display.JoinFirst(slices.Sorted(maps.Keys(others)), 10))
-	}
-}
 
 // plan compares a backup with the cluster. Its Backup field is not set.
 func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, error) {
 	p := &v1alpha1.RestorePlan{}
-	add := func(part string, exists bool) {
+	add := func(part string, exists, stageable bool) {
+		if !stageable || (exists && r.task.Spec.InPlace) {
+			p.InPlace = append(p.InPlace, part)
+		}
 		if exists {
 			p.Replaces = append(p.Replaces, part)
 		} else {
@@ -121,7 +35,11 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		case err != nil:
 			return nil, err
 		case !v.Empty:
-			add(v.part(), claim != nil && !terminating(claim))
+			exists := claim != nil && !terminating(claim)
+			add(v.part(), exists, true)
+			if exists && !r.task.Spec.InPlace && smallerThan(claim, 2*target.Contents[v.part()].Bytes) {
+				r.warn("%s may have no room for the backup beside its current files; if so, the restore changes nothing and needs --in-place", v.part())
+			}
 		case claim != nil && !terminating(claim) && claim.Spec.VolumeName != "":
 			r.warn("%s is not replaced, because the backup has no files of it", v.part())
 		}
@@ -138,6 +56,8 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		case err != nil:
 			return nil, err
 		case slices.Contains(p.Replaces, part), slices.Contains(p.Creates, part):
+		case slices.Contains(r.task.Spec.Shared, part):
+			r.warn("%s is restored from the newer backup of another addon", part)
 		case live == nil && (i < 0 || target.Services[i].Mode() != services.ModeManaged):
 			p.Needs = append(p.Needs, "the service "+part+", which zae cannot create from the backup; create it first")
 		case live == nil && !r.servicesInstalled():
@@ -149,7 +69,7 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		case len(others) > 0:
 			r.warn("%s is not replaced, because %s also uses it", part, display.JoinFirst(others, 5))
 		default:
-			if add(part, live != nil); live == nil && target.Services[i].Spec.Backup != nil {
+			if add(part, live != nil, canStage(cmp.Or(live, &target.Services[i]))); live == nil && target.Services[i].Spec.Backup != nil {
 				r.warn("%s is created without continuous archiving; enable that again afterwards", part)
 			}
 		}
@@ -176,12 +96,33 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		if a.Annotations[v1alpha1.AnnotationAutoUpdate] != "" && p.DeployedVersion != target.Backup.Version {
 			r.warn("automatic updates are on, and may install %s again", p.DeployedVersion)
 		}
+	} else {
+		p.Route = cmp.Or(target.Addon.Spec.Route, &v1alpha1.Route{Mode: v1alpha1.RouteShared})
 	}
 	if target.Backup.Live {
 		r.warn("the addon was running during this backup, so its files and rows may not agree")
 	}
 	p.Needs = slices.Compact(p.Needs)
 	return p, nil
+}
+
+func smallerThan(claim *corev1.PersistentVolumeClaim, bytes int64) bool {
+	capacity := claim.Status.Capacity.Storage().Value()
+	return capacity > 0 && capacity < bytes
+}
+
+// checkNotShared fails if another addon was bound to a database while its replacement was staged.
+func (r *run) checkNotShared(ctx context.Context, target *record) error {
+	for _, s := range cmp.Or(target, &record{}).Services {
+		others, err := r.otherConsumers(ctx, s.Ref(), &s)
+		if err != nil {
+			return err
+		}
+		if len(others) > 0 && slices.Contains(r.task.Status.Plan.Replaces, s.Ref().String()) {
+			return failf(v1alpha1.BackupInterrupted, "%s was bound to %s after the plan", others[0], s.Ref())
+		}
+	}
+	return nil
 }
 
 func (r *run) servicesInstalled() bool {
@@ -195,7 +136,7 @@ func (r *run) otherConsumers(ctx context.Context, ref services.Ref, live *servic
 		return nil, nil
 	}
 	var addons v1alpha1.ZaentrumAddonList
-	err := r.shard.Cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy)
+	err := r.cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy)
 	consumers := slices.Clone(live.Status.UsedBy)
 	for i := range addons.Items {
 		if slices.ContainsFunc(services.Bindings(&addons.Items[i]), func(b services.Binding) bool { return b.Service == ref }) {
@@ -206,22 +147,6 @@ func (r *run) otherConsumers(ctx context.Context, ref services.Ref, live *servic
 	return slices.DeleteFunc(slices.Compact(consumers), func(c string) bool { return c == serviceplan.AddonPrefix+r.task.Spec.Addon }), err
 }
 
-// checkChart reports a chart that the operator could not install, before any data is replaced.
-func (r *run) checkChart(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
-	src := target.Addon.Spec.Chart
-	src.Digest = target.Digest
-	_, err := r.addons.Fetch(chart.WithOrigins(ctx, chart.OriginsOf(&target.Addon)), src)
-	if err == nil || ctx.Err() != nil {
-		return err
-	}
-	need := fmt.Sprintf("its chart (%v)", err)
-	if code := fault.CodeOf(err); (code == fault.ChartMissing || code == fault.Digest) && !slices.Contains(target.Backup.LeftOut, leftOutChart) {
-		need += fmt.Sprintf("; publish it there again from the backup: restic dump --tag %s latest /%s > %[2]s", strings.Join([]string{tagBackup + target.Backup.ID, tagPart + partRecord}, ","), blobChart)
-	}
-	p.Needs = append(p.Needs, display.Fit(need, maxMessage))
-	return nil
-}
-
 func (r *run) awaitConfirmation(context.Context) error {
 	if r.task.Spec.Confirmed {
 		return nil
@@ -230,7 +155,7 @@ func (r *run) awaitConfirmation(context.Context) error {
 }
 
 // confirmedTarget returns the record to restore, or nil for a backup. It plans again, because the task may have waited, and
-// fails rather than replace data that the confirmed plan does not name.
+// fails rather than replace data that the confirmed plan does not name, or omit data that it does.
 func (r *run) confirmedTarget(ctx context.Context) (*record, error) {
 	if !r.restores() {
 		return nil, nil
@@ -250,6 +175,11 @@ func (r *run) confirmedTarget(ctx context.Context) (*record, error) {
 	for _, part := range slices.Concat(p.Replaces, p.Deletes) {
 		if !slices.Contains(slices.Concat(confirmed.Replaces, confirmed.Deletes), part) {
 			return nil, failf(v1alpha1.BackupInterrupted, "%s was created after the plan; restore again for a new one", part)
+		}
+	}
+	for _, part := range slices.Concat(confirmed.Replaces, confirmed.Creates) {
+		if !slices.Contains(slices.Concat(p.Replaces, p.Creates), part) {
+			return nil, failf(v1alpha1.BackupInterrupted, "%s can no longer be restored as planned; restore again for a new plan", part)
 		}
 	}
 	p.Backup, r.task.Status.Plan = confirmed.Backup, p

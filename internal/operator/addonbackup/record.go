@@ -27,7 +27,31 @@ type record struct {
 	Volumes    []volume               `json:"volumes,omitempty"`
 	// Services are the bound PostgreSQL services, with their status.
 	Services []services.Service `json:"services,omitempty"`
+	// RestoredFrom is the backup of another origin that the addon continues.
+	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// Contents describes each part. It is not in the repository's record; a restore takes it from the snapshots.
+	Contents map[string]content `json:"contents,omitempty"`
 }
+
+// only returns a copy of the record with the data that keep accepts.
+func (rec *record) only(keep func(part string) bool) *record {
+	out := *rec
+	out.Volumes = slices.DeleteFunc(slices.Clone(rec.Volumes), func(v volume) bool { return v.Empty || !keep(v.part()) })
+	out.Services = slices.DeleteFunc(slices.Clone(rec.Services), func(s services.Service) bool { return !keep(s.Ref().String()) })
+	return &out
+}
+
+func (rec *record) parts() (parts []string) {
+	for _, v := range rec.Volumes {
+		parts = append(parts, v.part())
+	}
+	for i := range rec.Services {
+		parts = append(parts, rec.Services[i].Ref().String())
+	}
+	return parts
+}
+
+func (rec *record) tags(part string) []string { return partTags(rec.Addon.Name, rec.Backup.ID, part) }
 
 // volume is a PVC, with what a pod needs to use its files as the workload does.
 type volume struct {
@@ -44,9 +68,12 @@ const claimPrefix = "pvc/"
 
 func (v volume) part() string { return claimPrefix + v.Name }
 
+// exclusive reports whether a Job can mount the volume only while the addon is stopped.
+func (v volume) exclusive() bool { return slices.Contains(v.Spec.AccessModes, corev1.ReadWriteOncePod) }
+
 // stops reports whether the addon is stopped for the backup. A restore stops it in any case.
 func (rec *record) stops() bool {
-	return rec.Backup.Cause == v1alpha1.CauseRestore || !rec.Backup.Live && len(rec.Backup.Data) > 0
+	return rec.Backup.Cause == v1alpha1.CauseRestore || (!rec.Backup.Live && len(rec.Backup.Data) > 0)
 }
 
 // decodeRecord reads a record of an addon. It refuses one whose restore would write objects that are not the addon's.

@@ -60,8 +60,10 @@ func Seal(dir fs.FS, key string) (string, error) {
 
 // result holds the files that job.sh leaves for Seal.
 type result struct {
-	Snapshots []snapshot      `json:"snapshots.json"`
-	Record    json.RawMessage `json:"record.json"`
+	Snapshots []snapshot        `json:"snapshots.json"`
+	Record    json.RawMessage   `json:"record.json"`
+	Chart     []byte            `json:"chart.json"`
+	Users     map[string][]byte `json:"users.json"` // by installation
 }
 
 func unseal(line []byte, key string) (out result, _ error) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -34,6 +35,7 @@ type step struct {
 const (
 	shortTimeout = 15 * time.Minute
 	copyTimeout  = 12 * time.Hour
+	retryDelay   = 5 * time.Second // multiplied by the number of failures
 	maxMessage   = 1024
 )
 
@@ -50,12 +52,18 @@ var steps = map[v1alpha1.BackupPhase]step{
 	v1alpha1.BackupPruning:      {(*run).prune, 2 * time.Hour},
 	v1alpha1.BackupProvisioning: {(*run).provision, shortTimeout},
 	v1alpha1.BackupReplacing:    {(*run).replace, copyTimeout},
+	v1alpha1.BackupStaging:      {(*run).stage, copyTimeout},
+	v1alpha1.BackupReverting:    {(*run).revert, copyTimeout},
+	v1alpha1.BackupBlocked:      {(*run).awaitExit, math.MaxInt64},
+	v1alpha1.BackupCleaning:     {(*run).clean, 2 * time.Hour},
+	v1alpha1.BackupChecking:     {(*run).check, copyTimeout},
+	v1alpha1.BackupSyncing:      {(*run).sync, shortTimeout},
 	v1alpha1.BackupApplying:     {(*run).apply, shortTimeout},
 	v1alpha1.BackupStarting:     {(*run).start, shortTimeout},
 }
 
 // id identifies the task, and the backup that it takes.
-func (r *run) id() string { return string(r.task.UID)[:8] }
+func (r *run) id() string { return shortID(r.task.UID) }
 
 func (r *run) in(phases ...v1alpha1.BackupPhase) bool {
 	return slices.Contains(phases, r.task.Status.Phase)
@@ -63,7 +71,12 @@ func (r *run) in(phases ...v1alpha1.BackupPhase) bool {
 
 func (r *run) restores() bool { return r.task.Spec.Action == v1alpha1.ActionRestore }
 
-func (r *run) undoing() bool { return r.task.Status.Reason != "" }
+func (r *run) aborted() bool { return r.task.Status.Restore != nil && r.task.Status.Restore.Aborted }
+
+// elapsed is the duration of the current phase.
+func (r *run) elapsed() time.Duration {
+	return r.now().Sub(cmp.Or(r.task.Status.Since, r.task.CreationTimestamp).Time)
+}
 
 func (r *run) warn(format string, args ...any) {
 	if text := display.Fit(fmt.Sprintf(format, args...), maxMessage); !slices.Contains(r.task.Status.Warnings, text) {
@@ -73,7 +86,7 @@ func (r *run) warn(format string, args ...any) {
 
 // pollInterval is short at the start of a phase, since most phases are.
 func (r *run) pollInterval() time.Duration {
-	return min(max(r.now().Sub(r.task.Status.Since.Time)/20, 500*time.Millisecond), 5*time.Second)
+	return min(max(r.elapsed()/40, 250*time.Millisecond), 5*time.Second)
 }
 
 // advance runs steps until one has to wait.
@@ -85,12 +98,21 @@ func (r *run) advance(ctx context.Context) error {
 			}
 		}
 		before := r.task.DeepCopy()
+		if r.restores() && status.Restore == nil {
+			if r.adoptRestore(); status.Attempt == 1 { // it starts again, with the addon running
+				status.StoppedAt = nil
+				if err := r.releaseStop(ctx); err != nil {
+					return err
+				}
+			}
+			return r.saveStatus(ctx, before)
+		}
 		result := r.runStep(ctx)
-		failed, isFailure := errors.AsType[*failure](result)
-		if result != nil && !isFailure {
+		failed, _ := errors.AsType[*failure](result)
+		if result != nil && failed == nil {
 			status.Message = display.Fit(display.OneLine(result.Error()), maxMessage)
-			if r.undoing() {
-				status.Message = "undoing the restore: " + status.Message
+			if r.aborted() {
+				status.Message = "the restore has failed: " + status.Message
 			}
 			return r.saveStatus(ctx, before)
 		}
@@ -111,26 +133,31 @@ func (r *run) advance(ctx context.Context) error {
 // runStep runs the current step, unless the task is canceled, and applies the deadlines.
 func (r *run) runStep(ctx context.Context) error {
 	status, current := &r.task.Status, steps[r.task.Status.Phase]
-	if r.task.DeletionTimestamp != nil && !r.undoing() && !r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting) {
+	finishing := r.aborted() || r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting, v1alpha1.BackupCleaning)
+	if r.task.DeletionTimestamp != nil && !finishing {
 		return failf(v1alpha1.BackupCanceled, "the task was canceled")
 	}
 	if current.do == nil {
 		return failf(v1alpha1.BackupInterrupted, "this version of zae does not know the phase %s", status.Phase)
 	}
-	if r.options.Repository == "" {
+	if r.options.Repository == "" && !finishing {
 		return failf(v1alpha1.BackupNotConfigured, "the installation has no backup repository; set addonBackups.repository with zae install")
+	}
+	if progress := status.Restore; progress != nil && r.elapsed() < time.Duration(progress.Failures)*retryDelay {
+		return waitf("waiting to try again: %s", progress.LastError)
 	}
 	err := r.loadAddon(ctx)
 	if err == nil {
 		err = current.do(r, ctx)
 	}
-	if _, isFailure := errors.AsType[*failure](err); err == nil || isFailure {
+	if err == nil || isFailure(err) {
 		return err
 	}
-	switch now := r.now(); {
-	case r.in(v1alpha1.BackupStopping, v1alpha1.BackupSaving) && status.StoppedAt != nil && now.Sub(status.StoppedAt.Time) > r.options.MaxDowntime:
+	limited := !r.restores() && r.in(v1alpha1.BackupStopping, v1alpha1.BackupSaving) && status.StoppedAt != nil
+	switch {
+	case limited && r.now().Sub(status.StoppedAt.Time) > r.options.MaxDowntime:
 		return failf(v1alpha1.BackupTimedOut, "the addon was stopped for %s, the limit in addonBackups.maxDowntime; last step: %v", r.options.MaxDowntime, err)
-	case now.Sub(cmp.Or(status.Since, r.task.CreationTimestamp).Time) > current.timeout:
+	case r.elapsed() > current.timeout:
 		return failf(v1alpha1.BackupTimedOut, "timed out after %s: %v", current.timeout, err)
 	}
 	return err
@@ -138,7 +165,7 @@ func (r *run) runStep(ctx context.Context) error {
 
 func (r *run) loadAddon(ctx context.Context) error {
 	r.addon = nil
-	if r.task.Spec.Action == v1alpha1.ActionList {
+	if r.task.Spec.Action == v1alpha1.ActionList || r.task.Spec.Addon == "" {
 		return nil
 	}
 	a := &v1alpha1.ZaentrumAddon{}
@@ -160,52 +187,74 @@ func (r *run) addonRemoved() bool {
 // transition moves the status to the next phase. failed is nil if the step succeeded.
 func (r *run) transition(ctx context.Context, failed *failure) error {
 	status := &r.task.Status
+	progress := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{})
 	s := state{
-		action: r.task.Spec.Action, phase: status.Phase, failed: failed != nil, attempts: int(status.Attempt),
-		canceled: r.task.DeletionTimestamp != nil, undoing: r.undoing(),
-		// An addon that the restore created has no earlier spec to return to.
-		canUndo: status.Backup != nil && (!r.in(v1alpha1.BackupStarting) || status.Plan.DeployedVersion != ""),
+		action: r.task.Spec.Action, phase: status.Phase, stops: r.restores(), allowUnsaved: r.task.Spec.AllowUnsaved,
+		wasInstalled: status.Plan != nil && status.Plan.DeployedVersion != "",
+		failures:     int(progress.Failures), hasFailed: status.Reason != "", aborted: progress.Aborted,
 	}
-	if failed == nil && r.in(v1alpha1.BackupPending, v1alpha1.BackupPreparing) {
+	if failed != nil {
+		s.reason = failed.reason
+		if err := r.noteFailure(ctx, failed); err != nil {
+			return err
+		}
+		failed = r.explainSafetyBackup(failed)
+		status.Attempt++
+	} else if r.in(v1alpha1.BackupStaging, v1alpha1.BackupPreparing) {
 		draft, err := r.loadRecord(ctx, blobDraft)
 		if err != nil {
 			return err
 		}
-		s.hasState, s.stops = draft != nil, draft != nil && draft.stops()
+		s.hasState = draft != nil || (r.restores() && len(status.Plan.Replaces) > 0)
+		s.stops = s.stops || (draft != nil && draft.stops())
 	}
-	phase, undo := next(s)
-	// After a later failure that is not undone, the PVCs are complete and the addon needs them.
-	if phase == v1alpha1.BackupFailed && (s.undoing || r.in(v1alpha1.BackupProvisioning, v1alpha1.BackupReplacing)) {
+	phase, verdict := next(s)
+	switch verdict {
+	case retry:
+		progress.Failures++
+		progress.LastError = failed.text()
+	case warn:
+		r.warn("%s", failed.text())
+	case fail, abort:
+		status.Reason, status.Error = failed.reason, failed.text()
+		progress.Aborted = verdict == abort
+		if r.in(v1alpha1.BackupPruning) { // the backup may depend on the damaged data
+			status.Backup = nil
+		}
+	}
+	if phase == v1alpha1.BackupFailed && progress.Aborted && r.in(v1alpha1.BackupProvisioning, v1alpha1.BackupCleaning) {
 		if err := r.deleteCreatedClaims(ctx); err != nil {
 			return err
 		}
 	}
-	switch {
-	case failed == nil:
-	case s.undoing, phase == v1alpha1.BackupSucceeded:
-		status.Warnings = status.Warnings[:min(len(status.Warnings), maxWarnings)]
-		r.warn("%s", failed.message)
-	case undo, phase == v1alpha1.BackupFailed:
-		status.Reason, status.Error = failed.reason, display.Fit(display.OneLine(failed.message), maxMessage)
-	}
-	if phase == v1alpha1.BackupReplacing {
-		status.Attempt++
+	if phase != status.Phase {
+		progress.Failures = 0
 	}
 	status.Message = r.describeResult(s, phase)
 	status.Phase, status.Since = phase, metav1.NewTime(r.now())
 	return nil
 }
 
-// maxWarnings limits the warnings that repeated attempts add.
-const maxWarnings = 20
+// explainSafetyBackup adds to a failure that it is the backup of the current state that has failed.
+func (r *run) explainSafetyBackup(f *failure) *failure {
+	saving := r.in(v1alpha1.BackupPreparing, v1alpha1.BackupPrecopying, v1alpha1.BackupSaving, v1alpha1.BackupRecording)
+	if !r.restores() || !saving || f.reason == v1alpha1.BackupCanceled || f.reason == v1alpha1.BackupInterrupted {
+		return f
+	}
+	f = failf(f.reason, "the safety backup of the current state failed: %s", f.message)
+	if !r.task.Spec.AllowUnsaved {
+		f.message += "; to save what can be saved and lose the rest, restore with --allow-unsaved"
+	}
+	return f
+}
 
 // describeResult returns the message with which a phase begins.
 func (r *run) describeResult(s state, phase v1alpha1.BackupPhase) string {
 	status := &r.task.Status
 	switch {
-	case phase == v1alpha1.BackupFailed && s.undoing && !s.failed:
-		return status.Error + "; the restore was undone"
-	case phase == v1alpha1.BackupFailed && status.Attempt > 0 && status.Backup != nil:
+	case phase == v1alpha1.BackupFailed && s.aborted && s.phase == v1alpha1.BackupCleaning:
+		return status.Error + "; the data is as it was before the restore"
+	case phase == v1alpha1.BackupFailed && status.Backup != nil:
 		return status.Error + "; the previous state is in backup " + status.Backup.ID
 	case phase == v1alpha1.BackupFailed:
 		return status.Error
@@ -215,6 +264,12 @@ func (r *run) describeResult(s state, phase v1alpha1.BackupPhase) string {
 		return "restored backup " + status.Plan.Backup.ID
 	case s.action == v1alpha1.ActionBackup:
 		return "created backup " + status.Backup.ID
+	case s.action == v1alpha1.ActionCheck:
+		return fmt.Sprintf("found no damage in the repository's structure and %d%% of its data", 100/r.shares())
+	case s.action == v1alpha1.ActionVerify:
+		return "backup " + status.Plan.Backup.ID + " passed the trial restore"
+	case s.action == v1alpha1.ActionSync:
+		return "saved the users and the removals"
 	case s.action == v1alpha1.ActionSkip:
 		return "the change of version proceeds without a backup"
 	}
@@ -223,14 +278,14 @@ func (r *run) describeResult(s state, phase v1alpha1.BackupPhase) string {
 
 // recordResult records an event on the addon once a task has finished.
 func (r *run) recordResult() {
-	if !r.task.Status.Phase.Finished() || r.addon == nil || r.task.Status.Reason == v1alpha1.BackupCanceled && r.task.Status.StoppedAt == nil {
+	if !r.task.Status.Phase.Finished() || r.addon == nil || (r.task.Status.Reason == v1alpha1.BackupCanceled && r.task.Status.StoppedAt == nil) {
 		return
 	}
 	kind, action := corev1.EventTypeNormal, string(r.task.Spec.Action)
 	if r.in(v1alpha1.BackupFailed) {
 		kind = corev1.EventTypeWarning
 	}
-	r.shard.Events().Eventf(r.addon, r.task, kind, action+string(r.task.Status.Phase), action, "%s", display.Fit(r.task.Status.Message, maxMessage))
+	r.events.Eventf(r.addon, r.task, kind, action+string(r.task.Status.Phase), action, "%s", display.Fit(r.task.Status.Message, maxMessage))
 }
 
 func (r *run) saveStatus(ctx context.Context, before *v1alpha1.ZaentrumBackupTask) error {
@@ -254,6 +309,9 @@ func (r *run) cleanUp(ctx context.Context) error {
 		return err
 	}
 	if err := r.deleteJobs(ctx); err != nil {
+		return err
+	}
+	if err := r.releaseSuperusers(ctx); err != nil {
 		return err
 	}
 	return r.deleteBlobs(ctx)

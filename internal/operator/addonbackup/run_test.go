@@ -58,20 +58,16 @@ func TestBackup_ResumesAfterFailedWrite(t *testing.T) {
 
 // fakeBackup returns a new task, and a fake cluster in which its addon has one PVC.
 func fakeBackup(live bool) (*run, client.WithWatch) {
-	notes := metav1.ObjectMeta{Name: "notes", UID: "0123456789", CreationTimestamp: metav1.Now(), Labels: map[string]string{v1alpha1.LabelAddon: "notes"}}
+	notes := metav1.ObjectMeta{Namespace: namespace, Name: "notes", UID: "0123456789", CreationTimestamp: metav1.Now(), Labels: map[string]string{v1alpha1.LabelAddon: "notes"}}
 	cluster := fake.NewClientBuilder().WithScheme(operator.Scheme()).WithObjects(
-		&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "backups"}, Data: map[string][]byte{"RESTIC_PASSWORD": []byte("password")}},
+		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}},
+		&corev1.Secret{ObjectMeta: named("backups"), Data: map[string][]byte{"RESTIC_PASSWORD": []byte("password")}},
 		&corev1.PersistentVolumeClaim{ObjectMeta: notes, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: "volume"}},
 		&v1alpha1.ZaentrumAddon{ObjectMeta: notes, Status: v1alpha1.ZaentrumAddonStatus{
 			LastAppliedChart: &v1alpha1.AppliedChart{}, History: []v1alpha1.Installation{{}}, VolumeClaims: []string{"notes"},
 		}},
 	).Build()
-	c := &Controller{now: time.Now, options: Options{Repository: "s3:backups", Secret: "backups", MaxDowntime: time.Hour}, addons: Addons{
-		DeployedSpec: func(_ context.Context, a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error) {
-			return a.Spec, nil
-		},
-		Fetch: func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error) { return &chart.Archive{}, nil },
-	}}
+	c := withInformers(&Controller{now: time.Now, options: Options{Repository: "s3:backups", Secret: "backups", MaxDowntime: time.Hour}, addons: fakeAddons})
 	task := &v1alpha1.ZaentrumBackupTask{ObjectMeta: notes}
 	task.Spec.Action, task.Spec.Addon, task.Spec.Live = v1alpha1.ActionBackup, "notes", live
 	return &run{Controller: c, task: task}, cluster
@@ -88,4 +84,11 @@ func fakeCreate(ctx context.Context, c client.Client, o client.Object) error {
 		utilruntime.Must(c.Create(ctx, pod))
 	}
 	return c.Create(ctx, o)
+}
+
+var fakeAddons = Addons{
+	DeployedSpec: func(_ context.Context, a *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error) {
+		return a.Spec, nil
+	},
+	Fetch: func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error) { return &chart.Archive{}, nil },
 }

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
@@ -28,20 +30,33 @@ const (
 	tagAll    = "zae"
 	tagAddon  = "addon="
 	tagBackup = "backup="
-	tagPart   = "part=" // a PVC, a database, partPrecopy or partRecord
+	tagPart   = "part=" // a PVC, a database, or one of the parts below
 
 	// These are only on records.
-	tagUID      = "uid="
-	tagCause    = "cause="
-	tagVersion  = "version="
-	tagRevision = "revision="
-	tagData     = "data="
-	tagLeftOut  = "left-out="
-	tagLive     = "live"
-	tagDefault  = "default" // may be restored without naming it
+	tagUID          = "uid="
+	tagCause        = "cause="
+	tagVersion      = "version="
+	tagRevision     = "revision="
+	tagData         = "data="
+	tagLeftOut      = "left-out="
+	tagLive         = "live"
+	tagDefault      = "default" // may be restored without naming it
+	tagRestoredFrom = "restored-from="
+	tagInstallation = "installation=" // also on partInstallation
 
-	partPrecopy = "precopy"
-	partRecord  = "record"
+	// These are only on partInstallation.
+	tagRemoved = "removed="
+	tagUsers   = "users="
+
+	// The scripts add these to the data.
+	tagExtension     = "extension="
+	tagOtherOwners   = "other-owners"
+	tagDatabaseBytes = "database-bytes="
+	tagNeedsEmpty    = "needs-empty-database"
+
+	partInstallation = "installation"
+	partPrecopy      = "precopy"
+	partRecord       = "record"
 )
 
 func (s snapshot) values(tag string) (values []string) {
@@ -68,6 +83,10 @@ func recordTags(rec *record) []string {
 	b := rec.Backup
 	tags := append(partTags(b.Addon, b.ID, partRecord), tagUID+string(rec.Addon.UID), tagCause+string(b.Cause),
 		tagVersion+strings.ReplaceAll(b.Version, ",", " "), tagRevision+strconv.FormatInt(b.Revision, 10))
+	tags = append(tags, tagInstallation+b.Installation)
+	if rec.RestoredFrom != "" {
+		tags = append(tags, tagRestoredFrom+rec.RestoredFrom)
+	}
 	for _, data := range b.Data {
 		tags = append(tags, tagData+data)
 	}
@@ -86,16 +105,44 @@ func recordTags(rec *record) []string {
 // stored is a complete backup in the repository.
 type stored struct {
 	v1alpha1.Backup
-	uid string
+	restoredFrom string
+	contents     map[string]content // by part
+}
+
+// content describes the snapshot of a PVC or a database.
+type content struct {
+	Bytes       int64 `json:"bytes,omitempty"`
+	OtherOwners bool  `json:"otherOwners,omitempty"`
+	// DatabaseBytes includes the indexes, unlike the size of the dump.
+	DatabaseBytes int64 `json:"databaseBytes,omitempty"`
+	// NeedsEmpty is true if the application's user may be unable to replace the database in one transaction.
+	NeedsEmpty bool `json:"-"`
+	// Extensions are as postgres.sh prints them.
+	Extensions []string `json:"extensions,omitempty"`
+}
+
+// privileged returns the extensions that only a superuser can create: either the permitted ones, or the others.
+func (c content) privileged(permitted bool) (names []string) {
+	for _, extension := range c.Extensions {
+		name, rest, _ := strings.Cut(extension, ":")
+		if strings.HasSuffix(rest, ":t") && services.ExtensionPermitted(name) == permitted {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // completeBackups returns the backups of a namespace that have a record and all of its data, newest first, and the IDs of
 // those that have lost data.
 func completeBackups(snapshots []snapshot, namespace string) (complete []stored, damaged []string) {
-	sizes := map[[2]string]int64{}
+	contents := map[[2]string]content{}
 	for _, s := range snapshots {
 		if s.Host == namespace {
-			sizes[[2]string{s.value(tagBackup), s.value(tagPart)}] = s.Summary.Bytes
+			size, _ := strconv.ParseInt(s.value(tagDatabaseBytes), 10, 64) // 0 is unknown
+			contents[[2]string{s.value(tagBackup), s.value(tagPart)}] = content{
+				Bytes: s.Summary.Bytes, OtherOwners: slices.Contains(s.Tags, tagOtherOwners), Extensions: s.values(tagExtension),
+				NeedsEmpty: slices.Contains(s.Tags, tagNeedsEmpty), DatabaseBytes: size,
+			}
 		}
 	}
 	for _, s := range snapshots {
@@ -103,15 +150,22 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 		if s.Host != namespace || s.value(tagPart) != partRecord || slices.ContainsFunc(complete, func(b stored) bool { return b.ID == id }) {
 			continue
 		}
-		b := stored{uid: s.value(tagUID), Backup: v1alpha1.Backup{
+		b := stored{restoredFrom: s.value(tagRestoredFrom), contents: map[string]content{}, Backup: v1alpha1.Backup{
 			ID: id, Addon: s.value(tagAddon), Time: metav1.NewTime(s.Time), Cause: v1alpha1.BackupCause(s.value(tagCause)),
 			Version: s.value(tagVersion), Live: slices.Contains(s.Tags, tagLive), Data: s.values(tagData), LeftOut: s.values(tagLeftOut),
+			Installation: s.value(tagInstallation), AddonUID: types.UID(s.value(tagUID)),
 		}}
 		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown
 		whole := true
 		for _, part := range b.Data {
-			size, found := sizes[[2]string{id, part}]
-			b.Bytes, whole = b.Bytes+size, whole && found
+			held, found := contents[[2]string{id, part}]
+			whole = whole && found
+			b.contents[part] = held
+			b.Bytes += held.Bytes
+			for _, extension := range held.Extensions {
+				name, _, _ := strings.Cut(extension, ":")
+				b.Extensions = distinct(append(b.Extensions, name))
+			}
 		}
 		if whole {
 			complete = append(complete, b)
@@ -126,11 +180,14 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 // abandonedAfter is how long data without a record stays. Another cluster may be about to write that record.
 const abandonedAfter = 48 * time.Hour
 
+// maxPrecopies is how many first passes may accumulate. They hold little data of their own, and are not worth a Job each.
+const maxPrecopies = 7
+
 // expiredSnapshots returns the snapshots of an addon to delete. Only backups of this installation of the addon expire, so
 // an empty successor never displaces the data of a removed addon or a lost cluster.
 func expiredSnapshots(snapshots []snapshot, a *v1alpha1.ZaentrumAddon, expiry, now time.Time) (ids []string) {
 	complete, damaged := completeBackups(snapshots, a.Namespace)
-	own := slices.DeleteFunc(slices.Clone(complete), func(b stored) bool { return b.uid != string(a.UID) })
+	own := slices.DeleteFunc(slices.Clone(complete), func(b stored) bool { return b.AddonUID != a.UID })
 	expired := map[string]bool{}
 	for _, b := range own {
 		expired[b.ID] = b.Time.Time.Before(expiry)
@@ -147,13 +204,18 @@ func expiredSnapshots(snapshots []snapshot, a *v1alpha1.ZaentrumAddon, expiry, n
 			keepNewest(func(b stored) bool { return b.Revision == earlier[i].Revision })
 		}
 	}
+	due := false
 	for _, s := range snapshots {
 		id := s.value(tagBackup)
 		recorded := slices.Contains(damaged, id) || slices.ContainsFunc(complete, func(b stored) bool { return b.ID == id })
-		unused := recorded && s.value(tagPart) == partPrecopy || !recorded && now.Sub(s.Time) > abandonedAfter
+		unused := (recorded && s.value(tagPart) == partPrecopy) || (!recorded && now.Sub(s.Time) > abandonedAfter)
 		if s.Host == a.Namespace && s.value(tagAddon) == a.Name && (expired[id] || unused) {
 			ids = append(ids, s.ID)
+			due = due || s.value(tagPart) != partPrecopy || len(ids) > maxPrecopies
 		}
+	}
+	if !due {
+		return nil
 	}
 	return ids
 }

@@ -1,83 +1,134 @@
 package addonbackup
 
 import (
+	"slices"
+
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// maxAttempts limits how often a restore tries to replace the data before it is undone. Undoing has no limit, because the
-// addon must not start on a mixture.
-const maxAttempts = 3
+// maxFailures limits how often a restore tries one phase.
+const maxFailures = 3
 
 // state is a task whose current step has ended.
 type state struct {
 	action v1alpha1.BackupAction
 	phase  v1alpha1.BackupPhase
-	failed bool // the step failed, timed out or was canceled
+	reason string // why the step failed; empty if it succeeded
 
-	stops    bool // the backup stops the addon
-	hasState bool // something exists that a restore must back up first
-	attempts int  // how often Replacing has begun
-	canceled bool
-	canUndo  bool // the replaced state was backed up
-	undoing  bool // the restore has failed, and is restoring that backup
+	stops        bool // the backup stops the addon
+	hasState     bool // something exists that a restore must back up first
+	wasInstalled bool // the restore has an earlier spec to return to
+	allowUnsaved bool
+	failures     int  // earlier failures of this phase
+	hasFailed    bool // the task will end as Failed
+	aborted      bool // and it is returning to the previous state
 }
 
-// next is the transition function of a task. It returns the next phase, and whether the restore is undone from there on.
-func next(s state) (_ v1alpha1.BackupPhase, undo bool) {
-	if !s.failed {
-		return afterSuccess(s), s.undoing
-	}
+// verdict is what the outcome of a step means for the task.
+type verdict int
+
+const (
+	proceed verdict = iota
+	retry           // the phase runs again
+	warn            // the failure does not change the task's result
+	fail            // the task fails, and the data stays as it is
+	abort           // the task fails, and returns to the previous data
+)
+
+// next is the transition function of a task.
+func next(s state) (v1alpha1.BackupPhase, verdict) {
 	switch {
-	case s.phase == v1alpha1.BackupPruning: // the backup is complete
-		return v1alpha1.BackupSucceeded, false
-	case s.attempts == 0, s.undoing && s.phase == v1alpha1.BackupStarting:
-		return v1alpha1.BackupFailed, false
-	case s.undoing:
-		return v1alpha1.BackupProvisioning, true
-	case s.phase == v1alpha1.BackupReplacing && s.attempts < maxAttempts && !s.canceled:
-		return v1alpha1.BackupProvisioning, false
-	case s.canUndo:
-		return v1alpha1.BackupProvisioning, true
+	case s.reason == "":
+		return afterSuccess(s), proceed
+	case s.action == v1alpha1.ActionRestore:
+		return afterRestoreFailure(s)
+	case s.phase == v1alpha1.BackupPruning && s.reason != v1alpha1.BackupDamaged: // the backup is complete
+		return v1alpha1.BackupSucceeded, warn
 	}
-	return v1alpha1.BackupFailed, false
+	return v1alpha1.BackupFailed, fail
+}
+
+func afterRestoreFailure(s state) (v1alpha1.BackupPhase, verdict) {
+	mayRetry := s.failures+1 < maxFailures
+	transient := mayRetry && (s.reason == v1alpha1.BackupJobFailed || s.reason == v1alpha1.BackupUnreachable)
+	switch s.phase {
+	case v1alpha1.BackupStaging:
+		if transient {
+			return s.phase, retry
+		}
+		return v1alpha1.BackupCleaning, abort
+	case v1alpha1.BackupPreparing, v1alpha1.BackupPrecopying, v1alpha1.BackupRecording:
+		if s.allowUnsaved && s.reason != v1alpha1.BackupCanceled && s.reason != v1alpha1.BackupInterrupted {
+			return afterSuccess(s), warn
+		}
+		return v1alpha1.BackupCleaning, abort
+	case v1alpha1.BackupStopping, v1alpha1.BackupSaving: // Saving applies allowUnsaved to each of its Jobs
+		return v1alpha1.BackupCleaning, abort
+	case v1alpha1.BackupReplacing:
+		if transient {
+			return s.phase, retry
+		}
+		return v1alpha1.BackupReverting, abort
+	case v1alpha1.BackupApplying, v1alpha1.BackupReverting:
+		switch {
+		case !s.aborted:
+			return v1alpha1.BackupReverting, abort
+		case mayRetry:
+			return s.phase, retry
+		}
+		return v1alpha1.BackupBlocked, retry
+	case v1alpha1.BackupBlocked: // both copies of the data stay
+		return v1alpha1.BackupFailed, warn
+	case v1alpha1.BackupStarting:
+		switch {
+		case s.aborted:
+			return v1alpha1.BackupCleaning, warn
+		case s.wasInstalled:
+			return v1alpha1.BackupReverting, abort
+		}
+		return v1alpha1.BackupCleaning, fail
+	case v1alpha1.BackupCleaning:
+		if transient {
+			return s.phase, retry
+		}
+		return afterSuccess(s), warn
+	}
+	return v1alpha1.BackupFailed, abort
+}
+
+// phasesOf lists the phases of each action when nothing fails or is skipped.
+var phasesOf = map[v1alpha1.BackupAction][]v1alpha1.BackupPhase{
+	v1alpha1.ActionList:   {v1alpha1.BackupReading},
+	v1alpha1.ActionCheck:  {v1alpha1.BackupPending, v1alpha1.BackupChecking},
+	v1alpha1.ActionSync:   {v1alpha1.BackupPending, v1alpha1.BackupSyncing},
+	v1alpha1.ActionVerify: {v1alpha1.BackupReading, v1alpha1.BackupPending, v1alpha1.BackupChecking},
+	v1alpha1.ActionBackup: {
+		v1alpha1.BackupPending, v1alpha1.BackupPreparing, v1alpha1.BackupPrecopying, v1alpha1.BackupStopping, v1alpha1.BackupSaving,
+		v1alpha1.BackupRecording, v1alpha1.BackupPruning,
+	},
+	v1alpha1.ActionRestore: {
+		v1alpha1.BackupReading, v1alpha1.BackupPlanned, v1alpha1.BackupPending, v1alpha1.BackupProvisioning, v1alpha1.BackupStaging,
+		v1alpha1.BackupPreparing, v1alpha1.BackupPrecopying, v1alpha1.BackupStopping, v1alpha1.BackupSaving, v1alpha1.BackupRecording,
+		v1alpha1.BackupReplacing, v1alpha1.BackupApplying, v1alpha1.BackupStarting, v1alpha1.BackupCleaning,
+	},
 }
 
 func afterSuccess(s state) v1alpha1.BackupPhase {
-	restore := s.action == v1alpha1.ActionRestore
-	either := func(condition bool, then, otherwise v1alpha1.BackupPhase) v1alpha1.BackupPhase {
-		if condition {
-			return then
-		}
-		return otherwise
-	}
-	switch s.phase {
-	case "":
-		if s.action == v1alpha1.ActionSkip {
-			return v1alpha1.BackupSucceeded
-		}
-		return either(s.action == v1alpha1.ActionBackup, v1alpha1.BackupPending, v1alpha1.BackupReading)
-	case v1alpha1.BackupReading:
-		return either(restore, v1alpha1.BackupPlanned, v1alpha1.BackupSucceeded)
-	case v1alpha1.BackupPlanned:
-		return v1alpha1.BackupPending
-	case v1alpha1.BackupPending:
-		return either(restore && !s.hasState, v1alpha1.BackupProvisioning, v1alpha1.BackupPreparing)
-	case v1alpha1.BackupPreparing:
-		return either(s.stops, v1alpha1.BackupPrecopying, v1alpha1.BackupSaving)
-	case v1alpha1.BackupPrecopying:
-		return v1alpha1.BackupStopping
-	case v1alpha1.BackupStopping:
-		return v1alpha1.BackupSaving
-	case v1alpha1.BackupSaving:
-		return v1alpha1.BackupRecording
-	case v1alpha1.BackupRecording:
-		return either(restore, v1alpha1.BackupProvisioning, v1alpha1.BackupPruning)
-	case v1alpha1.BackupProvisioning:
+	phases := phasesOf[s.action]
+	following := phases[slices.Index(phases, s.phase)+1:]
+	switch {
+	case s.phase == v1alpha1.BackupStaging && !s.hasState:
 		return v1alpha1.BackupReplacing
-	case v1alpha1.BackupReplacing:
+	case s.phase == v1alpha1.BackupPreparing && !s.stops:
+		return v1alpha1.BackupSaving
+	case s.phase == v1alpha1.BackupBlocked:
+		return v1alpha1.BackupReverting
+	case s.phase == v1alpha1.BackupReverting:
 		return v1alpha1.BackupApplying
-	case v1alpha1.BackupApplying:
-		return v1alpha1.BackupStarting
+	case len(following) > 0:
+		return following[0]
+	case s.hasFailed:
+		return v1alpha1.BackupFailed
 	}
-	return either(s.undoing, v1alpha1.BackupFailed, v1alpha1.BackupSucceeded)
+	return v1alpha1.BackupSucceeded
 }

@@ -39,7 +39,20 @@ func (h *Handlers) Skip(c *httpx.Call, in apitype.AddonSelector) (apitype.Backup
 
 // List serves POST /api/portal/addon-backups/list.
 func (h *Handlers) List(c *httpx.Call, in apitype.AddonSelector) (apitype.BackupTask, error) {
-	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Addon: in.Addon})
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Addon: in.Addon, Origin: in.Origin})
+}
+
+// Check serves POST /api/portal/addon-backups/check.
+func (h *Handlers) Check(c *httpx.Call, in apitype.CheckRepositoryRequest) (none apitype.BackupTask, _ error) {
+	if in.ReadPercent < 0 || in.ReadPercent > 100 {
+		return none, httpx.Invalid("readPercent must be between 1 and 100")
+	}
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: in.ReadPercent})
+}
+
+// Verify serves POST /api/portal/addon-backups/verify.
+func (h *Handlers) Verify(c *httpx.Call, in apitype.VerifyBackupRequest) (apitype.BackupTask, error) {
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionVerify, Addon: in.Addon, Backup: in.Backup})
 }
 
 var backupID = lazy.Regexp(`^[0-9a-f]{8}$`)
@@ -48,8 +61,8 @@ var backupID = lazy.Regexp(`^[0-9a-f]{8}$`)
 func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none apitype.BackupTask, _ error) {
 	byID, byRevision := in.Backup != "", in.Revision != 0
 	switch {
-	case byID && !backupID().MatchString(in.Backup):
-		return none, httpx.Invalid("invalid backup ID: it must be 8 hexadecimal digits")
+	case in.Origin != "" && (byID || byRevision || in.BeforeUpgrade):
+		return none, httpx.Invalid("origin cannot be combined with backup, beforeUpgrade or revision")
 	case in.Revision < 0:
 		return none, httpx.Invalid("revision must be at least 1")
 	case byID && byRevision, in.BeforeUpgrade && (byID || byRevision):
@@ -57,12 +70,19 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 	}
 	return h.create(c, v1alpha1.BackupTaskSpec{
 		Action: v1alpha1.ActionRestore, Addon: in.Addon, Backup: in.Backup, BeforeUpgrade: in.BeforeUpgrade, Revision: in.Revision,
+		Origin: in.Origin, InPlace: in.InPlace, AllowUnsaved: in.AllowUnsaved, Shared: in.Shared,
 	})
 }
 
 func (h *Handlers) create(c *httpx.Call, spec v1alpha1.BackupTaskSpec) (none apitype.BackupTask, _ error) {
+	switch {
+	case spec.Backup != "" && !backupID().MatchString(spec.Backup):
+		return none, httpx.Invalid("invalid backup ID: it must be 8 hexadecimal digits")
+	case spec.Origin != "" && !backupID().MatchString(spec.Origin):
+		return none, httpx.Invalid("invalid origin: it must be 8 hexadecimal digits")
+	}
 	prefix := strings.ToLower(string(spec.Action)) + "-"
-	if spec.Addon != "" || spec.Action != v1alpha1.ActionList {
+	if spec.Addon != "" || (spec.Action != v1alpha1.ActionList && spec.Action != v1alpha1.ActionCheck) {
 		if err := chart.CheckName(spec.Addon); err != nil {
 			return none, err
 		}
@@ -98,6 +118,17 @@ func (h *Handlers) Confirm(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, er
 			return fault.New(fault.NoPlan, "task %s is not a restore that is waiting for confirmation", task.Name)
 		}
 		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"confirmed":true}}`))
+		return clusterFault(h.Cluster.API.Patch(c.WriteCtx, task, patch, cluster.FieldManager), "patch backup tasks")
+	})
+}
+
+// GiveUp serves POST /api/portal/addon-backups/tasks/{name}/give-up.
+func (h *Handlers) GiveUp(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, error) {
+	return h.modify(c, func(task *v1alpha1.ZaentrumBackupTask) error {
+		if phase := task.Status.Phase; phase != v1alpha1.BackupBlocked && phase != v1alpha1.BackupReverting {
+			return httpx.Invalid("task %s is not a restore that is blocked", task.Name).WithHint("cancel it instead")
+		}
+		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"giveUp":true}}`))
 		return clusterFault(h.Cluster.API.Patch(c.WriteCtx, task, patch, cluster.FieldManager), "patch backup tasks")
 	})
 }
@@ -167,6 +198,9 @@ func recordTask(c *httpx.Call, task *v1alpha1.ZaentrumBackupTask) {
 		if len(plan.Deletes) > 0 {
 			note += ", deletes " + strings.Join(plan.Deletes, ", ")
 		}
+	}
+	if task.Spec.AllowUnsaved {
+		note += ", allows unsaved data"
 	}
 	entry := audit.From(c.WriteCtx)
 	entry.SetAddon(task.Spec.Addon)

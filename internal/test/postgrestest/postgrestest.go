@@ -63,7 +63,7 @@ func URL(tb testing.TB) string {
 	skipIfShort(tb)
 	shared.Lock()
 	if shared.server == nil && shared.err == nil {
-		shared.server, shared.err = start()
+		shared.server, shared.err = start("")
 	}
 	server, err := shared.server, shared.err
 	shared.Unlock()
@@ -76,8 +76,14 @@ func URL(tb testing.TB) string {
 // Start starts a dedicated server, which the test may stop or crash. It is removed on cleanup.
 func Start(tb testing.TB) *Server {
 	tb.Helper()
+	return StartFrom(tb, "")
+}
+
+// StartFrom is Start with the programs in a directory.
+func StartFrom(tb testing.TB, bin string) *Server {
+	tb.Helper()
 	skipIfShort(tb)
-	s, err := start()
+	s, err := start(bin)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -176,10 +182,13 @@ func (s *Server) Resume(tb testing.TB) {
 	}
 }
 
-func start() (*Server, error) {
+func start(bin string) (*Server, error) {
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin/initdb")
 	if inPath, err := exec.LookPath("initdb"); err == nil && len(found) == 0 {
 		found = []string{inPath}
+	}
+	if bin != "" {
+		found = []string{filepath.Join(bin, "initdb")}
 	}
 	if err != nil || len(found) == 0 {
 		return nil, errors.New("needs PostgreSQL: run through make test-integration, or put initdb in PATH")

@@ -1,0 +1,63 @@
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/operator/addon/charts"
+)
+
+// fetch returns the chart of a record. With an empty digest, that is whatever its version means now.
+func (r *run) fetch(ctx context.Context, rec *record, digest string) (*chart.Archive, error) {
+	addon := rec.Addon
+	addon.Namespace = r.task.Namespace
+	addon.Spec.Chart.Digest = digest
+	return r.addons.Fetch(charts.ForAddon(ctx, &addon), addon.Spec.Chart)
+}
+
+// ensureChart stores the backup's archive in the cluster if it cannot be fetched. The trust policy still applies to it.
+func (r *run) ensureChart(ctx context.Context, target *record) error {
+	_, unavailable := r.fetch(ctx, target, target.Digest)
+	if unavailable == nil {
+		return nil
+	}
+	archive, err := r.getBlob(ctx, blobTargetChart)
+	if len(archive) == 0 || len(archive) > chart.MaxStoredBytes {
+		return cmp.Or(err, unavailable)
+	}
+	src := target.Addon.Spec.Chart
+	src.Digest = target.Digest
+	if err := charts.Store(ctx, r.live, addonKey(r.task), src, archive); err != nil {
+		return err
+	}
+	cached, err := charts.ListStored(ctx, r.cache, addonKey(r.task))
+	for i := range cached {
+		if cached[i].GetName() == chart.StoredName(r.task.Spec.Addon, src) {
+			_, err = r.fetch(ctx, target, target.Digest)
+			return err
+		}
+	}
+	return cmp.Or(err, waitf("storing the backup's chart"))
+}
+
+// checkChart reports a chart that the operator could not install, before any data is replaced.
+func (r *run) checkChart(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
+	err := r.ensureChart(ctx, target)
+	if _, waits := errors.AsType[waiting](err); err == nil || waits || ctx.Err() != nil {
+		return err
+	}
+	need := fmt.Sprintf("its chart (%v)", err)
+	if code := fault.CodeOf(err); (code == fault.ChartMissing || code == fault.Digest) && !slices.Contains(target.Backup.LeftOut, leftOutChart) {
+		need += fmt.Sprintf("; publish it there again from the backup: restic dump --tag %s latest /%s > %[2]s", strings.Join([]string{tagBackup + target.Backup.ID, tagPart + partRecord}, ","), blobChart)
+	}
+	p.Needs = append(p.Needs, display.Fit(need, maxMessage))
+	return nil
+}

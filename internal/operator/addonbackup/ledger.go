@@ -1,0 +1,157 @@
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/operator"
+)
+
+const (
+	ledgerName = v1alpha1.ReservedPrefix + "backups"
+	ledgerKey  = "state.json"
+	// maxRemembered limits the removals and the trial restores in a ledger. The oldest are dropped.
+	maxRemembered = 1000
+)
+
+// ledger is what outlives the tasks and the addons of a namespace. It is stored in a ConfigMap.
+type ledger struct {
+	Health v1alpha1.RepositoryHealth `json:"health,omitzero"`
+	// Checks counts the checks that passed, so that each reads another share of the data.
+	Checks   int                     `json:"checks,omitempty"`
+	Verified map[string]*metav1.Time `json:"verified,omitempty"` // by backup ID
+	// Addons and Removed have the short UIDs of addons with backups.
+	Addons  []string `json:"addons,omitempty"`
+	Removed []string `json:"removed,omitempty"`
+	// Synced is the digest of what the last Sync saved, and SyncError why a later one failed.
+	Synced    string `json:"synced,omitempty"`
+	SyncError string `json:"syncError,omitempty"`
+}
+
+func decodeLedger(object *corev1.ConfigMap) *ledger {
+	l := &ledger{Verified: map[string]*metav1.Time{}}
+	if object != nil {
+		_ = json.Unmarshal([]byte(object.Data[ledgerKey]), l) // what cannot be read is learned again
+	}
+	return l
+}
+
+func (c *Controller) loadLedger(ctx context.Context, namespace string) (*ledger, *corev1.ConfigMap, error) {
+	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: ledgerName}}
+	err := c.live.Get(ctx, client.ObjectKeyFromObject(object), object)
+	return decodeLedger(object), object, client.IgnoreNotFound(err)
+}
+
+func (c *Controller) editLedger(ctx context.Context, namespace string, edit func(*ledger)) error {
+	l, object, err := c.loadLedger(ctx, namespace)
+	if err != nil {
+		return err
+	}
+	edit(l)
+	data, _ := json.Marshal(l) // plain data
+	return c.writeConfigMap(ctx, object, func() { object.Data = map[string]string{ledgerKey: string(data)} })
+}
+
+// writeConfigMap edits a ConfigMap that was just read, and creates it if it was not found.
+func (c *Controller) writeConfigMap(ctx context.Context, object *corev1.ConfigMap, edit func()) error {
+	before := operator.OptimisticPatch(object)
+	edit()
+	if object.ResourceVersion == "" {
+		return c.live.Create(ctx, object)
+	}
+	return c.live.Patch(ctx, object, before)
+}
+
+// noteFailure records what a failed step has shown about the repository.
+func (r *run) noteFailure(ctx context.Context, failed *failure) error {
+	action, damaged := r.task.Spec.Action, failed.reason == v1alpha1.BackupDamaged
+	ownTask := action == v1alpha1.ActionCheck || action == v1alpha1.ActionSync
+	if !r.enabled() || (!damaged && !ownTask) {
+		return nil
+	}
+	now := new(metav1.NewTime(r.now()))
+	err := r.editLedger(ctx, r.task.Namespace, func(l *ledger) {
+		if action == v1alpha1.ActionCheck {
+			l.Health.CheckedAt = now
+		}
+		switch {
+		case damaged:
+			l.Health.DamagedAt, l.Health.Error = cmp.Or(l.Health.DamagedAt, now), failed.text()
+			l.Verified = nil // any backup may share the damaged data
+		case action == v1alpha1.ActionSync:
+			l.SyncError = failed.text()
+		case l.Health.DamagedAt == nil:
+			l.Health.Error = failed.text()
+		}
+	})
+	if apierrors.IsForbidden(err) { // a quota, or the deletion of the namespace, must not keep the task from ending
+		return nil
+	}
+	return err
+}
+
+// maintain records removals, and starts the checks and the syncs that are due. It sends no request while nothing is.
+func (c *Controller) maintain(ctx context.Context, addons []v1alpha1.ZaentrumAddon) (err error) {
+	byNamespace := map[string][]*v1alpha1.ZaentrumAddon{}
+	for _, object := range c.ledgers.List() {
+		byNamespace[object.Namespace] = nil
+	}
+	for i := range addons {
+		byNamespace[addons[i].Namespace] = append(byNamespace[addons[i].Namespace], &addons[i])
+	}
+	for namespace, addons := range byNamespace {
+		err = errors.Join(err, c.maintainNamespace(ctx, namespace, addons))
+	}
+	return err
+}
+
+func (c *Controller) maintainNamespace(ctx context.Context, namespace string, addons []*v1alpha1.ZaentrumAddon) error {
+	object := c.ledgers.Get(namespace, ledgerName)
+	l := decodeLedger(object)
+	if c.track(l, addons) {
+		return c.editLedger(ctx, namespace, func(l *ledger) { c.track(l, addons) })
+	}
+	if len(l.Addons)+len(l.Removed) == 0 {
+		return nil
+	}
+	// A failed Sync is repeated once its task has expired.
+	syncing := slices.ContainsFunc(c.tasks.List(), func(t *v1alpha1.ZaentrumBackupTask) bool {
+		return t.Namespace == namespace && t.Spec.Action == v1alpha1.ActionSync && t.Status.Phase != v1alpha1.BackupSucceeded
+	})
+	if digest := syncDigest(l, c.cachedUsers(namespace)); digest != "" && digest != l.Synced && !syncing {
+		return c.startTask(ctx, namespace, "sync", digest+object.ResourceVersion, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSync})
+	}
+	due := nextRun(c.options.CheckSchedule, cmp.Or(l.Health.CheckedAt, &object.CreationTimestamp).Time)
+	if due == nil || due.After(c.now()) {
+		return nil
+	}
+	return c.startTask(ctx, namespace, "check", due.UTC().String(),
+		v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: c.options.CheckPercent})
+}
+
+// track updates the addons of a ledger, and reports whether they have changed. An installation without a schedule that has only
+// restored is a drill, and tracks nothing, so that it never writes to the repository.
+func (c *Controller) track(l *ledger, addons []*v1alpha1.ZaentrumAddon) (changed bool) {
+	var current []string
+	for _, a := range addons {
+		last := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).Last
+		backedUp := last != nil && (c.options.Schedule != "" || cmp.Or(last.AddonUID, a.UID) == a.UID)
+		if backedUp || slices.Contains(l.Addons, shortID(a.UID)) {
+			current = append(current, shortID(a.UID))
+		}
+	}
+	slices.Sort(current)
+	changed = !slices.Equal(current, l.Addons)
+	removed := slices.DeleteFunc(slices.Concat(l.Removed, l.Addons), func(uid string) bool { return slices.Contains(current, uid) })
+	l.Addons, l.Removed = current, removed[max(0, len(removed)-maxRemembered):]
+	return changed
+}

@@ -1,0 +1,84 @@
+package addonbackup
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
+)
+
+// The origin of a backup is the addon resource that it was taken of. A name can have several: a removed addon and its
+// successor, or the addons of two clusters that share a repository.
+
+func shortID(uid types.UID) string { return string(uid[:min(len(uid), 8)]) }
+
+// installation identifies the namespace in this cluster.
+func (r *run) installation(ctx context.Context) (string, error) {
+	namespace := &corev1.Namespace{}
+	err := r.live.Get(ctx, client.ObjectKey{Name: r.task.Namespace}, namespace)
+	return shortID(namespace.UID), err
+}
+
+// describeBackups is completeBackups with what only this installation knows.
+func (r *run) describeBackups(ctx context.Context, snapshots []snapshot) (complete []stored, damaged []string, _ error) {
+	own, err := r.installation(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	known, _, err := r.loadLedger(ctx, r.task.Namespace)
+	removed := known.Removed
+	for _, s := range snapshots {
+		removed = append(removed, s.values(tagRemoved)...)
+	}
+	complete, damaged = completeBackups(snapshots, r.task.Namespace)
+	for i := range complete {
+		b := &complete[i]
+		b.Foreign = b.Installation != "" && b.Installation != own
+		b.Removed = slices.Contains(removed, shortID(b.AddonUID))
+		b.VerifiedAt = known.Verified[b.ID]
+	}
+	return complete, damaged, err
+}
+
+// candidates returns the backups that "the last backup" of an addon could mean: the newest of each origin. An origin does not
+// count if an addon of this installation continues its newest backup. backups is sorted newest first, and origin may be empty.
+func candidates(backups []stored, addon, origin string) (newest []stored) {
+	continued := map[string]bool{}
+	for _, b := range backups {
+		selected := origin == "" || origin == b.Installation || origin == shortID(b.AddonUID)
+		seen := slices.ContainsFunc(newest, func(other stored) bool { return other.AddonUID == b.AddonUID })
+		if b.Addon != addon || b.Cause == v1alpha1.CauseRestore || !selected || seen {
+			continue
+		}
+		newest = append(newest, b)
+		// Another installation's copy may be a drill, unless the original was in that installation too.
+		i := slices.IndexFunc(backups, func(original stored) bool { return original.ID == b.restoredFrom })
+		if i >= 0 && (!b.Foreign || continued[b.ID] || backups[i].Installation == b.Installation) {
+			continued[b.restoredFrom] = true
+		}
+	}
+	return slices.DeleteFunc(newest, func(b stored) bool { return continued[b.ID] })
+}
+
+// chooseOrigin returns the ID of the default backup, or fails with the choices in the status.
+func (r *run) chooseOrigin(backups []stored) (string, error) {
+	found := candidates(backups, r.task.Spec.Addon, r.task.Spec.Origin)
+	switch len(found) {
+	case 0:
+		return "", failf(v1alpha1.BackupNotFound, "%s", exitCodes[exitNoSnapshot].message)
+	case 1:
+		return found[0].ID, nil
+	}
+	var ids []string
+	for _, b := range found {
+		r.task.Status.Backups = append(r.task.Status.Backups, b.Backup)
+		ids = append(ids, b.ID)
+	}
+	return "", failf(v1alpha1.BackupAmbiguous, "%d addons named %s have backups, of which the newest are %s; select one with --backup",
+		len(found), r.task.Spec.Addon, display.JoinFirst(ids, 10))
+}

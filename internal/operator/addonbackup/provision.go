@@ -1,0 +1,142 @@
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/operator/service/upstream"
+)
+
+// provision waits until everything exists that the data is staged in. The addon keeps running, unless it could use that too early.
+func (r *run) provision(ctx context.Context) error {
+	rec, err := r.target(ctx)
+	if err != nil {
+		return err
+	}
+	if err := r.restoreUsers(ctx); err != nil {
+		return err
+	}
+	if plan := r.task.Status.Plan; plan.DeployedVersion == "" || len(plan.Creates) > 0 || slices.ContainsFunc(rec.Volumes, volume.exclusive) {
+		if err := r.stop(ctx); err != nil {
+			return err
+		}
+	}
+	var outcomes []jobOutcome
+	for _, v := range rec.Volumes {
+		outcomes = append(outcomes, jobOutcome{err: r.ensureClaim(ctx, v)})
+	}
+	for i := range rec.Services {
+		s := &rec.Services[i]
+		err := r.ensureService(ctx, s)
+		if err == nil && r.beside(s.Ref().String()) {
+			err = r.awaitSuperuser(ctx, s.Ref())
+		}
+		outcomes = append(outcomes, jobOutcome{err: err})
+	}
+	if err := combine(outcomes); err != nil {
+		return err
+	}
+	return r.place(ctx, rec)
+}
+
+// ensureClaim creates a missing PVC as kept data, which the addon takes back once it renders it.
+func (r *run) ensureClaim(ctx context.Context, v volume) error {
+	if claim, err := r.getClaim(ctx, v.Name); claim != nil && !terminating(claim) || err != nil {
+		return err
+	}
+	claim := &corev1.PersistentVolumeClaim{Spec: v.Spec}
+	claim.Namespace, claim.Name, claim.Labels = r.task.Namespace, v.Name, r.labels()
+	claim.Labels[v1alpha1.LabelAddon], claim.Labels[v1alpha1.LabelManagedBy] = r.task.Spec.Addon, v1alpha1.ManagedBy
+	object.MarkData(claim, v1alpha1.OwnerKept)
+	if v.DefaultClass {
+		claim.Spec.StorageClassName = nil
+	}
+	err := r.live.Create(ctx, claim)
+	if apierrors.IsAlreadyExists(err) { // an earlier attempt's Job may hold it
+		return cmp.Or(r.deleteJobsIf(ctx, mounts(v.Name)), waitf("waiting for the previous PVC %s to be deleted", v.Name))
+	}
+	return refused(err, v.part())
+}
+
+// refused turns an error that a retry would repeat into a failure.
+func refused(err error, what string) error {
+	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) {
+		return failf(v1alpha1.BackupUnavailable, "cannot write %s: %v", what, err)
+	}
+	return err
+}
+
+// deleteCreatedClaims deletes the PVCs that a failed restore created and no addon took, since they may be incomplete.
+func (r *run) deleteCreatedClaims(ctx context.Context) error {
+	var claims corev1.PersistentVolumeClaimList
+	err := r.list(ctx, &claims, r.labels())
+	for i := 0; err == nil && i < len(claims.Items); i++ {
+		c := &claims.Items[i]
+		if c.Annotations[v1alpha1.AnnotationOwner] == v1alpha1.OwnerKept && r.creates(claimPrefix+c.Name) {
+			err = client.IgnoreNotFound(r.live.Delete(ctx, c, client.Preconditions{ResourceVersion: &c.ResourceVersion}))
+		}
+	}
+	return err
+}
+
+// ensureService creates a missing service, and waits until it is ready.
+func (r *run) ensureService(ctx context.Context, recorded *services.Service) error {
+	ref := recorded.Ref()
+	live, err := r.getService(ctx, ref)
+	switch {
+	case err != nil:
+		return err
+	case live != nil && live.Status.Phase == services.PhaseReady:
+		return nil
+	case live != nil && live.Status.Binding != nil && !r.creates(ref.String()): // its database may be what is broken
+		return nil
+	case live != nil:
+		return waitf("waiting for service %s: %s", ref, cmp.Or(live.Status.Message, "it is new"))
+	}
+	u, err := emptyCopy(recorded).Unstructured()
+	if err != nil {
+		return err
+	}
+	u.SetNamespace(r.task.Namespace)
+	delete(u.Object, "status")
+	return cmp.Or(refused(r.live.Create(ctx, u), "service "+ref.String()), waitf("creating service %s", ref))
+}
+
+// emptyCopy returns a service that starts empty, with the version, size, names, encoding and locale of a recorded one. It
+// has no archive, because an empty database must not continue that of the original.
+func emptyCopy(recorded *services.Service) *services.Service {
+	s := &services.Service{Kind: recorded.Kind, ObjectMeta: recorded.ObjectMeta, Spec: services.ServiceSpec{
+		Managed:        cmp.Or(recorded.Spec.Managed, &services.Managed{}).DeepCopy(),
+		DeletionPolicy: recorded.Spec.DeletionPolicy, DeletionProtection: recorded.Spec.DeletionProtection,
+	}}
+	managed, was := s.Spec.Managed, cmp.Or(recorded.Status.Datastore, &services.Datastore{})
+	overrides := overridesOf(s)
+	if overrides["imageName"] == nil && overrides["imageCatalogRef"] == nil {
+		managed.Version = cmp.Or(managed.Version, was.Version)
+	}
+	if was.Storage != nil && overrides["storage"] == nil {
+		managed.Storage = cmp.Or(managed.Storage, was.Storage.Size)
+	}
+	standard := services.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale}
+	if d := was.Database; d != nil && (d.Name != "app" || d.Owner != "app" || managed.Locale == "" && d.Locale != standard) {
+		overrides = maps.Collect(maps.All(overrides))
+		initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(map[string]any)
+		merged := upstream.InitDB(*d)
+		maps.Copy(merged, initdb)
+		overrides["bootstrap"], managed.Locale = map[string]any{"initdb": merged}, ""
+		raw, _ := json.Marshal(overrides) // decoded from JSON
+		managed.Overrides = &runtime.RawExtension{Raw: raw}
+	}
+	return s
+}

@@ -1,0 +1,153 @@
+package addonbackup
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
+)
+
+// maxListed limits the backups in a status. Each addon's newest are listed first.
+const maxListed = 1000
+
+// read lists the repository and, for a restore, plans it.
+func (r *run) read(ctx context.Context) error {
+	spec := r.task.Spec
+	if r.addon == nil && (spec.BeforeUpgrade || spec.Revision > 0) {
+		return failf(v1alpha1.BackupNotFound, "addon %s is not installed", spec.Addon)
+	}
+	first := r.readJob(r.selection())
+	out, err := r.runForResult(ctx, first)
+	if err != nil {
+		return err
+	}
+	complete, damaged, err := r.describeBackups(ctx, out.Snapshots)
+	if err != nil {
+		return err
+	}
+	if spec.Action == v1alpha1.ActionList {
+		r.listBackups(out.Snapshots, complete, damaged)
+		return nil
+	}
+	target, err := decodeRecord(out.Record, spec.Addon)
+	if err != nil {
+		return err
+	}
+	id := target.Backup.ID
+	if named := spec.Backup != "" || spec.BeforeUpgrade || spec.Revision > 0; !named && !slices.Contains(damaged, id) {
+		if id, err = r.chooseOrigin(complete); err != nil {
+			return err
+		}
+	}
+	i := slices.IndexFunc(complete, func(b stored) bool { return b.ID == id })
+	if i < 0 {
+		return failf(v1alpha1.BackupNotFound, "snapshots of backup %s were deleted; select another one with --backup", id)
+	}
+	if id != target.Backup.ID { // the newest record has another origin
+		if out, err = r.runForResult(ctx, first, r.readJob(partTags(spec.Addon, id, partRecord))); err != nil {
+			return err
+		}
+	}
+	return r.selectBackup(ctx, complete[i], out)
+}
+
+func (r *run) readJob(tags []string) job {
+	return job{step: stepRead, activity: "reading the repository", pod: func(context.Context) (*corev1.PodSpec, error) {
+		return r.withResult(r.newPod(r.ownSettings(), stepRead, tags)), nil
+	}}
+}
+
+// selectBackup stores what the later phases need of a backup, and sets the plan.
+func (r *run) selectBackup(ctx context.Context, b stored, out result) error {
+	target, err := decodeRecord(out.Record, r.task.Spec.Addon)
+	if err != nil {
+		return err
+	}
+	// The record of an incomplete safety backup also names the data that was not saved.
+	saved := func(part string) bool { return slices.Contains(b.Data, part) }
+	target.Contents, target.Services = b.contents, target.only(saved).Services
+	for i, v := range target.Volumes {
+		target.Volumes[i].Empty = !saved(v.part())
+	}
+	r.warnOfLimits(b, target)
+	plan := &v1alpha1.RestorePlan{}
+	if r.restores() {
+		if err := r.keepUsers(ctx, out, b.Installation); err != nil {
+			return err
+		}
+		if err := r.putBlob(ctx, blobTargetChart, out.Chart); err != nil {
+			return err
+		}
+		if plan, err = r.plan(ctx, target); err != nil {
+			return err
+		}
+	}
+	plan.Backup = b.Backup
+	r.task.Status.Plan = plan
+	if len(plan.Needs) > 0 {
+		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", strings.Join(plan.Needs, "; and "))
+	}
+	return r.storeRecord(ctx, blobTarget, target)
+}
+
+// selection returns the tags of the record to restore. restic takes the newest match.
+func (r *run) selection() []string {
+	spec := r.task.Spec
+	tags := []string{tagAddon + spec.Addon, tagPart + partRecord}
+	switch {
+	case spec.Action == v1alpha1.ActionList:
+		return nil
+	case spec.Backup != "":
+		return append(tags, tagBackup+spec.Backup)
+	case spec.Revision > 0:
+		return append(tags, tagUID+string(r.addon.UID), tagDefault, tagRevision+strconv.FormatInt(spec.Revision, 10))
+	case spec.BeforeUpgrade:
+		return append(tags, tagUID+string(r.addon.UID), tagCause+string(v1alpha1.CauseUpgrade))
+	}
+	return append(tags, tagDefault)
+}
+
+func (r *run) listBackups(snapshots []snapshot, complete []stored, damaged []string) {
+	byAddon := map[string][]stored{}
+	for i, b := range complete {
+		if _, known := byAddon[b.Addon]; !known {
+			byAddon[b.Addon] = candidates(complete, b.Addon, r.task.Spec.Origin)
+		}
+		complete[i].Candidate = slices.ContainsFunc(byAddon[b.Addon], func(c stored) bool { return c.ID == b.ID })
+	}
+	if health := healthOf(r.ledgers.Get(r.task.Namespace, ledgerName)); health.DamagedAt != nil {
+		r.warn("%s", health.Error)
+	}
+	limit := len(complete)
+	for status := &r.task.Status; ; limit /= 2 {
+		counts := map[string]int{}
+		status.Backups = nil
+		for _, b := range complete {
+			if counts[b.Addon]++; counts[b.Addon] <= limit || b.Candidate {
+				status.Backups = append(status.Backups, b.Backup)
+			}
+		}
+		if len(status.Backups) <= maxListed || limit == 1 {
+			break
+		}
+	}
+	if limit < len(complete) {
+		r.warn("only the newest %d backups of each addon are listed; name an addon, or use restic snapshots", limit)
+	}
+	if len(damaged) > 0 {
+		r.warn("these backups are not listed, because some of their snapshots were deleted: %s", display.JoinFirst(damaged, 10))
+	}
+	others := map[string]bool{}
+	for _, s := range snapshots {
+		others[s.Host] = true
+	}
+	if delete(others, r.task.Namespace); len(others) > 0 {
+		r.warn("the repository also has backups from the namespaces %s; restore them there", display.JoinFirst(slices.Sorted(maps.Keys(others)), 10))
+	}
+}

@@ -1,0 +1,144 @@
+package addonbackup
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/test/tier"
+)
+
+func (c *fakeCluster) snapshots() string { return c.shell(`ls "$1/repository/snapshots"`, c.dir) }
+
+func TestCheck_DamageIsReportedAndLosesNothing(t *testing.T) {
+	for name, damage := range map[string]string{
+		"changed": `chmod u+w "$1"; printf XXXX | dd of="$1" bs=1 seek=1000 conv=notrunc`, "deleted": `rm -f "$1"`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			if name == "deleted" {
+				tier.Slow(t)
+			}
+			c := newCluster(t)
+			c.controller.options.CheckSchedule = "0 5 * * *"
+			small := c.diverge()
+			photo := c.files("head -c 500000 /dev/urandom >photo; cksum photo")
+			c.backUp()
+			c.maintain()
+			c.shell(damage, c.shell(`ls -S "$1"/repository/data/*/* | head -n 1`, c.dir))
+			health := func() v1alpha1.RepositoryHealth { return c.addon("notes").Status.Backups.Repository }
+
+			c.clock = c.clock.Add(24 * time.Hour)
+			c.maintain()
+			c.contains(health().Error, "the repository is damaged")
+			c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "damaged")
+			c.do(v1alpha1.ActionVerify, taskSpec{}, v1alpha1.BackupDamaged)
+			c.restore(taskSpec{}, v1alpha1.BackupDamaged)
+			c.contains(c.restore(taskSpec{Backup: small}, v1alpha1.BackupDamaged).Message, "safety backup")
+			c.equal("the photo", c.files("cksum photo"), photo)
+
+			// The repair in docs/reference/backups.md.
+			const restic = `cd "$1"; export RESTIC_REPOSITORY=repository RESTIC_PASSWORD=password RESTIC_CACHE_DIR=cache; `
+			c.shell(restic+`restic repair index; restic check --read-data 2>&1 | grep '^restic repair packs' | sh -e; chmod -R a+rwX repository`, c.dir)
+			c.backUp()
+			c.do(v1alpha1.ActionCheck, taskSpec{ReadPercent: 10}, "")
+			c.equal("damaged after a partial check", health().DamagedAt != nil, true)
+			c.do(v1alpha1.ActionCheck, taskSpec{}, "")
+			c.equal("damaged after a full check", health().DamagedAt != nil, false)
+		})
+	}
+}
+
+func TestPrune_ReportsMissingPack(t *testing.T) {
+	c := newCluster(t)
+	c.files("head -c 500000 /dev/urandom >photo")
+	c.backUp()
+	c.shell(`rm -f "$(ls -S "$1"/repository/data/*/* | head -n 1)"`, c.dir)
+	c.clock = c.clock.AddDate(0, 2, 0)
+	c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, v1alpha1.BackupDamaged)
+	c.contains(c.addon("notes").Status.Backups.Repository.Error, "damaged")
+}
+
+func (c *fakeCluster) setUsers(data string) {
+	object := &corev1.ConfigMap{ObjectMeta: named(usersName), BinaryData: map[string][]byte{usersKey: []byte(data)}}
+	c.must(client.IgnoreNotFound(c.api.Delete(c.Context(), object)))
+	c.create(object)
+	c.maintain()
+}
+
+func TestOrigins_SuccessorHidesNothing(t *testing.T) {
+	c := newCluster(t)
+	c.setUsers("ada")
+	c.diverge()
+	c.maintain()
+	c.setUsers("ada is blocked\x00")
+
+	c = c.successor()
+	c.addAddon("notes")
+	c.backUp()
+	c.setUsers("nobody")
+	choices := c.restore(taskSpec{}, v1alpha1.BackupAmbiguous).Backups
+	c.equal("the choices", []any{len(choices), choices[0].Foreign, choices[0].Bytes, choices[1].Foreign, choices[1].Bytes}, "[2 false 0 true 6]")
+	c.restore(taskSpec{Origin: choices[1].Installation}, "")
+	c.expect("saved")
+	restored := &corev1.ConfigMap{}
+	c.get(restoredUsersName, restored)
+	c.equal("the lost cluster's users", string(restored.BinaryData[choices[1].Installation]), "ada is blocked\x00")
+
+	// The addon now continues the lost one, so there is no choice left.
+	last := c.backUp()
+	c.equal("the default", c.do(v1alpha1.ActionVerify, taskSpec{}, "").Plan.Backup.ID, last)
+}
+
+func TestOrigins_RemovalAndDrill(t *testing.T) {
+	c := newCluster(t)
+	a := c.addon("notes")
+	a.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessPublic}
+	c.must(c.api.Update(t.Context(), a))
+	c.diverge()
+	c.setUsers("ada")
+	c.must(c.api.Delete(t.Context(), a))
+	c.maintain()
+
+	c = c.successor()
+	snapshots := c.snapshots()
+	listed := c.do(v1alpha1.ActionList, taskSpec{}, "").Backups[0]
+	c.equal("removed, and the candidate", listed.Removed && listed.Candidate, true)
+	restore := c.await(c.start(restoreNotes), v1alpha1.BackupReplacing)
+	c.equal("the users precede the addon", c.get(restoredUsersName, &corev1.ConfigMap{}) && !c.get("notes", a), true)
+	c.equal("the planned access", c.finish(restore, "").Plan.Route.Access, v1alpha1.AccessPublic)
+	c.expect("saved")
+	c.setUsers("ada and the tester")
+	c.equal("the snapshots after a drill", c.snapshots(), snapshots)
+}
+
+func TestCandidates(t *testing.T) {
+	// Each backup is ID:INSTALLATION:ADDON:RESTORED-FROM, newest first. This installation is "here".
+	for history, want := range map[string]string{
+		"2:here:a: 1:here:a:":                "2",
+		"2:here:b: 1:lost:a:":                "2 1",
+		"2:drill:b:1 1:here:a:":              "2 1",
+		"2:here:b:1 1:lost:a:":               "2",
+		"3:here:b:1 2:other:a: 1:other:a:":   "3 2",
+		"3:here:c:2 2:lost:b:1 1:earlier:a:": "3",
+		"2:lost:b:1 1:lost:a:":               "2",
+	} {
+		var backups []stored
+		for entry := range strings.FieldsSeq(history) {
+			f := strings.Split(entry, ":")
+			b := v1alpha1.Backup{ID: f[0], Installation: f[1], Foreign: f[1] != "here", AddonUID: types.UID(f[2])}
+			backups = append(backups, stored{Backup: b, restoredFrom: f[3]})
+		}
+		var got []string
+		for _, b := range candidates(backups, "", "") {
+			got = append(got, b.ID)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: got %v, want %s", history, got, want)
+		}
+	}
+}

@@ -1,0 +1,235 @@
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// This file has the phases in which a restore handles data: it stages the backup beside the current data, switches, switches
+// back after a failure, and deletes the copy that is not in use.
+
+// jobsFor returns a Job for each volume of a record, and then for each database.
+func jobsFor(rec *record, forVolume func(volume) job, forDatabase func(*services.Service) job) (jobs []job) {
+	for _, v := range rec.Volumes {
+		if !v.Empty {
+			jobs = append(jobs, forVolume(v))
+		}
+	}
+	for i := range rec.Services {
+		jobs = append(jobs, forDatabase(&rec.Services[i]))
+	}
+	return jobs
+}
+
+func (r *run) inPlace(part string) bool { return slices.Contains(r.task.Status.Plan.InPlace, part) }
+
+func (r *run) beside(part string) bool { return !r.inPlace(part) }
+
+func (r *run) creates(part string) bool {
+	return r.task.Status.Plan != nil && slices.Contains(r.task.Status.Plan.Creates, part)
+}
+
+// stage changes none of the current data. What will be overwritten in place is only read.
+func (r *run) stage(ctx context.Context) error {
+	rec, err := r.target(ctx)
+	if err != nil {
+		return err
+	}
+	jobs := jobsFor(rec.only(r.beside), func(v volume) job {
+		j := r.volumeJob(stepStageVolume, "restoring", rec, v)
+		if r.creates(v.part()) {
+			return j
+		}
+		return j.with("NEEDED_KIB", fmt.Sprint(rec.Contents[v.part()].Bytes>>10))
+	}, func(s *services.Service) job {
+		return r.dumpJob(stepReadDump, stepStageDump, "restoring", rec, s.Ref())
+	})
+	return r.runJobs(ctx, append(jobs, r.readJobs(rec.only(r.inPlace))...)...)
+}
+
+// readJobs read all data of a record from the repository.
+func (r *run) readJobs(rec *record) []job {
+	read := func(part string) job { return r.simpleJob(stepReadBack, "reading "+part, rec.tags(part)) }
+	return jobsFor(rec, func(v volume) job { return read(v.part()) }, func(s *services.Service) job { return read(s.Ref().String()) })
+}
+
+func (r *run) switchJobs(rec *record, volumeStep, databaseStep, verb string) []job {
+	return jobsFor(rec.only(r.beside),
+		func(v volume) job { return r.volumeJob(volumeStep, verb, rec, v) },
+		func(s *services.Service) job { return r.superuserJob(databaseStep, verb, s.Ref()) })
+}
+
+func (r *run) overwriteJobs(rec *record) []job {
+	return jobsFor(rec,
+		func(v volume) job {
+			return r.volumeJob(stepOverwriteVolume, "overwriting", rec, v, "[!.]*", ".[!.]*", "..?*")
+		},
+		func(s *services.Service) job {
+			return r.dumpJob(stepReadDump, stepOverwriteDump, "overwriting", rec, s.Ref())
+		})
+}
+
+// replace switches to the staged data, and only then overwrites the rest.
+func (r *run) replace(ctx context.Context) error {
+	rec, err := r.target(ctx)
+	if err != nil {
+		return err
+	}
+	if err := r.checkStopped(ctx); err != nil {
+		return err
+	}
+	if err := r.runJobs(ctx, r.switchJobs(rec, stepSwitchVolume, stepSwitchDatabase, "switching")...); err != nil {
+		return err
+	}
+	// Databases come first, because one that rejects its dump is unchanged.
+	jobs := r.overwriteJobs(rec.only(r.inPlace))
+	slices.Reverse(jobs)
+	progress := r.task.Status.Restore
+	for i, j := range jobs {
+		if !slices.Contains(progress.Overwritten, j.part) {
+			progress.Overwritten = append(progress.Overwritten, j.part)
+			return waiting(j.activity) // the status is stored before the Job is created
+		}
+		outcomes, err := r.observeJobs(ctx, jobs[:i+1]...)
+		if err != nil {
+			return err
+		}
+		if outcomes[i].rolledBack() && progress.Failures == 0 {
+			progress.Overwritten = slices.DeleteFunc(progress.Overwritten, func(part string) bool { return part == j.part })
+		}
+		if outcomes[i].err != nil {
+			return outcomes[i].err
+		}
+	}
+	return r.checkStopped(ctx)
+}
+
+// revert switches back. It needs the repository only for data that was overwritten.
+func (r *run) revert(ctx context.Context) error {
+	if err := r.stop(ctx); err != nil {
+		return err
+	}
+	rec, err := r.target(ctx)
+	if err != nil {
+		return err
+	}
+	if err := r.runJobs(ctx, r.switchJobs(rec, stepRevertVolume, stepRevertDatabase, "switching back")...); err != nil {
+		return err
+	}
+	status := r.task.Status
+	overwritten := rec.only(func(part string) bool { return slices.Contains(status.Restore.Overwritten, part) && !r.creates(part) }).parts()
+	if len(overwritten) == 0 {
+		return nil
+	}
+	previous, err := r.requireRecord(ctx, blobCurrent)
+	if err != nil {
+		return err
+	}
+	previous = previous.only(func(part string) bool { return slices.Contains(overwritten, part) })
+	for _, part := range previous.parts() {
+		if status.Backup == nil || !slices.Contains(status.Backup.Data, part) {
+			return failf(v1alpha1.BackupUnavailable, "%s was overwritten without a backup", part)
+		}
+	}
+	return r.runJobs(ctx, r.overwriteJobs(previous)...)
+}
+
+// blockedRetry is how long a restore that cannot switch back waits before it tries again.
+const blockedRetry = 10 * time.Minute
+
+// awaitExit keeps the addon stopped, since its data may be a mixture.
+func (r *run) awaitExit(ctx context.Context) error {
+	if r.task.Spec.GiveUp {
+		return failf(v1alpha1.BackupCanceled, "the restore was given up, so the addon's data may be incomplete")
+	}
+	others, err := r.otherTasks(ctx)
+	if err != nil {
+		return err
+	}
+	for _, t := range others {
+		switch {
+		case t.Spec.Addon != r.task.Spec.Addon, t.Status.Restore == nil, !active(&t), t.Status.Phase == v1alpha1.BackupBlocked:
+		case t.Status.Phase != v1alpha1.BackupStarting || t.Status.Restore.Aborted:
+			return waitf("waiting for the restore %s", t.Name)
+		default:
+			return failf(v1alpha1.BackupCanceled, "the restore %s has replaced the data", t.Name)
+		}
+	}
+	if r.elapsed() > blockedRetry {
+		return nil
+	}
+	return waitf("cannot return to the previous data, so the addon stays stopped; restore another backup, or start it as it is with "+
+		"zae addon restore --give-up %s; the cause: %s", r.task.Name, r.task.Status.Restore.LastError)
+}
+
+// schedulingGrace is how long clean waits to learn the node of the addon's new pod.
+const schedulingGrace = 10 * time.Second
+
+// clean deletes the replaced data, or after a failure the staged data. A complete restore also deletes what earlier ones left.
+func (r *run) clean(ctx context.Context) error {
+	rec, err := r.target(ctx)
+	if err == nil && slices.ContainsFunc(rec.Volumes, volume.exclusive) {
+		err = r.stop(ctx)
+	} else if err == nil {
+		err = r.resume(ctx, rec)
+	}
+	if err != nil {
+		return err
+	}
+	id := strings.Repeat("[0-9a-f]", len(r.id())) // both a shell pattern and a regular expression
+	if r.aborted() {
+		id = r.id()
+	}
+	rec.Services = rec.only(r.beside).Services
+	const verb = "deleting the unused copy of"
+	return r.runJobs(ctx, jobsFor(rec,
+		func(v volume) job { return r.volumeJob(stepCleanVolume, verb, rec, v, stagePrefix+id+"*") },
+		func(s *services.Service) job { return r.superuserJob(stepCleanDatabase, verb, s.Ref(), id) })...)
+}
+
+// resume lets the addon start, and waits briefly for its pods to be scheduled, because a Job must mount a volume on their node.
+func (r *run) resume(ctx context.Context, rec *record) error {
+	if err := r.releaseStop(ctx); err != nil || r.addon == nil || r.elapsed() > schedulingGrace {
+		return err
+	}
+	for _, v := range rec.Volumes {
+		if pod, err := r.podUsing(ctx, v.Name); pod == nil {
+			return cmp.Or(err, waitf("starting the addon"))
+		}
+	}
+	return nil
+}
+
+// adoptRestore initializes status.restore. A restore that an earlier release began starts again if it has changed no data, and
+// otherwise continues in place.
+func (r *run) adoptRestore() {
+	status := &r.task.Status
+	status.Restore = &v1alpha1.RestoreProgress{Aborted: status.Reason != ""}
+	if !active(r.task) {
+		return
+	}
+	status.Since = metav1.NewTime(r.now())
+	if status.Attempt++; status.Attempt == 1 {
+		status.Phase = v1alpha1.BackupPending
+		return
+	}
+	status.Plan.InPlace = slices.Concat(status.Plan.Replaces, status.Plan.Creates)
+	status.Restore.Overwritten = slices.Clone(status.Plan.InPlace)
+	status.Restore.Failures = 1
+	switch {
+	case r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting):
+	case r.aborted():
+		status.Phase = v1alpha1.BackupReverting
+	default:
+		status.Phase = v1alpha1.BackupReplacing
+	}
+}

@@ -1,0 +1,121 @@
+package addonbackup
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// The API server mirrors its user names and blocks into one ConfigMap, and merges every key of another before it admits
+// anyone. Here they are opaque. Each installation has snapshots of its own, so a successor cannot hide a lost cluster's.
+const (
+	usersName         = "zae-people"
+	usersKey          = "people"
+	restoredUsersName = "zae-people-restored"
+)
+
+func (c *Controller) cachedUsers(namespace string) []byte {
+	object := c.users.Get(namespace, usersName)
+	if object == nil || len(object.OwnerReferences) > 0 { // one with an owner is a chart's
+		return nil
+	}
+	return object.BinaryData[usersKey]
+}
+
+// syncDigest identifies what a Sync would save. It is empty if there is nothing.
+func syncDigest(l *ledger, users []byte) string {
+	if len(l.Removed)+len(users) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(append(fmt.Append(nil, l.Removed), users...)))
+}
+
+// sync saves the users as a file, and the removals as tags.
+func (r *run) sync(ctx context.Context) error {
+	if err := r.runJobs(ctx, job{step: stepSync, activity: "saving the users and the removals", pod: r.syncPod}); err != nil {
+		return err
+	}
+	digest, err := r.getBlob(ctx, blobDigest)
+	if err != nil {
+		return err
+	}
+	return r.editLedger(ctx, r.task.Namespace, func(l *ledger) { l.Synced, l.SyncError = string(digest), "" })
+}
+
+func (r *run) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
+	own, err := r.installation(ctx)
+	if err != nil {
+		return nil, err
+	}
+	l, _, err := r.loadLedger(ctx, r.task.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	tags := []string{tagAll, tagPart + partInstallation, tagInstallation + own}
+	series := strings.Join(tags, ",")
+	for _, uid := range l.Removed {
+		tags = append(tags, tagRemoved+uid)
+	}
+	users := r.cachedUsers(r.task.Namespace)
+	if len(users) > 0 {
+		tags = append(tags, tagUsers+own)
+		if err := r.putBlob(ctx, blobUsers, users); err != nil {
+			return nil, err
+		}
+	}
+	if err := r.putBlob(ctx, blobDigest, []byte(syncDigest(l, users))); err != nil {
+		return nil, err
+	}
+	pod := r.newPod(r.ownSettings(), stepSync, tags, series)
+	return pod, r.mountBlobs(ctx, pod, blobDigest, blobUsers)
+}
+
+// keepUsers stores the users of each installation for restoreUsers, starting with the backup's own.
+func (r *run) keepUsers(ctx context.Context, out result, first string) error {
+	var installations []string
+	for _, s := range slices.Backward(out.Snapshots) {
+		switch id := s.value(tagUsers); {
+		case id == "", s.Host != r.task.Namespace, slices.Contains(installations, id):
+		case id == first:
+			installations = slices.Insert(installations, 0, id)
+		default:
+			installations = append(installations, id)
+		}
+	}
+	kept, room := map[string][]byte{}, corev1.MaxSecretSize
+	for _, id := range installations {
+		if users := out.Users[id]; len(users) > 0 && len(users) <= room {
+			kept[id] = users
+			room -= len(users)
+		} else {
+			r.warn("the user names and blocks of installation %s are unreadable or too large, and are not restored", id)
+		}
+	}
+	if len(kept) == 0 {
+		return nil
+	}
+	data, _ := json.Marshal(kept) // plain data
+	return r.putBlob(ctx, blobUsers, data)
+}
+
+func (r *run) restoreUsers(ctx context.Context) error {
+	data, err := r.getBlob(ctx, blobUsers)
+	if len(data) == 0 {
+		return err
+	}
+	var users map[string][]byte
+	if err := json.Unmarshal(data, &users); err != nil {
+		return err
+	}
+	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: restoredUsersName}}
+	if _, err := r.get(ctx, object.Name, object); err != nil {
+		return err
+	}
+	return refused(r.writeConfigMap(ctx, object, func() { object.BinaryData, object.OwnerReferences = users, nil }), "ConfigMap "+object.Name)
+}

@@ -1,0 +1,137 @@
+# The steps for a volume, which is mounted at DATA. This file follows job.sh. ID identifies the task.
+#
+# A restore has two sides, old and new. One is at the top of the volume, and the other in $stage/SIDE. Every entry at the top
+# belongs to the side that the file $stage/shows-SIDE names, so an interrupted switch can continue in either direction.
+reserved=.zae-restore-
+stage=${DATA:-}/$reserved${ID:-}
+
+# entries runs find's actions on what is directly in a directory, except for what no backup holds.
+entries() {
+	directory=$1
+	shift
+	find "$directory" -mindepth 1 -maxdepth 1 ! -name "$reserved*" ! -name lost+found "$@"
+}
+
+move_entries() { entries "$1" -exec sh -c 'mv -n "$@" "$0/"' "$2" {} +; }
+
+# Moving a directory to another parent needs the permission to write to it. Without that, it is renamed to $stage.SIDE.NAME.
+hide() {
+	move_entries "$DATA" "$stage/$1" 2>/dev/null
+	entries "$DATA" -exec sh -c 'mv -T "$1" "$0.${1##*/}"' "$stage.$1" {} \;
+	[ -z "$(entries "$DATA")" ]
+}
+
+# show replaces the second side by the first.
+show() {
+	if [ -e "$stage/shows-$2" ]; then
+		hide "$2" && sync -f "$DATA" && mv "$stage/shows-$2" "$stage/shows-$1" && sync -f "$DATA" || exit 41
+	fi
+	[ -e "$stage/shows-$1" ] || exit 42
+	move_entries "$stage/$1" "$DATA" && [ -z "$(entries "$stage/$1")" ] || exit 41
+	for path in "$stage.$1".*; do
+		[ -e "$path" ] || [ -L "$path" ] || continue
+		mv -T "$path" "$DATA/${path#"$stage.$1".}" || exit 41
+	done
+	sync -f "$DATA" || exit 41
+}
+
+# unlock lets every user of the volume empty this user's directories, below the entries that match a pattern.
+unlock() {
+	for path in "$DATA"/$1; do
+		[ -d "$path" ] && [ "$path" != "$DATA/lost+found" ] || continue
+		find "$path" -type d -user "$(id -u)" ! -perm -500 -exec chmod 777 {} \;
+		find "$path" -type d -user "$(id -u)" -exec chmod 777 {} +
+	done 2>/dev/null
+	return 0
+}
+
+delete() {
+	unlock "$1"
+	find "$DATA" -mindepth 1 -maxdepth 1 -name "$1" ! -name lost+found -exec rm -rf {} +
+}
+
+# The addon runs while the new side is built, and could change it.
+fingerprint() { find "$stage/new" "$stage".new.* ! -path "$stage/new" -exec stat -c '%n %s %Y' {} + 2>/dev/null | sort | sha256sum; }
+
+# Only root can restore an owner. The group gets the owner's permissions instead, so that the owner keeps its access.
+share_with_group() {
+	run ls --json --no-lock --host "$HOST" --tag "$TAGS" latest >"$WORK/files"
+	# printf reads JSON's escapes, except for those that sed replaces.
+	grep -Ev "\",\"uid\":(0|$(id -u))," "$WORK/files" | sed -En 's/.*","type":"(file|dir)","path":"(.*)","uid":.*/\2/p' |
+		sed -e 's/\\\\/\\x5c/g' -e 's/\\"/"/g' -e 's/\\u00/\\x/g' | while IFS= read -r path; do
+		case $path in "$DATA"/*) printf '%b\0' "$stage/new/${path#"$DATA"/}" ;; esac
+	done | xargs -0r chmod g+u
+}
+
+# build restores and verifies the new side. It does not start unless NEEDED_KIB are free, so as not to fill the addon's volume.
+build() {
+	[ "$(df -Pk "$DATA" | awk 'END { print $4 }')" -ge "${NEEDED_KIB:-0}" ] || exit 40
+	(umask 077 && mkdir -p "$stage/new" "$stage/old") 2>"$WORK/errors" || volume_failure
+	if ! attempt restore --json --no-lock --host "$HOST" --tag "$TAGS" --sparse --verify --target "$stage/new" "latest:$DATA"; then
+		delete "$reserved$ID*"
+		! reported "$no_space" || exit 40
+		fail
+	fi
+	[ -z "${OTHER_OWNERS:-}" ] || share_with_group
+	entries "$stage/new" -type d ! -perm -200 -exec sh -c '
+		for path; do
+			chmod u+w "$path" && mv -T "$path" "$0.${path##*/}" && chmod u-w "$0.${path##*/}" || exit
+		done' "$stage.new" {} + 2>"$WORK/errors" || volume_failure
+	{ fingerprint >"$stage/fingerprint" && touch "$stage/shows-old" && sync -f "$DATA"; } 2>"$WORK/errors" || volume_failure
+}
+
+no_space='no space left|disk quota'
+volume_failure() {
+	cat "$WORK/errors" >&2
+	! reported "$no_space" || exit 40
+	exit 41
+}
+
+# After a repair of the repository, restic reports the files that it has stored again as unreadable.
+save_files() {
+	set -- --exclude "$DATA/lost+found" --exclude "$DATA/$reserved*" "$@" "$DATA"
+	save "$@" || { reported 'storing the file again' && save "$@"; }
+}
+
+case $1 in
+precopy)
+	[ -z "${PREPARE:-}" ] || prepare
+	# Files vanish while the addon runs, so only the second pass must be complete.
+	save_files || [ $code -eq 3 ] || fail
+	;;
+save-volume)
+	foreign=$(find "$DATA" -mindepth 1 -path "$DATA/$reserved*" -prune -o ! -user "$(id -u)" ! -user 0 -print 2>/dev/null | head -n 1)
+	outcome=0
+	if ! save_files ${foreign:+--tag other-owners}; then
+		[ $code -eq 3 ] && [ -n "${ALLOW_PARTIAL:-}" ] || fail
+		outcome=4
+	fi
+	[ -z "${READ_BACK:-}" ] || read_back
+	exit $outcome
+	;;
+stage-volume)
+	delete "$reserved$ID*"
+	build
+	;;
+switch-volume)
+	[ -e "$stage/shows-new" ] || [ "$(fingerprint)" = "$(cat "$stage/fingerprint")" ] || exit 42
+	show new old
+	;;
+revert-volume)
+	# If the switch has not begun, the addon may even have deleted $stage.
+	if [ -e "$stage/shows-new" ] || [ -n "$(entries "$stage/old" 2>/dev/null; ls -d "$stage".old.* 2>/dev/null)" ]; then
+		show old new
+	fi
+	;;
+overwrite-volume)
+	shift
+	for pattern; do delete "$pattern"; done
+	build
+	show new old
+	;;
+unlock)
+	shift
+	for pattern; do unlock "$pattern"; done
+	;;
+clean-volume) delete "$2" || exit 43 ;;
+esac
