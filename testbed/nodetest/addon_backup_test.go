@@ -157,7 +157,7 @@ func (b *backupHarness) testRollbackWithData() {
 	if got := b.psql("ledger", columns); got != "n" {
 		b.Fatalf("after the failed migration, the columns are %q", got)
 	}
-	b.Log(b.run(0, "addon rollback ledger --with-data --revision 1 --yes"))
+	b.Log(b.run(0, "addon rollback ledger --with-data --yes"))
 	if got := b.psql("ledger", "select count(*) from entries where tag = 'kept'"); got != "3" || b.entries() != 3 {
 		b.Errorf("%s rows have their column back, want 3", got)
 	}

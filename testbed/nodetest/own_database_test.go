@@ -49,11 +49,6 @@ func TestOwnDatabase(t *testing.T) {
 		return b.psql("ledger", "SELECT count(*) FROM pg_extension WHERE extname = 'bloom'") == "1"
 	})
 
-	b.run(0, "addon backup ledger")
-	b.setEntries(5)
-	b.run(0, "addon restore ledger --yes")
-	check("after a restore")
-
 	b.run(0, "service update postgres/ledger --datastore-name second --instances 2 --copy-data --yes --wait --timeout 15m")
 	check("after a copy")
 	if rows, replicated := b.entries(), b.psql("second", "SELECT count(*) FROM pg_stat_replication"); rows != 3 || replicated != "1" {
@@ -61,4 +56,12 @@ func TestOwnDatabase(t *testing.T) {
 	}
 	b.kubectl("get", "networkpolicy/zaentrum-postgres-second", "poddisruptionbudget/second-primary")
 	b.kubectl("wait", "--for=delete", "--timeout=3m", "networkpolicy/zaentrum-postgres-ledger", "databases.postgresql.cnpg.io/ledger-extensions")
+
+	b.run(0, "addon backup ledger")
+	b.setEntries(5)
+	b.run(0, "addon restore ledger --yes")
+	check("after a restore")
+	if rows := b.entries(); rows != 3 {
+		t.Errorf("the restore returned %d rows, want 3", rows)
+	}
 }

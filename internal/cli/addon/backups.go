@@ -40,32 +40,41 @@ func rollBackWithData(ctx context.Context, cmd *cobra.Command, a *cmdutil.App, n
 	}
 	revision := int64(o.revision) // its backups can outlast its entry in the history
 	if revision == 0 {
-		c, err := a.Connect(ctx)
-		if err != nil {
+		var err error
+		if revision, err = rollbackRevision(ctx, a, name); err != nil {
 			return err
 		}
-		got, err := cmdutil.FindAddon(ctx, c, name)
-		if err != nil {
-			return err
-		}
-		if atomic := got.Doc.Atomic; atomic != nil && atomic.State == v1alpha1.AtomicRolledBack {
-			return fault.New(fault.Invalid, "%s is already rolled back, so --with-data would return to an even older revision", name).
-				WithHint("to restore the data from before the failed install, add --revision %d", atomic.Revision)
-		}
-		ch := &change{a: a, c: c, name: name, before: &got.Doc}
-		rollback, err := ch.planRollback(ctx, 0, 0)
-		if err != nil {
-			return err
-		}
-		if revision = rollback.Target.Revision; revision == 0 {
-			return noHealthyRevision(name)
-		}
-		a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(rollback.Target))
 	}
 	return addonbackup.Restore(ctx, a, &addonbackup.RestoreOptions{
 		Flags: addonbackup.Flags{Timeout: o.timeout, Output: o.output}, Yes: o.yes, DryRun: o.dryRun, WaitReady: waitRestored,
 		Request: apitype.RestoreRequest{Addon: name, Revision: revision},
 	})
+}
+
+// rollbackRevision returns the default target of a rollback. After an automatic rollback, it is the target of that one,
+// whose data has yet to follow.
+func rollbackRevision(ctx context.Context, a *cmdutil.App, name string) (int64, error) {
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return 0, err
+	}
+	got, err := cmdutil.FindAddon(ctx, c, name)
+	if err != nil {
+		return 0, err
+	}
+	if atomic := got.Doc.Atomic; atomic != nil && atomic.State != v1alpha1.AtomicSucceeded && atomic.Revision != 0 {
+		return atomic.Revision, nil
+	}
+	ch := &change{a: a, c: c, name: name, before: &got.Doc}
+	rollback, err := ch.planRollback(ctx, 0, 0)
+	if err != nil {
+		return 0, err
+	}
+	if rollback.Target.Revision == 0 {
+		return 0, noHealthyRevision(name)
+	}
+	a.Err.Printf("rolling back to %s\n", cmdutil.RevisionText(rollback.Target))
+	return rollback.Target.Revision, nil
 }
 
 // noteDataKept reports that a rollback from one chart version to another leaves the data as it is.
