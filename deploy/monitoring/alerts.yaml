@@ -120,6 +120,12 @@ groups:
         annotations:
           summary: the backup of addon {{ $labels.name }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }} late
           description: The last complete backup is older than the schedule allows. Run zae addon backup {{ $labels.name }}.
+      - alert: ZaeBackupRepositoryDamaged
+        expr: max by (namespace) (zae_addon_backup_repository_damaged) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: the backup repository of {{ $labels.namespace }} is damaged
+          description: Some backups may not restore. Repair the repository, then run zae addon backups --check.
       - alert: ZaeAutoUpdateFailed
         expr: sum by (namespace, outcome) (increase(zae_portal_auto_updates_total{outcome=~"RolledBack|Failed|Interrupted"}[1h])) > 0
         labels: {severity: warning}

@@ -80,3 +80,20 @@ func TestAtomic_RefusedRollbackLetsBackupsRun(t *testing.T) {
 	u.apply(v1alpha1.PhaseReady)
 	u.waitChart("1.2.0", "")
 }
+
+func TestCheck_ReportsTheBackupRepository(t *testing.T) {
+	t.Parallel()
+	u := newUpdateFixture(t, time.Hour)
+	now := metav1.Now()
+	for want, health := range map[string]v1alpha1.RepositoryHealth{
+		"has not been checked":      {},
+		"passed its check":          {CheckedAt: &now},
+		"cannot be checked: locked": {CheckedAt: &now, Error: "locked"},
+		"damage was found: pack":    {DamagedAt: &now, Error: "pack"},
+	} {
+		u.setStatus("example", func(a *v1alpha1.ZaentrumAddon) { a.Status.Backups = &v1alpha1.AddonBackups{Repository: health} })
+		if r := u.do(http.MethodGet, "/api/portal/check", nil); !strings.Contains(r.String(), want) {
+			t.Errorf("got %s, want %q", r, want)
+		}
+	}
+}

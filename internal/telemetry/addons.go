@@ -36,6 +36,7 @@ var (
 
 	addonBackupLastSuccess = prometheus.NewDesc("zae_addon_backup_last_success_timestamp_seconds", "The time of the addon's last complete backup, or 0 if there is none.", []string{"namespace", "name"}, nil)
 	addonBackupDue         = prometheus.NewDesc("zae_addon_backup_due_timestamp_seconds", "The first scheduled time that no complete backup has followed.", []string{"namespace", "name"}, nil)
+	addonBackupDamaged     = prometheus.NewDesc("zae_addon_backup_repository_damaged", "1 if the repository is known to be damaged, otherwise 0.", []string{"namespace", "name"}, nil)
 	addonBackupFailed      = prometheus.NewDesc("zae_addon_backup_failed", "1 if a backup has failed since the last complete one, otherwise 0.", []string{"namespace", "name"}, nil)
 )
 
@@ -65,6 +66,7 @@ type addons struct {
 func (a *addons) Describe(ch chan<- *prometheus.Desc) {
 	for _, d := range []*prometheus.Desc{
 		leading, missingPermissions, addonPhase, addonPhases, violations, valuesErrors, addonBackupLastSuccess, addonBackupDue, addonBackupFailed,
+		addonBackupDamaged,
 	} {
 		ch <- d
 	}
@@ -107,13 +109,17 @@ func collectAddonBackups(ch chan<- prometheus.Metric, addon *v1alpha1.ZaentrumAd
 	if backups == nil {
 		return
 	}
-	var last, failed float64
+	var last, failed, damaged float64
 	if backups.Last != nil {
 		last = float64(backups.Last.Time.Unix())
 	}
 	if backups.FailedAt != nil {
 		failed = 1
 	}
+	if backups.Repository.DamagedAt != nil {
+		damaged = 1
+	}
+	ch <- sample(addonBackupDamaged, prometheus.GaugeValue, damaged, addon.Namespace, addon.Name)
 	ch <- sample(addonBackupLastSuccess, prometheus.GaugeValue, last, addon.Namespace, addon.Name)
 	ch <- sample(addonBackupFailed, prometheus.GaugeValue, failed, addon.Namespace, addon.Name)
 	if backups.DueAt != nil {

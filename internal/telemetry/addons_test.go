@@ -24,7 +24,7 @@ func TestAddons_BackupMetrics(t *testing.T) {
 			return []v1alpha1.ZaentrumAddon{
 				addon("unconfigured", nil),
 				addon("healthy", &v1alpha1.AddonBackups{Last: &v1alpha1.Backup{Time: metav1.Unix(100, 0)}, DueAt: new(metav1.Unix(200, 0))}),
-				addon("failing", &v1alpha1.AddonBackups{FailedAt: new(metav1.Unix(300, 0))}),
+				addon("failing", &v1alpha1.AddonBackups{FailedAt: new(metav1.Unix(300, 0)), Repository: v1alpha1.RepositoryHealth{DamagedAt: &metav1.Time{}}}),
 			}, nil
 		},
 	}}})
@@ -56,6 +56,7 @@ func TestAddons_BackupMetrics(t *testing.T) {
 	want := map[string]float64{
 		"healthy last_success_timestamp_seconds": 100, "healthy due_timestamp_seconds": 200, "healthy failed": 0,
 		"failing last_success_timestamp_seconds": 0, "failing failed": 1,
+		"healthy repository_damaged": 0, "failing repository_damaged": 1,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("metrics (-want +got):\n%s", diff)

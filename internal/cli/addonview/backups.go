@@ -32,6 +32,14 @@ func addBackupRows(a *cmdutil.App, t *ui.Table, doc *apitype.AddonChart) {
 	if backups.DueAt != nil && a.Process.Now().Sub(backups.DueAt.Time) > apitype.BackupGrace {
 		t.Row("backup overdue", ui.Style(ui.Changed, "scheduled "+a.Since(backups.DueAt)))
 	}
+	switch repository := backups.Repository; {
+	case repository.DamagedAt != nil:
+		t.Row("repository", ui.Style(ui.Bad, "damage found "+a.Since(repository.DamagedAt)+": "+repository.Error))
+	case repository.Error != "":
+		t.Row("repository", ui.Style(ui.Changed, "cannot be checked: "+repository.Error))
+	case repository.CheckedAt != nil:
+		t.Row("repository", "checked "+a.Since(repository.CheckedAt))
+	}
 	t.Field("running task", backups.Task)
 }
 

@@ -55,6 +55,7 @@ func (s *Service) Check(c *httpx.Call, _ httpx.Empty) (apitype.Checks, error) {
 		apitype.PartCheck{Name: "charts", State: apitype.CheckOK, Note: "chart addons can be managed in namespace " + s.Cluster.Namespace},
 		s.operatorCheck(c.Ctx, addons))
 	out.Checks = append(out.Checks, registryChecks(addons)...)
+	out.Checks = append(out.Checks, backupChecks(addons)...)
 	out.Checks = append(out.Checks, networkChecks(addons)...)
 	return out, nil
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
-import type { AddonBackups, BackupTask } from '../api/types'
+import type { AddonBackups, Backup, BackupTask } from '../api/types'
 import { useServices } from '../services'
 
 const pollIntervalMs = 1000
@@ -11,6 +11,12 @@ const graceMs = 3600_000
 export const isOverdue = ({ dueAt }: AddonBackups, now: number) => dueAt !== undefined && now - Date.parse(dueAt) > graceMs
 
 export const isFinished = ({ status }: BackupTask) => status.phase === 'Succeeded' || status.phase === 'Failed'
+
+/** Names the installation that took a backup, and distinguishes addons that had the same name. */
+export function describeOrigin({ installation, addonUID, foreign, removed }: Backup): string {
+  const where = installation ? (foreign ? `Another installation (${installation})` : 'This installation') : 'Unknown installation'
+  return [where, addonUID && `addon ${addonUID.slice(0, 8)}`, removed && 'removed'].filter(Boolean).join(', ')
+}
 
 export interface TaskState {
   task?: BackupTask | undefined

@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import type { AddonBackups, AddonChart, BackupTask } from '../../api/types'
 import { useAction } from '../../flow/action'
-import { isOverdue, useTask } from '../../flow/backup-task'
+import { isOverdue } from '../../flow/backup-task'
 import { Link } from '../../router'
 import { useServices } from '../../services'
 import { Ago, Button, Card, Dialog, Facts, Notice, useNow } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
-import { TaskProgress } from './progress'
+import { FollowedTask } from './progress'
 
 /** Shows the age of the last complete backup. */
 export function LastBackup({ backups: { last } }: { backups: AddonBackups }) {
@@ -21,6 +21,7 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
   const { run, error, disabledReason } = useAction()
   const now = useNow(15_000)
   const { name } = doc
+  const { repository = {} } = backups
   // The last task stays visible with its result.
   const [followed, setFollowed] = useState(backups.task)
   const [running, setRunning] = useState(backups.task)
@@ -60,9 +61,18 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
                 <Ago at={backups.failedAt} now={now} />: {sanitize(backups.error ?? '')}
               </span>
             ),
+            'Repository checked': repository.checkedAt && <Ago at={repository.checkedAt} now={now} />,
             'In progress': !isAdmin && running,
           }}
         />
+        {repository.damagedAt || repository.error ? (
+          <Notice
+            kind={repository.damagedAt ? 'bad' : 'warn'}
+            title={repository.damagedAt ? 'The repository is damaged, so some backups may not restore' : 'The repository cannot be checked'}
+          >
+            <p>{sanitize(repository.error ?? '')}</p>
+          </Notice>
+        ) : null}
         {doc.backupWait === 'BackupFailed' ? <Notice kind="warn" title="The change of version waits until a backup succeeds or is skipped" /> : null}
         {error ? <ErrorNotice error={error} /> : null}
         {followed && isAdmin ? <FollowedTask key={followed} name={followed} /> : null}
@@ -82,8 +92,4 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
       ) : null}
     </Card>
   )
-}
-
-function FollowedTask({ name }: { name: string }) {
-  return <TaskProgress state={useTask(name)} />
 }

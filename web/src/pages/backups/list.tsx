@@ -1,11 +1,12 @@
-import { useCallback } from 'react'
-import type { Backup } from '../../api/types'
-import { useTask } from '../../flow/backup-task'
+import { useCallback, useState } from 'react'
+import type { Backup, BackupTask } from '../../api/types'
+import { useAction } from '../../flow/action'
+import { describeOrigin, useTask } from '../../flow/backup-task'
 import { useServices } from '../../services'
-import { Ago, Card, Skeleton, Table, useNow } from '../../ui'
+import { Ago, Button, Card, Skeleton, Table, useNow } from '../../ui'
 import { sanitize } from '../../ui/text'
-import { PageHeader, backToList } from '../common'
-import { TaskProgress } from './progress'
+import { ErrorNotice, PageHeader, backToList } from '../common'
+import { FollowedTask, TaskProgress } from './progress'
 import { RestoreButton } from './restore'
 
 const causes: Partial<Record<string, string>> = {
@@ -27,19 +28,29 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
   const now = useNow(15_000)
   const state = useTask(useCallback(() => api.listAddonBackups(name), [api, name]))
   const { status } = state.task ?? {}
+  const { run, error, disabledReason } = useAction()
+  const [followed, setFollowed] = useState<string>()
+  const start = (request: Promise<BackupTask>) => run(request, (task) => setFollowed(task.name))
   const columns = {
     ID: (b: Backup) => <span className="mono">{b.id}</span>,
     Addon: (b: Backup) => b.addon,
+    Origin: (b: Backup) => sanitize(describeOrigin(b)),
     Time: (b: Backup) => <Ago at={b.time} now={now} />,
     Cause: (b: Backup) => (causes[b.cause ?? 'Request'] ?? sanitize(b.cause ?? '')) + (b.live ? ', live' : ''),
     Version: (b: Backup) => sanitize(b.version ?? '–'),
     Size: (b: Backup) => formatBytes(b.bytes),
     Data: (b: Backup) => sanitize(b.data?.join(', ') ?? '–'),
     'Left out': (b: Backup) => sanitize(b.leftOut?.join(', ') ?? '–'),
+    Verified: (b: Backup) => (b.verifiedAt ? <Ago at={b.verifiedAt} now={now} /> : 'Never'),
     Action: (b: Backup) => (
-      <RestoreButton request={{ addon: b.addon, backup: b.id }} aria-label={`Restore ${b.addon} from ${b.id}`}>
-        Restore
-      </RestoreButton>
+      <div className="row">
+        <Button small aria-label={`Verify ${b.id}`} disabledReason={disabledReason} onClick={() => start(api.verifyBackup(b.addon, b.id))}>
+          Verify
+        </Button>
+        <RestoreButton request={{ addon: b.addon, backup: b.id }} aria-label={`Restore ${b.addon} from ${b.id}`}>
+          Restore
+        </RestoreButton>
+      </div>
     ),
   }
   return (
@@ -49,8 +60,14 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
         pageKey={`backups/${name ?? ''}`}
         back={name ? { to: { page: 'addon', name }, text: name } : backToList}
         sub={name ? undefined : 'You can also restore an addon that is not installed.'}
-      />
+      >
+        <Button disabledReason={disabledReason} onClick={() => start(api.checkRepository())}>
+          Check repository
+        </Button>
+      </PageHeader>
       {status || state.error ? <TaskProgress state={state} /> : <Skeleton label="Loading" />}
+      {error ? <ErrorNotice error={error} /> : null}
+      {followed ? <FollowedTask key={followed} name={followed} /> : null}
       {status?.phase === 'Succeeded' ? (
         <Card>
           {status.backups ? <Table label="Backups" rows={status.backups} rowKey={(b) => b.id} columns={columns} /> : <p className="soft">No backups found.</p>}

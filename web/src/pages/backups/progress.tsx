@@ -1,11 +1,19 @@
+import { useState } from 'react'
 import { useAction } from '../../flow/action'
-import type { TaskState } from '../../flow/backup-task'
+import { useTask, type TaskState } from '../../flow/backup-task'
 import { useServices } from '../../services'
-import { Button, Notice } from '../../ui'
+import { Button, Checkbox, Notice } from '../../ui'
 import { capitalize, sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 
-const subjects: Partial<Record<string, string>> = { Backup: 'The backup', Restore: 'The restore', List: 'Reading the repository', Skip: 'Skipping the backup' }
+const subjects: Partial<Record<string, string>> = {
+  Backup: 'The backup',
+  Restore: 'The restore',
+  List: 'Reading the repository',
+  Skip: 'Skipping the backup',
+  Check: 'The repository check',
+  Verify: 'The trial restore',
+}
 
 /** Shows a task's progress or result, and its warnings. */
 export function TaskProgress({ state }: { state: TaskState }) {
@@ -17,6 +25,36 @@ export function TaskProgress({ state }: { state: TaskState }) {
         <Notice key={warning} kind="warn" title={sanitize(warning)} />
       ))}
     </>
+  )
+}
+
+/** Follows the task with this name. */
+export function FollowedTask({ name }: { name: string }) {
+  return <TaskProgress state={useTask(name)} />
+}
+
+/** Offers the exits of a restore that can neither finish nor switch back. */
+function BlockedNotice({ task, cause }: { task: string; cause: string }) {
+  const { api } = useServices()
+  const { run, error, disabledReason } = useAction()
+  const [accepted, setAccepted] = useState(false)
+  return (
+    <Notice live kind="bad" title="The restore cannot continue, and the addon stays stopped">
+      <p>{capitalize(sanitize(cause))}</p>
+      <p className="soft">Fix the cause, restore another backup, or give up.</p>
+      <Checkbox label="Start the addon although its data may be incomplete" checked={accepted} onChange={(e) => setAccepted(e.target.checked)} />
+      {error ? <ErrorNotice error={error} /> : null}
+      <div className="row">
+        <Button
+          small
+          variant="danger"
+          disabledReason={accepted ? disabledReason : 'Select the checkbox to confirm'}
+          onClick={() => run(api.giveUpRestore(task))}
+        >
+          Give up
+        </Button>
+      </div>
+    </Notice>
   )
 }
 
@@ -39,6 +77,7 @@ function TaskNotice({ state: { task, deleted } }: { state: TaskState }) {
     )
   }
   if (status.phase === 'Planned' && !spec.confirmed) return null
+  if (status.phase === 'Blocked' && !spec.giveUp) return <BlockedNotice task={task.name} cause={status.message ?? ''} />
   const cancelable = spec.action === 'Backup' || spec.confirmed
   const title = spec.action === 'Restore' && !spec.confirmed ? 'Planning the restore' : `${subject} is ${task.deleting ? 'being canceled' : 'in progress'}`
   return (

@@ -1,10 +1,11 @@
 import { useCallback, useState, type ComponentProps } from 'react'
 import type { AddonChart, RestorePlan, RestoreRequest } from '../../api/types'
 import { useAction } from '../../flow/action'
-import { isFinished, useTask } from '../../flow/backup-task'
+import { describeOrigin, isFinished, useTask } from '../../flow/backup-task'
+import { routeFacts } from '../../flow/route'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Dialog, Skeleton, TextInput } from '../../ui'
+import { Button, Checkbox, Dialog, Facts, Skeleton, TextInput } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { TaskProgress } from './progress'
@@ -16,12 +17,12 @@ export function RestoreButton({ request, ...button }: { request: RestoreRequest 
   return (
     <>
       <Button small {...button} onClick={() => setOpen(request)} />
-      {open ? <RestoreDialog request={open} onClose={() => setOpen(undefined)} /> : null}
+      {open ? <RestoreDialog key={JSON.stringify(open)} request={open} onChange={setOpen} onClose={() => setOpen(undefined)} /> : null}
     </>
   )
 }
 
-function RestoreDialog({ request, onClose }: { request: RestoreRequest; onClose: () => void }) {
+function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest; onChange: (request: RestoreRequest) => void; onClose: () => void }) {
   const { api } = useServices()
   const { route, go } = useRouter()
   const { run, error, disabledReason: busy } = useAction()
@@ -52,16 +53,30 @@ function RestoreDialog({ request, onClose }: { request: RestoreRequest; onClose:
       {plan ? <Plan plan={plan} /> : !task && !state.error && <Skeleton label="Planning the restore" />}
       <TaskProgress state={state} />
       {error ? <ErrorNotice error={error} /> : null}
+      {losesData && (confirmable || task?.status.phase === 'Failed') ? <Options request={request} onChange={onChange} /> : null}
       {confirmable && losesData ? (
         <TextInput
           label={`This replaces data. Type "${name}" to confirm`}
-          help="Changes to this data since the backup are lost. The current state is backed up first."
+          help={`Changes to this data since the backup are lost. The current state is backed up first${request.allowUnsaved ? ', if possible' : ''}.`}
           value={typed}
           onChange={(e) => setTyped(e.target.value)}
         />
       ) : null}
       {confirmed && !state.deleted && task && !isFinished(task) ? <p className="small soft">The restore continues if you close this dialog.</p> : null}
     </Dialog>
+  )
+}
+
+/** Changing an option plans the restore again. */
+function Options({ request, onChange }: { request: RestoreRequest; onChange: (request: RestoreRequest) => void }) {
+  const option = (key: 'inPlace' | 'allowUnsaved', label: string, help: string) => (
+    <Checkbox label={label} help={help} checked={request[key] ?? false} onChange={(e) => onChange({ ...request, [key]: e.target.checked })} />
+  )
+  return (
+    <>
+      {option('inPlace', 'Restore in place', 'Deletes the current data first. Use this if a volume has no room for two copies.')}
+      {option('allowUnsaved', 'Continue if the current data cannot be backed up', 'Whatever cannot be saved is permanently lost.')}
+    </>
   )
 }
 
@@ -82,12 +97,14 @@ function Plan({ plan }: { plan: RestorePlan }) {
       </p>
       <ul className="list-plain">
         {rows('Replaces', plan.replaces, 'bad-text')}
+        {rows('Overwrites in place:', plan.inPlace, 'bad-text')}
         {rows('Deletes', plan.deletes, 'bad-text')}
         {rows('Creates', plan.creates)}
         <li>{sanitize(`${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its values and secrets${replaced}`)}</li>
         {rows('Not in the backup:', backup.leftOut, 'soft')}
         {rows('Needs', plan.needs, 'bad-text')}
       </ul>
+      <Facts facts={{ Origin: sanitize(describeOrigin(backup)), ...(plan.route && routeFacts(plan.route)) }} />
     </>
   )
 }

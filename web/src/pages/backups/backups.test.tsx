@@ -1,0 +1,58 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react'
+import { beforeEach, expect, it } from 'vitest'
+import type { Backup, BackupTaskSpec, BackupTaskStatus } from '../../api/types'
+import { fakeClock } from '../../testing/clock'
+import { FakeServer, json } from '../../testing/fake-server'
+import { click, visit } from '../../testing/visit'
+
+let server: FakeServer
+
+const backup: Backup = { id: '4f2a91c0', addon: 'example', time: '2026-01-01T00:00:00Z', installation: '0a0a0a0a', foreign: true, removed: true }
+
+function serveTask(name: string, spec: BackupTaskSpec, status: BackupTaskStatus) {
+  const answer = () => json({ name, spec, status })
+  const path = `/addon-backups/tasks/${name}`
+  for (const route of [`POST /addon-backups/${name}`, `GET ${path}`, `DELETE ${path}`, `POST ${path}/give-up`]) server.always(route, answer)
+}
+
+beforeEach(fakeClock)
+beforeEach(() => {
+  server = new FakeServer()
+  serveTask('list', { action: 'List' }, { phase: 'Succeeded', backups: [backup] })
+})
+
+it('shows origins, verifies a backup and checks the repository', async () => {
+  serveTask('verify', { action: 'Verify' }, { phase: 'Succeeded' })
+  serveTask('check', { action: 'Check' }, { phase: 'Failed', reason: 'RepositoryDamaged' })
+  visit(server, { page: 'backups', name: 'example' })
+  await screen.findByText('Another installation (0a0a0a0a), removed')
+  await click('Verify 4f2a91c0')
+  await screen.findByText('The trial restore succeeded')
+  expect(server.writes()).toContainEqual(['POST /addon-backups/verify', { addon: 'example', backup: backup.id }])
+  await click('Check repository')
+  await screen.findByText('The repository check failed (RepositoryDamaged)')
+})
+
+it('shows the route of a restore, and plans again with an option', async () => {
+  serveTask(
+    'restore',
+    { action: 'Restore' },
+    { phase: 'Planned', plan: { backup, replaces: ['pvc/files'], route: { mode: 'Isolated', publicPaths: ['/feed'] } } },
+  )
+  visit(server, { page: 'backups', name: 'example' })
+  await click('Restore example from 4f2a91c0')
+  await screen.findByText(/\/feed/)
+  fireEvent.click(screen.getByLabelText('Restore in place'))
+  await waitFor(() => expect(server.writes()).toContainEqual(['POST /addon-backups/restore', { addon: 'example', backup: backup.id, inPlace: true }]))
+})
+
+it('reports damage, and gives up a blocked restore', async () => {
+  serveTask('restore', { action: 'Restore', confirmed: true }, { phase: 'Blocked', message: 'the volume is read-only' })
+  server.put('example', { backups: { task: 'restore', repository: { damagedAt: backup.time } } })
+  visit(server, { page: 'addon', name: 'example' })
+  await screen.findByText(/The repository is damaged/)
+  await screen.findByText('The volume is read-only')
+  fireEvent.click(screen.getByLabelText(/may be incomplete/))
+  await click('Give up')
+  await waitFor(() => expect(server.writes().map(([route]) => route)).toEqual(['POST /addon-backups/tasks/restore/give-up']))
+})
