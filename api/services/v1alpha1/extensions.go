@@ -41,3 +41,11 @@ func ResolveExtensions(names []string) []string {
 		return !required && !slices.Contains(names, name)
 	})
 }
+
+// ExtensionNames returns the list in Extensions. m may be nil.
+func (m *Managed) ExtensionNames() []string {
+	if m == nil || m.Extensions == nil {
+		return nil
+	}
+	return *m.Extensions
+}

@@ -158,7 +158,7 @@ type Managed struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=63
-	Extensions []string `json:"extensions,omitempty"`
+	Extensions *[]string `json:"extensions,omitempty"` // a pointer keeps Managed comparable
 
 	// Memory is the memory limit of each PostgreSQL or Redis instance. The default for a new datastore is 2Gi.
 	// +kubebuilder:validation:MaxLength=16

@@ -796,8 +796,12 @@ func (in *Managed) DeepCopyInto(out *Managed) {
 	*out = *in
 	if in.Extensions != nil {
 		in, out := &in.Extensions, &out.Extensions
-		*out = make([]string, len(*in))
-		copy(*out, *in)
+		*out = new([]string)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]string, len(*in))
+			copy(*out, *in)
+		}
 	}
 	if in.Overrides != nil {
 		in, out := &in.Overrides, &out.Overrides

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // ownService is a service that is named after the addon it is for.
@@ -66,7 +67,7 @@ func (ch *change) bindOwnServices(ctx context.Context, v *planview.View, all boo
 
 // ownServiceSpec returns the spec of the service that the inputs at paths share. Older servers report no settings.
 func ownServiceSpec(all []apitype.Input, paths []string) (spec map[string]any) {
-	var managed servicesv1.Managed
+	var managed inputs.ServiceSettings
 	for _, in := range all {
 		if s := in.ServiceSettings; s != nil && slices.Contains(paths, in.Path) {
 			managed.Extensions = append(managed.Extensions, s.Extensions...)

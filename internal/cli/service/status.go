@@ -81,7 +81,7 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	}
 	if modeText(s) == string(servicesv1.ModeManaged) {
 		m := cmp.Or(s.Spec.Managed, &servicesv1.Managed{})
-		t.Field("extensions", strings.Join(m.Extensions, ", "))
+		t.Field("extensions", strings.Join(m.ExtensionNames(), ", "))
 		t.Field("memory limit", m.Memory)
 		t.Field("CPU limit", m.CPU)
 		if m.ConsumersOnly {

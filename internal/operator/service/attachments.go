@@ -33,7 +33,7 @@ func (p *pass) attach(ctx context.Context, owner *unstructured.Unstructured, o s
 
 // detach deletes what attach has created.
 func (p *pass) detach(ctx context.Context, o services.ObjectReference) error {
-	if p.Service.Generation == 1 { // no earlier spec can have requested it
+	if p.Service.Generation == 1 && !p.restoresAddon { // no earlier spec can have requested it
 		return nil
 	}
 	live, err := p.GetObject(ctx, o)

@@ -73,6 +73,10 @@ var defaultsTests = map[string]func(*fixture){
 		f.update(db, "managed: {extensions: [earthdistance]}", "DatastoreNotReady")
 		f.must(f.fakeStatus(database, "applied: true, observedGeneration: 2, extensions: null"))
 		f.wait(db, "Ready")
+		f.patch("Secret/main-postgres-connection", "metadata: {annotations: {zaentrum.io/superuser-access: task}}")
+		f.eventually("the Database exists during a restore", false, func() any { return f.exists(database) })
+		f.patch("Secret/main-postgres-connection", "metadata: {annotations: {zaentrum.io/superuser-access: null}}")
+		f.waitField(database, "metadata.generation", 1)
 		f.update(db, "managed: {extensions: null}", "Ready")
 		f.checkExists(false, database)
 	},

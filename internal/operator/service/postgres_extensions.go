@@ -23,8 +23,9 @@ func (p *pass) createExtensions(ctx context.Context, d *datastore) error {
 		return nil
 	}
 	ref := services.ObjectReference{Kind: serviceplan.KindDatabase, Name: d.Name + "-extensions"}
-	names := services.ResolveExtensions(cmp.Or(p.Service.Spec.Managed, &services.Managed{}).Extensions)
-	if len(names) == 0 {
+	names := services.ResolveExtensions(p.Service.Spec.Managed.ExtensionNames())
+	// CloudNativePG applies a Database only once, so a database that a restore puts in place needs a new one.
+	if len(names) == 0 || p.restoresAddon {
 		return p.detach(ctx, ref)
 	}
 	if d.notReady == nil {

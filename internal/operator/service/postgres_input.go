@@ -44,7 +44,8 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	if err != nil {
 		return err
 	}
-	out.superuserAccess = published != nil && metav1.HasAnnotation(published.ObjectMeta, services.AnnotationSuperuserAccess)
+	p.restoresAddon = published != nil && metav1.HasAnnotation(published.ObjectMeta, services.AnnotationSuperuserAccess)
+	out.superuserAccess = p.restoresAddon
 	image := upstream.StringAt(in.overrides, "imageName")
 	if out.restore != nil && out.restore.Database != nil && image == "" && in.overrides["imageCatalogRef"] == nil {
 		image, out.image = out.restore.Database.Image, out.restore.Database.Image

@@ -48,6 +48,8 @@ type pass struct {
 	*scope.Scope
 	driver  driver
 	volumes dataVolumes // as checkStorage found them
+	// restoresAddon is true while the restore of an addon replaces the database.
+	restoresAddon bool
 
 	consumers  consumers
 	references map[services.Ref]*corev1.Secret // connection Secrets of the referenced services

@@ -97,8 +97,8 @@ func CheckLocale(s *services.Service) error {
 func CheckSettings(s *services.Service) error {
 	switch m := managed(s); {
 	case s.Kind == services.KindPostgres:
-		return services.CheckExtensions(m.Extensions)
-	case len(m.Extensions) > 0:
+		return services.CheckExtensions(m.ExtensionNames())
+	case len(m.ExtensionNames()) > 0:
 		return errors.New("managed.extensions is only supported for postgres")
 	case s.Kind != services.KindRedis && (m.Memory != "" || m.CPU != "" || m.ConsumersOnly):
 		return errors.New("managed.memory, managed.cpu and managed.consumersOnly are only supported for postgres and redis")

@@ -180,8 +180,8 @@ func settingsOf(s *services.Service, o services.ObjectReference) string {
 	if m.Locale != "" {
 		parts = append(parts, "locale "+m.Locale)
 	}
-	if len(m.Extensions) > 0 {
-		parts = append(parts, "extensions "+strings.Join(services.ResolveExtensions(m.Extensions), ", "))
+	if len(m.ExtensionNames()) > 0 {
+		parts = append(parts, "extensions "+strings.Join(services.ResolveExtensions(m.ExtensionNames()), ", "))
 	}
 	if m.ConsumersOnly {
 		parts = append(parts, "only its consumers can connect")

@@ -15,7 +15,7 @@ func Unmet(s *services.Service, extensions []string, locale string) (warnings []
 	if s.Mode() == services.ModeManaged {
 		has = managed(s)
 	}
-	created := services.ResolveExtensions(has.Extensions)
+	created := services.ResolveExtensions(has.ExtensionNames())
 	missing := slices.DeleteFunc(slices.Clone(extensions), func(name string) bool { return slices.Contains(created, name) })
 	if len(missing) > 0 {
 		fix := "make sure that the database has them"

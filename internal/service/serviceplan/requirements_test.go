@@ -11,7 +11,7 @@ import (
 func TestUnmet(t *testing.T) {
 	s := &services.Service{Kind: services.KindPostgres}
 	s.Name = "main"
-	s.Spec.Managed = &services.Managed{Extensions: []string{"earthdistance"}, Locale: "C"}
+	s.Spec.Managed = &services.Managed{Extensions: &[]string{"earthdistance"}, Locale: "C"}
 	for _, tc := range []struct {
 		mode                    services.Mode
 		extension, locale, want string
