@@ -932,11 +932,9 @@ components:
             addon instead.
           type: integer
         shared:
-          description: Shared lists the databases that a restore leaves to another
-            addon's restore, which it waits for.
-          items:
-            type: string
-          type: array
+          $ref: '#/components/schemas/SharedData'
+          description: Shared is what a restore leaves to another addon's restore,
+            which it waits for.
       required:
       - action
       type: object
@@ -4316,6 +4314,17 @@ components:
       - required
       - target
       - state
+      type: object
+    SharedData:
+      description: SharedData is data that several addons use.
+      properties:
+        databases:
+          description: Databases are named as in Backup.Data.
+          items:
+            type: string
+          type: array
+      required:
+      - databases
       type: object
     Slot:
       description: Slot is an entry that an app adds to an extension point in another

@@ -130,11 +130,9 @@ type BackupTaskSpec struct {
 	// +optional
 	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
 
-	// Shared lists the databases that a restore leaves to another addon's restore, which it waits for.
+	// Shared is what a restore leaves to another addon's restore, which it waits for.
 	// +optional
-	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=64
-	Shared []string `json:"shared,omitempty"`
+	Shared *SharedData `json:"shared,omitempty"`
 
 	// GiveUp ends a restore in the phase Blocked, and starts the addon on its data as it is.
 	// +optional
@@ -149,6 +147,14 @@ type BackupTaskSpec struct {
 	// Confirmed lets a restore continue after the phase Planned.
 	// +optional
 	Confirmed bool `json:"confirmed,omitempty"`
+}
+
+// SharedData is data that several addons use.
+type SharedData struct {
+	// Databases are named as in Backup.Data.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	Databases []string `json:"databases"`
 }
 
 // BackupPhase is the phase of a task. It is empty before the first reconcile.

@@ -132,13 +132,19 @@ spec:
                 minimum: 1
                 type: integer
               shared:
-                description: Shared lists the databases that a restore leaves to another
-                  addon's restore, which it waits for.
-                items:
-                  type: string
-                maxItems: 64
-                type: array
-                x-kubernetes-list-type: atomic
+                description: Shared is what a restore leaves to another addon's restore,
+                  which it waits for.
+                properties:
+                  databases:
+                    description: Databases are named as in Backup.Data.
+                    items:
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - databases
+                type: object
             required:
             - action
             type: object
@@ -481,13 +487,36 @@ spec:
                     description: Route is the route of an addon that is not installed.
                     properties:
                       access:
-                        description: 'Access is who may use the addon: any signed-in
-                          user (the default), users with one of Roles, or anyone.'
+                        description: |-
+                          Access is who may use the addon: any signed-in user (the default), users with one of Roles, or anyone. If it is
+                          omitted, deployed roles stay in force.
                         enum:
                         - SignedIn
                         - Roles
                         - Public
                         type: string
+                      clients:
+                        description: |-
+                          Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
+                          no user to zae. The tokens of zae's clients never do.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      groups:
+                        description: Groups limits the user's groups and roles that
+                          the addon learns to these and Roles. A final * matches any
+                          text.
+                        items:
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
                       mode:
                         description: Mode is Isolated for a host of its own behind
                           zae's sign-in, or Shared for a path on the portal's origin.
@@ -544,6 +573,22 @@ spec:
                         maxItems: 64
                         type: array
                         x-kubernetes-list-type: atomic
+                      signInPaths:
+                        description: SignInPaths and the paths below them need a sign-in,
+                          even if Access or PublicPaths make them public.
+                        items:
+                          maxLength: 256
+                          pattern: ^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      userHeader:
+                        description: UserHeader also carries the user's name, for
+                          an application that cannot read Remote-User. Clients cannot
+                          set it.
+                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        type: string
                     required:
                     - mode
                     type: object
@@ -554,6 +599,10 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: signInPaths, userHeader, groups and clients require
+                        the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
+                        has(self.userHeader) || has(self.groups) || has(self.clients))
                 required:
                 - backup
                 type: object

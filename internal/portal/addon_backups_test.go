@@ -2,7 +2,6 @@ package portal_test
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -62,7 +61,7 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 		{"restore", `{"addon":"gone","beforeUpgrade":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", BeforeUpgrade: true}},
 		{"restore", `{"addon":"gone","revision":3}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Revision: 3}},
 	} {
-		if got := b.startTask(tc.action, tc.body).Spec; !reflect.DeepEqual(got, tc.want) {
+		if got := b.startTask(tc.action, tc.body).Spec; got != tc.want {
 			t.Errorf("%s %s: got %+v, want %+v", tc.action, tc.body, got, tc.want)
 		}
 	}

@@ -23,6 +23,7 @@ func TestAddonBackup_Drill(t *testing.T) {
 	b.run(0, "addon add webdav --role user --yes --wait")
 	b.addLedger()
 	b.signInToMiniflux("auditor")
+	b.blockViewer()
 	photo := rand.Text()
 	if status, body, err := b.requestURL(http.MethodPut, b.AddonURL("webdav")+"/photo%20%C3%A9.jpg", photo); status != http.StatusCreated {
 		t.Fatalf("PUT: %d %s %v", status, body, err)
@@ -69,6 +70,7 @@ func TestAddonBackup_Drill(t *testing.T) {
 	if status, body, err := b.requestURL(http.MethodGet, b.AddonURL("webdav")+"/photo%20%C3%A9.jpg", ""); body != photo {
 		t.Errorf("GET: %d %s %v", status, body, err)
 	}
+	b.checkNamesAndBlocks()
 	b.signInToMiniflux("auditor")
 	if got := b.psql("miniflux", "select count(*) from users"); got != "1" {
 		t.Errorf("Miniflux has %s users, so the restored one did not sign in", got)

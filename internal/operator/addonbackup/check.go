@@ -71,6 +71,9 @@ func (r *run) warnOfLimits(b stored, rec *record) {
 		}
 	}
 	for _, part := range b.Data {
+		if b.contents[part].Superuser {
+			r.warn("the user of %s is a superuser, so a restore runs the dump's SQL with those privileges; give the service an ordinary user", part)
+		}
 		if b.contents[part].OtherOwners {
 			r.warn("%s has files of several users; a restore gives them all to the workload's first user, "+
 				"and their owners' permissions to the group", part)

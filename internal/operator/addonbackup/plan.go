@@ -56,7 +56,7 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		case err != nil:
 			return nil, err
 		case slices.Contains(p.Replaces, part), slices.Contains(p.Creates, part):
-		case slices.Contains(r.task.Spec.Shared, part):
+		case slices.Contains(r.shared(), part):
 			r.warn("%s is restored from the newer backup of another addon", part)
 		case live == nil && (i < 0 || target.Services[i].Mode() != services.ModeManaged):
 			p.Needs = append(p.Needs, "the service "+part+", which zae cannot create from the backup; create it first")

@@ -119,6 +119,7 @@ dump)
 	found=$(extensions true) || exit 31
 	for extension in $found; do printf ',extension=%s' "$extension"; done >&4
 	sql "$DATABASE" >&4 --command "SELECT concat(',database-bytes=', pg_database_size(current_database()),
+		CASE WHEN current_setting('is_superuser')::bool THEN ',superuser' END,
 		CASE WHEN EXISTS (SELECT FROM pg_largeobject_metadata OFFSET 5000) OR EXISTS (
 		SELECT FROM pg_extension JOIN pg_namespace n ON n.oid = extnamespace
 		WHERE pg_get_userbyid(nspowner) = current_user AND extowner <> nspowner) THEN ',needs-empty-database' END)" || exit 31

@@ -147,6 +147,10 @@ func testExternalDatabase(c *fakeCluster) {
 
 	c.superSQL("CREATE SCHEMA own AUTHORIZATION app; ALTER EXTENSION pg_buffercache SET SCHEMA own")
 	c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "a restore in place may be rejected")
+	c.superSQL("ALTER USER app SUPERUSER")
+	c.backUp()
+	plan := c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes"}), v1alpha1.BackupPlanned)
+	c.contains(plan.Status.Warnings, "is a superuser")
 }
 
 func TestRestore_BackupOfEarlierRelease(t *testing.T) {
@@ -321,7 +325,7 @@ func TestRestore_SharedDatabase(t *testing.T) {
 	c = c.successor()
 	shrunk := c.await(c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "old"}), v1alpha1.BackupPlanned)
 	c.await(c.start(restoreNotes), v1alpha1.BackupProvisioning)
-	c.restore(taskSpec{Addon: "old", Shared: []string{"postgres/ledger"}}, "")
+	c.restore(taskSpec{Addon: "old", Shared: &v1alpha1.SharedData{Databases: []string{"postgres/ledger"}}}, "")
 	c.expect("saved")
 
 	c.must(c.api.Delete(t.Context(), c.addon("old")))

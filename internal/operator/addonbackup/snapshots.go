@@ -51,6 +51,7 @@ const (
 	// The scripts add these to the data.
 	tagExtension     = "extension="
 	tagOtherOwners   = "other-owners"
+	tagSuperuser     = "superuser"
 	tagDatabaseBytes = "database-bytes="
 	tagNeedsEmpty    = "needs-empty-database"
 
@@ -115,6 +116,7 @@ type content struct {
 	OtherOwners bool  `json:"otherOwners,omitempty"`
 	// DatabaseBytes includes the indexes, unlike the size of the dump.
 	DatabaseBytes int64 `json:"databaseBytes,omitempty"`
+	Superuser     bool  `json:"-"` // the application's user was one
 	// NeedsEmpty is true if the application's user may be unable to replace the database in one transaction.
 	NeedsEmpty bool `json:"-"`
 	// Extensions are as postgres.sh prints them.
@@ -141,7 +143,7 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 			size, _ := strconv.ParseInt(s.value(tagDatabaseBytes), 10, 64) // 0 is unknown
 			contents[[2]string{s.value(tagBackup), s.value(tagPart)}] = content{
 				Bytes: s.Summary.Bytes, OtherOwners: slices.Contains(s.Tags, tagOtherOwners), Extensions: s.values(tagExtension),
-				NeedsEmpty: slices.Contains(s.Tags, tagNeedsEmpty), DatabaseBytes: size,
+				NeedsEmpty: slices.Contains(s.Tags, tagNeedsEmpty), DatabaseBytes: size, Superuser: slices.Contains(s.Tags, tagSuperuser),
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -38,12 +39,14 @@ func (r *run) awaitRepository(others []v1alpha1.ZaentrumBackupTask) error {
 	return nil
 }
 
+func (r *run) shared() []string { return cmp.Or(r.task.Spec.Shared, &v1alpha1.SharedData{}).Databases }
+
 // awaitShared waits for the restores that fill the databases in spec.shared.
 func (r *run) awaitShared(others []v1alpha1.ZaentrumBackupTask) error {
 	slices.SortFunc(others, func(a, b v1alpha1.ZaentrumBackupTask) int {
 		return b.CreationTimestamp.Compare(a.CreationTimestamp.Time)
 	})
-	for _, part := range r.task.Spec.Shared {
+	for _, part := range r.shared() {
 		i := slices.IndexFunc(others, func(t v1alpha1.ZaentrumBackupTask) bool {
 			return t.Spec.Confirmed && t.Status.Plan != nil && slices.Contains(slices.Concat(t.Status.Plan.Creates, t.Status.Plan.Replaces), part)
 		})

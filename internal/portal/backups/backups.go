@@ -68,9 +68,13 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 	case byID && byRevision, in.BeforeUpgrade && (byID || byRevision):
 		return none, httpx.Invalid("backup, beforeUpgrade and revision are mutually exclusive")
 	}
+	var shared *v1alpha1.SharedData
+	if len(in.Shared) > 0 {
+		shared = &v1alpha1.SharedData{Databases: in.Shared}
+	}
 	return h.create(c, v1alpha1.BackupTaskSpec{
 		Action: v1alpha1.ActionRestore, Addon: in.Addon, Backup: in.Backup, BeforeUpgrade: in.BeforeUpgrade, Revision: in.Revision,
-		Origin: in.Origin, InPlace: in.InPlace, AllowUnsaved: in.AllowUnsaved, Shared: in.Shared,
+		Origin: in.Origin, InPlace: in.InPlace, AllowUnsaved: in.AllowUnsaved, Shared: shared,
 	})
 }
 
