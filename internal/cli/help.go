@@ -54,10 +54,10 @@ Topics (zae help TOPIC):
   {{rpad .Name .NamePadding}}  {{.Short}}
 {{- end}}{{end}}
 {{- end}}
-{{- if .HasAvailableLocalFlags}}
+{{- range flagSections .}}
 
-Flags:
-{{.LocalFlags.FlagUsagesWrapped WIDTH | trimTrailingWhitespaces}}
+{{.Title}}:
+{{.Flags.FlagUsagesWrapped WIDTH | trimTrailingWhitespaces}}
 {{- end}}
 {{- if .HasAvailableInheritedFlags}}
 

@@ -4,20 +4,35 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
+
+	"zaentrum.io/zae/internal/cli/cmdutil"
 )
 
 // groupPlumbing has the commands that users rarely type. The root help only names them.
 const groupPlumbing = "plumbing"
 
-// taskGroups are the sections of the root help. Other commands belong to groupPlumbing.
-var taskGroups = []struct {
+// commandGroup is a section of a command's help.
+type commandGroup struct {
 	id, title string
 	commands  []string
-}{
+}
+
+// taskGroups are the sections of the root help. Other commands belong to groupPlumbing.
+var taskGroups = []commandGroup{
 	{"server", "Addons and services (through the zae server)", []string{"addon", "service", "capability", "user", "audit", "discover"}},
 	{"tenants", "Tenants (through your kubeconfig)", []string{"template", "extension"}},
 	{"installation", "Installing zae (through your kubeconfig)", []string{"install", "uninstall"}},
-	{"access", "Signing in", []string{"login", "logout", "whoami", "context", "check"}},
+	{"access", "Signing in", []string{"login", "logout", "whoami", "context"}},
+	{"diagnosis", "Troubleshooting", []string{"check", "doctor"}},
+}
+
+var addonGroups = []commandGroup{
+	{"install", "Install and remove", []string{"search", "show", "add", "install", "adopt", "remove"}},
+	{"inspect", "Inspect", []string{"list", "status", "open", "history", "export"}},
+	{"update", "Update", []string{"upgrade", "values", "diff", "discard", "rollback", "outdated", "auto-update", "refresh"}},
+	{"backup", "Back up", []string{"backup", "backups", "restore"}},
+	{"debug", "Debug", []string{"logs", "events", "restart", "rerun", "suspend", "resume"}},
+	{cmdutil.GroupCharts, "Develop charts (no server needed)", []string{"init", "inputs", "lint", "explain", "plan", "render", "package", "push"}},
 }
 
 func groupByTask(root *cobra.Command) {
@@ -26,13 +41,17 @@ func groupByTask(root *cobra.Command) {
 			c.GroupID = groupPlumbing
 		}
 	}
-	for _, group := range taskGroups {
-		root.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
-		for _, c := range root.Commands() {
+	groupCommands(root, taskGroups)
+	root.AddGroup(&cobra.Group{ID: groupPlumbing, Title: "Other commands"})
+}
+
+func groupCommands(parent *cobra.Command, groups []commandGroup) {
+	for _, group := range groups {
+		parent.AddGroup(&cobra.Group{ID: group.id, Title: group.title})
+		for _, c := range parent.Commands() {
 			if slices.Contains(group.commands, c.Name()) {
 				c.GroupID = group.id
 			}
 		}
 	}
-	root.AddGroup(&cobra.Group{ID: groupPlumbing, Title: "Other commands"})
 }

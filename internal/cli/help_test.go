@@ -37,6 +37,25 @@ func allCommands(t *testing.T) []*cobra.Command {
 	return out
 }
 
+func TestHelp_GroupsByTask(t *testing.T) {
+	t.Parallel()
+	for _, c := range allCommands(t) {
+		if c.CommandPath() == "zae addon" && !c.AllChildCommandsHaveGroup() {
+			t.Error("a command of zae addon is missing from addonGroups")
+		}
+		usage := c.UsageString()
+		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			listed := regexp.MustCompile(`(?m)^  (-\w,|   ) --`+f.Name+`[ \[]`).FindAllString(usage, -1)
+			if !f.Hidden && len(listed) != 1 {
+				t.Errorf("%s lists --%s %d times", c.CommandPath(), f.Name, len(listed))
+			}
+		})
+		if c.CommandPath() == "zae addon add" && !strings.Contains(usage, "\n\nAccess:\n      --access WHO") {
+			t.Errorf("zae addon add has no section for access:\n%s", usage)
+		}
+	}
+}
+
 const widestHelp = 102
 
 var properNoun = regexp.MustCompile(`^(SQLite|OpenID|Linux) `)
@@ -181,7 +200,7 @@ func exampleScript(example string) string {
 }
 
 // testedElsewhere matches the examples that need their own fixtures. Here they are only parsed.
-var testedElsewhere = regexp.MustCompile(`^zae (service|capability|template|extension|require|doctor|install|uninstall|addon (adopt|backups?|restore|diff|logs|refresh|rerun|restart|suspend))( |$)| --dry-run| --with-data| --keep-data| --kept| --revision `)
+var testedElsewhere = regexp.MustCompile(`^zae (service|capability|template|extension|require|doctor|install|uninstall|addon (adopt|backups?|restore|diff|logs|refresh|rerun|restart|suspend))( |$)| --create-services| --dry-run| --with-data| --keep-data| --kept| --revision `)
 
 var usesCharts = regexp.MustCompile(`^zae addon (inputs|lint|package|plan|push|render) `)
 

@@ -25,15 +25,16 @@ import (
 func newRoot(a *cmdutil.App) *cobra.Command {
 	root := cmdutil.Group(&cobra.Command{
 		Use:   "zae COMMAND",
-		Short: "extend a Kubernetes platform with addons, services and tenant templates",
-		Long: `zae extends a Kubernetes platform with addons (Helm charts), services (databases and similar
-backends) and tenant templates. It shows a plan before every change.
+		Short: "run web applications on Kubernetes, with sign-in, databases and backups",
+		Long: `zae runs web applications on Kubernetes. One command gives an application an address, sign-in,
+a database and backups. Each application is a Helm chart, called an addon. zae also manages
+services, such as databases, and tenant templates. It shows a plan before every change.
 
 Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.
 Addons can declare commands: list them with zae discover, and run one as zae SERVICE COMMAND.`,
 		Example: `  zae login --url https://media.example.org
-  zae service create postgres/main --wait
-  zae addon add oci://ghcr.io/example/charts/example --bind database.url=postgres/main --wait
+  zae addon add miniflux --create-services --yes --wait
+  zae addon backup miniflux
   zae addon list`,
 		SilenceErrors: true,
 		SilenceUsage:  true,
@@ -91,10 +92,9 @@ func newAddon(a *cmdutil.App) *cobra.Command {
 		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 --set-secret database.url
   zae addon status example`,
 	})
-	cmd.AddGroup(&cobra.Group{ID: cmdutil.GroupAddons, Title: "Manage addons"}, &cobra.Group{ID: cmdutil.GroupCharts, Title: "Develop charts (no server needed)"})
-	addToGroup(cmd, cmdutil.GroupAddons, addon.Commands(a)...)
-	addToGroup(cmd, cmdutil.GroupAddons, addondebug.Commands(a)...)
-	addToGroup(cmd, cmdutil.GroupCharts,
+	cmd.AddCommand(addon.Commands(a)...)
+	cmd.AddCommand(addondebug.Commands(a)...)
+	cmd.AddCommand(
 		authoring.NewExplain(a),
 		authoring.NewInit(a),
 		authoring.NewInputs(a),
@@ -104,14 +104,8 @@ func newAddon(a *cmdutil.App) *cobra.Command {
 		authoring.NewPush(a),
 		authoring.NewRender(a),
 	)
+	groupCommands(cmd, addonGroups)
 	return cmd
-}
-
-func addToGroup(cmd *cobra.Command, id string, commands ...*cobra.Command) {
-	for _, c := range commands {
-		c.GroupID = id
-	}
-	cmd.AddCommand(commands...)
 }
 
 // Commands returns the command tree for generating documentation. It must not be executed.

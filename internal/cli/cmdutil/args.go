@@ -17,11 +17,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// Command groups in the help of zae addon.
-const (
-	GroupAddons = "admins"
-	GroupCharts = "authors"
-)
+// GroupCharts has the commands of zae addon that work on charts instead of installed addons.
+const GroupCharts = "authors"
 
 // Group configures a command that only has subcommands. Without arguments, or with "help", it prints help.
 func Group(cmd *cobra.Command) *cobra.Command {

@@ -130,7 +130,8 @@ func firstArgument(cmd *cobra.Command) string {
 
 // takesName reports whether the first argument is an existing addon.
 func takesName(cmd *cobra.Command) bool {
-	return cmd.GroupID == cmdutil.GroupAddons && firstArgument(cmd) == "NAME" && cmd.Annotations[cmdutil.AnnotationCatalogArg] == ""
+	managesAddons := cmd.HasParent() && cmd.Parent().Name() == "addon" && cmd.GroupID != cmdutil.GroupCharts
+	return managesAddons && firstArgument(cmd) == "NAME" && cmd.Annotations[cmdutil.AnnotationCatalogArg] == ""
 }
 
 func withTimeout(a *cmdutil.App, find completer) cobra.CompletionFunc {

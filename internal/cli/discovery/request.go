@@ -27,6 +27,9 @@ func (f *Flags) Register(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&f.args, "arg", nil, "path parameter `KEY=VALUE` for a command provided by an addon (repeatable)")
 	flags.StringArrayVar(&f.query, "query", nil, "query parameter `KEY=VALUE` for a command provided by an addon (repeatable)")
 	flags.StringVar(&f.data, "data", "", "request body for a command provided by an addon, as `JSON`")
+	for _, name := range []string{"arg", "query", "data"} {
+		flags.Lookup(name).Hidden = true // the help of zae discover describes them
+	}
 }
 
 // Used reports whether any of the flags is set.
