@@ -238,7 +238,7 @@ test-testbed: $(E2E_NEEDS)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 
 .PHONY: test-node
-test-node: need-browser bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
+test-node: need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED))) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
 	@hack/need iproute2 postgresql
 	$(NODE_TESTS)
 
