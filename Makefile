@@ -131,7 +131,7 @@ need-node:
 
 .PHONY: need-browser
 need-browser:
-	@hack/need chromium-headless-shell
+	@hack/need chromium-headless-shell $(if $(ZAE_TEST_ALL),firefox-esr)
 
 $(GOLANGCI_LINT):
 	@echo "building golangci-lint $(GOLANGCI), about 2 minutes, once"

@@ -20,6 +20,7 @@ jobs:
     timeout-minutes: 180
     env:
       CHROMIUM: google-chrome # Ubuntu's Chromium is a snap
+      FIREFOX: firefox
     steps:
       - uses: actions/checkout@v4
         with:
@@ -45,7 +46,7 @@ jobs:
       - name: Install system packages
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring
+          sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox redis-server
       - run: make ${{ github.event_name == 'schedule' && 'test-slow' || 'test test-ci' }}
 
   audit:
