@@ -148,8 +148,8 @@ var addonGuides = []guide{
 	{page: "docs/addons/catalog.md", after: steps{
 		"addon outdated": prints("1.3.0"),
 		"upgrade --all":  deploys("1.3.0"),
-		"auto-update":    prints("^1.2"),
 	}},
+	{page: "docs/addons/automatic-updates.md", setup: installExample, after: steps{"auto-update": prints("^1.2")}},
 	{page: "docs/addons/troubleshoot.md", setup: installExample, after: steps{
 		"addon restart": func(s *shell, _ string) {
 			// The annotation further down needs a later time, in whole seconds.
@@ -221,7 +221,7 @@ func TestGuides_CoverTheManual(t *testing.T) {
 	for _, g := range slices.Concat(addonGuides, installationGuides) {
 		covered = append(covered, g.page)
 	}
-	pages, err := fs.Glob(os.DirFS(testbed.Root()), "docs/*.md")
+	pages, err := fs.Glob(os.DirFS(testbed.Root()), "docs/*/*.md")
 	if err != nil || len(pages) == 0 {
 		t.Fatalf("found %d pages: %v", len(pages), err)
 	}

@@ -60,13 +60,13 @@ func TestPlan_NeedsBothRenders(t *testing.T) {
 
 func TestKinds_Documented(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../../docs/addons/automatic-updates.md")
+	page, err := os.ReadFile("../../../docs/reference/updates.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, id := range slices.Concat(compare.Held, compare.Harmless) {
 		if !strings.Contains(string(page), "`"+id+"`") {
-			t.Errorf("docs/addons/automatic-updates.md does not describe %s", id)
+			t.Errorf("docs/reference/updates.md does not describe %s", id)
 		}
 	}
 }
