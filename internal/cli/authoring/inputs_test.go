@@ -30,7 +30,7 @@ func skeletonOf(t *testing.T, dir string) string {
 func TestSkeleton_UncommentedEqualsDefaults(t *testing.T) {
 	t.Parallel()
 	fresh := filepath.Join(t.TempDir(), "fresh")
-	if err := runInit(offlineApp(t), "fresh", fresh, cmdutil.FormatTable); err != nil {
+	if err := runInit(offlineApp(t), scaffold.Application{Name: "fresh"}, fresh, cmdutil.FormatTable); err != nil {
 		t.Fatal(err)
 	}
 	for dir, want := range map[string]map[string]any{
@@ -62,7 +62,7 @@ func TestInit_NeverOverwrites(t *testing.T) {
 	if err := writeNew(name, "theirs"); err == nil {
 		t.Error("a file was overwritten")
 	}
-	err = runInit(offlineApp(t), "example", filepath.Dir(name), cmdutil.FormatTable)
+	err = runInit(offlineApp(t), scaffold.Application{Name: "example"}, filepath.Dir(name), cmdutil.FormatTable)
 	if fault.CodeOf(err) != fault.Usage || !strings.Contains(err.Error(), "nothing was written") {
 		t.Errorf("got %v", err)
 	}
