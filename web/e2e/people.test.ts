@@ -43,6 +43,8 @@ test('a name in Miniflux belongs to one person, whom an admin can block', async 
   await admin.button('Block').click()
   await waitVisible(admin.page.getByText('sam is blocked'))
   await waitVisible((await open('samuel')).page.getByText('Your access has been blocked'))
+  expect(await zae('user', 'show', 'samuel')).toMatch(/status +blocked/)
+  expect(await zae('user', 'migrate', '--match', 'name', '--yes')).toContain('no names belong to a former provider')
   await zae('user', 'unblock', 'sam')
   expect(await isAdministrator('samuel')).toBe(true)
 })
