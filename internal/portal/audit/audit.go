@@ -31,6 +31,8 @@ const (
 	storeTimeout = 5 * time.Second
 	// trimEvery is the number of entries written between two deletions of old entries.
 	trimEvery = 200
+	// userEventsPerEntry is how many of users' own events count as one of those entries.
+	userEventsPerEntry = 25
 	// maxPaths limits each list of paths in an entry.
 	maxPaths                     = 200
 	maxPageSize, defaultPageSize = 1000, 100
@@ -51,7 +53,7 @@ type Logger struct {
 	Now    func() time.Time
 	Limits Limits
 
-	count atomic.Int64
+	count, userEvents atomic.Int64
 	// recent holds the notices that are not repeated yet.
 	recent     memo.Cache[[3]string, Entry]
 	initRecent sync.Once
@@ -59,11 +61,12 @@ type Logger struct {
 
 // Entry collects the audit record of a write in progress.
 type Entry struct {
-	row     store.AuditEntry
-	stored  bool
-	dryRun  bool
-	changes apitype.AuditChanges
-	before  map[string]any // plain values, used to compute changed paths and never stored
+	row       store.AuditEntry
+	stored    bool
+	dryRun    bool
+	userEvent bool
+	changes   apitype.AuditChanges
+	before    map[string]any // plain values, used to compute changed paths and never stored
 }
 
 type entryKey struct{}
@@ -148,7 +151,9 @@ func (a *Logger) finish(ctx context.Context, n *Entry) {
 		err = a.Store.EndAudit(ctx, n.row)
 	} else {
 		_, err = a.Store.AddAudit(ctx, n.row)
-		a.trim(ctx)
+		if !n.userEvent || a.userEvents.Add(1)%userEventsPerEntry == 0 {
+			a.trim(ctx)
+		}
 	}
 	if err != nil {
 		a.logStoreError(ctx, n, err)

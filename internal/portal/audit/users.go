@@ -18,7 +18,7 @@ const repeatInterval = 10 * time.Minute
 func (n *Entry) SetUser(id, name string) { n.changes.Resource, n.changes.Note = "users/"+id, name }
 
 func (a *Logger) userEntry(verb string, user *auth.User, addon, note string) *Entry {
-	n := &Entry{row: store.AuditEntry{
+	n := &Entry{userEvent: true, row: store.AuditEntry{
 		At: a.Now(), Subject: httpx.Sanitize(user.Subject), Client: httpx.Sanitize(user.Client), Username: httpx.Sanitize(user.Username),
 		Verb: verb, Addon: addon, Outcome: store.AuditDone,
 	}}

@@ -10,13 +10,14 @@ import (
 )
 
 const (
-	// FreshFor is how long a Fallback uses a value without asking the database.
-	FreshFor = time.Second
+	// A Fallback uses a value for freshFor without asking the database, and up to maxStale while another caller asks.
+	freshFor = 2 * time.Second
+	maxStale = 3 * time.Second
 	// reloadTimeout is how long a caller waits for the database if there is a value to fall back on.
 	reloadTimeout = 2 * time.Second
 )
 
-// Fallback caches database rows for FreshFor and, while the database is unavailable, for Grace.
+// Fallback caches database rows for freshFor and, while the database is unavailable, for Grace.
 type Fallback[V any] struct {
 	Grace time.Duration
 	Now   func() time.Time
@@ -37,9 +38,9 @@ type entry[V any] struct {
 func (e *entry[V]) usable(now time.Time) bool {
 	sinceLoad, sinceFailure := now.Sub(e.loaded).Abs(), now.Sub(e.failed).Abs()
 	if e.reloading {
-		return sinceLoad < 2*FreshFor || sinceFailure < FreshFor+reloadTimeout
+		return sinceLoad < maxStale || sinceFailure < freshFor+reloadTimeout
 	}
-	return min(sinceLoad, sinceFailure) < FreshFor
+	return min(sinceLoad, sinceFailure) < freshFor
 }
 
 // Get returns the cached value, or else calls load. Errors and nil are not cached.

@@ -26,7 +26,7 @@ const (
 	restoredName = "zae-people-restored"
 	mirrorKey    = "people"
 
-	syncInterval = time.Second
+	syncInterval = 2 * time.Second
 	// resyncInterval is how soon a mirror that was deleted, or that a crashed replica did not write, is corrected.
 	resyncInterval = 5 * time.Minute
 	retryInterval  = 10 * time.Second

@@ -2,8 +2,10 @@ package proxy
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"strings"
+	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
@@ -13,6 +15,9 @@ import (
 	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/values"
 )
+
+// optionalSessionTimeout is how long a hung database delays a request for a public path, which then continues anonymously.
+const optionalSessionTimeout = 3 * time.Second
 
 // HandlesHost reports whether r is addressed to a host under the applications' domain.
 func (p *Proxy) HandlesHost(r *http.Request) bool {
@@ -54,8 +59,8 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		r.Header.Del("Upgrade") // h2c would let later requests bypass the checks
 	}
 	ex.foreign = isForeign(r, ex.protocols != nil)
-	who, err := p.hostCaller(r, addon, ex)
 	public := isPublic(addon, ex.rest)
+	who, err := p.hostCaller(r, addon, ex, public)
 	switch {
 	case err != nil && (who.token || !public):
 		return err
@@ -108,12 +113,18 @@ var errNoSession = &httpx.Error{
 }
 
 // hostCaller removes the provider's token from a request and returns its user, or else the user of the session.
-func (p *Proxy) hostCaller(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex *exchange) (who caller, err error) {
+func (p *Proxy) hostCaller(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex *exchange, public bool) (who caller, err error) {
 	if token := p.takeProviderToken(r.Header, addon.DeployedRoute().Clients); token != "" {
 		return p.tokenCaller(r.Context(), addon, token)
 	}
 	if who.credential = cookieValue(r, sessionCookie); who.credential != "" && !ex.foreign {
-		who.user, err = p.Sessions.User(r.Context(), addon, who.credential)
+		ctx := r.Context()
+		if public {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithTimeout(ctx, optionalSessionTimeout)
+			defer cancel()
+		}
+		who.user, err = p.Sessions.User(ctx, addon, who.credential)
 	}
 	return who, err
 }
@@ -136,6 +147,9 @@ func rawQuery(r *http.Request) string {
 var sameOriginOnly = http.NewCrossOriginProtection()
 
 func isSameOrigin(r *http.Request) bool {
+	if site := r.Header.Get("Sec-Fetch-Site"); site == "same-origin" || (site == "" && r.Header.Get("Origin") == "") {
+		return true // as Check would, without a copy of the request
+	}
 	return sameOriginOnly.Check(&http.Request{Method: http.MethodPost, Host: r.Host, URL: r.URL, Header: r.Header}) == nil
 }
 

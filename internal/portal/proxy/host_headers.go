@@ -18,7 +18,9 @@ func (p *Proxy) rewriteForHost(ex *exchange, in, out *http.Request) {
 	case strings.HasPrefix(ex.rest, "//"): // net/http sends such an opaque URL in the absolute form
 		out.URL.Opaque = "//" + in.Host + ex.rest
 	}
-	h := out.Header
+	h := make(http.Header, len(out.Header)+len(ex.identity)+5) // with room for what follows, so that it never grows
+	maps.Copy(h, out.Header)
+	out.Header = h
 	maps.DeleteFunc(h, func(name string, _ []string) bool { return isProxyHeader(name) })
 	// SameSite does not keep a sibling's page from using the application's own cookies, so zae does.
 	if fromSibling := ex.foreign && h.Get("Sec-Fetch-Site") != "cross-site"; fromSibling || ex.cookies.withheld {

@@ -17,7 +17,7 @@ type Limits struct {
 	Idle time.Duration
 	// Caller is the timeout for each read from or write to the client. Default 1 minute.
 	Caller time.Duration
-	// Recheck is how often an open request to an isolated addon is authorized again. Default 3 seconds.
+	// Recheck is how often an open request to an isolated addon is authorized again. Default 2 seconds.
 	Recheck time.Duration
 	// Limits on concurrent requests on the portal's origin, with their defaults: per app (100), per caller and app (25),
 	// for one console's files (64) and in total (1000).
@@ -31,7 +31,7 @@ func (l Limits) withDefaults() Limits {
 	l.Header = cmp.Or(max(l.Header, 0), time.Minute)
 	l.Idle = cmp.Or(max(l.Idle, 0), 5*time.Minute)
 	l.Caller = cmp.Or(max(l.Caller, 0), time.Minute)
-	l.Recheck = cmp.Or(max(l.Recheck, 0), 3*time.Second)
+	l.Recheck = cmp.Or(max(l.Recheck, 0), 2*time.Second)
 	l.PerApp = cmp.Or(max(l.PerApp, 0), 100)
 	l.PerCaller = cmp.Or(max(l.PerCaller, 0), 25)
 	l.Files = cmp.Or(max(l.Files, 0), 64)

@@ -111,8 +111,7 @@ func (a *isolatedWriter) WriteHeader(status int) {
 	a.wroteHeader = true
 	a.w.Header()["Content-Type"] = nil // the server must not guess one
 	maps.Copy(a.w.Header(), a.header)
-	_ = a.control.SetWriteDeadline(time.Now().Add(a.timeout))
-	a.w.WriteHeader(status)
+	a.w.WriteHeader(status) // only buffers, so it needs no deadline
 }
 
 func (a *isolatedWriter) Write(p []byte) (int, error) {

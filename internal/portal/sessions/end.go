@@ -7,6 +7,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
 )
@@ -33,10 +34,17 @@ func (s *Service) End(c *httpx.Call, _ httpx.Empty) (none apitype.SessionsEnded,
 // ClaimBrowser serves PUT /api/portal/sessions/browser.
 func (s *Service) ClaimBrowser(c *httpx.Call, in apitype.BrowserRequest) (none apitype.SessionsEnded, _ error) {
 	user, err := s.Auth.Identify(c.Ctx, c.Request)
-	if err != nil || in.Browser == "" {
+	if err != nil {
 		return none, err
 	}
-	return s.forget(s.Store.EndOtherUsersSessions(c.WriteCtx, hash(in.Browser), user.ID))
+	return s.claimBrowser(c.WriteCtx, in.Browser, user)
+}
+
+func (s *Service) claimBrowser(ctx context.Context, browser string, user *auth.User) (apitype.SessionsEnded, error) {
+	if browser == "" {
+		return apitype.SessionsEnded{}, nil
+	}
+	return s.forget(s.Store.EndOtherUsersSessions(ctx, hash(browser), user.ID))
 }
 
 // EndOfUser serves DELETE /api/portal/users/{user}/sessions.

@@ -116,11 +116,11 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if err != nil {
 		return zero, err
 	}
-	if _, err := s.ClaimBrowser(c, apitype.BrowserRequest{Browser: in.Browser}); err != nil {
-		return zero, err
-	}
 	token, err := s.Auth.Identify(c.Ctx, c.Request)
 	if err != nil {
+		return zero, err
+	}
+	if _, err := s.claimBrowser(c.WriteCtx, in.Browser, token); err != nil {
 		return zero, err
 	}
 	user, err := s.People.Resolve(c.Ctx, addon, token)
