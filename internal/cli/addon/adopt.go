@@ -15,7 +15,7 @@ func newAdopt(a *cmdutil.App) *cobra.Command {
 	var release string
 	cmd := &cobra.Command{
 		Use:        "adopt NAME",
-		SuggestFor: []string{"import", "migrate", "restore"},
+		SuggestFor: []string{"import", "migrate"},
 		Short:      "take over restored objects or a Helm release",
 		Long: `Make an addon the owner of existing objects that its chart renders: those restored from a backup with
 the addon's labels or, with --helm-release, those of a Helm release. zae shows the plan and installs

@@ -18,8 +18,9 @@ import (
 // New returns the zae user command.
 func New(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
-		Use:   "user",
-		Short: "see and end people's access to applications",
+		Use:        "user COMMAND",
+		SuggestFor: []string{"people"},
+		Short:      "see and end people's access to applications",
 		Long: `List the people who have signed in to the zae server, end their sessions, block them, and choose
 the names that applications see. Accounts and roles are managed at the identity provider.
 
