@@ -104,7 +104,10 @@ func TestServer_WithoutCluster(t *testing.T) {
 	}))
 	var addons apitype.Addons
 	b.expect(http.MethodGet, apitype.PathAddons, nil, http.StatusOK, &addons)
-	want := []apitype.Addon{{Name: "byaddress", Title: "By address", Address: "http://byaddress", Registered: true, Components: []v1alpha1.Component{}}}
+	want := []apitype.Addon{{
+		Name: "byaddress", Title: "By address", Address: "http://byaddress", Registered: true, Components: []v1alpha1.Component{},
+		Access: "anyone (shared)",
+	}}
 	if diff := cmp.Diff(want, addons.Addons); diff != "" {
 		t.Error(diff)
 	}

@@ -29,7 +29,7 @@ var specFlags = []struct {
 	{name: "locale", path: "managed.locale", usage: "`LOCALE` of a new postgres database, such as de-DE or C (default C.UTF-8)"},
 	{name: "extensions", path: "managed.extensions", usage: "comma-separated `NAMES` of the extensions to create in a postgres database"},
 	{name: "memory", path: "managed.memory", usage: "memory `LIMIT` per postgres or redis replica (initially 2Gi)"},
-	{name: "cpu", path: "managed.cpu", usage: "CPU `LIMIT` per postgres or redis replica, such as 500m (default none)"},
+	{name: "cpu", path: "managed.cpu", usage: "`LIMIT` on CPU per postgres or redis replica, such as 500m (default none)"},
 	{name: "accept-data-loss", path: "acceptDataLoss", usage: "continue without the data that the status reports, by the `ID` that it names"},
 	{name: "deletion-policy", path: "deletionPolicy", usage: "`POLICY` for managed data that is no longer needed: Delete or Retain"},
 	{name: "type", path: "type", usage: "`TYPE` of a redis service: standalone or replication"},

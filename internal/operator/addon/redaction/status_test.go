@@ -81,7 +81,9 @@ var notRedacted = map[string]string{
 }
 
 func init() {
-	for _, field := range []string{"Mode", "Access", "Roles", "PublicPaths", "Peers.Namespace", "Peers.PodLabels"} {
+	for _, field := range []string{
+		"Mode", "Access", "Roles", "PublicPaths", "SignInPaths", "UserHeader", "Groups", "Clients", "Peers.Namespace", "Peers.PodLabels",
+	} {
 		notRedacted["Route.Route."+field] = "copied from the spec; the proxy enforces it"
 		notRedacted["Plan.Route.Route."+field] = "copied from the spec for comparison"
 		notRedacted["Plan.SuggestedRoute."+field] = "public chart content"
