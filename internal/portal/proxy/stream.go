@@ -66,12 +66,19 @@ type deadlineBody struct {
 	io.ReadCloser
 	control *http.ResponseController
 	timeout time.Duration
+	err     error
 }
 
 func (b *deadlineBody) Read(p []byte) (int, error) {
+	// The transport reads once more after the last byte. The server closes the body when the response begins, and an
+	// error from that read would cut the response off.
+	if b.err != nil {
+		return 0, b.err
+	}
 	_ = b.control.SetReadDeadline(time.Now().Add(b.timeout)) // fails only on a closed connection
 	n, err := b.ReadCloser.Read(p)
 	if err != nil {
+		b.err = err
 		b.done()
 	}
 	return n, err
