@@ -25,6 +25,9 @@ const (
 	ChartAnnotationUserHeader = "zaentrum.io/user-header"
 )
 
+// DefaultUserHeader always carries the user's name. As a route's UserHeader, it asks for no other.
+const DefaultUserHeader = "Remote-User"
+
 // RouteMode is where an addon is served.
 //
 // +kubebuilder:validation:Enum=Isolated;Shared
@@ -86,11 +89,11 @@ type Route struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=256
 	// +kubebuilder:validation:items:Pattern=`^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$`
-	SignInPaths []string `json:"signInPaths,omitempty"`
+	SignInPaths []string `json:"signInPaths,omitzero"`
 
 	// UserHeader also carries the user's name, for an application that cannot read Remote-User. Clients cannot set it.
 	// +optional
-	// +kubebuilder:validation:Pattern=`^[Xx]-[A-Za-z0-9-]{1,62}$`
+	// +kubebuilder:validation:Pattern=`^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$`
 	UserHeader string `json:"userHeader,omitempty"`
 
 	// Groups limits the user's groups and roles that the addon learns to these and Roles. A final * matches any text.
@@ -99,7 +102,7 @@ type Route struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=256
 	// +kubebuilder:validation:items:MinLength=1
-	Groups []string `json:"groups,omitempty"`
+	Groups []string `json:"groups,omitzero"`
 
 	// Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
 	// no user to zae. The tokens of zae's clients never do.
@@ -153,7 +156,8 @@ func (r *Route) Equal(other *Route) bool {
 	}
 	return r.Mode == other.Mode && cmp.Or(r.Access, AccessSignedIn) == cmp.Or(other.Access, AccessSignedIn) &&
 		slices.Equal(r.Roles, other.Roles) && slices.Equal(r.PublicPaths, other.PublicPaths) &&
-		slices.Equal(r.SignInPaths, other.SignInPaths) && r.UserHeader == other.UserHeader &&
+		slices.Equal(r.SignInPaths, other.SignInPaths) &&
+		cmp.Or(r.UserHeader, DefaultUserHeader) == cmp.Or(other.UserHeader, DefaultUserHeader) &&
 		slices.Equal(r.Groups, other.Groups) && slices.Equal(r.Clients, other.Clients) &&
 		slices.EqualFunc(r.Peers, other.Peers, func(a, b Peer) bool { return reflect.DeepEqual(a, b) })
 }
@@ -167,17 +171,27 @@ func (a *ZaentrumAddon) DeployedRoute() *Route {
 }
 
 // Inherit returns r, which may be nil, with the restrictions that it omits taken from previous: the whole of an isolated
-// route, or its roles. An omitted field therefore never widens access.
+// route, or its roles, sign-in paths, user header and groups. An omitted field therefore never widens access.
 func (r *Route) Inherit(previous *Route) *Route {
 	switch {
 	case !previous.Isolated():
 		return r
 	case r == nil:
 		return previous
-	case r.Isolated() && r.Access == "" && previous.Access == AccessRoles:
-		r = r.DeepCopy()
+	case !r.Isolated():
+		return r
+	}
+	r = r.DeepCopy()
+	if r.Access == "" && previous.Access == AccessRoles {
 		r.Access, r.Roles = previous.Access, previous.Roles
 	}
+	if r.SignInPaths == nil {
+		r.SignInPaths = previous.SignInPaths
+	}
+	if r.Groups == nil {
+		r.Groups = previous.Groups
+	}
+	r.UserHeader = cmp.Or(r.UserHeader, previous.UserHeader)
 	return r
 }
 
@@ -190,7 +204,16 @@ func (r *Route) Override(previous *Route) *Route {
 		return &Route{Mode: RouteShared}
 	}
 	r = r.DeepCopy()
-	r.Access = AccessSignedIn
+	r.Access = cmp.Or(r.Access, AccessSignedIn)
+	if r.SignInPaths == nil && previous.SignInPaths != nil {
+		r.SignInPaths = []string{}
+	}
+	if r.Groups == nil && previous.Groups != nil {
+		r.Groups = []string{}
+	}
+	if r.UserHeader == "" && previous.UserHeader != "" {
+		r.UserHeader = DefaultUserHeader
+	}
 	return r
 }
 

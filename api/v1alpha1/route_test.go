@@ -1,11 +1,15 @@
 package v1alpha1
 
-import "testing"
+import (
+	"encoding/json"
+	"testing"
+)
 
 func TestRoute_InheritAndOverride(t *testing.T) {
 	hr := &Route{Mode: RouteIsolated, Access: AccessRoles, Roles: []string{"hr"}}
 	isolated, shared := &Route{Mode: RouteIsolated}, &Route{Mode: RouteShared}
 	signedIn, public := &Route{Mode: RouteIsolated, Access: AccessSignedIn}, &Route{Mode: RouteIsolated, Access: AccessPublic}
+	guarded := &Route{Mode: RouteIsolated, Access: AccessPublic, SignInPaths: []string{"/admin"}, UserHeader: "X-User", Groups: []string{"hr"}}
 	for _, tc := range []struct{ spec, previous, inherited, overridden *Route }{
 		{nil, nil, nil, nil},
 		{nil, shared, nil, nil},
@@ -13,12 +17,19 @@ func TestRoute_InheritAndOverride(t *testing.T) {
 		{isolated, hr, hr, signedIn},
 		{isolated, public, signedIn, signedIn},
 		{signedIn, hr, signedIn, signedIn},
+		{public, guarded, guarded, public},
+		{shared, guarded, shared, shared},
 		{shared, hr, shared, shared},
 	} {
 		if got := tc.spec.Inherit(tc.previous); !got.Equal(tc.inherited) {
 			t.Errorf("%v after %v is %v, want %v", tc.spec, tc.previous, got, tc.inherited)
 		}
-		if got := tc.spec.Override(tc.previous).Inherit(tc.previous); !got.Equal(tc.overridden) {
+		var stored *Route // an empty list must differ from an omitted one in JSON too
+		text, _ := json.Marshal(tc.spec.Override(tc.previous))
+		if err := json.Unmarshal(text, &stored); err != nil {
+			t.Fatal(err)
+		}
+		if got := stored.Inherit(tc.previous); !got.Equal(tc.overridden) {
 			t.Errorf("%v overriding %v is %v, want %v", tc.spec, tc.previous, got, tc.overridden)
 		}
 	}

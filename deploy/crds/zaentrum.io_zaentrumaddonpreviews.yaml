@@ -216,7 +216,7 @@ spec:
                         description: UserHeader also carries the user's name, for
                           an application that cannot read Remote-User. Clients cannot
                           set it.
-                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        pattern: ^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$
                         type: string
                     required:
                     - mode
@@ -888,7 +888,7 @@ spec:
                         description: UserHeader also carries the user's name, for
                           an application that cannot read Remote-User. Clients cannot
                           set it.
-                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        pattern: ^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$
                         type: string
                     required:
                     - mode
@@ -1010,7 +1010,7 @@ spec:
                         description: UserHeader also carries the user's name, for
                           an application that cannot read Remote-User. Clients cannot
                           set it.
-                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        pattern: ^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$
                         type: string
                     required:
                     - mode

@@ -587,7 +587,7 @@ spec:
                         description: UserHeader also carries the user's name, for
                           an application that cannot read Remote-User. Clients cannot
                           set it.
-                        pattern: ^[Xx]-[A-Za-z0-9-]{1,62}$
+                        pattern: ^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$
                         type: string
                     required:
                     - mode

@@ -1,6 +1,8 @@
 package addon
 
 import (
+	"cmp"
+
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -38,6 +40,6 @@ func (f *identityFlags) apply(route *v1alpha1.Route) {
 		route.Clients = f.clients
 	}
 	if f.userHeader != nil {
-		route.UserHeader = *f.userHeader
+		route.UserHeader = cmp.Or(*f.userHeader, v1alpha1.DefaultUserHeader)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-var userHeader = lazy.Regexp(`^[Xx]-[A-Za-z0-9-]{1,62}$`)
+var userHeader = lazy.Regexp(`^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$`)
 
 // checkRouteIdentity validates the fields of a route that decide what an addon learns about its users.
 func (s *Service) checkRouteIdentity(route *v1alpha1.Route) error {
