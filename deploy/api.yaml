@@ -54,7 +54,7 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     resourceNames: [zae-people] # the users' names and blocks, for backups
-    verbs: [create, patch]
+    verbs: [patch]
   - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs
     verbs: [get]

@@ -164,7 +164,7 @@ func exampleScript(example string) string {
 	if regexp.MustCompile(`--set-secret [a-z.]+( |$)`).MatchString(run) {
 		dialogue.WriteString("expect (hidden):\ntype postgres://c4n4ry\n")
 	}
-	if regexp.MustCompile(`^zae addon (add|upgrade|install|remove) |^zae addon rollback example$`).MatchString(run) && !strings.Contains(run, "--yes") {
+	if regexp.MustCompile(`^zae addon (add|upgrade|install|remove) |^zae addon rollback example$|^zae user (migrate|set-name) `).MatchString(run) && !strings.Contains(run, "--yes") {
 		dialogue.WriteString("expect [y/N]\ntype y\n")
 	}
 	mode := "exec sh -c '" + run + "'"
@@ -232,6 +232,14 @@ serves /api/portal/addon-charts/example/history history.json
 serves /api/portal/addon-charts/example/resource resource.json
 serves /api/portal/addon-charts/example/values-secrets none.json
 serves /api/portal/services/postgres/main service.json
+responds GET /users none.json
+responds GET /users/sam none.json
+responds PATCH /users/sam none.json
+responds DELETE /users/sam/sessions none.json
+responds GET /users/sam.lee@example.org user.json
+responds GET /users/5d41402abc4b2a76b971 user.json
+responds PATCH /users/5d41402abc4b2a76b971 user.json
+responds POST /user-migrations migration.json
 ADDON
 `
 
@@ -259,6 +267,10 @@ database: {url: "postgres://c4n4ry"}
 {"status": {"phase": "Ready", "binding": {"name": "main-postgres-connection"}}}
 -- none.json --
 {"name": "example", "events": [], "secrets": []}
+-- user.json --
+{"id": "5d41402abc4b2a76b971", "name": "lee"}
+-- migration.json --
+{"users": 1, "issuers": ["https://old.example.org"]}
 -- catalog.json --
 {"id": "community/example", "chart": "oci://ghcr.io/example/charts/example", "version": "1.2.0"}
 -- apps.json --

@@ -19,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
@@ -300,6 +301,7 @@ func TestGet_OmitsSecretValues(t *testing.T) {
 		Registered: true, RegistrationError: "did not answer", RegistrationState: apitype.RegistrationPending,
 		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback},
 		DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", PlanDigest: apitype.PlanDigest(a.Status.Plan), PlanSummary: &plan.Summary{},
+		Operations: []operation.Operation{{Kind: "Suspended", State: "is suspended", Exit: "to resume it: zae addon resume example"}},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

@@ -111,7 +111,7 @@ func TestToken_RejectsForgeries(t *testing.T) {
 	stranger := jose.SigningKey{Algorithm: jose.ES256, Key: jose.JSONWebKey{Key: other, KeyID: kid}}
 	good := b.issuer.token(nil)
 	parts := strings.Split(good, ".")
-	full, err := jose.ParseSigned(good, []jose.SignatureAlgorithm{jose.ES256})
+	full, err := jose.ParseSignedCompact(good, []jose.SignatureAlgorithm{jose.ES256})
 	b.must(err)
 	for name, token := range map[string]string{
 		"none":                        craft(t, map[string]any{"alg": "none"}, claims, ""),

@@ -38,7 +38,7 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     resourceNames: [zae-people] # the users' names and blocks, for backups
-    verbs: [create, patch]
+    verbs: [patch]
 {{- if .Values.api.logs }}
   - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs

@@ -93,7 +93,6 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
 	defer cancel()
-	// Unlike a plain create, server-side apply lets RBAC limit the creation to this name.
 	desired := corev1apply.ConfigMap(mirrorName, s.Cluster.Namespace).WithBinaryData(map[string][]byte{mirrorKey: data})
 	if err := s.Cluster.API.Apply(ctx, desired, cluster.FieldManager, client.ForceOwnership); err != nil {
 		return cluster.Fault(err, "write ConfigMap "+mirrorName)

@@ -37,6 +37,9 @@ func (s *Service) ClaimBrowser(c *httpx.Call, in apitype.BrowserRequest) (none a
 	if err != nil {
 		return none, err
 	}
+	if in.Browser == "" {
+		return none, httpx.Invalid("browser is required")
+	}
 	return s.claimBrowser(c.WriteCtx, in.Browser, user)
 }
 

@@ -42,6 +42,7 @@ func Rotating(s *services.Service) bool {
 	return c != nil && c.Reason == services.ReasonRotating
 }
 
+// Rotates reports whether a change requests a new password.
 func Rotates(current, desired *services.Service) bool {
 	return current != nil && desired != nil && desired.Spec.PasswordRevision > max(current.Spec.PasswordRevision, current.Status.PasswordRevision)
 }
