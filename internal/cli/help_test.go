@@ -200,7 +200,7 @@ func exampleScript(example string) string {
 }
 
 // testedElsewhere matches the examples that need their own fixtures. Here they are only parsed.
-var testedElsewhere = regexp.MustCompile(`^zae (service|capability|template|extension|require|doctor|install|uninstall|addon (adopt|backups?|restore|diff|logs|refresh|rerun|restart|suspend))( |$)| --create-services| --dry-run| --with-data| --keep-data| --kept| --revision `)
+var testedElsewhere = regexp.MustCompile(`^zae (service|capability|template|extension|require|doctor|install|uninstall|addon (adopt|backups?|restore|diff|logs|refresh|rerun|restart|suspend))( |$)| \./notes$| --create-services| --dry-run| --with-data| --keep-data| --kept| --revision `)
 
 var usesCharts = regexp.MustCompile(`^zae addon (inputs|lint|package|plan|push|render) `)
 
