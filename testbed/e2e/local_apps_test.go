@@ -24,7 +24,7 @@ type localProgram struct {
 func newLocalProgram(t *testing.T) *localProgram {
 	t.Helper()
 	p := &localProgram{T: t}
-	p.dir = p.value(os.MkdirTemp("", "zae-local-")) // other users cannot enter t.TempDir
+	p.dir = p.value(os.MkdirTemp("", "zae-local-")) //nolint:usetesting // other users cannot enter t.TempDir
 	t.Cleanup(func() { _ = os.RemoveAll(p.dir) })
 	p.address = p.value(bed.FreeAddr())
 	_, p.port, _ = net.SplitHostPort(p.address)

@@ -107,7 +107,7 @@ func (h *harness) startDownload(url string) (finish func() string) {
 	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, url, nil)
 	h.must(err)
 	req.Header.Set("Authorization", "Bearer "+h.Token)
-	resp, err := h.HTTP.Transport.RoundTrip(req)
+	resp, err := h.HTTP.Transport.RoundTrip(req) //nolint:bodyclose // finish closes it
 	h.must(err)
 	return func() string {
 		defer resp.Body.Close()
