@@ -233,10 +233,10 @@ serves /api/portal/addon-charts/example/resource resource.json
 serves /api/portal/addon-charts/example/values-secrets none.json
 serves /api/portal/services/postgres/main service.json
 responds GET /users none.json
-responds GET /users/sam none.json
-responds PATCH /users/sam none.json
-responds DELETE /users/sam/sessions none.json
-responds GET /users/sam.lee@example.org user.json
+responds GET /users/dev none.json
+responds PATCH /users/dev none.json
+responds DELETE /users/dev/sessions none.json
+responds GET /users/dev.ops@example.org user.json
 responds GET /users/5d41402abc4b2a76b971 user.json
 responds PATCH /users/5d41402abc4b2a76b971 user.json
 responds POST /user-migrations migration.json
@@ -268,7 +268,7 @@ database: {url: "postgres://c4n4ry"}
 -- none.json --
 {"name": "example", "events": [], "secrets": []}
 -- user.json --
-{"id": "5d41402abc4b2a76b971", "name": "lee"}
+{"id": "5d41402abc4b2a76b971", "name": "new"}
 -- migration.json --
 {"users": 1, "issuers": ["https://old.example.org"]}
 -- catalog.json --

@@ -15,7 +15,7 @@ func newSignOut(a *cmdutil.App) *cobra.Command {
 		Short: "end a person's sessions",
 		Long: `End a person's sessions on all applications, in every browser. A browser that is still signed in at
 the identity provider can start a new one; to prevent that, use zae user block.`,
-		Example: "  zae user sign-out sam\n  zae user sign-out sam --session 4a6b31517a30",
+		Example: "  zae user sign-out dev\n  zae user sign-out dev --session 4a6b31517a30",
 		Args:    cmdutil.ExactArgs("USER"),
 	}
 	var output cmdutil.Format
@@ -44,7 +44,7 @@ func newBlock(a *cmdutil.App) *cobra.Command {
 		Short: "refuse a person everywhere",
 		Long: `End a person's sessions, and refuse their sign-ins and tokens on all applications and on zae's API,
 within six seconds. Keys that an application issued itself still work on its public paths.`,
-		Example: "  zae user block sam",
+		Example: "  zae user block dev",
 		Args:    cmdutil.ExactArgs("USER"),
 	})
 }
@@ -54,7 +54,7 @@ func newUnblock(a *cmdutil.App) *cobra.Command {
 		Use:     "unblock USER",
 		Short:   "let a blocked person sign in again",
 		Long:    "Let a blocked person sign in again, with the name that they had.",
-		Example: "  zae user unblock sam",
+		Example: "  zae user unblock dev",
 		Args:    cmdutil.ExactArgs("USER"),
 	})
 }

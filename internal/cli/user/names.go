@@ -51,7 +51,7 @@ func newSetName(a *cmdutil.App) *cobra.Command {
 		Long: `Choose the name that applications see for a person, and end their sessions. Applications find
 accounts by this name, so it decides which accounts the person gets. Their previous name stays
 reserved.`,
-		Example: "  zae user set-name sam.lee@example.org sam.lee\n  zae user set-name 5d41402abc4b2a76b971 sam --take",
+		Example: "  zae user set-name dev.ops@example.org dev.ops\n  zae user set-name 5d41402abc4b2a76b971 dev --take",
 		Args:    cmdutil.ExactArgs("USER", "NAME"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return o.run(ctx, a, args[0], args[1]) }),
 	}

@@ -25,7 +25,7 @@ func New(a *cmdutil.App) *cobra.Command {
 the names that applications see. Accounts and roles are managed at the identity provider.
 
 USER is a name, an email address, a subject, or the ID that zae user list shows.`,
-		Example: "  zae user list\n  zae user block sam",
+		Example: "  zae user list\n  zae user block dev",
 	})
 	cmd.AddCommand(newList(a), newShow(a), newSignOut(a), newBlock(a), newUnblock(a), newSetName(a), newMigrate(a))
 	return cmd
@@ -45,7 +45,7 @@ func newList(a *cmdutil.App) *cobra.Command {
 		Aliases: []string{"ls"},
 		Short:   "list the people who have signed in",
 		Long:    "List the people who have signed in, or those whose names, email address or subject contain TEXT.",
-		Example: "  zae user list\n  zae user list sam -o json",
+		Example: "  zae user list\n  zae user list dev -o json",
 		Args:    cmdutil.OptionalArg("TEXT"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
 			all, err := readAll(ctx, a, strings.Join(args, ""))
@@ -111,7 +111,7 @@ func newShow(a *cmdutil.App) *cobra.Command {
 		Aliases: []string{"status", "get", "describe", "sessions"},
 		Short:   "show a person's roles and sessions",
 		Long:    "Show what the identity provider last stated about a person, and their sessions.",
-		Example: "  zae user show sam",
+		Example: "  zae user show dev",
 		Args:    cmdutil.ExactArgs("USER"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
 			got, err := cmdutil.Fetch(ctx, a, cmdutil.ByName((*client.Client).User, args[0]))
