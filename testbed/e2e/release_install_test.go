@@ -51,7 +51,7 @@ func upgradeInstallation(t *testing.T, release string) {
 	h.run(0, "addon add oci://"+h.Bed.Registry+"/charts/example --version 1.2.0 --bind database.url=postgres/main --yes --wait")
 	useRecords := func() {}
 	if release != secondRelease {
-		useRecords = h.createRecords()
+		useRecords = h.createRecords(release)
 	}
 	if file := os.Getenv("RECORD_OBJECTS"); file != "" {
 		h.recordObjects(file)

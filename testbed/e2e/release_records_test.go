@@ -34,7 +34,7 @@ spec: {templateRef: {name: pull-secret}}
 // createRecords makes zae store the state that it keeps outside a resource's spec and status: kept data, large values
 // of a revision, the outcomes of an atomic install and an automatic update, an archive and owned fields. The function
 // that it returns checks that a later zae acts on each of them.
-func (h *installHarness) createRecords() (use func()) {
+func (h *installHarness) createRecords(release string) (use func()) {
 	h.Helper()
 	field := func(object, path string) string { return h.kubectl("get", object, "-o", "jsonpath={"+path+"}") }
 	waitFor := func(object, path, want string) {
@@ -46,10 +46,12 @@ func (h *installHarness) createRecords() (use func()) {
 		h.run(0, "addon "+command+" --yes")
 		waitFor("zaddon/"+name, ".status.observedGeneration} {.status.phase} {.status.history[0].ready", field("zaddon/"+name, ".metadata.generation")+" Ready true")
 	}
+	// A version in a ConfigMap would hold the automatic update for review.
+	harmlessChart := strings.Replace(revisionChart, "  version: {{ .Chart.Version | quote }}\n", "", 1)
 	publish := func(name, version string) string {
 		h.pushTo(h.Bed.Registry, name, version, map[string]string{
 			"values.yaml":        "{level: info, document: none, notes: '', token: '', fault: '', migration: '', size: '', claim: '', class: ''}\n",
-			"templates/all.yaml": revisionChart,
+			"templates/all.yaml": harmlessChart,
 		})
 		return "oci://" + h.Bed.Registry + "/charts/" + name + ":" + version
 	}
@@ -80,7 +82,11 @@ func (h *installHarness) createRecords() (use func()) {
 	waitFor("zaddon/notes", `.metadata.annotations.zaentrum\.io/atomic`, `"state":"RolledBack"`)
 
 	h.kubectl("create", "secret", "generic", "s3", "--from-literal=AWS_ACCESS_KEY_ID=id", "--from-literal=AWS_SECRET_ACCESS_KEY=key")
-	h.run(0, "service create postgres/archived --backup-destination s3://backups/zae --backup-secret s3 --yes --wait")
+	bucket := "--backup-destination s3://backups/zae --backup-endpoint http://127.0.0.1:9 --backup-secret s3"
+	if release != thirdRelease { // later ones first read the bucket, which has no server here
+		bucket += " --accept-data-loss unverified"
+	}
+	h.run(0, "service create postgres/archived "+bucket+" --yes --wait")
 	waitFor("postgresarchives", ".items[*].spec.service", "archived")
 	archive := field("postgresarchives", ".items[*].metadata.name")
 
@@ -100,7 +106,8 @@ func (h *installHarness) createRecords() (use func()) {
 
 		h.run(0, "addon auto-update notes", "^1", "1.1.0")
 		deploy("notes", "rollback notes --revision 1")
-		want("cm/notes", ".data.version} {.data.notes", "1.0.0 "+firstNotes)
+		want("deploy/notes", ".spec.template.spec.containers[0].image", "registry.example.org/app:1.0.0")
+		want("cm/notes", ".data.notes", firstNotes)
 
 		h.run(0, "service update postgres/archived --backup-retention 8w --yes --wait")
 		waitFor("objectstore/"+archive, ".spec.retentionPolicy", "8w")
