@@ -93,7 +93,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 	if before != nil && before.Backups != nil {
 		a.Err.Printf("last backup of %s: %s\n", name, addonview.LastBackupText(a, before.Backups))
 		if before.Backups.Last != nil {
-			a.Err.Printf("removal takes no new backup; to return to that one: zae addon restore %s\n", name)
+			a.Err.Printf("removal takes no new backup; to return to that one: zae addon restore %s --backup %s\n", name, before.Backups.Last.ID)
 		}
 	}
 	if o.dryRun {

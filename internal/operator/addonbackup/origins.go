@@ -82,3 +82,24 @@ func (r *run) chooseOrigin(backups []stored) (string, error) {
 	return "", failf(v1alpha1.BackupAmbiguous, "%d addons named %s have backups, of which the newest are %s; select one with --backup",
 		len(found), r.task.Spec.Addon, display.JoinFirst(ids, 10))
 }
+
+// warnOfSafetyBackups names the newer backups that the last ordinary one passes over. After an undone restore, one of them
+// holds the latest data.
+func (r *run) warnOfSafetyBackups(backups []stored, chosen stored) {
+	var newer []string
+	for _, b := range backups {
+		if b.ID == chosen.ID {
+			break
+		}
+		switch {
+		case b.Addon != chosen.Addon:
+		case b.Cause == v1alpha1.CauseRestore:
+			newer = append(newer, b.ID)
+		case b.AddonUID == chosen.AddonUID: // the user chose an older backup
+			return
+		}
+	}
+	if len(newer) > 0 {
+		r.warn("earlier restores saved newer data in the safety backups %s; to use one, pass --backup", display.JoinFirst(newer, 5))
+	}
+}

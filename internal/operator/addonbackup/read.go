@@ -49,6 +49,7 @@ func (r *run) read(ctx context.Context) error {
 	if i < 0 {
 		return failf(v1alpha1.BackupNotFound, "snapshots of backup %s were deleted; select another one with --backup", id)
 	}
+	r.warnOfSafetyBackups(complete, complete[i])
 	if id != target.Backup.ID { // the newest record has another origin
 		if out, err = r.runForResult(ctx, first, r.readJob(partTags(spec.Addon, id, partRecord))); err != nil {
 			return err
@@ -87,6 +88,9 @@ func (r *run) selectBackup(ctx context.Context, b stored, out result) error {
 		if plan, err = r.plan(ctx, target); err != nil {
 			return err
 		}
+	}
+	if plan.Route != nil && b.Removed {
+		r.warn("the route is that of the backup; a restriction that was added later does not return")
 	}
 	plan.Backup = b.Backup
 	r.task.Status.Plan = plan

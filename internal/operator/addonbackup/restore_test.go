@@ -85,14 +85,16 @@ func (c *fakeCluster) createUnqualifiedIndex() {
 
 func testOrdinaryDatabases(c *fakeCluster) {
 	c.createUnqualifiedIndex()
-	c.sql(`CREATE SCHEMA "my ""geo"""; ALTER DATABASE app SET search_path = public, "a b";
+	c.sql(`CREATE SCHEMA "my geo"; CREATE SCHEMA "my ""text"""; ALTER DATABASE app SET search_path = public, "a b";
 		CREATE TABLE loader (n int CHECK (session_user = 'app' AND NOT current_setting('is_superuser')::bool)); INSERT INTO loader VALUES (1)`)
-	c.superSQL(`CREATE EXTENSION earthdistance SCHEMA "my ""geo""" CASCADE; CREATE SCHEMA admin; GRANT ALL ON SCHEMA admin TO app`)
+	c.superSQL(`CREATE EXTENSION earthdistance SCHEMA "my geo" CASCADE; CREATE EXTENSION fuzzystrmatch SCHEMA "my ""text""";
+		CREATE SCHEMA admin; GRANT ALL ON SCHEMA admin TO app`)
 	c.sql("CREATE TABLE admin.t AS SELECT 7")
 	for range 5 {
 		c.sql(fmt.Sprintf("SELECT count(lo_from_bytea(0, 'x')) FROM generate_series(1, %d)", tier.Pick(4, 4000)))
 	}
-	const query = `SELECT ascii, "my ""geo""".earth(), (TABLE admin.t), (SELECT count(*) FROM pg_largeobject_metadata), datdba::regrole,
+	const query = `SELECT ascii, "my geo".earth(), "my ""text""".soundex(ascii), (TABLE admin.t),
+		(SELECT count(*) FROM pg_largeobject_metadata), datdba::regrole,
 		datlocprovider, datconnlimit, rolsuper, rolcreatedb, (SELECT extowner::regrole FROM pg_extension WHERE extname = 'unaccent')
 		FROM places, pg_database, pg_roles WHERE datname = 'app' AND rolname = 'app'`
 	want := c.sql(query)
@@ -111,8 +113,11 @@ func testOrdinaryDatabases(c *fakeCluster) {
 	c.expect("saved")
 	c.equal("the database", c.sql(query), want)
 	c.equal("its settings", c.sql("SHOW search_path"), `public, "a b"`)
-	c.equal("the extensions", status.Plan.Backup.Extensions, "[cube earthdistance unaccent]")
+	c.equal("the extensions", status.Plan.Backup.Extensions, "[cube earthdistance fuzzystrmatch unaccent]")
 	c.equal("verified", status.Plan.Backup.VerifiedAt, trial.Plan.Backup.VerifiedAt)
+
+	warnings := fmt.Sprint(c.do(v1alpha1.ActionVerify, taskSpec{}, "").Warnings)
+	c.equal("the default names the newer safety backup in "+warnings, strings.Contains(warnings, status.Backup.ID), true)
 
 	c = c.successor()
 	c.restore(taskSpec{Backup: status.Backup.ID}, "")
