@@ -48,8 +48,7 @@ Flags that you omit keep their values. Without flags, zae shows the policy and t
 	o.flags.DurationVar(&o.minAge, "min-age", 0, "install a version only after it has been available for this `DURATION`, such as 72h")
 	o.flags.DurationVar(&o.timeout, "health-timeout", atomicTimeout, "roll back unless the addon is healthy within this `DURATION`")
 	o.flags.BoolVar(&o.off, "off", false, "turn off automatic updates")
-	o.flags.BoolP("yes", "y", false, "")
-	o.flags.Lookup("yes").Hidden = true // accepted even without a prompt, since scripts always pass it
+	cmdutil.AcceptYes(cmd)
 	o.output.Register(o.flags)
 	return cmd
 }

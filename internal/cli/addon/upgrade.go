@@ -36,8 +36,7 @@ func newUpgrade(a *cmdutil.App) *cobra.Command {
 ones, unless you pass --reset-values. The deployed version keeps running until you confirm the plan;
 if the plan is not installed, the change is reverted.
 
-The route changes only with --mode, --access, --role, --public-path and --peer, never because a new
-version suggests it.
+The route changes only with an access flag, such as --role, never because a new version suggests it.
 
 If you specify no change, zae offers the newer versions in the chart's registry. Without a terminal,
 it lists them and exits with status 2. If the server cannot list versions, zae queries the registry

@@ -61,8 +61,7 @@ func (act action) command(a *cmdutil.App, waitUsage string, cmd *cobra.Command) 
 	flags.BoolVar(&o.wait, "wait", false, waitUsage)
 	flags.DurationVar(&o.timeout, "timeout", 10*time.Minute, "maximum `DURATION` of the wait, such as 90s")
 	o.output.Register(flags)
-	flags.BoolP("yes", "y", false, "skip the confirmation prompt")
-	flags.Lookup("yes").Hidden = true // accepted although there is no prompt, since scripts always pass it
+	cmdutil.AcceptYes(cmd)
 	cmd.PreRunE = checkNames
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error { return act.run(ctx, a, args[0], workloadArg(args), o) })
 	return cmd

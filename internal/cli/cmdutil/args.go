@@ -221,3 +221,9 @@ func FlagValue(cmd *cobra.Command, name string) string {
 	}
 	return ""
 }
+
+// AcceptYes lets a command that never prompts accept --yes, since scripts always pass it.
+func AcceptYes(cmd *cobra.Command) {
+	cmd.Flags().BoolP("yes", "y", false, "")
+	cmd.Flags().Lookup("yes").Hidden = true
+}

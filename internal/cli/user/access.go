@@ -20,6 +20,7 @@ the identity provider can start a new one; to prevent that, use zae user block.`
 	}
 	var output cmdutil.Format
 	output.Register(cmd.Flags())
+	cmdutil.AcceptYes(cmd)
 	session := cmd.Flags().String("session", "", "end only the session with this `ID`, as zae user show lists it")
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		c, err := a.Connect(ctx)
@@ -62,6 +63,7 @@ func newUnblock(a *cmdutil.App) *cobra.Command {
 func setBlocked(a *cmdutil.App, blocked bool, cmd *cobra.Command) *cobra.Command {
 	var output cmdutil.Format
 	output.Register(cmd.Flags())
+	cmdutil.AcceptYes(cmd)
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		c, err := a.Connect(ctx)
 		if err != nil {

@@ -167,7 +167,7 @@ func (o *outcome) noteInheritedRoute(a *v1alpha1.ZaentrumAddon, c *engine.Checke
 	case c.KeptRoute != nil:
 		o.plan.Warnings = append(o.plan.Warnings, "the route of the kept data changes; it was "+apitype.DescribeRoute(c.KeptRoute))
 	case !planned.Equal(a.Spec.Route):
-		o.plan.Warnings = append(o.plan.Warnings, "the spec omits the access rule, so the addon stays "+apitype.DescribeRoute(planned)+
-			"; set spec.route in full, or set its mode to Shared")
+		o.plan.Warnings = append(o.plan.Warnings, "the spec omits the access rule or part of it, so the addon stays "+apitype.DescribeRoute(planned)+
+			"; set spec.route in full, and lift a restriction explicitly, as with access: SignedIn or signInPaths: []")
 	}
 }
