@@ -184,6 +184,7 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	b, _ := newLogsFixture(t, func(o *portal.Options) { withLogs = o })
 	b = b.replica(resolving(map[string]*primary{"example": app}), func(o *portal.Options) {
 		o.Pods = withLogs.Pods
+		o.Apps.Scheme, o.Apps.Domain, o.Apps.Issuer = "https", appsDomain, appsIssuer
 		o.Election = &portal.Election{
 			Leases:   coordinationv1client.NewForConfigOrDie(configOver(b.transport)),
 			Identity: "one", Lease: time.Minute, Renew: 40 * time.Second, Retry: 100 * time.Millisecond,
@@ -232,6 +233,7 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	b.expect("PATCH", chartPath("example"), `{"suspend":true}`, 202, &out)
 	b.do("POST", apitype.PathPreviews, `{"name":"example","patch":{}}`)
 	b.useBackupTasks()
+	b.expect("PATCH", apitype.PathUsers+"/admin", `{"name":"admin"}`, 200, &apitype.User{})
 	var deleted apitype.DeleteAnswer
 	b.expect("DELETE", chartPath("example")+"?keepValues=true", nil, 200, &deleted)
 	b.eventually("all permissions are used", func() error {
@@ -282,7 +284,8 @@ func permissionFor(r *http.Request) string {
 		resource += "/" + parts[2]
 	}
 	name := ""
-	if group == "coordination.k8s.io" && len(parts) > 1 { // Lease permissions are scoped by name
+	scopedByName := group == "coordination.k8s.io" || (resource == "configmaps" && verb == "patch")
+	if scopedByName && len(parts) > 1 {
 		name = parts[1]
 	}
 	return permission(verb, group, resource, name)
