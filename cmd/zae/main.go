@@ -4,6 +4,7 @@ package main
 import (
 	"os"
 	"time"
+	_ "time/tzdata" // the image has no time zone database
 
 	"zaentrum.io/zae/internal/cli"
 )

@@ -84,9 +84,9 @@ addonBackups:
   repository: ""
   # A Secret in the addons' namespace with restic's variables: RESTIC_PASSWORD and the storage's credentials.
   secretName: zae-backups
-  # A cron expression in UTC. Empty turns off scheduled backups.
+  # A cron expression, in UTC unless it starts with CRON_TZ=ZONE. Empty turns off scheduled backups.
   schedule: 0 3 * * *
-  # In days (d), weeks (w) or months (m).
+  # In days (d), weeks (w), months (m) or years (y).
   retention: 30d
   # A backup fails, and the addon starts again, once it has been stopped for this long.
   maxDowntime: 30m

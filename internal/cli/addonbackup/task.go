@@ -118,6 +118,9 @@ var phaseTexts = map[v1alpha1.BackupPhase]string{
 }
 
 func progressText(task *apitype.BackupTask) string {
+	if task.Status.Phase == v1alpha1.BackupPlanned { // its message asks for the confirmation that this command gives
+		return phaseTexts[task.Status.Phase]
+	}
 	return cmp.Or(task.Status.Message, phaseTexts[task.Status.Phase], string(task.Status.Phase))
 }
 

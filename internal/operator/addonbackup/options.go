@@ -10,19 +10,16 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
-	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 // Options configures addon backups. Without a repository, every task fails and nothing else happens.
 type Options struct {
 	// Repository is restic's repository, and Secret the Secret with its variables in each addon's namespace.
 	Repository, Secret string
-	Schedule           string // a cron expression in UTC, or empty
+	Schedule           string // see nextRun; may be empty
 	Retention          string // such as 30d, 8w or 6m
 	MaxDowntime        time.Duration
 	CheckSchedule      string // like Schedule
@@ -45,7 +42,9 @@ type PodOptions struct {
 // backends are those of restic that need no local file or program.
 var backends = []string{"s3", "b2", "azure", "gs", "swift", "rest"}
 
-var retentionPattern = lazy.Regexp(`^([1-9][0-9]{0,4})([dwm])$`)
+const scheduleForms = `a cron expression such as "0 3 * * *", "@daily" or "CRON_TZ=Europe/Berlin 0 3 * * *"`
+
+var retentionPattern = lazy.Regexp(`^([1-9][0-9]{0,4})([dwmy])$`)
 
 // Check validates the options. Its errors name the chart's values.
 func (o Options) Check() error {
@@ -64,37 +63,24 @@ func (o Options) Check() error {
 	case len(validation.IsDNS1123Subdomain(o.Secret)) > 0:
 		return errors.New("addonBackups.secretName must name a Secret with RESTIC_PASSWORD and the storage's credentials")
 	case !retentionPattern().MatchString(o.Retention):
-		return errors.New("addonBackups.retention must be a number of days, weeks or months, such as 30d, 8w or 6m")
+		return fmt.Errorf("addonBackups.retention must be a period such as 30d, 8w, 6m or 1y, not %q", o.Retention)
 	case o.MaxDowntime < time.Second:
 		return errors.New("addonBackups.maxDowntime must be a duration such as 30m")
 	case o.Image == "" || o.ResticImage == "" || o.PostgresImage == "":
 		return errors.New("backups need the images of zae, restic and PostgreSQL")
 	case !validSchedule(o.Schedule):
-		return errors.New("addonBackups.schedule must be a cron expression with five fields, such as 0 3 * * *")
+		return fmt.Errorf("addonBackups.schedule must be %s, not %q", scheduleForms, o.Schedule)
 	case !validSchedule(o.CheckSchedule):
-		return errors.New("addonBackups.checkSchedule must be a cron expression with five fields, such as 0 5 * * *")
+		return fmt.Errorf("addonBackups.checkSchedule must be %s, not %q", scheduleForms, o.CheckSchedule)
 	case o.CheckSchedule != "" && (o.CheckPercent < 1 || o.CheckPercent > 100):
 		return errors.New("addonBackups.checkPercent must be between 1 and 100")
 	}
 	return nil
 }
 
-func validSchedule(schedule string) bool {
-	return schedule == "" || (len(strings.Fields(schedule)) == 5 && nextRun(schedule, time.Unix(0, 0)) != nil)
-}
-
-// nextRun returns the first scheduled time after t, or nil if there is none.
-func nextRun(schedule string, t time.Time) *metav1.Time {
-	next, err := serviceplan.NextBackup(&services.Backup{Schedule: schedule}, metav1.NewTime(t))
-	if err != nil {
-		return nil
-	}
-	return &next
-}
-
 // expiry returns the time before which backups have expired.
 func (o Options) expiry(now time.Time) time.Time {
 	match := retentionPattern().FindStringSubmatch(o.Retention)
 	n, _ := strconv.Atoi(match[1]) // the pattern allows only digits
-	return now.AddDate(0, 0, -n*map[string]int{"d": 1, "w": 7, "m": 31}[match[2]])
+	return now.AddDate(0, 0, -n*map[string]int{"d": 1, "w": 7, "m": 31, "y": 366}[match[2]])
 }
