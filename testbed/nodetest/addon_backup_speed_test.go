@@ -35,6 +35,9 @@ func TestAddonBackup_Benchmark(t *testing.T) {
 	alone := []string{"--repo", repository + "-alone", "--quiet"}
 	b.runRestic(append(alone, "init")...)
 	resticBackup := measure(func() { b.runRestic(append(alone, "backup", volume())...) })
+	t.Logf("restic alone: %.1f s without changes, of which %.1f s to open the repository",
+		measure(func() { b.runRestic(append(alone, "backup", volume())...) }),
+		measure(func() { b.runRestic(append(alone, "cat", "config", "--no-lock")...) }))
 	resticRestore := measure(func() { b.runRestic(append(alone, "restore", "latest", "--verify", "--target", t.TempDir())...) })
 
 	b.runRestic("init")

@@ -124,6 +124,10 @@ func (r *run) precopyJobs(ctx context.Context) (jobs []job, _ error) {
 	return jobs, nil
 }
 
+// readsFirstPass reports whether a safety backup is read back while the addon runs, so that only its changes are left for the
+// stop. With spec.allowUnsaved, the task continues even if that fails, so it would prove nothing.
+func (r *run) readsFirstPass() bool { return r.restores() && !r.task.Spec.AllowUnsaved }
+
 // precopy copies the files while the addon runs, so that only changes are left for the time that it is stopped.
 func (r *run) precopy(ctx context.Context) error {
 	jobs, err := r.precopyJobs(ctx)

@@ -56,7 +56,7 @@ save() { attempt backup --json --retry-lock 1m --host "$HOST" --tag "$TAGS" "$@"
 list() { run snapshots --json --no-lock --tag "$LISTED" --tag part=installation >"$WORK/result/snapshots.json"; }
 
 # read_back reads a whole snapshot from the storage. restic checks the hash of everything that it reads.
-read_back() { run dump --no-lock --no-cache --host "$HOST" --tag "$TAGS" latest / >/dev/null; }
+read_back() { run dump --no-lock --no-cache --host "$HOST" --tag "$TAGS" "$@" latest / >/dev/null; }
 
 # prepare creates the repository, unless an argument is passed, and removes abandoned locks.
 prepare() {

@@ -193,10 +193,17 @@ func (r *run) volumePod(step string, rec *record, v volume, deletes []string) *c
 	case stepSwitchVolume, stepRevertVolume, stepCleanVolume:
 		mountData(addFiles(containerFiles, step))
 	case stepPrecopy:
-		mountData(r.addRestic(pod, rec.tags(partPrecopy), step))
+		c := r.addRestic(pod, rec.tags(partPrecopy), step)
+		mountData(c)
+		if r.readsFirstPass() {
+			setEnv(c, "READ_BACK", "true")
+		}
 	default:
 		c := r.addRestic(pod, rec.tags(v.part()), append([]string{step}, deletes...)...)
 		mountData(c)
+		if step == stepSaveVolume && r.readsFirstPass() {
+			setEnv(c, "FIRST_PASS", strings.Join(rec.tags(partPrecopy), ","))
+		}
 		if held, known := rec.Contents[v.part()]; held.OtherOwners || !known || rec.Backup.Installation == "" { // older backups lack the tag
 			setEnv(c, "OTHER_OWNERS", "true")
 		}

@@ -53,6 +53,25 @@ func TestCheck_DamageIsReportedAndLosesNothing(t *testing.T) {
 	}
 }
 
+func TestRestore_ReadsBackWhatChangedAfterTheFirstPass(t *testing.T) {
+	for name, file := range map[string]string{"plain": "new/photo", "escaped": `new/"a&b"`} {
+		t.Run(name, func(t *testing.T) {
+			c := newCluster(t)
+			small := c.diverge()
+			c.backUp() // so that the photo gets a pack of its own
+			c.files("head -c 500000 /dev/urandom >photo")
+			c.backUp()
+			c.shell(`mv "$1"/volumes/*/photo "$1"; rm -f "$(ls -S "$1"/repository/data/*/* | head -n 1)"`, c.dir)
+
+			restore := c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes", Backup: small, Confirmed: true})
+			c.await(restore, v1alpha1.BackupStopping)
+			c.shell(`cd "$1"/volumes/*; mkdir new; cp "$1/photo" "$2"`, c.dir, file)
+			c.contains(c.finish(restore, v1alpha1.BackupDamaged).Message, "saving pvc/")
+			c.shell(`cmp "$1/photo" "$1"/volumes/*/"$2"`, c.dir, file)
+		})
+	}
+}
+
 func TestPrune_ReportsMissingPack(t *testing.T) {
 	c := newCluster(t)
 	c.files("head -c 500000 /dev/urandom >photo")

@@ -93,20 +93,40 @@ save_files() {
 	save "$@" || { reported 'storing the file again' && save "$@"; }
 }
 
+# snapshot_id prints the ID of the volume's last snapshot with these tags.
+snapshot_id() {
+	attempt snapshots --json --no-lock --host "$HOST" --tag "$1" --path "$DATA" | sed -En 's/.*"id":"([0-9a-f]{64})".*/\1/p'
+}
+
+# read_changes reads back the files that differ from the first pass. It fails if they are many, or anything is in doubt.
+read_changes() {
+	last=$(snapshot_id "$TAGS")
+	attempt diff --json --no-lock --no-cache "$(snapshot_id "$FIRST_PASS")" "$last" >"$WORK/diff" || return
+	grep -Ev '^[{]"message_type":"statistics"|"modifier":"-"[}]$|/","modifier":"[+]"[}]$' "$WORK/diff" |
+		sed -E 's/^[{]"message_type":"change","path":"([^\\"]*)",.*/\1/' >"$WORK/changed"
+	[ ! -s "$WORK/errors" ] && [ "$(wc -l <"$WORK/changed")" -le 20 ] || return
+	while IFS= read -r path; do
+		attempt dump --no-lock --no-cache "$last" "$path" >/dev/null || return
+	done <"$WORK/changed"
+}
+
 case $1 in
 precopy)
 	[ -z "${PREPARE:-}" ] || prepare
 	# Files vanish while the addon runs, so only the second pass must be complete.
 	save_files || [ $code -eq 3 ] || fail
+	[ -z "${READ_BACK:-}" ] || read_back --path "$DATA"
 	;;
 save-volume)
 	foreign=$(find "$DATA" -mindepth 1 -path "$DATA/$reserved*" -prune -o ! -user "$(id -u)" ! -user 0 -print 2>/dev/null | head -n 1)
 	outcome=0
-	if ! save_files ${foreign:+--tag other-owners}; then
+	if ! save_files --no-scan ${foreign:+--tag other-owners}; then
 		[ $code -eq 3 ] && [ -n "${ALLOW_PARTIAL:-}" ] || fail
 		outcome=4
 	fi
-	[ -z "${READ_BACK:-}" ] || read_back
+	if [ -z "${FIRST_PASS:-}" ] || ! read_changes; then
+		[ -z "${READ_BACK:-}" ] || read_back
+	fi
 	exit $outcome
 	;;
 stage-volume)
