@@ -198,6 +198,9 @@ components:
           items:
             $ref: '#/components/schemas/Input'
           type: array
+        issuerWarning:
+          description: Set if pods cannot reach the addon's OpenID Connect issuer.
+          type: string
         jobs:
           description: The last run of each Job, sorted by name.
           items:
@@ -3380,6 +3383,17 @@ components:
           description: Mode is Isolated for a host of its own behind zae's sign-in,
             or Shared for a path on the portal's origin.
           type: string
+        oidcCallbacks:
+          description: 'OIDCCallbacks turn on the addon''s OpenID Connect issuer.
+            Each is a redirect URI: a path on the addon''s host, or a URI with a native
+            application''s own scheme.'
+          items:
+            type: string
+          type: array
+        passThrough:
+          description: PassThrough lets every request reach an application that checks
+            its own clients. Access still decides who gets an identity from zae.
+          type: boolean
         peers:
           description: Peers may connect to the addon's pods, in addition to zae's
             API server and the addon's own pods. They bypass the sign-in and can claim
@@ -3420,6 +3434,10 @@ components:
             users with one of Roles, or anyone. If it is omitted, deployed roles stay
             in force.'
           type: string
+        clientSecretHash:
+          description: ClientSecretHash is the SHA-256 hash of the deployed OpenID
+            Connect client's random secret.
+          type: string
         clients:
           description: Clients are the application's own clients at the identity provider.
             Their tokens reach it unchanged, and identify no user to zae. The tokens
@@ -3437,6 +3455,17 @@ components:
           description: Mode is Isolated for a host of its own behind zae's sign-in,
             or Shared for a path on the portal's origin.
           type: string
+        oidcCallbacks:
+          description: 'OIDCCallbacks turn on the addon''s OpenID Connect issuer.
+            Each is a redirect URI: a path on the addon''s host, or a URI with a native
+            application''s own scheme.'
+          items:
+            type: string
+          type: array
+        passThrough:
+          description: PassThrough lets every request reach an application that checks
+            its own clients. Access still decides who gets an identity from zae.
+          type: boolean
         peers:
           description: Peers may connect to the addon's pods, in addition to zae's
             API server and the addon's own pods. They bypass the sign-in and can claim

@@ -19,6 +19,10 @@ const (
 	ChartAnnotationRoles = "zaentrum.io/roles"
 	// ChartAnnotationPublicPaths suggests public path prefixes, separated by commas.
 	ChartAnnotationPublicPaths = "zaentrum.io/public-paths"
+	// ChartAnnotationOIDCCallbacks suggests OpenID Connect callbacks, separated by commas.
+	ChartAnnotationOIDCCallbacks = "zaentrum.io/oidc-callbacks"
+	// ChartAnnotationPassThrough set to "true" suggests that every request reaches the application.
+	ChartAnnotationPassThrough = "zaentrum.io/pass-through"
 	// ChartAnnotationSignInPaths suggests path prefixes that need a sign-in, separated by commas.
 	ChartAnnotationSignInPaths = "zaentrum.io/sign-in-paths"
 	// ChartAnnotationUserHeader suggests an additional header for the user's name.
@@ -57,6 +61,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.access) && self.access == 'Roles') == (has(self.roles) && size(self.roles) > 0)",message="roles must be set if and only if access is Roles"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths) || has(self.peers))",message="access, publicPaths and peers require the mode Isolated"
+// +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.oidcCallbacks) || has(self.passThrough))",message="oidcCallbacks and passThrough require the mode Isolated"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader) || has(self.groups) || has(self.clients))",message="signInPaths, userHeader, groups and clients require the mode Isolated"
 type Route struct {
 	// Mode is Isolated for a host of its own behind zae's sign-in, or Shared for a path on the portal's origin.
@@ -82,6 +87,20 @@ type Route struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	// +kubebuilder:validation:items:Pattern=`^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$`
 	PublicPaths []string `json:"publicPaths,omitempty"`
+
+	// PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+	// identity from zae.
+	// +optional
+	PassThrough bool `json:"passThrough,omitempty"`
+
+	// OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+	// URI with a native application's own scheme.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:Pattern=`^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$`
+	OIDCCallbacks []string `json:"oidcCallbacks,omitzero"`
 
 	// SignInPaths and the paths below them need a sign-in, even if Access or PublicPaths make them public.
 	// +optional
@@ -144,10 +163,17 @@ type RouteStatus struct {
 	// URL is the origin of an isolated addon, such as https://notes.apps.example.org.
 	// +optional
 	URL string `json:"url,omitempty"`
+
+	// ClientSecretHash is the SHA-256 hash of the deployed OpenID Connect client's random secret.
+	// +optional
+	ClientSecretHash string `json:"clientSecretHash,omitempty"`
 }
 
 // Isolated reports whether the route is set and has the mode RouteIsolated.
 func (r *Route) Isolated() bool { return r != nil && r.Mode == RouteIsolated }
+
+// HasOIDC reports whether the route, which may be nil, turns on the addon's OpenID Connect issuer.
+func (r *Route) HasOIDC() bool { return r.Isolated() && len(r.OIDCCallbacks) > 0 }
 
 // Equal reports whether two routes, either of which may be nil, have the same effect.
 func (r *Route) Equal(other *Route) bool {
@@ -156,6 +182,7 @@ func (r *Route) Equal(other *Route) bool {
 	}
 	return r.Mode == other.Mode && cmp.Or(r.Access, AccessSignedIn) == cmp.Or(other.Access, AccessSignedIn) &&
 		slices.Equal(r.Roles, other.Roles) && slices.Equal(r.PublicPaths, other.PublicPaths) &&
+		r.PassThrough == other.PassThrough && slices.Equal(r.OIDCCallbacks, other.OIDCCallbacks) &&
 		slices.Equal(r.SignInPaths, other.SignInPaths) &&
 		cmp.Or(r.UserHeader, DefaultUserHeader) == cmp.Or(other.UserHeader, DefaultUserHeader) &&
 		slices.Equal(r.Groups, other.Groups) && slices.Equal(r.Clients, other.Clients) &&
@@ -171,7 +198,7 @@ func (a *ZaentrumAddon) DeployedRoute() *Route {
 }
 
 // Inherit returns r, which may be nil, with the restrictions that it omits taken from previous: the whole of an isolated
-// route, or its roles, sign-in paths, user header and groups. An omitted field therefore never widens access.
+// route, or its roles, sign-in paths, user header, groups and callbacks. An omitted field therefore never widens access.
 func (r *Route) Inherit(previous *Route) *Route {
 	switch {
 	case !previous.Isolated():
@@ -187,6 +214,9 @@ func (r *Route) Inherit(previous *Route) *Route {
 	}
 	if r.SignInPaths == nil {
 		r.SignInPaths = previous.SignInPaths
+	}
+	if r.OIDCCallbacks == nil {
+		r.OIDCCallbacks = previous.OIDCCallbacks
 	}
 	if r.Groups == nil {
 		r.Groups = previous.Groups
@@ -207,6 +237,9 @@ func (r *Route) Override(previous *Route) *Route {
 	r.Access = cmp.Or(r.Access, AccessSignedIn)
 	if r.SignInPaths == nil && previous.SignInPaths != nil {
 		r.SignInPaths = []string{}
+	}
+	if r.OIDCCallbacks == nil && previous.OIDCCallbacks != nil {
+		r.OIDCCallbacks = []string{}
 	}
 	if r.Groups == nil && previous.Groups != nil {
 		r.Groups = []string{}

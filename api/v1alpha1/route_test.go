@@ -10,6 +10,8 @@ func TestRoute_InheritAndOverride(t *testing.T) {
 	isolated, shared := &Route{Mode: RouteIsolated}, &Route{Mode: RouteShared}
 	signedIn, public := &Route{Mode: RouteIsolated, Access: AccessSignedIn}, &Route{Mode: RouteIsolated, Access: AccessPublic}
 	guarded := &Route{Mode: RouteIsolated, Access: AccessPublic, SignInPaths: []string{"/admin"}, UserHeader: "X-User", Groups: []string{"hr"}}
+	callbacks := &Route{Mode: RouteIsolated, OIDCCallbacks: []string{"/callback"}}
+	exposed := &Route{Mode: RouteIsolated, OIDCCallbacks: callbacks.OIDCCallbacks, PassThrough: true}
 	for _, tc := range []struct{ spec, previous, inherited, overridden *Route }{
 		{nil, nil, nil, nil},
 		{nil, shared, nil, nil},
@@ -18,6 +20,7 @@ func TestRoute_InheritAndOverride(t *testing.T) {
 		{isolated, public, signedIn, signedIn},
 		{signedIn, hr, signedIn, signedIn},
 		{public, guarded, guarded, public},
+		{isolated, exposed, callbacks, signedIn},
 		{shared, guarded, shared, shared},
 		{shared, hr, shared, shared},
 	} {

@@ -200,6 +200,8 @@ const (
 	// ConditionReconciling and ConditionStalled follow kstatus: each is either true or absent.
 	ConditionReconciling = "Reconciling"
 	ConditionStalled     = "Stalled"
+	// ConditionIssuerReachable reports whether pods can reach the addon's OpenID Connect issuer.
+	ConditionIssuerReachable = "IssuerReachable"
 	// ConditionNetworkIsolated reports whether the cluster enforces the NetworkPolicy of an isolated addon.
 	ConditionNetworkIsolated = "NetworkIsolated"
 )

@@ -838,6 +838,11 @@ func (in *Route) DeepCopyInto(out *Route) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.OIDCCallbacks != nil {
+		in, out := &in.OIDCCallbacks, &out.OIDCCallbacks
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.SignInPaths != nil {
 		in, out := &in.SignInPaths, &out.SignInPaths
 		*out = make([]string, len(*in))

@@ -75,6 +75,9 @@ apps:
   domain: ""
   # The Secret with the certificate for *.DOMAIN, for the Ingress.
   tlsSecret: ""
+  # The cluster IP of the ingress controller's Service, if pods cannot reach its public address. Applications that use
+  # OpenID Connect then connect to it. The default is the address of the portal's host in hostAliases.
+  ingressIP: ""
   # How long a sign-in lasts. The default is 8h.
   sessionLifetime: ""
 

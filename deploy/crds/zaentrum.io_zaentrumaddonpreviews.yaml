@@ -153,6 +153,22 @@ spec:
                         - Isolated
                         - Shared
                         type: string
+                      oidcCallbacks:
+                        description: |-
+                          OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                          URI with a native application's own scheme.
+                        items:
+                          maxLength: 256
+                          pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      passThrough:
+                        description: |-
+                          PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                          identity from zae.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -228,6 +244,9 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: oidcCallbacks and passThrough require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) ||
+                        has(self.passThrough))
                     - message: signInPaths, userHeader, groups and clients require
                         the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
@@ -792,6 +811,10 @@ spec:
                         - Roles
                         - Public
                         type: string
+                      clientSecretHash:
+                        description: ClientSecretHash is the SHA-256 hash of the deployed
+                          OpenID Connect client's random secret.
+                        type: string
                       clients:
                         description: |-
                           Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
@@ -821,6 +844,22 @@ spec:
                         - Isolated
                         - Shared
                         type: string
+                      oidcCallbacks:
+                        description: |-
+                          OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                          URI with a native application's own scheme.
+                        items:
+                          maxLength: 256
+                          pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      passThrough:
+                        description: |-
+                          PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                          identity from zae.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -900,6 +939,9 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: oidcCallbacks and passThrough require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) ||
+                        has(self.passThrough))
                     - message: signInPaths, userHeader, groups and clients require
                         the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
@@ -947,6 +989,22 @@ spec:
                         - Isolated
                         - Shared
                         type: string
+                      oidcCallbacks:
+                        description: |-
+                          OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                          URI with a native application's own scheme.
+                        items:
+                          maxLength: 256
+                          pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      passThrough:
+                        description: |-
+                          PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                          identity from zae.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -1022,6 +1080,9 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: oidcCallbacks and passThrough require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) ||
+                        has(self.passThrough))
                     - message: signInPaths, userHeader, groups and clients require
                         the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||

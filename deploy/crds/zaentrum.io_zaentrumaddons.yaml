@@ -147,6 +147,22 @@ spec:
                     - Isolated
                     - Shared
                     type: string
+                  oidcCallbacks:
+                    description: |-
+                      OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                      URI with a native application's own scheme.
+                    items:
+                      maxLength: 256
+                      pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  passThrough:
+                    description: |-
+                      PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                      identity from zae.
+                    type: boolean
                   peers:
                     description: |-
                       Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -220,6 +236,8 @@ spec:
                 - message: access, publicPaths and peers require the mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                     || has(self.peers))
+                - message: oidcCallbacks and passThrough require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) || has(self.passThrough))
                 - message: signInPaths, userHeader, groups and clients require the
                     mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader)
@@ -1272,6 +1290,10 @@ spec:
                         - Roles
                         - Public
                         type: string
+                      clientSecretHash:
+                        description: ClientSecretHash is the SHA-256 hash of the deployed
+                          OpenID Connect client's random secret.
+                        type: string
                       clients:
                         description: |-
                           Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
@@ -1301,6 +1323,22 @@ spec:
                         - Isolated
                         - Shared
                         type: string
+                      oidcCallbacks:
+                        description: |-
+                          OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                          URI with a native application's own scheme.
+                        items:
+                          maxLength: 256
+                          pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      passThrough:
+                        description: |-
+                          PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                          identity from zae.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -1380,6 +1418,9 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: oidcCallbacks and passThrough require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) ||
+                        has(self.passThrough))
                     - message: signInPaths, userHeader, groups and clients require
                         the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
@@ -1427,6 +1468,22 @@ spec:
                         - Isolated
                         - Shared
                         type: string
+                      oidcCallbacks:
+                        description: |-
+                          OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                          URI with a native application's own scheme.
+                        items:
+                          maxLength: 256
+                          pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      passThrough:
+                        description: |-
+                          PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                          identity from zae.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -1502,6 +1559,9 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: oidcCallbacks and passThrough require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) ||
+                        has(self.passThrough))
                     - message: signInPaths, userHeader, groups and clients require
                         the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
@@ -1590,6 +1650,10 @@ spec:
                     - Roles
                     - Public
                     type: string
+                  clientSecretHash:
+                    description: ClientSecretHash is the SHA-256 hash of the deployed
+                      OpenID Connect client's random secret.
+                    type: string
                   clients:
                     description: |-
                       Clients are the application's own clients at the identity provider. Their tokens reach it unchanged, and identify
@@ -1618,6 +1682,22 @@ spec:
                     - Isolated
                     - Shared
                     type: string
+                  oidcCallbacks:
+                    description: |-
+                      OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                      URI with a native application's own scheme.
+                    items:
+                      maxLength: 256
+                      pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                      type: string
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  passThrough:
+                    description: |-
+                      PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                      identity from zae.
+                    type: boolean
                   peers:
                     description: |-
                       Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -1694,6 +1774,8 @@ spec:
                 - message: access, publicPaths and peers require the mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                     || has(self.peers))
+                - message: oidcCallbacks and passThrough require the mode Isolated
+                  rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) || has(self.passThrough))
                 - message: signInPaths, userHeader, groups and clients require the
                     mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader)

@@ -524,6 +524,22 @@ spec:
                         - Isolated
                         - Shared
                         type: string
+                      oidcCallbacks:
+                        description: |-
+                          OIDCCallbacks turn on the addon's OpenID Connect issuer. Each is a redirect URI: a path on the addon's host, or a
+                          URI with a native application's own scheme.
+                        items:
+                          maxLength: 256
+                          pattern: ^([a-z][a-z0-9.+-]*:)?/[A-Za-z0-9._~@+/:?&=-]*$
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      passThrough:
+                        description: |-
+                          PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
+                          identity from zae.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -599,6 +615,9 @@ spec:
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
+                    - message: oidcCallbacks and passThrough require the mode Isolated
+                      rule: self.mode == 'Isolated' || !(has(self.oidcCallbacks) ||
+                        has(self.passThrough))
                     - message: signInPaths, userHeader, groups and clients require
                         the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||

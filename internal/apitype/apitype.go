@@ -221,6 +221,8 @@ type AddonChart struct {
 	URL string `json:"url,omitempty"`
 	// Whether the registered manifest has a setup checklist.
 	HasSetup bool `json:"hasSetup,omitempty"`
+	// Set if pods cannot reach the addon's OpenID Connect issuer.
+	IssuerWarning string `json:"issuerWarning,omitempty"`
 	// Set if other pods can connect to an isolated addon, because the cluster does not enforce its NetworkPolicy.
 	NetworkWarning string `json:"networkWarning,omitempty"`
 	// Omitted unless the installation has a backup repository.

@@ -24,8 +24,14 @@ func DescribeRoute(r *v1alpha1.Route) string {
 
 // RouteSettings returns the label and the text, which may be empty, of each optional setting of an isolated route.
 func RouteSettings(r *v1alpha1.Route) [][2]string {
+	passThrough := ""
+	if r.PassThrough {
+		passThrough = "all requests, without sign-in"
+	}
 	return [][2]string{
 		{"public paths", strings.Join(r.PublicPaths, " ")},
+		{"pass-through", passThrough},
+		{"OIDC callbacks", strings.Join(r.OIDCCallbacks, " ")},
 		{"sign-in paths", strings.Join(r.SignInPaths, " ")},
 		{"user header", r.UserHeader},
 		{"groups", strings.Join(r.Groups, " ")},

@@ -101,6 +101,8 @@ func noWellKnownName(s *scope, o *object) []hit {
 		return nil
 	case name == "zae-people", name == "zae-people-restored":
 		return reservedFor("the names and blocks of zae's users")
+	case name == "zae-oidc":
+		return reservedFor("the key of zae's OpenID Connect issuers")
 	case strings.HasPrefix(name, "sh.helm.release."):
 		return reservedFor("Helm release records")
 	}

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/values"
 )
 
 // Rules for spec.route.
@@ -31,11 +32,13 @@ func validRoute(s *scope) []hit {
 		return nil
 	}
 	host := hostname(r.URL)
+	invalidCallback := func(callback string) bool { return !values.ValidCallback(callback) }
 	primary := s.primaryObject()
 	return slices.Concat(
 		failIf(r.URL == "", "the mode Isolated needs a domain for applications; set apps.domain in zae's chart, or choose the mode Shared"),
 		failIf(host != "" && host == hostname("//"+r.PortalHost), "the addon's host would be the portal's host, "+host+"; choose another name"),
 		failIf(host != "" && host == hostname(r.Issuer), "the addon's host would be the identity provider's host, "+host+"; choose another name"),
+		failIf(slices.ContainsFunc(r.Spec.OIDCCallbacks, invalidCallback), "an OpenID Connect callback is invalid; "+values.CallbackHint),
 		failIf(!ValidPeers(r.Spec.Peers), "a peer has an invalid label name or value"),
 		failIf(primary.raw != nil && primary.at("spec", "selector").blank(), "the primary Service of an isolated addon must have a selector"),
 	)

@@ -21,12 +21,13 @@ import (
 func (l *linter) chooseModes() {
 	l.alt = explore.AltPlatform()
 	mode := plan.ParseMode(l.chart.Facts.Annotations[v1alpha1.ChartAnnotationMode])
+	suggested, _ := plan.SuggestedRoute(l.chart.Facts.Annotations)
 	if mode == v1alpha1.RouteIsolated {
-		l.platform = explore.Isolated(l.platform, l.name())
+		l.platform = explore.Isolated(l.platform, l.name(), suggested.HasOIDC())
 	}
 	if mode != v1alpha1.RouteShared {
 		aliasIP := l.alt["issuerHostAliasIP"] // kept, so that the templates that use it are still rendered
-		l.alt = explore.Isolated(l.alt, l.name())
+		l.alt = explore.Isolated(l.alt, l.name(), suggested.HasOIDC())
 		l.alt["issuerHostAliasIP"] = aliasIP
 	}
 }

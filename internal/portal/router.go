@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/openid"
 	"zaentrum.io/zae/internal/portal/proxy"
 )
 
@@ -128,6 +129,8 @@ func (s *Server) router(mux http.Handler) http.Handler {
 		switch {
 		case r.Method == http.MethodConnect || r.Method == http.MethodTrace:
 			httpx.Reject(s.log, w, r, httpx.MethodNotAllowed(""))
+		case strings.HasPrefix(r.URL.Path, openid.EntryPrefix): // applications may post to it, and it changes nothing
+			s.proxy.ServeAuthorizationEntry(w, r)
 		case s.crossOrigin.Check(r) != nil:
 			httpx.Reject(s.log, w, r, httpx.CrossOriginDenied())
 		case proxy.Handles(r):

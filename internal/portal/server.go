@@ -27,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/idempotency"
 	"zaentrum.io/zae/internal/portal/identity"
+	"zaentrum.io/zae/internal/portal/openid"
 	"zaentrum.io/zae/internal/portal/people"
 	"zaentrum.io/zae/internal/portal/previews"
 	"zaentrum.io/zae/internal/portal/proxy"
@@ -127,7 +128,8 @@ func New(o Options) (*Server, error) {
 	})
 	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, AdminRole: s.auth.Config.AdminRole, Now: o.Now}
 	s.proxy = proxy.New(dialer, proxy.Options{
-		Apps: o.Apps, Sessions: s.sessions, Identity: s.identity, TrustedProxies: o.TrustedProxies,
+		OpenID: openid.New(db, s.sessions, s.identity, o.Log),
+		Apps:   o.Apps, Sessions: s.sessions, Identity: s.identity, TrustedProxies: o.TrustedProxies,
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
 		RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
 	})

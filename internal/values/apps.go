@@ -21,6 +21,10 @@ type Apps struct {
 	Domain string
 	// Issuer is the parent URL of the addons' token issuers.
 	Issuer string
+	// IngressIP, if set, is the address at which pods reach the addons' hosts.
+	IngressIP string
+	// CA holds the PEM certificates that pods need to trust those hosts, if the public CAs are not enough.
+	CA string
 }
 
 // SetURL sets the scheme and the domain from a URL such as https://apps.example.org.

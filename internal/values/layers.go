@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -54,6 +55,9 @@ func (l Layers) Merged() map[string]any {
 	delete(merged, v1alpha1.PlatformKey)
 	if l.Platform != nil {
 		merged[v1alpha1.PlatformKey] = CloneTree(l.Platform)
+	}
+	if secret := l.Generated[ClientSecretPath]; secret != "" && l.Platform[oidcKey] != nil {
+		Set(merged, strings.Split(ClientSecretPath, "."), secret)
 	}
 	return merged
 }

@@ -111,7 +111,7 @@ func startFakeApplication(t *testing.T, publicURL string) string {
 func browseSessions(t *testing.T, appsDomain string) {
 	t.Helper()
 	slow(t)
-	addons := []localAddon{{name: "pad", start: startFakeApplication}, {name: "offline", start: startFakeApplication}}
+	addons := []localAddon{{name: "pad", start: startFakeApplication}, {name: "offline", route: "oidcCallbacks: [/api/me]", start: startFakeApplication}}
 	h := newPeopleHarness(t, appsDomain, addons...)
 	browseWithFirefox(h, strings.Replace(h.ingress.url, "zaentrum.localhost", "pad."+appsDomain, 1))
 	h.browse("sessions.test.ts")

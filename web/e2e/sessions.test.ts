@@ -85,6 +85,20 @@ test("a browser opens a tile as the portal's user, also with a service worker", 
   expect(await tab.evaluate(() => caches.keys())).toEqual(['v1'])
 })
 
+test('a service worker cannot intercept an OpenID Connect sign-in', async () => {
+  const v = await visit()
+  await v.signIn('admin', '/home')
+  await openTile(v, 'offline')
+  await v.page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+  await zae('user', 'sign-out', 'admin')
+  for (const state of ['without-session', 'with-session']) {
+    const query = new URLSearchParams({ client_id: 'offline', response_type: 'code', scope: 'openid', redirect_uri: `${offline}/api/me`, state })
+    await v.page.evaluate((url) => location.assign(url), new URL(`/api/portal/authorize/offline?${query.toString()}`, testbed.url).href)
+    await v.page.waitForURL((url) => url.pathname === '/api/me' && url.searchParams.has('code') && url.searchParams.get('state') === state)
+    expect(await v.page.innerText('body')).toBe('Hello admin')
+  }
+})
+
 test('a session outlasts a renewal while the provider is unreachable', async () => {
   const v = await signedIn(await visit())
   await v.context.route(`${testbed.issuer}/**`, (route) => route.abort())

@@ -27,6 +27,14 @@ subjects:
 ---
 {{- $args := list "serve-operator" "--watch-namespace=$(POD_NAMESPACE)" }}
 {{- $args = include "zae.appsArgs" . | fromYamlArray | concat $args }}
+{{- if .Values.apps.domain }}
+{{- $ingressIP := .Values.apps.ingressIP }}
+{{- range .Values.hostAliases }}
+{{- if has (include "zae.url" $ | urlParse).hostname .hostnames }}{{ $ingressIP = $ingressIP | default .ip }}{{ end }}
+{{- end }}
+{{- with $ingressIP }}{{ $args = append $args (print "--apps-ingress-ip=" .) }}{{ end }}
+{{- if .Values.privateCA }}{{ $args = append $args "--apps-ca=/etc/zae/ca/ca.crt" }}{{ end }}
+{{- end }}
 {{- $args = include "zae.backupArgs" . | fromYamlArray | concat $args }}
 {{- $ports := dict "metrics" 8080 "probes" 8081 }}
 {{ include "zae.component" (dict "root" . "component" "operator" "namespace" $ns "container" "operator" "args" $args "ports" $ports) }}

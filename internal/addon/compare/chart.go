@@ -71,6 +71,7 @@ var (
 	}
 	accessAnnotations = []string{
 		v1alpha1.ChartAnnotationMode, v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths,
+		v1alpha1.ChartAnnotationOIDCCallbacks, v1alpha1.ChartAnnotationPassThrough,
 		v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader,
 	}
 )

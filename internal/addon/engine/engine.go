@@ -194,7 +194,10 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	}
 	route := r.routeFacts(platform)
 	if r.Route.Isolated() {
-		platform = cmp.Or(r.Apps, values.ExampleApps(route.PortalHost, r.Namespace)).Isolate(platform, r.Name) // without a domain, the plan is blocked
+		apps := cmp.Or(r.Apps, values.ExampleApps(route.PortalHost, r.Namespace)) // without a domain, the plan is blocked
+		if platform = apps.Isolate(platform, r.Name); r.Route.HasOIDC() {
+			apps.AddOIDC(platform, r.Name)
+		}
 	}
 	archive, err := e.fetch(ctx, r)
 	if err != nil {
@@ -257,6 +260,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
 	facts.Route = route
 	out.setRoutes(route, r.KeptRoute)
+	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
 	return out, nil
 }
@@ -278,6 +282,9 @@ func (e *Engine) generated(ctx context.Context, r Request, in []inputs.Input) (m
 		if input.Generate != "" && !layers.IsSet(input.Path) {
 			wanted = append(wanted, input)
 		}
+	}
+	if r.Route.HasOIDC() {
+		wanted = append(wanted, inputs.ClientSecret())
 	}
 	if len(wanted) == 0 || r.Generated == nil {
 		return nil, nil

@@ -7,6 +7,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/values"
 )
 
 // InvalidSuggestion is a chart annotation that SuggestedRoute ignored.
@@ -54,6 +55,7 @@ func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSu
 	if check(v1alpha1.ChartAnnotationMode, mode != "", "use isolated or shared") && mode == v1alpha1.RouteShared {
 		for _, annotation := range []string{
 			v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths,
+			v1alpha1.ChartAnnotationOIDCCallbacks, v1alpha1.ChartAnnotationPassThrough,
 			v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader,
 		} {
 			check(annotation, false, "it needs the mode isolated")
@@ -83,6 +85,13 @@ func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSu
 	}
 	route.PublicPaths = paths(v1alpha1.ChartAnnotationPublicPaths)
 	route.SignInPaths = paths(v1alpha1.ChartAnnotationSignInPaths)
+	callbacks, valid := splitList(annotations[v1alpha1.ChartAnnotationOIDCCallbacks], values.ValidCallback)
+	if check(v1alpha1.ChartAnnotationOIDCCallbacks, valid, "list 1 to 64 callbacks, separated by commas; "+values.CallbackHint) {
+		route.OIDCCallbacks = callbacks
+	}
+	pass := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationPassThrough])
+	route.PassThrough = pass == "true"
+	check(v1alpha1.ChartAnnotationPassThrough, pass == "true" || pass == "false", `use "true" or "false"`)
 	header := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationUserHeader])
 	if check(v1alpha1.ChartAnnotationUserHeader, userHeader().MatchString(header), "name a header that starts with X-, such as X-Remote-User") {
 		route.UserHeader = header

@@ -70,5 +70,6 @@ func (ch *change) withPreviewTimeout(ctx context.Context) (context.Context, cont
 
 // lowRisk reports whether a plan only adds a new isolated addon that requires sign-in, so that Enter may confirm it.
 func lowRisk(doc *apitype.AddonChart) bool {
-	return doc.LastAppliedChart == nil && doc.Adopt == "" && onlyAdds(doc.Plan) && doc.Route.Isolated() && doc.Route.Access != v1alpha1.AccessPublic
+	needsSignIn := doc.Route.Isolated() && doc.Route.Access != v1alpha1.AccessPublic && !doc.Route.PassThrough
+	return doc.LastAppliedChart == nil && doc.Adopt == "" && onlyAdds(doc.Plan) && needsSignIn
 }

@@ -115,6 +115,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 		}
 		t.Row("pending access", apitype.DescribeAccess(doc.Route)+"; "+effect)
 	}
+	if doc.IssuerWarning != "" {
+		t.Row("sign-in", ui.Style(ui.Changed, "warning: "+doc.IssuerWarning))
+	}
 	if doc.NetworkWarning != "" {
 		t.Row("network", ui.Style(ui.Changed, "warning: "+doc.NetworkWarning))
 	}

@@ -251,7 +251,7 @@ func (c *offlineChart) secrets() map[string]string {
 	out := map[string]string{}
 	maps.Copy(out, c.values.Secrets)
 	for path, text := range c.placeholders {
-		if in, _ := c.schema.Input(path); in.Secret {
+		if in, _ := c.schema.Input(path); in.Secret || path == values.ClientSecretPath {
 			out[path] = text
 		}
 	}

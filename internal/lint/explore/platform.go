@@ -19,9 +19,17 @@ func AltPlatform() map[string]any {
 	}
 }
 
-// Isolated sets the values of an isolated addon in platform, and returns it.
-func Isolated(platform map[string]any, addon string) map[string]any {
+// Isolated sets the values of an isolated addon in platform, and returns it. oidc adds those of its OpenID Connect
+// client, with a host alias and a CA if the platform has an alias for its own issuer.
+func Isolated(platform map[string]any, addon string, oidc bool) map[string]any {
 	hostname, _ := platform["hostname"].(string)
 	namespace, _ := platform["namespace"].(string)
-	return values.ExampleApps(hostname, namespace).Isolate(platform, addon)
+	apps := values.ExampleApps(hostname, namespace)
+	if apps.IngressIP, _ = platform["issuerHostAliasIP"].(string); apps.IngressIP != "" {
+		apps.CA = "-----BEGIN CERTIFICATE-----\nenMtb3RoZXI=\n-----END CERTIFICATE-----\n"
+	}
+	if oidc {
+		apps.AddOIDC(platform, addon)
+	}
+	return apps.Isolate(platform, addon)
 }

@@ -76,7 +76,7 @@ func Rules() []Rule {
 		{
 			ID: "unknown-platform-value", Title: "templates read only known platform values", Severity: Warning,
 			Why: "The platform sets a fixed list of keys under zaentrum. Any other key is always empty.",
-			Fix: "Use one of namespace, hostname, url, issuer, issuerHostAliasIP, imagePullSecrets, partOf, events.brokers, events.topicPrefix, events.tlsSecret, media.claimName and vpn.proxy.",
+			Fix: "Use one of namespace, hostname, url, oidc, issuer, issuerHostAliasIP, imagePullSecrets, partOf, events.brokers, events.topicPrefix, events.tlsSecret, media.claimName and vpn.proxy.",
 		},
 		{
 			ID: "required-may-be-empty", Title: "a required string cannot be empty", Severity: Warning,

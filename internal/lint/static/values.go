@@ -57,7 +57,7 @@ func (s *Checker) checkUndeclaredDefaults() {
 
 // checkReads reports values that templates read but nothing defines.
 func (s *Checker) checkReads() {
-	platform := explore.Isolated(explore.DefaultPlatform(), "addon")
+	platform := explore.Isolated(explore.DefaultPlatform(), "addon", true)
 	var first *read // first read of one of the chart's own values
 	for _, r := range s.Usage.list {
 		if len(r.path) == 0 || r.bySubchart || strings.HasSuffix(r.file, "NOTES.txt") { // notes are never rendered

@@ -127,7 +127,7 @@ func (r *reconciler) keptRoute(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 		if err != nil {
 			return nil, err
 		}
-		if route != nil && (kept == nil || strictness[route.Access] > strictness[kept.Access]) {
+		if route != nil && (kept == nil || strictness(route) > strictness(kept)) {
 			kept = route
 		}
 	}
@@ -135,7 +135,13 @@ func (r *reconciler) keptRoute(ctx context.Context, a *v1alpha1.ZaentrumAddon) (
 }
 
 // strictness decides between objects that different addons of one name left.
-var strictness = map[v1alpha1.Access]int{v1alpha1.AccessPublic: -1, v1alpha1.AccessRoles: 1}
+func strictness(route *v1alpha1.Route) int {
+	rank := map[v1alpha1.Access]int{v1alpha1.AccessPublic: -3, v1alpha1.AccessRoles: 1}[route.Access]
+	if route.PassThrough {
+		rank -= 2
+	}
+	return rank
+}
 
 func (r *reconciler) mayHaveKeptObjects(ctx context.Context, key client.ObjectKey) (bool, error) {
 	if data, err := resources.CachedData(ctx, r.client, key); err != nil || len(data) > 0 {

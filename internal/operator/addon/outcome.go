@@ -155,7 +155,7 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		plan.Clear(o.plan, v1alpha1.PlanEffects)
 		o.planned.message = summarizePlan(o.plan)
 		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
-		o.route = c.Route
+		o.route = c.AppliedRoute()
 		if c.Settled() {
 			o.markUnchanged(c.Previewed)
 		}

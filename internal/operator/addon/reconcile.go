@@ -83,6 +83,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (result ct
 	}
 	r.checkPolicyDrift(a)
 	defer r.probeNetwork(ctx, a) // after the status is written
+	r.refreshIssuer(a)
 	versions, err := r.readVersions(ctx, a)
 	if err != nil {
 		return ctrl.Result{}, err
@@ -323,6 +324,9 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 	if prepared.Changeset != nil {
+		if err := r.awaitIssuer(a, prepared.PlannedRoute()); err != nil {
+			return nil, err
+		}
 		if err := r.awaitBackup(ctx, a, prepared); err != nil {
 			return nil, err
 		}

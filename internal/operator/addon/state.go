@@ -31,6 +31,7 @@ type addonState struct {
 	derived    redaction.Derived
 	contention contention.Detector
 	chartURLs  charts.URLs
+	issuer     issuerState
 	policies   policyVersions
 	probe      *probeRun
 	// generation was first reconciled at generationSeenAt.

@@ -91,6 +91,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 		objects, _ = r.valuesObjects(ctx, a)
 	}
 	status := computeStatus(a, o, secrets, metav1.NewTime(r.now()))
+	r.setIssuerCondition(&status, a)
 	r.setNetworkCondition(&status, a)
 	status.Backups = r.backups.Summary(a)
 	status.History = trimHistory(a, status.History, maxRevisions)

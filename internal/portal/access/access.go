@@ -36,8 +36,18 @@ func Admits(addon *v1alpha1.ZaentrumAddon, roles []string) bool {
 // Public reports whether a raw request path needs no sign-in. It is false unless the addon is isolated.
 func Public(addon *v1alpha1.ZaentrumAddon, path string) bool {
 	return allowedByBoth(addon, func(route *v1alpha1.Route) bool {
-		return route.Access == v1alpha1.AccessPublic || apppath.Within(path, route.PublicPaths)
+		return route.Access == v1alpha1.AccessPublic || route.PassThrough || apppath.Within(path, route.PublicPaths)
 	})
+}
+
+// HasOIDC reports whether an addon's OpenID Connect issuer is on.
+func HasOIDC(addon *v1alpha1.ZaentrumAddon) bool {
+	return allowedByBoth(addon, (*v1alpha1.Route).HasOIDC)
+}
+
+// HasCallback reports whether an addon's issuer may send codes to a callback, which is spelled as in a route.
+func HasCallback(addon *v1alpha1.ZaentrumAddon, callback string) bool {
+	return allowedByBoth(addon, func(route *v1alpha1.Route) bool { return slices.Contains(route.OIDCCallbacks, callback) })
 }
 
 func allowedByBoth(addon *v1alpha1.ZaentrumAddon, allows func(*v1alpha1.Route) bool) bool {
@@ -64,7 +74,11 @@ func Describe(addon *v1alpha1.ZaentrumAddon) string {
 	if confirmed.Isolated() && confirmed.Access != v1alpha1.AccessPublic && apitype.DescribeAccess(confirmed) != text {
 		text += ", limited by the spec to " + apitype.DescribeAccess(confirmed)
 	}
-	if len(deployed.PublicPaths) > 0 && deployed.Access != v1alpha1.AccessPublic {
+	switch {
+	case deployed.Access == v1alpha1.AccessPublic:
+	case deployed.PassThrough:
+		text += "; anyone can send requests"
+	case len(deployed.PublicPaths) > 0:
 		text += "; anyone at " + strings.Join(deployed.PublicPaths, " ")
 	}
 	return text

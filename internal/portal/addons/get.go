@@ -46,7 +46,8 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
 		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback}, Replanning: replanning(a),
 		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
-		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
+		IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable),
+		Route:         a.DesiredRoute(), DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
 	}
 	out.Backups, out.BackupWait = a.Status.Backups, a.BackupWait()
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/sessions"
+	"zaentrum.io/zae/internal/values"
 )
 
 // publicPath is the CRD's pattern.
@@ -35,6 +36,8 @@ func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, route *v1alpha1.Rout
 		return httpx.Invalid("route.access must be SignedIn, Roles or Public")
 	case (route.Access == v1alpha1.AccessRoles) != (len(route.Roles) > 0):
 		return httpx.Invalid("route.roles must be set if and only if route.access is Roles")
+	case !route.Isolated() && (route.PassThrough || len(route.OIDCCallbacks) > 0):
+		return httpx.Invalid("route.oidcCallbacks and route.passThrough require the mode Isolated")
 	case slices.Contains(route.Roles, ""):
 		return httpx.Invalid("route.roles has an empty role")
 	case route.Isolated() && !s.Apps.Enabled() && !addon.DeployedRoute().Isolated():
@@ -48,6 +51,11 @@ func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, route *v1alpha1.Rout
 				WithHint("start with /, and use letters, digits and . _ ~ @ + -, without wildcards; to make every path public, set the access to public")
 		case strings.HasPrefix(path+"/", sessions.ReservedPrefix):
 			return httpx.Invalid("route.publicPaths[%d]: the prefix %s is reserved for zae", i, sessions.ReservedPrefix)
+		}
+	}
+	for i, callback := range route.OIDCCallbacks {
+		if !values.ValidCallback(callback) {
+			return httpx.Invalid("route.oidcCallbacks[%d], %q, is invalid", i, httpx.Sanitize(callback)).WithHint(values.CallbackHint)
 		}
 	}
 	for i, peer := range route.Peers {
@@ -65,7 +73,12 @@ func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, route *v1alpha1.Rout
 
 // networkWarning reports that other pods can connect to an isolated addon. It is empty otherwise.
 func networkWarning(a *v1alpha1.ZaentrumAddon) string {
-	c := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionNetworkIsolated)
+	return conditionWarning(a, v1alpha1.ConditionNetworkIsolated)
+}
+
+// conditionWarning returns the message of a condition if it is false, and "" otherwise.
+func conditionWarning(a *v1alpha1.ZaentrumAddon, condition string) string {
+	c := meta.FindStatusCondition(a.Status.Conditions, condition)
 	if c == nil || c.Status != metav1.ConditionFalse {
 		return ""
 	}

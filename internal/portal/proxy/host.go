@@ -42,6 +42,10 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	if name == relayHost {
 		return p.serveRelay(w, r)
 	}
+	if path := rawPath(r); strings.HasPrefix(path, values.OIDCPath+"/") && path != authorizePath {
+		httpx.SetSecurityHeaders(w.Header(), p.Origin)
+		return p.OpenID.Serve(w, r, name)
+	}
 	addon, err := p.Sessions.Addon(name)
 	if err != nil {
 		return err

@@ -58,7 +58,7 @@ func (p *Proxy) relayIfCrossSite(w http.ResponseWriter, r *http.Request, addon s
 // serveRelay serves /ADDON/STEP on the relay host.
 func (p *Proxy) serveRelay(w http.ResponseWriter, r *http.Request) error {
 	addon, step, _ := strings.Cut(strings.TrimPrefix(rawPath(r), "/"), "/")
-	if step = "/" + step; step != values.SignInPath && step != sessions.CallbackPath {
+	if step = "/" + step; step != values.SignInPath && step != sessions.CallbackPath && step != authorizePath {
 		return httpx.ErrUnknownEndpoint
 	}
 	if _, err := p.Sessions.Addon(addon); err != nil {

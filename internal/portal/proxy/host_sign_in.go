@@ -38,6 +38,10 @@ func (p *Proxy) serveReserved(w http.ResponseWriter, r *http.Request, addon *v1a
 		if !p.relayIfCrossSite(w, r, addon.Name) {
 			return p.completeSignIn(w, r, addon)
 		}
+	case "GET " + authorizePath:
+		if !p.relayIfCrossSite(w, r, addon.Name) {
+			return p.authorize(w, r, addon)
+		}
 	case "GET " + values.SignOutPath, "POST " + values.SignOutPath:
 		return p.signOut(w, r, addon)
 	case "GET " + sessionPath:
@@ -92,7 +96,13 @@ func (p *Proxy) completeSignIn(w http.ResponseWriter, r *http.Request, addon *v1
 		return err
 	}
 	mark := markOf(done.User)
-	if renewed := done.Secret == browser.Secret; !renewed && cookieValue(r, userCookie) != mark {
+	query, authorizing := strings.CutPrefix(done.ReturnURL, p.Apps.URL(addon.Name)+authorizePath+"?")
+	if authorizing && p.isSignInFetch(r) {
+		done.ReturnURL = p.OpenID.EntryURL(addon.Name) + "?" + query
+	}
+	// Cookies that belong to no user yet hold the state of the sign-in that the application has started.
+	holdsState := authorizing && cookieValue(r, userCookie) == ""
+	if renewed := done.Secret == browser.Secret; !renewed && !holdsState && cookieValue(r, userCookie) != mark {
 		w.Header()["Set-Cookie"] = expiredCookies(r)
 	}
 	if cookieValue(r, renewalCookie) != "" { // the next renewal is due after half the lifetime

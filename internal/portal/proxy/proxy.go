@@ -26,6 +26,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/identity"
 	"zaentrum.io/zae/internal/portal/memo"
+	"zaentrum.io/zae/internal/portal/openid"
 	"zaentrum.io/zae/internal/portal/proxy/apppath"
 	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/portal/store"
@@ -41,6 +42,7 @@ type Options struct {
 	Apps           values.Apps
 	Sessions       *sessions.Service
 	Identity       *identity.Issuer
+	OpenID         *openid.Provider
 	TrustedProxies []netip.Prefix
 	CrossOrigin    *http.CrossOriginProtection
 	Origin         *url.URL // the portal's public origin, or nil

@@ -200,7 +200,14 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 
 // User returns the user of an unexpired session on this addon, or nil. An error means that this is unknown.
 func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, secret string) (*auth.User, error) {
-	id := hash(secret)
+	return s.UserByID(ctx, addon, ID(secret))
+}
+
+// ID returns the ID under which the session with this secret is stored.
+func ID(secret string) string { return hash(secret) }
+
+// UserByID is like User, for a credential that refers to a session.
+func (s *Service) UserByID(ctx context.Context, addon *v1alpha1.ZaentrumAddon, id string) (*auth.User, error) {
 	session, err := s.cache.Get(ctx, id, func(ctx context.Context) (*store.Session, error) { return s.load(ctx, addon, id) })
 	if session == nil || session.AddonUID != string(addon.UID) || !s.Now().Before(session.Expires) {
 		return nil, err

@@ -15,13 +15,14 @@ import (
 // cannot undo a sign-out.
 var tables = []string{
 	"addons", "apps", "tiles", "slots", "components", "registration_errors", "registration_attempts", "requests", "audit", "users", "role_clients",
+	"oidc_keys",
 }
 
 // oldestCopySchema is the oldest schema that Copy reads, so that backups from earlier releases can be restored.
 const oldestCopySchema = 11
 
 // tableSince is the schema version that added each table after oldestCopySchema.
-var tableSince = map[string]int64{"registration_attempts": 12, "users": 14, "role_clients": 14}
+var tableSince = map[string]int64{"registration_attempts": 12, "users": 14, "role_clients": 14, "oidc_keys": 15}
 
 // Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use and is
 // not migrated. The target is created if needed and must be empty. On error no rows are copied.

@@ -276,7 +276,7 @@ func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twic
 	if problem := checkSize(out.Objects); problem != "" {
 		out.Objects, out.ValuesErrors = nil, values.Errors{{Message: problem}}
 	}
-	out.Leaks = leaks(out.Objects, l.schema.Inputs(), in.Values)
+	out.Leaks = leaks(out.Objects, append(slices.Clip(l.schema.Inputs()), inputs.ClientSecret()), in.Values)
 	if !twice || len(out.ValuesErrors) > 0 {
 		return
 	}

@@ -48,7 +48,7 @@ const (
 
 // secretsIn returns the non-empty secret and generated inputs by path.
 func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
-	paths := map[string]bool{}
+	paths := map[string]bool{values.ClientSecretPath: true}
 	for _, in := range l.schema.Inputs() {
 		if (in.Secret || in.Generate != "") && !in.Unaddressable {
 			paths[in.Path] = true

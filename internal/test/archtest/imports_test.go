@@ -34,7 +34,10 @@ var layers = [][]string{
 }
 
 // sideways lists the imports allowed within a layer.
-var sideways = map[string]string{"internal/render": "internal/chart", "internal/values/inputs": "internal/values", "internal/addon/plan": "internal/values"}
+var sideways = map[string]string{
+	"internal/render": "internal/chart", "internal/values/inputs": "internal/values", "internal/addon/plan": "internal/values",
+	"internal/guard": "internal/values",
+}
 
 // exempt lists test-only packages.
 var exempt = []string{

@@ -7,7 +7,7 @@ export const isIsolated = (route: AddonRoute | undefined) => route?.mode === 'Is
 /** Leaves out empty fields, which have no effect. */
 const withDefaults = (route: AddonRoute = { mode: 'Shared' }) => ({
   access: 'SignedIn',
-  ...Object.fromEntries(Object.entries<{ length: number } | undefined>(route).filter(([, value]) => value !== undefined && value.length !== 0)),
+  ...Object.fromEntries(Object.entries<unknown>(route).filter(([, value]) => (Array.isArray(value) ? value.length > 0 : Boolean(value)))),
 })
 
 /** Whether two routes have the same effect. An addon without one is shared. */
@@ -29,6 +29,8 @@ export function routeFacts(route: AddonRoute | undefined): Record<string, string
   return {
     Mode: 'Isolated',
     Access: accessText(route),
+    'Pass-through': route.passThrough ? 'All requests, without sign-in' : undefined,
+    'OpenID Connect callbacks': route.oidcCallbacks?.join(', '),
     'Public paths': route.publicPaths?.join(', '),
     'Sign-in paths': route.signInPaths?.join(', '),
     'User header': route.userHeader,

@@ -31,7 +31,7 @@ const requestFields = new Set(['name', 'chart', 'ref', 'version', 'digest', 'val
 const statusFields = new Set([
   ...['suspended', 'deleting', 'phase', 'message', 'generation', 'observedGeneration', 'plan', 'inputs', 'groups', 'components', 'jobs', 'lastAppliedChart'],
   ...['secretKeys', 'registered', 'registrationError', 'deployedVersion', 'desiredVersion', 'pending', 'managedBy', 'planDigest', 'adopt', 'repo'],
-  ...['url', 'hasSetup', 'networkWarning', 'deployedRoute', 'routeUnconfirmed'],
+  ...['url', 'hasSetup', 'networkWarning', 'issuerWarning', 'deployedRoute', 'routeUnconfirmed'],
 ])
 
 /** Extra nesting allowed for the document that wraps the values. */

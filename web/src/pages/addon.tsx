@@ -58,6 +58,11 @@ export default function AddonPage({ name }: { name: string }) {
       {doc ? (
         <>
           <OperatorLagNotice doc={doc} />
+          {doc.issuerWarning ? (
+            <Notice kind="warn" title={`Signing in to ${name} may fail`}>
+              <p>{capitalize(doc.issuerWarning)}</p>
+            </Notice>
+          ) : null}
           {doc.networkWarning ? (
             <Notice kind="warn" title={`Other pods can connect to ${name}`}>
               <p>{capitalize(doc.networkWarning)}</p>

@@ -83,6 +83,7 @@ var notRedacted = map[string]string{
 func init() {
 	for _, field := range []string{
 		"Mode", "Access", "Roles", "PublicPaths", "SignInPaths", "UserHeader", "Groups", "Clients", "Peers.Namespace", "Peers.PodLabels",
+		"OIDCCallbacks",
 	} {
 		notRedacted["Route.Route."+field] = "copied from the spec; the proxy enforces it"
 		notRedacted["Plan.Route.Route."+field] = "copied from the spec for comparison"
@@ -91,6 +92,9 @@ func init() {
 	for _, field := range []string{"ID", "Addon", "Cause", "Version", "Installation", "AddonUID"} {
 		notRedacted["Backups.Last."+field] = "identifies the backup"
 		notRedacted["Backups.BeforeUpgrade."+field] = "identifies the backup"
+	}
+	for _, path := range []string{"Route.ClientSecretHash", "Plan.Route.ClientSecretHash"} {
+		notRedacted[path] = "the hash of a random secret; the API server compares it"
 	}
 	for _, path := range []string{"Route.URL", "Plan.Route.URL"} {
 		notRedacted[path] = "the addon's name and the installation's domain"

@@ -1,0 +1,137 @@
+package openid
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/rsa"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/go-jose/go-jose/v4"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/values"
+)
+
+const (
+	keyConfigMap       = "zae-oidc"
+	keyField           = "encryption-key"
+	encryptionKeyBytes = 32
+	// keyRefresh is how long replicas can disagree after the ConfigMap is deleted.
+	keyRefresh = 10 * time.Second
+	keyTimeout = 4 * time.Second
+)
+
+// signingKey is the RSA key that all replicas share. The API server cannot read Secrets, and its database must hold none.
+// The database therefore has the key in encrypted form, and a ConfigMap has the random key that decrypts it. Neither is of
+// use alone, and the loss of either leads to a new key.
+type signingKey struct {
+	store   store.OpenID
+	cluster *cluster.Client
+	now     func() time.Time
+	log     *slog.Logger
+
+	mu       sync.Mutex
+	key      *jose.JSONWebKey
+	err      error
+	reloadAt time.Time
+}
+
+// get keeps returning the last key while the cluster or the database is unavailable.
+func (k *signingKey) get(ctx context.Context) (*jose.JSONWebKey, error) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.now().Before(k.reloadAt) {
+		return k.key, k.err
+	}
+	key, err := k.load(ctx)
+	k.reloadAt = k.now().Add(keyRefresh)
+	switch {
+	case err == nil:
+		k.key, k.err = key, nil
+	case k.key == nil:
+		k.err, k.reloadAt = err, k.now().Add(time.Second)
+	default:
+		k.log.WarnContext(ctx, "cannot reload the OpenID Connect signing key", "error", err)
+	}
+	return k.key, k.err
+}
+
+func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout)
+	defer cancel()
+	secret, err := k.encryptionKey(ctx)
+	if err != nil {
+		return nil, err
+	}
+	id := values.SecretHash(string(secret))
+	stored, err := k.store.SigningKey(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if stored == nil {
+		if err := k.create(ctx, id, secret); err != nil {
+			return nil, err
+		}
+		return k.load(ctx) // another replica may have been first
+	}
+	encrypted, err := jose.ParseEncrypted(*stored, []jose.KeyAlgorithm{jose.DIRECT}, []jose.ContentEncryption{jose.A256GCM})
+	if err != nil {
+		return nil, err
+	}
+	text, err := encrypted.Decrypt(secret)
+	if err != nil {
+		return nil, err
+	}
+	key := new(jose.JSONWebKey)
+	return key, key.UnmarshalJSON(text)
+}
+
+func (k *signingKey) create(ctx context.Context, id string, secret []byte) error {
+	private, err := rsa.GenerateKey(rand.Reader, 2048)
+	if err != nil {
+		return err
+	}
+	text, err := jose.JSONWebKey{Key: private, KeyID: rand.Text(), Algorithm: string(jose.RS256), Use: "sig"}.MarshalJSON()
+	if err != nil {
+		return err
+	}
+	encrypter, err := jose.NewEncrypter(jose.A256GCM, jose.Recipient{Algorithm: jose.DIRECT, Key: secret}, nil)
+	if err != nil {
+		return err
+	}
+	encrypted, err := encrypter.Encrypt(text)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout) // generating the key may have used up the caller's time
+	defer cancel()
+	return k.store.AddSigningKey(ctx, id, encrypted.FullSerialize())
+}
+
+// encryptionKey reads the ConfigMap, and creates it if it is missing.
+func (k *signingKey) encryptionKey(ctx context.Context) ([]byte, error) {
+	found := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: k.cluster.Namespace, Name: keyConfigMap}}
+	err := k.cluster.API.Get(ctx, client.ObjectKeyFromObject(found), found)
+	if apierrors.IsNotFound(err) {
+		found.BinaryData = map[string][]byte{keyField: make([]byte, encryptionKeyBytes)}
+		_, _ = rand.Read(found.BinaryData[keyField]) // never fails
+		if err = k.cluster.API.Create(ctx, found); apierrors.IsAlreadyExists(err) {
+			return k.encryptionKey(ctx)
+		}
+	}
+	if err != nil {
+		return nil, cluster.Fault(err, "read or create ConfigMap "+keyConfigMap)
+	}
+	if len(found.BinaryData[keyField]) != encryptionKeyBytes {
+		return nil, fault.New(fault.Cluster, "ConfigMap %s has no valid key", keyConfigMap).WithHint("delete it, and zae creates a new one")
+	}
+	return found.BinaryData[keyField], nil
+}
