@@ -2318,6 +2318,22 @@ components:
       - kind
       - name
       type: object
+    NewPassword:
+      description: NewPassword is the response to POST /api/portal/passwords. No other
+        response contains the password.
+      properties:
+        id:
+          type: string
+        password:
+          type: string
+        username:
+          description: The name by which the application knows the user.
+          type: string
+      required:
+      - id
+      - username
+      - password
+      type: object
     ObjectDiff:
       description: ObjectDiff is the change to one object.
       properties:
@@ -2443,6 +2459,88 @@ components:
       - name
       - workload
       - role
+      type: object
+    Password:
+      description: Password describes a user's password for one isolated addon.
+      properties:
+        addon:
+          type: string
+        createdAt:
+          format: date-time
+          type: string
+        id:
+          description: Identifies the password. It is not a credential.
+          type: string
+        name:
+          type: string
+        usedAt:
+          description: When a client last sent it, to within an hour.
+          format: date-time
+          type: string
+      required:
+      - id
+      - addon
+      - name
+      - createdAt
+      type: object
+    PasswordAddon:
+      description: PasswordAddon is an addon for which the caller can create a password.
+      properties:
+        help:
+          description: The chart's instructions for connecting a client, as plain
+            text.
+          type: string
+        name:
+          type: string
+        title:
+          type: string
+        url:
+          type: string
+      required:
+      - name
+      - title
+      - url
+      type: object
+    PasswordRequest:
+      additionalProperties: false
+      description: PasswordRequest is the body of POST /api/portal/passwords.
+      properties:
+        addon:
+          type: string
+        name:
+          description: Names the client, such as phone.
+          type: string
+      required:
+      - addon
+      - name
+      type: object
+    Passwords:
+      description: Passwords is the response to GET /api/portal/passwords.
+      properties:
+        addons:
+          items:
+            $ref: '#/components/schemas/PasswordAddon'
+          type: array
+        lifetimeSeconds:
+          description: How long passwords work after their user's last sign-in to
+            the portal.
+          type: integer
+        passwords:
+          items:
+            $ref: '#/components/schemas/Password'
+          type: array
+      required:
+      - passwords
+      - addons
+      - lifetimeSeconds
+      type: object
+    PasswordsRevoked:
+      description: PasswordsRevoked is the response to a request that revokes passwords.
+      properties:
+        revoked:
+          type: integer
+      required:
+      - revoked
       type: object
     PatchRequest:
       additionalProperties: false
@@ -3394,6 +3492,10 @@ components:
           description: PassThrough lets every request reach an application that checks
             its own clients. Access still decides who gets an identity from zae.
           type: boolean
+        passwords:
+          description: Passwords lets admitted users create passwords for clients
+            that cannot follow a browser's sign-in, such as Git.
+          type: boolean
         peers:
           description: Peers may connect to the addon's pods, in addition to zae's
             API server and the addon's own pods. They bypass the sign-in and can claim
@@ -3465,6 +3567,10 @@ components:
         passThrough:
           description: PassThrough lets every request reach an application that checks
             its own clients. Access still decides who gets an identity from zae.
+          type: boolean
+        passwords:
+          description: Passwords lets admitted users create passwords for clients
+            that cannot follow a browser's sign-in, such as Git.
           type: boolean
         peers:
           description: Peers may connect to the addon's pods, in addition to zae's
@@ -4550,6 +4656,9 @@ components:
           type: string
         description:
           type: string
+        down:
+          description: Set while the application has no ready pod.
+          type: boolean
         icon:
           type: string
         key:
@@ -4633,6 +4742,10 @@ components:
           description: The name that applications see. It is absent until the user
             first opens one.
           type: string
+        passwords:
+          items:
+            $ref: '#/components/schemas/Password'
+          type: array
         providerName:
           description: The user name in the newest token.
           type: string
@@ -14273,6 +14386,383 @@ paths:
           description: 'internal: internal error'
       security: []
       summary: Get this document as YAML.
+  /api/portal/passwords:
+    delete:
+      operationId: revokePasswords
+      parameters:
+      - description: Only revoke the password with this id.
+        in: query
+        name: id
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PasswordsRevoked'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Revoke the caller's passwords.
+      x-access: any valid token
+    get:
+      operationId: listPasswords
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Passwords'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the caller's passwords, and the addons for which they can create
+        one.
+      x-access: any valid token
+    post:
+      operationId: createPassword
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/PasswordRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NewPassword'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - addon-unreachable
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'addon-unreachable: addon unreachable; database-failed: database
+            failed; sign-in-unavailable: sign-in not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Create a password with which a client uses one isolated addon as the
+        caller.
+      x-access: any valid token
   /api/portal/services:
     get:
       operationId: listServices
@@ -17048,6 +17538,159 @@ paths:
       security:
       - bearer: []
       summary: Block or unblock a user, or set the name that applications see.
+      x-access: an admin's token
+  /api/portal/users/{user}/passwords:
+    delete:
+      operationId: revokeUserPasswords
+      parameters:
+      - description: The resource's user.
+        in: path
+        name: user
+        required: true
+        schema:
+          type: string
+      - description: Only revoke the password with this id.
+        in: query
+        name: id
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PasswordsRevoked'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Revoke a user's passwords for isolated addons.
       x-access: an admin's token
   /api/portal/users/{user}/sessions:
     delete:

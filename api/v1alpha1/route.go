@@ -23,6 +23,10 @@ const (
 	ChartAnnotationOIDCCallbacks = "zaentrum.io/oidc-callbacks"
 	// ChartAnnotationPassThrough set to "true" suggests that every request reaches the application.
 	ChartAnnotationPassThrough = "zaentrum.io/pass-through"
+	// ChartAnnotationPasswords suggests Route.Passwords, as "true" or "false".
+	ChartAnnotationPasswords = "zaentrum.io/passwords" //nolint:gosec // a key
+	// ChartAnnotationClientHelp explains to a user who creates a password how to connect a client.
+	ChartAnnotationClientHelp = "zaentrum.io/client-help"
 	// ChartAnnotationSignInPaths suggests path prefixes that need a sign-in, separated by commas.
 	ChartAnnotationSignInPaths = "zaentrum.io/sign-in-paths"
 	// ChartAnnotationUserHeader suggests an additional header for the user's name.
@@ -60,6 +64,7 @@ const (
 // Route is how users and other pods reach an addon.
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.access) && self.access == 'Roles') == (has(self.roles) && size(self.roles) > 0)",message="roles must be set if and only if access is Roles"
+// +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !has(self.passwords) || !self.passwords",message="passwords require the mode Isolated"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths) || has(self.peers))",message="access, publicPaths and peers require the mode Isolated"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.oidcCallbacks) || has(self.passThrough))",message="oidcCallbacks and passThrough require the mode Isolated"
 // +kubebuilder:validation:XValidation:rule="self.mode == 'Isolated' || !(has(self.signInPaths) || has(self.userHeader) || has(self.groups) || has(self.clients))",message="signInPaths, userHeader, groups and clients require the mode Isolated"
@@ -109,6 +114,10 @@ type Route struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	// +kubebuilder:validation:items:Pattern=`^(/\.?[A-Za-z0-9_~@+-][A-Za-z0-9._~@+-]*)+/?$`
 	SignInPaths []string `json:"signInPaths,omitzero"`
+
+	// Passwords lets admitted users create passwords for clients that cannot follow a browser's sign-in, such as Git.
+	// +optional
+	Passwords bool `json:"passwords,omitempty"`
 
 	// UserHeader also carries the user's name, for an application that cannot read Remote-User. Clients cannot set it.
 	// +optional
@@ -183,7 +192,7 @@ func (r *Route) Equal(other *Route) bool {
 	return r.Mode == other.Mode && cmp.Or(r.Access, AccessSignedIn) == cmp.Or(other.Access, AccessSignedIn) &&
 		slices.Equal(r.Roles, other.Roles) && slices.Equal(r.PublicPaths, other.PublicPaths) &&
 		r.PassThrough == other.PassThrough && slices.Equal(r.OIDCCallbacks, other.OIDCCallbacks) &&
-		slices.Equal(r.SignInPaths, other.SignInPaths) &&
+		slices.Equal(r.SignInPaths, other.SignInPaths) && r.Passwords == other.Passwords &&
 		cmp.Or(r.UserHeader, DefaultUserHeader) == cmp.Or(other.UserHeader, DefaultUserHeader) &&
 		slices.Equal(r.Groups, other.Groups) && slices.Equal(r.Clients, other.Clients) &&
 		slices.EqualFunc(r.Peers, other.Peers, func(a, b Peer) bool { return reflect.DeepEqual(a, b) })

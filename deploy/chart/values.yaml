@@ -80,6 +80,8 @@ apps:
   ingressIP: ""
   # How long a sign-in lasts. The default is 8h.
   sessionLifetime: ""
+  # How long passwords for other clients work after their user's last sign-in. The default is 90d.
+  passwordLifetime: ""
 
 # Backups of whole addons; see docs/addons/backups.md.
 addonBackups:

@@ -163,6 +163,10 @@ spec:
                       PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
                       identity from zae.
                     type: boolean
+                  passwords:
+                    description: Passwords lets admitted users create passwords for
+                      clients that cannot follow a browser's sign-in, such as Git.
+                    type: boolean
                   peers:
                     description: |-
                       Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -233,6 +237,8 @@ spec:
                 - message: roles must be set if and only if access is Roles
                   rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
                     && size(self.roles) > 0)
+                - message: passwords require the mode Isolated
+                  rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                 - message: access, publicPaths and peers require the mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                     || has(self.peers))
@@ -1339,6 +1345,11 @@ spec:
                           PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
                           identity from zae.
                         type: boolean
+                      passwords:
+                        description: Passwords lets admitted users create passwords
+                          for clients that cannot follow a browser's sign-in, such
+                          as Git.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -1415,6 +1426,8 @@ spec:
                     - message: roles must be set if and only if access is Roles
                       rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
                         && size(self.roles) > 0)
+                    - message: passwords require the mode Isolated
+                      rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
@@ -1483,6 +1496,11 @@ spec:
                         description: |-
                           PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
                           identity from zae.
+                        type: boolean
+                      passwords:
+                        description: Passwords lets admitted users create passwords
+                          for clients that cannot follow a browser's sign-in, such
+                          as Git.
                         type: boolean
                       peers:
                         description: |-
@@ -1556,6 +1574,8 @@ spec:
                     - message: roles must be set if and only if access is Roles
                       rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
                         && size(self.roles) > 0)
+                    - message: passwords require the mode Isolated
+                      rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))
@@ -1698,6 +1718,10 @@ spec:
                       PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
                       identity from zae.
                     type: boolean
+                  passwords:
+                    description: Passwords lets admitted users create passwords for
+                      clients that cannot follow a browser's sign-in, such as Git.
+                    type: boolean
                   peers:
                     description: |-
                       Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -1771,6 +1795,8 @@ spec:
                 - message: roles must be set if and only if access is Roles
                   rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
                     && size(self.roles) > 0)
+                - message: passwords require the mode Isolated
+                  rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                 - message: access, publicPaths and peers require the mode Isolated
                   rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                     || has(self.peers))

@@ -540,6 +540,11 @@ spec:
                           PassThrough lets every request reach an application that checks its own clients. Access still decides who gets an
                           identity from zae.
                         type: boolean
+                      passwords:
+                        description: Passwords lets admitted users create passwords
+                          for clients that cannot follow a browser's sign-in, such
+                          as Git.
+                        type: boolean
                       peers:
                         description: |-
                           Peers may connect to the addon's pods, in addition to zae's API server and the addon's own pods. They bypass the
@@ -612,6 +617,8 @@ spec:
                     - message: roles must be set if and only if access is Roles
                       rule: (has(self.access) && self.access == 'Roles') == (has(self.roles)
                         && size(self.roles) > 0)
+                    - message: passwords require the mode Isolated
+                      rule: self.mode == 'Isolated' || !has(self.passwords) || !self.passwords
                     - message: access, publicPaths and peers require the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.access) || has(self.publicPaths)
                         || has(self.peers))

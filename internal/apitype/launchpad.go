@@ -40,6 +40,8 @@ type Tile struct {
 	Icon        string `json:"icon,omitempty"`
 	// A path on the portal's origin, or a URL on the host of an isolated addon.
 	Target string `json:"target"`
+	// Set while the application has no ready pod.
+	Down bool `json:"down,omitempty"`
 	// The tile's section. Omitted for the default section.
 	Space *Space `json:"space,omitempty"`
 	Ord   int    `json:"ord"`

@@ -33,6 +33,7 @@ func RouteSettings(r *v1alpha1.Route) [][2]string {
 		{"pass-through", passThrough},
 		{"OIDC callbacks", strings.Join(r.OIDCCallbacks, " ")},
 		{"sign-in paths", strings.Join(r.SignInPaths, " ")},
+		{"passwords", map[bool]string{true: "allowed for other clients"}[r.Passwords]},
 		{"user header", r.UserHeader},
 		{"groups", strings.Join(r.Groups, " ")},
 		{"own clients", strings.Join(r.Clients, " ")},

@@ -42,6 +42,7 @@ type User struct {
 	// When the provider issued the newest token.
 	VerifiedAt *metav1.Time  `json:"verifiedAt,omitempty"`
 	Sessions   []UserSession `json:"sessions"`
+	Passwords  []Password    `json:"passwords,omitempty"`
 }
 
 // UserSession is the sign-in of one browser to one isolated addon.

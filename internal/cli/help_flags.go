@@ -15,7 +15,7 @@ var changeFlagGroups = []flagGroup{
 	{"Chart", "name chart repo version digest all allow-loopback-registry"},
 	{"Values", "values set set-string set-literal set-json set-file unset reset-values"},
 	{"Secrets and services", "set-secret set-secret-file secret-values secret-ref clear-secret create-services bind unbind"},
-	{"Access", "mode access role public-path sign-in-path pass-through oidc-callback peer group user-header own-client"},
+	{"Access", "mode access role public-path sign-in-path pass-through oidc-callback passwords peer group user-header own-client"},
 	{"Confirming and waiting", "yes dry-run plan-only include-pending wait timeout atomic"},
 }
 

@@ -236,6 +236,7 @@ responds GET /users none.json
 responds GET /users/dev none.json
 responds PATCH /users/dev none.json
 responds DELETE /users/dev/sessions none.json
+responds DELETE /users/dev/passwords none.json
 responds GET /users/dev.ops@example.org user.json
 responds GET /users/5d41402abc4b2a76b971 user.json
 responds PATCH /users/5d41402abc4b2a76b971 user.json

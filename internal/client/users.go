@@ -32,6 +32,12 @@ func (c *Client) EndUserSessions(ctx context.Context, user string, session *stri
 	return call[apitype.SessionsEnded](ctx, c, request{method: http.MethodDelete, path: userPath(user) + "/sessions", query: query})
 }
 
+// RevokeUserPasswords revokes one password of a user, or all if id is nil.
+func (c *Client) RevokeUserPasswords(ctx context.Context, user string, id *string) (*Response[apitype.PasswordsRevoked], error) {
+	query := setParameters(map[string]any{"id": id})
+	return call[apitype.PasswordsRevoked](ctx, c, request{method: http.MethodDelete, path: userPath(user) + "/passwords", query: query})
+}
+
 // MigrateUsers lets the current provider's users inherit the names and blocks of former providers' users.
 func (c *Client) MigrateUsers(ctx context.Context, body apitype.UserMigrationRequest) (*Response[apitype.UserMigration], error) {
 	return call[apitype.UserMigration](ctx, c, request{method: http.MethodPost, path: apitype.PathUserMigrations, body: body})

@@ -60,6 +60,8 @@ type Options struct {
 	Apps values.Apps
 	// SessionLifetime is how long a sign-in to an isolated addon lasts. Default 8 hours.
 	SessionLifetime time.Duration
+	// PasswordLifetime is how long passwords for other clients work after their user's last sign-in. Default 90 days.
+	PasswordLifetime time.Duration
 	// TrustedProxies are the networks whose X-Forwarded-For header is extended instead of replaced.
 	TrustedProxies []netip.Prefix
 	// PlatformServices are Service names that no addon may use.
@@ -163,6 +165,7 @@ func (o *Options) setDefaults() {
 	o.StreamsPerCaller = cmp.Or(max(o.StreamsPerCaller, 0), 32)
 	o.Heartbeat = cmp.Or(max(o.Heartbeat, 0), 15*time.Second)
 	o.SessionLifetime = cmp.Or(max(o.SessionLifetime, 0), 8*time.Hour)
+	o.PasswordLifetime = cmp.Or(max(o.PasswordLifetime, 0), 90*24*time.Hour)
 	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	o.Auth.Log, o.Auth.WebClient = o.Log, o.WebClient

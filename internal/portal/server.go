@@ -28,6 +28,7 @@ import (
 	"zaentrum.io/zae/internal/portal/idempotency"
 	"zaentrum.io/zae/internal/portal/identity"
 	"zaentrum.io/zae/internal/portal/openid"
+	"zaentrum.io/zae/internal/portal/passwords"
 	"zaentrum.io/zae/internal/portal/people"
 	"zaentrum.io/zae/internal/portal/previews"
 	"zaentrum.io/zae/internal/portal/proxy"
@@ -52,6 +53,7 @@ type Server struct {
 	catalog      *catalog.Service
 	registration *registration.Service
 	events       *sse.Hub
+	passwords    *passwords.Service
 	people       *people.Service
 	sessions     *sessions.Service
 	identity     *identity.Issuer
@@ -126,10 +128,11 @@ func New(o Options) (*Server, error) {
 		People: s.people, Audit: s.audit,
 		Store: db, Auth: s.auth, Cluster: s.cluster, Apps: o.Apps, Portal: strings.TrimSuffix(o.PublicOrigin, "/"), Lifetime: o.SessionLifetime, Now: o.Now,
 	})
+	s.passwords = passwords.New(db, s.sessions, o.PasswordLifetime)
 	s.identity = &identity.Issuer{Store: db, Apps: o.Apps, RoleClaim: s.auth.Config.RoleClaim, AdminRole: s.auth.Config.AdminRole, Now: o.Now}
 	s.proxy = proxy.New(dialer, proxy.Options{
 		OpenID: openid.New(db, s.sessions, s.identity, o.Log),
-		Apps:   o.Apps, Sessions: s.sessions, Identity: s.identity, TrustedProxies: o.TrustedProxies,
+		Apps:   o.Apps, Sessions: s.sessions, Passwords: s.passwords, Identity: s.identity, TrustedProxies: o.TrustedProxies,
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
 		RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
 	})

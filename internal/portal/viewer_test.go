@@ -67,7 +67,7 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 		token, before, denied := b.tokenWithRoles("zae", "reader"), b.state(), 0
 		for _, call := range b.portal.Calls() {
 			method, path, id := call[0], examplePath(call[1]), call[2]
-			ownSession := strings.HasPrefix(path, apitype.PathSessions) // every user may sign in and out
+			ownSession := strings.HasPrefix(path, apitype.PathSessions) || path == apitype.PathPasswords // every user has these
 			if ownSession || (method == http.MethodGet && !slices.Contains(sensitiveReads, id)) {
 				continue
 			}

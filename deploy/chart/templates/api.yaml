@@ -94,6 +94,9 @@ subjects:
 {{- with .Values.apps.sessionLifetime }}
 {{- $args = append $args (print "--session-lifetime=" (include "zae.duration" .)) }}
 {{- end }}
+{{- with .Values.apps.passwordLifetime }}
+{{- $args = append $args (print "--password-lifetime=" (include "zae.duration" .)) }}
+{{- end }}
 {{- range .Values.api.trustedProxies }}
 {{- $args = append $args (print "--trusted-proxy=" .) }}
 {{- end }}

@@ -68,11 +68,12 @@ func (c *comparer) compareVersionNumbers() {
 var (
 	displayAnnotations = []string{
 		v1alpha1.ChartAnnotationTitle, v1alpha1.ChartAnnotationDescription, v1alpha1.ChartAnnotationIcon, "zaentrum.io/category",
+		v1alpha1.ChartAnnotationClientHelp,
 	}
 	accessAnnotations = []string{
 		v1alpha1.ChartAnnotationMode, v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths,
 		v1alpha1.ChartAnnotationOIDCCallbacks, v1alpha1.ChartAnnotationPassThrough,
-		v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader,
+		v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader, v1alpha1.ChartAnnotationPasswords,
 	}
 )
 

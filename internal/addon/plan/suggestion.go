@@ -56,7 +56,7 @@ func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSu
 		for _, annotation := range []string{
 			v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths,
 			v1alpha1.ChartAnnotationOIDCCallbacks, v1alpha1.ChartAnnotationPassThrough,
-			v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader,
+			v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader, v1alpha1.ChartAnnotationPasswords,
 		} {
 			check(annotation, false, "it needs the mode isolated")
 		}
@@ -92,6 +92,9 @@ func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSu
 	pass := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationPassThrough])
 	route.PassThrough = pass == "true"
 	check(v1alpha1.ChartAnnotationPassThrough, pass == "true" || pass == "false", `use "true" or "false"`)
+	passwords := strings.ToLower(strings.TrimSpace(annotations[v1alpha1.ChartAnnotationPasswords]))
+	route.Passwords = passwords == "true"
+	check(v1alpha1.ChartAnnotationPasswords, route.Passwords || passwords == "false", "use true or false")
 	header := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationUserHeader])
 	if check(v1alpha1.ChartAnnotationUserHeader, userHeader().MatchString(header), "name a header that starts with X-, such as X-Remote-User") {
 		route.UserHeader = header

@@ -64,7 +64,7 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 	case f.access != "" && access == "":
 		return nil, fault.New(fault.Usage, "--access must be signed-in, roles or public")
 	case f.identity.isSet() && !route.Isolated():
-		return nil, fault.New(fault.Usage, "--sign-in-path, --user-header, --group and --own-client require --mode isolated")
+		return nil, fault.New(fault.Usage, "--passwords, --sign-in-path, --user-header, --group and --own-client require --mode isolated")
 	case f.oidc.isSet() && !route.Isolated():
 		return nil, fault.New(fault.Usage, "--oidc-callback and --pass-through require --mode isolated")
 	case f.needIsolation() && !route.Isolated():
@@ -150,6 +150,9 @@ func routeArgs(from, to *v1alpha1.Route) (args []string) {
 		args = append(args, "--access", "public")
 	default:
 		args = append(args, "--access", "signed-in")
+	}
+	if from.Passwords != to.Passwords {
+		args = append(args, "--passwords="+strconv.FormatBool(to.Passwords))
 	}
 	list("--public-path", from.PublicPaths, to.PublicPaths)
 	list("--oidc-callback", from.OIDCCallbacks, to.OIDCCallbacks)

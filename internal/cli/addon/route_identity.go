@@ -8,10 +8,11 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// identityFlags change what an isolated addon learns about its users. Each is nil unless it is set.
+// identityFlags change what an isolated addon learns about its users. A list or header is nil unless it is set.
 type identityFlags struct {
 	signInPaths, groups, clients []string
 	userHeader                   *string
+	passwords                    *pflag.Flag
 }
 
 func (f *identityFlags) register(flags *pflag.FlagSet) {
@@ -19,6 +20,8 @@ func (f *identityFlags) register(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&f.signInPaths, "sign-in-path", nil, "require a sign-in for the prefix `PATH` of a public addon"+list)
 	flags.StringSliceVar(&f.groups, "group", nil, "send the addon only this `GROUP` or PREFIX* of a user's groups"+list)
 	flags.StringSliceVar(&f.clients, "own-client", nil, "pass on the tokens of the application's own `CLIENT` at the provider"+list)
+	flags.Bool("passwords", false, "let users create passwords for clients such as Git; =false turns them off")
+	f.passwords = flags.Lookup("passwords")
 	flags.Func("user-header", "also send the user's name in `HEADER`, such as X-Remote-User; '' clears it", func(name string) error {
 		f.userHeader = &name
 		return nil
@@ -26,12 +29,17 @@ func (f *identityFlags) register(flags *pflag.FlagSet) {
 }
 
 func (f *identityFlags) isSet() bool {
-	return f.signInPaths != nil || f.groups != nil || f.clients != nil || f.userHeader != nil
+	return f.signInPaths != nil || f.groups != nil || f.clients != nil || f.userHeader != nil || f.setsPasswords()
 }
+
+func (f *identityFlags) setsPasswords() bool { return f.passwords != nil && f.passwords.Changed }
 
 func (f *identityFlags) apply(route *v1alpha1.Route) {
 	if f.signInPaths != nil {
 		route.SignInPaths = f.signInPaths
+	}
+	if f.setsPasswords() {
+		route.Passwords = f.passwords.Value.String() == "true"
 	}
 	if f.groups != nil {
 		route.Groups = f.groups

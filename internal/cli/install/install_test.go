@@ -75,9 +75,9 @@ func TestExport_Options(t *testing.T) {
 			"*.apps.invalid", "secretName: wildcard", "--apps-url=https://apps.invalid:8443", "pathType: Exact",
 			"--apps-issuer=http://zae-api.zaentrum.svc/api/portal/identity",
 		},
-		"--set httpRoute.enabled=true,httpRoute.parentRefs[0].name=edge,apps.domain=apps.invalid": {"kind: HTTPRoute", "*.apps.invalid", "request: 0s"},
-		"--set api.trustedProxies={10.42.0.0/16},apps.sessionLifetime=1d":                         {"--trusted-proxy=10.42.0.0/16", "--session-lifetime=24h"},
-		"--set ingress.enabled=true,ingress.tlsSecret=tls,ingress.className=nginx":                {"host: media.invalid", "secretName: tls", "path: /portal/app"},
+		"--set httpRoute.enabled=true,httpRoute.parentRefs[0].name=edge,apps.domain=apps.invalid":  {"kind: HTTPRoute", "*.apps.invalid", "request: 0s"},
+		"--set api.trustedProxies={10.42.0.0/16},apps.sessionLifetime=1d,apps.passwordLifetime=2d": {"--trusted-proxy=10.42.0.0/16", "--session-lifetime=24h", "--password-lifetime=48h"},
+		"--set ingress.enabled=true,ingress.tlsSecret=tls,ingress.className=nginx":                 {"host: media.invalid", "secretName: tls", "path: /portal/app"},
 		"--set postgresql.url=postgres://zae@db:5432/zae,postgresql.passwordSecret.name=db,api.replicas=2,backup.claimName=b": {
 			"--database=postgres://zae@db:5432/zae", "PGPASSWORD", "kind: CronJob", "!Recreate", "!zae-api-registry", "--shutdown-delay=5s",
 		},

@@ -141,6 +141,8 @@ cluster the server still starts, but chart addons are unavailable.`,
 	flags.BoolVar(&o.Auth.AudienceAsClient, "audience-as-client", false, "use a token's only audience as its client; --claims-from=id-token includes this")
 	flags.StringVar(&o.PublicOrigin, "public-origin", "", "public `URL` of the portal")
 	registerApps(flags, &o.Apps)
+	flags.DurationVar(&o.PasswordLifetime, "password-lifetime", 90*24*time.Hour,
+		"`DURATION` after a user's last sign-in for which their passwords work")
 	flags.DurationVar(&o.SessionLifetime, "session-lifetime", 8*time.Hour, "`DURATION` of a sign-in to an isolated addon")
 	flags.Func("trusted-proxy", "pass on the X-Forwarded-For header of requests from `CIDR` (repeatable)", func(cidr string) error {
 		prefix, err := netip.ParsePrefix(cidr)

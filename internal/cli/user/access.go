@@ -14,7 +14,8 @@ func newSignOut(a *cmdutil.App) *cobra.Command {
 		Use:   "sign-out USER",
 		Short: "end a person's sessions",
 		Long: `End a person's sessions on all applications, in every browser. A browser that is still signed in at
-the identity provider can start a new one; to prevent that, use zae user block.`,
+the identity provider can start a new one; to prevent that, use zae user block. Their passwords for
+other clients keep working until you run zae user revoke.`,
 		Example: "  zae user sign-out dev\n  zae user sign-out dev --session 4a6b31517a30",
 		Args:    cmdutil.ExactArgs("USER"),
 	}
@@ -43,8 +44,9 @@ func newBlock(a *cmdutil.App) *cobra.Command {
 	return setBlocked(a, true, &cobra.Command{
 		Use:   "block USER",
 		Short: "refuse a person everywhere",
-		Long: `End a person's sessions, and refuse their sign-ins and tokens on all applications and on zae's API,
-within six seconds. Keys that an application issued itself still work on its public paths.`,
+		Long: `End a person's sessions, revoke their passwords, and refuse their sign-ins and tokens on all
+applications and on zae's API, within six seconds. Keys that an application issued itself still
+work on its public paths.`,
 		Example: "  zae user block dev",
 		Args:    cmdutil.ExactArgs("USER"),
 	})

@@ -27,7 +27,7 @@ the names that applications see. Accounts and roles are managed at the identity 
 USER is a name, an email address, a subject, or the ID that zae user list shows.`,
 		Example: "  zae user list\n  zae user block dev",
 	})
-	cmd.AddCommand(newList(a), newShow(a), newSignOut(a), newBlock(a), newUnblock(a), newSetName(a), newMigrate(a))
+	cmd.AddCommand(newList(a), newShow(a), newSignOut(a), newRevoke(a), newBlock(a), newUnblock(a), newSetName(a), newMigrate(a))
 	return cmd
 }
 
@@ -89,10 +89,11 @@ func printList(a *cmdutil.App, users []apitype.User) {
 		return
 	}
 	var t ui.Table
-	t.Header("NAME", "EMAIL", "STATUS", "SESSIONS", "VERIFIED", "ID")
+	t.Header("NAME", "EMAIL", "STATUS", "SESSIONS", "PASSWORDS", "VERIFIED", "ID")
 	statuses := map[string]bool{}
 	for _, u := range users {
-		t.Row(label(u), ui.OrDash(u.Email), u.Status, strconv.Itoa(len(u.Sessions)), ui.OrDash(a.Since(u.VerifiedAt)), u.ID)
+		t.Row(label(u), ui.OrDash(u.Email), u.Status, strconv.Itoa(len(u.Sessions)), strconv.Itoa(len(u.Passwords)),
+			ui.OrDash(a.Since(u.VerifiedAt)), u.ID)
 		statuses[u.Status] = true
 	}
 	t.Print(a.Out)
@@ -109,8 +110,8 @@ func newShow(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "show USER",
 		Aliases: []string{"status", "get", "describe", "sessions"},
-		Short:   "show a person's roles and sessions",
-		Long:    "Show what the identity provider last stated about a person, and their sessions.",
+		Short:   "show a person's roles, sessions and passwords",
+		Long:    "Show what the identity provider last stated about a person, and list their sessions and passwords.",
 		Example: "  zae user show dev",
 		Args:    cmdutil.ExactArgs("USER"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
@@ -126,7 +127,7 @@ func newShow(a *cmdutil.App) *cobra.Command {
 }
 
 func printUser(a *cmdutil.App, u apitype.User) {
-	var facts, sessions ui.Table
+	var facts, passwords, sessions ui.Table
 	for _, field := range [][2]string{
 		{"name", u.Name}, {"status", u.Status}, {"id", u.ID}, {"provider", u.Issuer}, {"subject", u.Subject}, {"name at provider", u.ProviderName},
 		{"full name", u.FullName}, {"email", u.Email}, {"roles", strings.Join(u.Roles, ", ")}, {"verified", a.Since(u.VerifiedAt)},
@@ -135,6 +136,14 @@ func printUser(a *cmdutil.App, u apitype.User) {
 	}
 	facts.Print(a.Out)
 	a.Out.Printf("\n")
+	if len(u.Passwords) > 0 {
+		passwords.Header("PASSWORD ID", "ADDON", "NAME", "CREATED", "USED")
+		for _, p := range u.Passwords {
+			passwords.Row(p.ID, p.Addon, p.Name, a.Since(&p.CreatedAt), ui.OrDash(a.Since(p.UsedAt)))
+		}
+		passwords.Print(a.Out)
+		a.Out.Printf("\n")
+	}
 	if len(u.Sessions) == 0 {
 		a.Out.Printf("no sessions\n")
 		return

@@ -33,6 +33,11 @@ func Admits(addon *v1alpha1.ZaentrumAddon, roles []string) bool {
 	})
 }
 
+// AcceptsPasswords reports whether the users of an addon, which may be nil, can create and use passwords.
+func AcceptsPasswords(addon *v1alpha1.ZaentrumAddon) bool {
+	return allowedByBoth(addon, func(route *v1alpha1.Route) bool { return route.Passwords })
+}
+
 // Public reports whether a raw request path needs no sign-in. It is false unless the addon is isolated.
 func Public(addon *v1alpha1.ZaentrumAddon, path string) bool {
 	return allowedByBoth(addon, func(route *v1alpha1.Route) bool {

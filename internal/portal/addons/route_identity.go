@@ -16,6 +16,8 @@ func (s *Service) checkRouteIdentity(route *v1alpha1.Route) error {
 	switch {
 	case !route.Isolated() && (route.UserHeader != "" || len(items) > 0):
 		return httpx.Invalid("sign-in paths, the user header, groups and clients require the mode Isolated")
+	case !route.Isolated() && route.Passwords:
+		return httpx.Invalid("passwords require the mode Isolated")
 	case slices.Contains(items, ""):
 		return httpx.Invalid("route.signInPaths, route.groups and route.clients cannot have an empty item")
 	case route.UserHeader != "" && !userHeader().MatchString(route.UserHeader):

@@ -115,6 +115,9 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 			})
 		}
 	}
+	if out.Passwords, err = s.Passwords(ctx, out.ID); err != nil {
+		return out, err
+	}
 	out.Status, err = s.status(ctx, u)
 	return out, err
 }

@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/passwords"
 	"zaentrum.io/zae/internal/portal/proxy/apppath"
 	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/values"
@@ -34,7 +35,7 @@ func (p *Proxy) ServeHost(w http.ResponseWriter, r *http.Request) {
 	}
 	if err := p.serveHost(w, r, name); err != nil {
 		httpx.Drain(r)
-		p.writeHostProblem(w, r, err)
+		p.writeHostProblem(w, r, p.askForPassword(r, name, err))
 	}
 }
 
@@ -66,19 +67,19 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	public := isPublic(addon, ex.rest)
 	who, err := p.hostCaller(r, addon, ex, public)
 	switch {
-	case err != nil && (who.token || !public):
+	case err != nil && (who.explicit() || !public):
 		return err
 	case who.user != nil && access.Admits(addon, who.user.Roles):
-		if !who.token && p.renewIfDue(w, r, name, who.user) {
+		if !who.explicit() && p.renewIfDue(w, r, name, who.user) {
 			return nil
 		}
 	case who.user == nil && !ex.foreign && isFormOfEndedSession(r): // on a public path too, where its input would be lost
 		return cmp.Or[error](err, errNoSession)
 	case public:
 		who = caller{}
-	case ex.foreign && !who.token:
+	case ex.foreign && !who.explicit():
 		return fault.New(fault.Forbidden, "other sites may link to %s, but not send requests to it or embed it", name)
-	case isNavigation(r) && !who.token:
+	case isNavigation(r) && !who.explicit():
 		// This includes a user who is no longer admitted, since their roles may have changed too.
 		p.beginSignIn(w, r, name, ex.rest+rawQuery(r), false)
 		return nil
@@ -116,10 +117,14 @@ var errNoSession = &httpx.Error{
 	Header: http.Header{"Www-Authenticate": {`Bearer realm="zaentrum"`}},
 }
 
-// hostCaller removes the provider's token from a request and returns its user, or else the user of the session.
+// hostCaller removes the provider's token or a password from a request and returns its user, or else the user of the session.
 func (p *Proxy) hostCaller(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex *exchange, public bool) (who caller, err error) {
+	password := passwords.Take(r.Header)
 	if token := p.takeProviderToken(r.Header, addon.DeployedRoute().Clients); token != "" {
 		return p.tokenCaller(r.Context(), addon, token)
+	}
+	if password != "" {
+		return p.passwordCaller(r, addon, ex, password)
 	}
 	if who.credential = cookieValue(r, sessionCookie); who.credential != "" && !ex.foreign {
 		ctx := r.Context()

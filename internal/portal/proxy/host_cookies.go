@@ -88,7 +88,7 @@ type cookiePolicy struct {
 // cookiePolicyFor withholds a previous user's cookies. Only a navigation deletes them, so that a background request does
 // not invalidate a form that the same user submits after signing in again. certain is false if the session is unchecked.
 func cookiePolicyFor(r *http.Request, who caller, certain bool) cookiePolicy {
-	if who.user != nil && !who.token {
+	if who.user != nil && !who.explicit() {
 		return cookiePolicy{request: r}
 	}
 	mark := cookieValue(r, userCookie)

@@ -32,10 +32,13 @@ const (
 // caller is who sends a request to an isolated addon. The zero value is anonymous.
 type caller struct {
 	user *auth.User
-	// credential is the session's secret or, if token is set, the provider's token.
-	credential string
-	token      bool
+	// credential is the session's secret, unless it is marked as the provider's token or as a password.
+	credential      string
+	token, password bool
 }
+
+// explicit reports whether the caller sent a credential other than a browser's session.
+func (c caller) explicit() bool { return c.token || c.password }
 
 func (c caller) key() string {
 	if c.user == nil {
@@ -230,9 +233,12 @@ func (p *Proxy) stillAllowed(ctx context.Context, was *v1alpha1.ZaentrumAddon, w
 		return isPublic(addon, path)
 	}
 	var user *auth.User
-	if who.token {
+	switch {
+	case who.token:
 		user, err = p.Sessions.People.User(ctx, addon, who.user.ID)
-	} else {
+	case who.password:
+		user, err = p.Passwords.User(ctx, addon, who.credential)
+	default:
 		user, err = p.Sessions.User(ctx, addon, who.credential)
 	}
 	if err != nil && fault.CodeOf(err) != fault.Forbidden && p.Now().Before(who.user.Expires) {

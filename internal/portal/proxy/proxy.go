@@ -27,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/portal/identity"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/openid"
+	"zaentrum.io/zae/internal/portal/passwords"
 	"zaentrum.io/zae/internal/portal/proxy/apppath"
 	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/portal/store"
@@ -40,6 +41,7 @@ type Options struct {
 	Store          store.Store
 	Auth           *auth.Authenticator
 	Apps           values.Apps
+	Passwords      *passwords.Service
 	Sessions       *sessions.Service
 	Identity       *identity.Issuer
 	OpenID         *openid.Provider

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/access"
@@ -44,7 +45,25 @@ func (s *Service) Tiles(c *httpx.Call, _ httpx.Empty) (apitype.Tiles, error) {
 	slices.SortFunc(all, func(a, b appmanifest.TileRow) int {
 		return cmp.Or(cmp.Compare(a.Space.Ord, b.Space.Ord), cmp.Compare(a.Space.Key, b.Space.Key), cmp.Compare(a.Ord, b.Ord), cmp.Compare(a.Key, b.Key))
 	})
-	return apitype.Tiles{Tiles: convert(all, apiTile)}, err
+	tiles := convert(all, apiTile)
+	for i, tile := range tiles {
+		addon, _ := s.Cluster.Cached(tile.App)
+		tiles[i].Down = addon != nil && isDown(addon.Status)
+	}
+	return apitype.Tiles{Tiles: tiles}, err
+}
+
+// isDown reports whether the Deployment named like the primary Service has no ready pod or, without one, whether none has.
+func isDown(status v1alpha1.ZaentrumAddonStatus) bool {
+	deployments := slices.DeleteFunc(slices.Clone(status.Components), func(c v1alpha1.Component) bool { return c.Kind != "Deployment" })
+	down := len(deployments) > 0
+	for _, c := range deployments {
+		if status.Plan != nil && c.Name == status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary] {
+			return c.Ready == 0
+		}
+		down = down && c.Ready == 0
+	}
+	return down
 }
 
 // visibleTiles leaves out the tiles of isolated addons that do not admit the caller.

@@ -30,7 +30,11 @@ const (
 	VerbSignOut    = "signOut"
 	VerbOmitGroups = "omitGroups"
 
-	isUserEvent = "verb IN ('" + VerbSignIn + "', '" + VerbSignOut + "', '" + VerbOmitGroups + "')"
+	VerbCreatePassword = "createPassword"
+	VerbRevokePassword = "revokePassword"
+
+	isUserEvent = "verb IN ('" + VerbSignIn + "', '" + VerbSignOut + "', '" + VerbOmitGroups + "', '" +
+		VerbCreatePassword + "', '" + VerbRevokePassword + "')"
 )
 
 // AuditEntry records one write request.

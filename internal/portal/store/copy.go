@@ -11,8 +11,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// tables lists the tables to copy, in foreign key order. Sessions and their keys are left out, so that restoring a backup
-// cannot undo a sign-out.
+// tables lists the tables to copy, in foreign key order. Sessions, their keys and passwords are left out, so that restoring
+// a backup cannot undo a sign-out or a revocation.
 var tables = []string{
 	"addons", "apps", "tiles", "slots", "components", "registration_errors", "registration_attempts", "requests", "audit", "users", "role_clients",
 	"oidc_keys",

@@ -84,6 +84,7 @@ const (
 // Store is the database. It is safe for concurrent use.
 type Store interface {
 	OpenID
+	Passwords
 	Sessions
 	Users
 	// Register replaces an addon's rows and clears its registration failure. It fails with fault.NameTaken, changing

@@ -170,7 +170,7 @@ func (t UserTx) Predecessor(ctx context.Context, a, b string) (*User, error) {
 	return only(t.find(ctx, "successor IN ($1, $2)", a, b))
 }
 
-// Put stores a record. It also ends the sessions of a user who is blocked or whose name changes.
+// Put stores a record. It also ends the sessions of a user who is blocked or whose name changes. A block revokes their passwords.
 func (t UserTx) Put(ctx context.Context, u *User) error {
 	claims, err := json.Marshal(u.Claims)
 	if err != nil {
@@ -182,6 +182,7 @@ func (t UserTx) Put(ctx context.Context, u *User) error {
 	number := map[bool]int{true: 1} // Copy needs the same column types in both databases
 	return execAll(ctx, t.tx,
 		stmt("DELETE FROM sessions WHERE user_id = $1 AND ($2 OR $3 <> (SELECT name FROM users WHERE id = $1))", u.ID(), u.Blocked, u.Name),
+		stmt("DELETE FROM passwords WHERE user_id = $1 AND $2", u.ID(), u.Blocked),
 		stmt(`INSERT INTO users (id, `+accountColumns+`, successor, revision, claims, name_key, search)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13) ON CONFLICT (id) DO UPDATE SET name = $4, named = $5,
 			assigned = $6, blocked = $7, block_changed = $8, successor = $9, revision = $10, claims = $11, name_key = $12, search = $13`,

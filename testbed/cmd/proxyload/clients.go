@@ -17,12 +17,12 @@ import (
 
 const connections = 32
 
-// saturate sends requests for a while, with each of the cookies in turn, and returns their sorted latencies. The client is
+// saturate sends requests for a while, with each value of a header in turn, and returns their sorted latencies. The client is
 // minimal, because it shares the cores.
-func saturate(ctx context.Context, p *proxy, cookies []string, duration time.Duration) ([]time.Duration, error) {
-	requests := make([][]byte, len(cookies))
-	for i, cookie := range cookies {
-		requests[i] = fmt.Appendf(nil, "GET /small HTTP/1.1\r\nHost: %s\r\nUser-Agent: proxyload\r\nCookie: %s\r\n\r\n", p.host, cookie)
+func saturate(ctx context.Context, p *proxy, header string, values []string, duration time.Duration) ([]time.Duration, error) {
+	requests := make([][]byte, len(values))
+	for i, value := range values {
+		requests[i] = fmt.Appendf(nil, "GET /small HTTP/1.1\r\nHost: %s\r\nUser-Agent: proxyload\r\n%s: %s\r\n\r\n", p.host, header, value)
 	}
 	var sent atomic.Int64
 	latencies := make([][]time.Duration, connections)

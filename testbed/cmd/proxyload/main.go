@@ -13,7 +13,6 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/signal"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -69,6 +68,9 @@ func run(ctx context.Context, binary string, users int, round, idle time.Duratio
 	if err := withMemory(zae, "2 GiB upload and download", func() error { return transfer(ctx, zae) }); err != nil {
 		return err
 	}
+	if err := comparePassword(ctx, round, zae); err != nil {
+		return err
+	}
 	var cookies []string
 	start := time.Now()
 	err = withMemory(zae, fmt.Sprintf("%d users and %d sessions", users, users*sessionsPerUser), func() (err error) {
@@ -94,7 +96,7 @@ func compare(ctx context.Context, round time.Duration, cookies []string, zae, tr
 	for range rounds {
 		for _, p := range []*proxy{zae, traefik} {
 			before, _, beforeErr := bench.CPUTime(p.PID())
-			latencies, err := saturate(ctx, p, cookies, round)
+			latencies, err := saturate(ctx, p, "Cookie", cookies, round)
 			after, _, afterErr := bench.CPUTime(p.PID())
 			if err := errors.Join(err, beforeErr, afterErr); err != nil {
 				return fmt.Errorf("%s: %w", p.Name(), err)
@@ -105,7 +107,6 @@ func compare(ctx context.Context, round time.Duration, cookies []string, zae, tr
 			costs[p] = append(costs[p], float64((after-before).Microseconds())/float64(requests))
 		}
 	}
-	median := func(all []float64) float64 { return slices.Sorted(slices.Values(all))[len(all)/2] }
 	fmt.Printf("1 KiB responses to %d sessions in turn on %d connections, medians of %d rounds\n", len(cookies), connections, rounds)
 	const row = "  %-8s %6.0f requests/s, p99 %5.1f ms, %3.0f µs of CPU each\n"
 	fmt.Printf(row, "zae", median(rates[zae]), median(tails[zae]), median(costs[zae]))

@@ -58,7 +58,7 @@ func startZae(ctx context.Context, bed *testbed.Bed, binary, app string) (*proxy
 		return nil, err
 	}
 	for _, args := range [][]string{
-		{"patch", "zaddon", name, "--type=merge", "-p", `{"spec":{"route":{"mode":"Isolated"}}}`},
+		{"patch", "zaddon", name, "--type=merge", "-p", `{"spec":{"route":{"mode":"Isolated","passwords":true}}}`},
 		{"wait", "zaddon", name, "--for=jsonpath={.status.route.mode}=Isolated", "--timeout=5m"},
 	} {
 		if _, err := s.Kubectl(ctx, "", args...); err != nil {
@@ -138,7 +138,20 @@ func (p *proxy) signIn(ctx context.Context, token string) error {
 		return err
 	}
 	body := fmt.Appendf(nil, `{"addon":%q,"challenge":%q}`, p.addon, page.Query().Get("challenge"))
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+p.address+"/api/portal/sessions", bytes.NewReader(body))
+	var link struct{ URL string }
+	if err := p.post(ctx, "sessions", token, body, &link); err != nil {
+		return err
+	}
+	if _, err := get(strings.TrimPrefix(link.URL, "http://"+p.host), http.StatusFound); err != nil {
+		return err
+	}
+	_, err = get("/small", http.StatusOK)
+	return err
+}
+
+// post calls zae's API.
+func (p *proxy) post(ctx context.Context, path, token string, body []byte, into any) error {
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+p.address+"/api/portal/"+path, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}
@@ -148,15 +161,7 @@ func (p *proxy) signIn(ctx context.Context, token string) error {
 		return err
 	}
 	defer func() { _ = response.Body.Close() }()
-	var link struct{ URL string }
-	if err := json.NewDecoder(response.Body).Decode(&link); err != nil {
-		return err
-	}
-	if _, err := get(strings.TrimPrefix(link.URL, "http://"+p.host), http.StatusFound); err != nil {
-		return err
-	}
-	_, err = get("/small", http.StatusOK)
-	return err
+	return json.NewDecoder(response.Body).Decode(into)
 }
 
 // startTraefik routes the same host to app, with Traefik's defaults and its access log.

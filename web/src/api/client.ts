@@ -22,6 +22,9 @@ import type {
   KeptObjects,
   Logs,
   Me,
+  NewPassword,
+  PasswordRequest,
+  Passwords,
   PatchRequest,
   PatchServiceRequest,
   PatchUserRequest,
@@ -170,6 +173,11 @@ export class Api {
 
   /** Ends the sessions that other users left in this browser. */
   claimBrowser = (browser: string) => this.send({ method: 'PUT', path: `${root}/sessions/browser`, body: { browser } })
+
+  passwords = (signal?: AbortSignal) => this.read<Passwords>(`${root}/passwords`, signal)
+  createPassword = async (body: PasswordRequest) => readJson<NewPassword>(await this.send({ method: 'POST', path: `${root}/passwords`, body }))
+  revokePassword = (id: string) => this.send({ method: 'DELETE', path: withQuery(`${root}/passwords`, { id }) })
+  revokeUserPassword = (user: string, id: string) => this.send({ method: 'DELETE', path: withQuery(`${root}/users/${user}/passwords`, { id }) })
 
   users = (query: Record<string, string>, signal?: AbortSignal) => this.read<Users>(withQuery(`${root}/users`, query), signal)
   patchUser = (id: string, body: PatchUserRequest) => this.write<User>({ method: 'PATCH', path: `${root}/users/${id}`, body })

@@ -33,6 +33,7 @@ export function routeFacts(route: AddonRoute | undefined): Record<string, string
     'OpenID Connect callbacks': route.oidcCallbacks?.join(', '),
     'Public paths': route.publicPaths?.join(', '),
     'Sign-in paths': route.signInPaths?.join(', '),
+    Passwords: route.passwords ? 'Allowed for other clients' : undefined,
     'User header': route.userHeader,
     Groups: route.groups?.map(sanitize).join(', '),
     'Own clients': route.clients?.map(sanitize).join(', '),

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import type { AddonRoute, Change } from '../api/types'
 import { isIsolated, sameRoute } from '../flow/route'
-import { Card, Select, TextArea, TextInput } from '../ui'
+import { Card, Checkbox, Select, TextArea, TextInput } from '../ui'
 import { debounceMs } from './edit-buffer'
 import type { UnsavedTracker } from './unsaved'
 
@@ -22,6 +22,7 @@ interface Fields {
   access: string
   roles: string
   publicPaths: string
+  passwords: boolean
 }
 
 /** The CRD's pattern. */
@@ -32,11 +33,18 @@ function listOf(text: string, separator: RegExp): string[] | undefined {
   return items.length > 0 ? [...new Set(items)] : undefined
 }
 
-function parse({ mode, access, roles, publicPaths }: Fields, base: AddonRoute | undefined) {
+function parse({ mode, access, roles, publicPaths, passwords }: Fields, base: AddonRoute | undefined) {
   const route: AddonRoute =
     mode === 'Shared'
       ? { mode }
-      : { ...base, mode, access, roles: access === 'Roles' ? listOf(roles, /\n/) : undefined, publicPaths: listOf(publicPaths, /[\s,]/) }
+      : {
+          ...base,
+          mode,
+          access,
+          roles: access === 'Roles' ? listOf(roles, /\n/) : undefined,
+          publicPaths: listOf(publicPaths, /[\s,]/),
+          passwords: passwords || undefined,
+        }
   const invalid = route.publicPaths?.find((path) => !publicPath.test(path))
   const errors = {
     roles: route.access === 'Roles' && !route.roles ? 'Enter at least one role' : undefined,
@@ -55,6 +63,7 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
     access: from?.access ?? 'SignedIn',
     roles: from?.roles?.join('\n') ?? '',
     publicPaths: from?.publicPaths?.join(', ') ?? '',
+    passwords: from?.passwords ?? false,
   }
   const { route: edited, errors, valid } = parse(fields, from)
 
@@ -118,6 +127,12 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
               help="Prefixes that need no sign-in, for the application’s own API clients. Separate them with commas."
               error={errors.publicPaths}
               {...text('publicPaths')}
+            />
+            <Checkbox
+              label="Let users create passwords for clients such as Git"
+              checked={fields.passwords}
+              disabled={disabled}
+              onChange={(e) => finish({ ...fields, passwords: e.target.checked })}
             />
           </>
         ) : null}

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react'
+import { fireEvent, screen, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Tile } from '../api/types'
 import { pathOf } from '../router'
@@ -35,7 +35,7 @@ describe('the home page', () => {
     expect(work.getByRole('link').getAttribute('href')).toBe('/portal/app/notes/')
     expect(work.getByText('N')).toBeTruthy()
     expect(screen.queryByRole('link', { name: 'Settings' })).toBeNull()
-    expect(server.requests.map((r) => r.path).sort()).toEqual(['/me', '/tiles'])
+    expect(server.requests.map((r) => r.path).sort()).toEqual(['/me', '/passwords', '/tiles'])
   })
 
   it.each(['javascript:alert(1)', 'data:text/html,x', '//example.org', '/\\example.org', '/\t/example.org', 'notes', ''])(
@@ -54,6 +54,40 @@ describe('the home page', () => {
     await screen.findByText('No applications yet')
     expect((await screen.findByRole('link', { name: 'Settings' })).getAttribute('href')).toBe(pathOf({ page: 'list' }))
     expect(screen.queryAllByRole('link', { name: 'Add an addon' }).length).toBe(isViewer ? 0 : 1)
+  })
+
+  it('marks an application that is down', async () => {
+    server.tiles = [tile('notes', { down: true }), tile('wiki')]
+    visit(server, { page: 'home' })
+    expect((await screen.findByText('Not available')).closest('li')?.textContent).toContain('notes')
+  })
+
+  it('shows a new password once, and revokes one', async () => {
+    const passwords = [{ id: 'a1', addon: 'git', name: 'laptop', createdAt: '2026-01-01T00:00:00Z' }]
+    const addons = [{ name: 'git', title: 'Git', url: 'https://git.apps.example.org', help: 'Clone <b>it</b>.' }]
+    server.always('GET /passwords', () => json({ passwords, addons, lifetimeSeconds: 7_776_000 }))
+    server.once('POST /passwords', () => problem(503, 'busy', 'try later'))
+    server.once('POST /passwords', () => json({ id: 'b2', username: 'ada', password: 'zaepw_new' }))
+    server.once('DELETE /passwords', () => json({ revoked: 1 }))
+    visit(server, { page: 'home' })
+    await screen.findByText(/every 90 days/)
+    await click('Create a password')
+    fireEvent.change(screen.getByLabelText('Client'), { target: { value: 'phone' } })
+    await click('Create')
+    await screen.findByText('try later')
+    await click('Create')
+    await screen.findByDisplayValue('zaepw_new')
+    expect(screen.getByText('Clone <b>it</b>.')).toBeTruthy()
+    await click('Done')
+    expect(screen.queryByDisplayValue('zaepw_new')).toBeNull()
+    await click('Revoke laptop for git')
+    await click('Revoke')
+    await expect
+      .poll(() => server.writes().slice(1))
+      .toEqual([
+        ['POST /passwords', { addon: 'git', name: 'phone' }],
+        ['DELETE /passwords?id=a1', undefined],
+      ])
   })
 
   it('retries after an error', async () => {

@@ -7,10 +7,11 @@ import { openLink } from '../auth/addon-host'
 import { useFetch } from '../flow/watch'
 import { Link, usePage } from '../router'
 import { Layout } from '../shell'
-import { Button, Icon, Notice, useEvent } from '../ui'
+import { Badge, Button, Icon, Notice, useEvent } from '../ui'
 import { AppIcon } from '../ui/app-icon'
 import { capitalize, sanitize } from '../ui/text'
 import { Loaded } from './loaded'
+import { OwnPasswords } from './passwords'
 import './home.css'
 
 /** Why a user was redirected here from the settings, and the address that they requested. */
@@ -30,9 +31,11 @@ interface Props {
 /** Shows any signed-in user the tiles that they may open. */
 export default function HomePage({ api, userName, denied, onSignOut, onSwitchUser }: Props) {
   const tiles = useFetch(api.tiles)
+  const passwords = useFetch(api.passwords)
   const { doc: me, reload: reloadMe } = useFetch(api.me)
   const reload = () => {
     tiles.reload()
+    passwords.reload()
     reloadMe()
   }
   useEvent(window, signedInAgain, reload)
@@ -76,6 +79,7 @@ export default function HomePage({ api, userName, denied, onSignOut, onSwitchUse
         </Notice>
       ) : null}
       <Loaded from={{ ...tiles, reload }}>{(doc) => (doc.tiles.length === 0 ? <Empty isAdmin={me?.isAdmin === true} /> : <Spaces tiles={doc.tiles} />)}</Loaded>
+      <OwnPasswords api={api} from={passwords} />
     </Layout>
   )
 }
@@ -139,6 +143,11 @@ function TileCard({ tile }: { tile: Tile }) {
         <p id={description} className={href ? 'small soft' : 'small warn-text'}>
           {href ? sanitize(tile.description ?? '') : 'This tile has an invalid address'}
         </p>
+        {tile.down ? (
+          <Badge plain tone="warn">
+            Not available
+          </Badge>
+        ) : null}
       </div>
     </li>
   )

@@ -7,6 +7,7 @@ import { Ago, Badge, Button, Card, Checkbox, Dialog, Facts, Notice, Table, TextI
 import { capitalize, sanitize } from '../ui/text'
 import { ErrorNotice, PageHeader } from './common'
 import { Loaded } from './loaded'
+import { PasswordTable } from './passwords'
 
 const pageSize = 50
 const tones: Record<string, Tone> = { active: 'good', blocked: 'bad', 'needs-name': 'warn' }
@@ -49,6 +50,7 @@ function People({ search }: { search: string }) {
     Email: (user: User) => sanitize(user.email ?? '–'),
     Status: statusOf,
     Sessions: (user: User) => user.sessions.length,
+    Passwords: (user: User) => user.passwords?.length ?? 0,
     Verified: (user: User) => (user.verifiedAt ? <Ago at={user.verifiedAt} now={now} /> : '–'),
     Actions: (user: User) => (
       <Button small aria-label={`Manage ${labelOf(user)}`} onClick={() => setManaged(user)}>
@@ -125,6 +127,11 @@ function PersonDialog({ user, onChanged, onClose }: { user: User; onChanged: () 
         }}
       />
       {user.sessions.length > 0 ? <Table label="Sessions" rows={user.sessions} rowKey={(session) => session.id} columns={columns} /> : null}
+      <PasswordTable
+        passwords={user.passwords ?? []}
+        busy={busy}
+        onRevoke={({ id }) => change(api.revokeUserPassword(user.id, id), `A password of ${label} was revoked`)}
+      />
       <TextInput
         label="Name in applications"
         value={name}

@@ -198,6 +198,8 @@ export class FakeServer {
         return json(this.list())
       case 'GET /me':
         return json({ isAdmin: !this.isViewer, isViewer: this.isViewer })
+      case 'GET /passwords':
+        return json({ passwords: [], addons: [], lifetimeSeconds: 7_776_000 })
       case 'GET /tiles':
         return json({ tiles: this.tiles })
       case 'DELETE /sessions':
