@@ -1,5 +1,54 @@
 components:
   schemas:
+    Account:
+      description: Account is a user of the bundled provider.
+      properties:
+        email:
+          type: string
+        name:
+          type: string
+        removed:
+          type: boolean
+        roles:
+          items:
+            type: string
+          type: array
+      required:
+      - email
+      - name
+      - roles
+      type: object
+    AccountChange:
+      additionalProperties: false
+      description: AccountChange is the body of POST /api/portal/account-changes.
+      properties:
+        action:
+          description: One of add, remove, set-roles and reset-password.
+          type: string
+        name:
+          description: For add. Defaults to the part of the email address before the
+            @.
+          type: string
+        passwordHash:
+          description: For add and reset-password. The bcrypt hash of a random password,
+            with a cost of 10.
+          type: string
+        returning:
+          description: For add. Confirms that a removed user returns, and gets their
+            accounts in applications again.
+          type: boolean
+        roles:
+          description: For add and set-roles. Replaces all roles.
+          items:
+            type: string
+          type: array
+        user:
+          description: The email address or, except for add, the user's name or ID.
+          type: string
+      required:
+      - action
+      - user
+      type: object
     Addon:
       description: Addon is an entry in the addon list.
       properties:
@@ -4758,7 +4807,7 @@ components:
             $ref: '#/components/schemas/UserSession'
           type: array
         status:
-          description: One of active, new, needs-name, blocked and former-provider.
+          description: One of active, new, needs-name, blocked, removed and former-provider.
           type: string
         subject:
           type: string
@@ -5008,6 +5057,230 @@ info:
   version: "1"
 openapi: 3.1.0
 paths:
+  /api/portal/account-changes:
+    post:
+      operationId: changeAccount
+      parameters:
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/AccountChange'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Account'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - conflict
+                    - in-flight
+                    - name-taken
+                  status:
+                    const: 409
+          description: 'conflict: modified concurrently; in-flight: request in flight;
+            name-taken: name taken'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Add or remove a user of the bundled provider, or replace their roles
+        or password.
+      x-access: an admin's token
   /api/portal/addon-backups/backup:
     post:
       description: The result is the task's status.backup.

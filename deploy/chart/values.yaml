@@ -148,6 +148,24 @@ templates:
   extraArgs: []
   extraEnv: []
 
+# The bundled provider, served at the URL in issuer; see docs/reference/bundled-provider.md.
+dex:
+  enabled: false
+  # zae install adds this admin if there is no user yet.
+  adminEmail: ""
+  # Dex's connectors, each with type, id, name and config. Write a secret as $KEY.
+  connectors: []
+  # The Secret with those keys.
+  connectorSecret: ""
+  # The Secret with the certificate for the issuer's host. The default is ingress.tlsSecret.
+  tlsSecret: ""
+  # zae install turns this off if another Dex has created them.
+  createCRDs: true
+  image: ghcr.io/dexidp/dex:v2.45.1
+  resources:
+    requests: {cpu: 10m, memory: 32Mi}
+    limits: {memory: 256Mi}
+
 # Each value sets the zae serve-api flag of the same name. An empty value keeps the flag's default. See docs/operate/providers.md.
 signIn:
   scopes: []

@@ -16,6 +16,7 @@ const (
 	UserNew            = "new"
 	UserNeedsName      = "needs-name"
 	UserBlocked        = "blocked"
+	UserRemoved        = "removed"
 	UserFormerProvider = "former-provider"
 )
 
@@ -32,7 +33,7 @@ type User struct {
 	Subject string `json:"subject"`
 	// The name that applications see. It is absent until the user first opens one.
 	Name string `json:"name,omitempty"`
-	// One of active, new, needs-name, blocked and former-provider.
+	// One of active, new, needs-name, blocked, removed and former-provider.
 	Status string `json:"status"`
 	// The user name in the newest token.
 	ProviderName string   `json:"providerName,omitempty"`

@@ -241,6 +241,7 @@ responds GET /users/dev.ops@example.org user.json
 responds GET /users/5d41402abc4b2a76b971 user.json
 responds PATCH /users/5d41402abc4b2a76b971 user.json
 responds POST /user-migrations migration.json
+responds POST /account-changes none.json
 ADDON
 `
 

@@ -11,6 +11,7 @@ import (
 func TestKubeconfigCommands_RefuseURL(t *testing.T) {
 	required := map[string]string{
 		"template status": "a", "template approve": "a", "template diff": "-f -",
+		"user add": "a", "user remove": "a --yes", "user set-roles": "a b", "user reset-password": "a",
 		"extension install": "argocd", "extension uninstall": "argocd", "serve-api": "--issuer https://id.invalid",
 	}
 	for _, c := range allCommands(t) {

@@ -26,6 +26,11 @@ func (c *Client) PatchUser(ctx context.Context, user string, body apitype.PatchU
 	return call[apitype.User](ctx, c, request{method: http.MethodPatch, path: userPath(user), body: body})
 }
 
+// ChangeAccount changes a user of the bundled provider.
+func (c *Client) ChangeAccount(ctx context.Context, body apitype.AccountChange) (*Response[apitype.Account], error) {
+	return call[apitype.Account](ctx, c, request{method: http.MethodPost, path: apitype.PathAccountChanges, body: body})
+}
+
 // EndUserSessions ends one session of a user, or all if session is nil.
 func (c *Client) EndUserSessions(ctx context.Context, user string, session *string) (*Response[apitype.SessionsEnded], error) {
 	query := setParameters(map[string]any{"session": session})

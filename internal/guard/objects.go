@@ -91,6 +91,8 @@ func noWellKnownName(s *scope, o *object) []hit {
 		return reservedFor("Kubernetes")
 	case o.id.Kind == kindService && shadowsAPIServer().MatchString(name):
 		return reservedFor("Kubernetes: its service links would overwrite KUBERNETES_* variables")
+	case name == "zae-dex", strings.HasPrefix(name, "zae-dex-"):
+		return reservedFor("the bundled identity provider")
 	case o.id.Kind == kindService && name == "localhost":
 		return reservedFor("the loopback address")
 	case o.id.Kind == kindClaim && name == s.MediaClaim:

@@ -21,9 +21,12 @@ func (s *Server) instrument(next http.Handler) http.Handler {
 		start := s.o.Now()
 		o := &httpx.Recorder{ResponseWriter: w}
 		handler, end := next, func(string, int) {}
-		if s.proxy.HandlesHost(r) { // the response is the application's own, so zae adds no headers
+		switch {
+		case s.dex.handles(r): // first, so that no addon can have its origin
+			handler = s.dex
+		case s.proxy.HandlesHost(r): // the response is the application's own, so zae adds no headers
 			handler = http.HandlerFunc(s.proxy.ServeHost)
-		} else {
+		default:
 			r, end = s.startTrace(w, r)
 			httpx.SetSecurityHeaders(w.Header(), s.proxy.Origin)
 		}

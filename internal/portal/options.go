@@ -49,6 +49,8 @@ type Options struct {
 	// Store is the database. The caller closes it after Run returns.
 	Store store.Store
 	Auth  auth.Config
+	// Dex is the in-cluster URL of the bundled provider, if that is the issuer.
+	Dex string
 	// Page holds the settings page from web.Files, or nil if the binary was built without it.
 	Page fs.FS
 	// WebClient is the settings page's OAuth client. Default zaentrum-web.

@@ -58,6 +58,8 @@ type Server struct {
 	sessions     *sessions.Service
 	identity     *identity.Issuer
 	proxy        *proxy.Proxy
+	dex          *dexHost
+	watchDex     func(context.Context)
 	page         *page
 	handler      http.Handler
 	wasReady     atomic.Bool
@@ -79,6 +81,12 @@ func New(o Options) (*Server, error) {
 	origin, err := s.trustPublicOrigin()
 	if err != nil {
 		return nil, err
+	}
+	if o.Dex != "" {
+		if s.dex, err = newDexHost(o); err != nil {
+			return nil, err
+		}
+		o.Auth.Transport = s.dex
 	}
 	if s.auth, err = auth.New(o.Auth, o.Now, o.Tracing); err != nil {
 		return nil, err
@@ -123,6 +131,10 @@ func New(o Options) (*Server, error) {
 	})
 	if o.Apps.Enabled() {
 		s.auth.Observe = s.people.Observe
+	}
+	if s.dex != nil {
+		s.watchDex = s.people.UseDex()
+		s.auth.CurrentGroups = s.people.CurrentGroups
 	}
 	s.sessions = sessions.New(sessions.Options{
 		People: s.people, Audit: s.audit,
@@ -186,6 +198,9 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 	if s.o.Apps.Enabled() {
 		group.Go(func() { s.people.Run(watching) })
 		group.Go(func() { s.proxy.Preload(ctx) })
+	}
+	if s.dex != nil {
+		group.Go(func() { s.watchDex(watching) })
 	}
 	atomicInstalls := &atomicinstall.Controller{Addons: s.addons, Audit: s.audit}
 	group.Go(func() { atomicInstalls.Run(ctx, watch) })

@@ -34,6 +34,11 @@ func (s *Server) userRoutes() []route {
 			method: "POST", path: apitype.PathUserMigrations, id: "migrateUsers",
 			summary: "Let the users of the current provider inherit the names and blocks of former providers' users.",
 		}, s.people.Migrate),
+		userEndpoint(s, route{
+			method: "POST", path: apitype.PathAccountChanges, id: "changeAccount",
+			summary: "Add or remove a user of the bundled provider, or replace their roles or password.",
+			codes:   []fault.Code{fault.NameTaken, fault.Conflict, fault.Refused, fault.Unavailable},
+		}, s.people.ChangeAccount),
 	}
 }
 

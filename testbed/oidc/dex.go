@@ -11,7 +11,7 @@ import (
 // Dex makes the provider a fake of Dex 2.45 with static users, written from its source:
 //
 //   - Redirect URIs match exactly, port included. A client without any may use loopback URIs and the device flow.
-//   - Access tokens are ID tokens, without azp, client_id or preferred_username. Claims depend on the scopes.
+//   - Access tokens are ID tokens, without azp or client_id. Claims depend on the scopes.
 //   - A refresh token needs offline_access, and each user has one per client.
 //   - There is no revocation, logout or client credentials grant, and CORS is a server-wide setting.
 type Dex struct {
@@ -45,8 +45,11 @@ func dexClaims(s *session, all map[string]any) map[string]any {
 		switch scope {
 		case zoidc.ScopeProfile:
 			claims["name"] = s.user.Name
+			if s.user.Username != "" {
+				claims["preferred_username"] = s.user.Username
+			}
 		case zoidc.ScopeEmail:
-			claims["email"] = s.user.Email
+			claims["email"], claims["email_verified"] = s.user.Email, true
 		case "groups":
 			claims["groups"] = s.user.Roles
 		}

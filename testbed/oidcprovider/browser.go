@@ -30,6 +30,11 @@ var (
 // SignIn opens an authorization or device verification URL and submits the first form of each page as user, until a page
 // has none. It works with any provider whose pages need no script. transport may be nil.
 func SignIn(ctx context.Context, transport http.RoundTripper, address, user string) error {
+	return SignInWithPassword(ctx, transport, address, user, Password)
+}
+
+// SignInWithPassword is SignIn with another password.
+func SignInWithPassword(ctx context.Context, transport http.RoundTripper, address, user, password string) error {
 	const maxPages = 8
 	jar, _ := cookiejar.New(nil) // cannot fail without options
 	client := &http.Client{Transport: transport, Jar: jar}
@@ -64,7 +69,7 @@ func SignIn(ctx context.Context, transport http.RoundTripper, address, user stri
 			fields.Set(attribute(input, "name"), attribute(input, "value"))
 		}
 		fields.Set("login", user)
-		fields.Set("password", Password)
+		fields.Set("password", password)
 	}
 	return errors.New("the provider keeps showing forms")
 }
@@ -72,6 +77,8 @@ func SignIn(ctx context.Context, transport http.RoundTripper, address, user stri
 // Visit describes a visit to the settings page.
 type Visit struct {
 	PortalURL, User string
+	// Password defaults to the constant of that name.
+	Password string
 	// ApplicationURL is optionally opened afterwards.
 	ApplicationURL string
 	// Enter optionally runs the browser in another network.
@@ -87,7 +94,7 @@ func VisitPage(ctx context.Context, v Visit) (string, error) {
 	}
 	root := testbed.Root()
 	output, err := exec.CommandContext(ctx, cmp.Or(v.Enter, "env"), "node", filepath.Join(root, "testbed/oidcprovider/page.mjs"),
-		filepath.Join(root, "web"), chromium, v.PortalURL, v.User, v.ApplicationURL).CombinedOutput()
+		filepath.Join(root, "web"), chromium, v.PortalURL, v.User, v.ApplicationURL, cmp.Or(v.Password, Password)).CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("the browser failed: %w\n%s", err, output)
 	}

@@ -2,7 +2,7 @@
 // opens the optional application URL, and prints that page's text too.
 import { createRequire } from 'node:module'
 
-const [web, executablePath, url, user, application] = process.argv.slice(2)
+const [web, executablePath, url, user, application, password] = process.argv.slice(2)
 const { chromium } = createRequire(`${web}/`)('playwright-core')
 const args = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
 const browser = await chromium.launch({ executablePath, args, timeout: 120_000 })
@@ -23,7 +23,7 @@ try {
     if (!(await form.isVisible())) break
     if (await page.locator('[name=login]').isVisible()) {
       await page.fill('[name=login]', user)
-      await page.fill('[name=password]', 'password')
+      await page.fill('[name=password]', password)
     }
     await Promise.all([page.waitForEvent('framenavigated'), form.locator('[type=submit]').click()])
   }

@@ -109,6 +109,13 @@ securityContext:
   prefixes: [/]
   exact: []
 {{- end }}
+{{- if (.Values.dex).enabled }}
+- name: zae-dex
+  host: {{ (include "zae.issuer" . | urlParse).hostname | quote }}
+  tlsSecret: {{ .Values.dex.tlsSecret | default .Values.ingress.tlsSecret | quote }}
+  prefixes: [/]
+  exact: []
+{{- end }}
 {{- end }}
 
 {{/* The operator's flags for addon backups, as a YAML list. */}}

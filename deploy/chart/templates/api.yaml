@@ -85,12 +85,15 @@ subjects:
   (print "--public-origin=" (include "zae.url" .))
   (print "--database=" (include "zae.database" .))
   "--metrics-addr=:9090" }}
-{{- range $key, $value := .Values.signIn }}
+{{- range $key, $value := include "zae.signIn" . | fromYaml }}
 {{- if $value }}
 {{- $args = append $args (printf "--%s=%s" (kebabcase $key) (join "," $value)) }}
 {{- end }}
 {{- end }}
 {{- $args = include "zae.appsArgs" . | fromYamlArray | concat $args }}
+{{- if (.Values.dex).enabled }}
+{{- $args = append $args (printf "--dex=http://zae-dex.%s.svc" .Release.Namespace) }}
+{{- end }}
 {{- with .Values.apps.sessionLifetime }}
 {{- $args = append $args (print "--session-lifetime=" (include "zae.duration" .)) }}
 {{- end }}

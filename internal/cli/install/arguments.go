@@ -70,7 +70,7 @@ var valueByFlag = map[string]string{
 	"--update-interval": "catalog.updateInterval", "--public-origin": "url", "--issuer": "issuer", "--apps-url": "apps.domain",
 	"--password-lifetime": "apps.passwordLifetime",
 	"--session-lifetime":  "apps.sessionLifetime", "--trusted-proxy": "api.trustedProxies", "--fetch-proxy": "fetchProxy.url",
-	"--backup-max-downtime": "addonBackups.maxDowntime",
+	"--backup-max-downtime": "addonBackups.maxDowntime", "--dex": "dex.enabled",
 }
 
 // valuePath returns the path of the value that produced an argument, or else the flag.

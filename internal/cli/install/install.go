@@ -139,5 +139,8 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 		}
 	}
 	helmcmd.PrintNotes(a.Err, in.desired.Notes)
+	if err := in.createFirstAdmin(ctx, a, o); err != nil {
+		return err
+	}
 	return o.PrintResult(a, in.Release, releaseName, plan, result)
 }

@@ -52,6 +52,9 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	if err := in.skipExistingPlatform(ctx); err != nil {
 		return nil, cmdutil.KubeError(err)
 	}
+	if err := in.prepareDex(ctx, o); err != nil {
+		return nil, err
+	}
 	if in.desired, in.omittedCRDs, err = render(ctx, in.spec); err != nil {
 		return nil, err
 	}

@@ -167,7 +167,7 @@ func (p *preflight) checkImage(ctx context.Context) error {
 
 func (p *preflight) checkIssuer(ctx context.Context) error {
 	issuer, _ := p.spec.Values["issuer"].(string)
-	if p.options.skipIssuer || !deploys(p.desired, apiName) {
+	if p.options.skipIssuer || !deploys(p.desired, apiName) || field(p.spec.Values, "dex.enabled") == true {
 		return nil
 	}
 	transport, err := trustingTransport(p.spec.Values)

@@ -101,6 +101,7 @@ func externalReferences(objects manifest.Set) (ids []manifest.ID) {
 			add(kindPVC, pod["volumes"], "persistentVolumeClaim.claimName")
 			for _, container := range object.Items(pod["containers"]) {
 				add("Secret", container["env"], "valueFrom.secretKeyRef.name")
+				add("Secret", container["envFrom"], "secretRef.name")
 			}
 		}
 	}

@@ -20,14 +20,16 @@ func New(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:        "user COMMAND",
 		SuggestFor: []string{"people"},
-		Short:      "see and end people's access to applications",
+		Short:      "manage people and their access to applications",
 		Long: `List the people who have signed in to the zae server, end their sessions, block them, and choose
-the names that applications see. Accounts and roles are managed at the identity provider.
+the names that applications see. With the bundled provider, also manage accounts, roles and
+passwords; those commands can use your kubeconfig instead.
 
 USER is a name, an email address, a subject, or the ID that zae user list shows.`,
 		Example: "  zae user list\n  zae user block dev",
 	})
 	cmd.AddCommand(newList(a), newShow(a), newSignOut(a), newRevoke(a), newBlock(a), newUnblock(a), newSetName(a), newMigrate(a))
+	cmd.AddCommand(newAccountCommands(a)...)
 	return cmd
 }
 

@@ -92,13 +92,18 @@ func algorithmNames() (names []string) {
 	return names
 }
 
+// ErrRevoked is for CurrentGroups to return.
+var ErrRevoked = invalidToken("the user's password was reset, or the user was removed")
+
 // Authenticator identifies and authorizes callers.
 type Authenticator struct {
 	Config Config
 	// Observe optionally sees the user of each valid token on the portal's origin, and can refuse them. trusted is set
 	// for the tokens that Identify accepts.
 	Observe func(ctx context.Context, user *User, trusted bool) error
-	issuer  *issuer
+	// CurrentGroups optionally replaces the claim groups of each token, or refuses the token.
+	CurrentGroups func(subject string, groups []string) ([]string, error)
+	issuer        *issuer
 }
 
 // New validates the configuration. It does not contact the issuer.
@@ -201,6 +206,11 @@ func (a *Authenticator) verifyToken(ctx context.Context, r *http.Request) (Calle
 	}
 	if accessToken != "" {
 		if err := a.issuer.addUserInfo(ctx, claims, accessToken); err != nil {
+			return Caller{}, nil, err
+		}
+	}
+	if a.CurrentGroups != nil {
+		if claims["groups"], err = a.CurrentGroups(token.Subject, stringsAt(claims, "groups")); err != nil {
 			return Caller{}, nil, err
 		}
 	}
@@ -318,6 +328,9 @@ func claimAt(claims map[string]any, path string) any {
 
 func stringsAt(claims map[string]any, path string) (all []string) {
 	at := claimAt(claims, path)
+	if current, ok := at.([]string); ok { // from CurrentGroups
+		return current
+	}
 	list, ok := at.([]any)
 	if !ok {
 		list = []any{at}

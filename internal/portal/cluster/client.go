@@ -43,7 +43,7 @@ type Client struct {
 
 // CheckNotReserved rejects the name of a platform Service. field labels the name in the error message.
 func (c *Client) CheckNotReserved(field, name string) error {
-	if name == "zae-api" || slices.Contains(c.PlatformServices, name) { // zae-api is zae's own Service
+	if name == "zae-api" || name == "zae-dex" || slices.Contains(c.PlatformServices, name) { // the first two are zae's own
 		return fault.New(fault.NameTaken, "%s %s is a platform service", field, name)
 	}
 	return nil

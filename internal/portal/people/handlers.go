@@ -38,6 +38,7 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
 	if err != nil {
 		return out, err
 	}
+	s.recordAccounts(c.Ctx)
 	users, err := s.Store.SearchUsers(c.Ctx, httpx.Sanitize(query.Get("search")), int(offset), int(limit)+1)
 	if err != nil {
 		return out, err
@@ -77,6 +78,7 @@ func label(u *store.User) string { return httpx.Sanitize(cmp.Or(u.Name, u.Claims
 
 // find returns the user with this ID or name, or else the only one with this subject, email address or name at the provider.
 func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
+	s.recordAccounts(ctx)
 	for _, lookup := range []func(context.Context, string) (*store.User, error){s.Store.User, s.Store.UserByName} {
 		if user, err := lookup(ctx, ref); err != nil || (user != nil && user.Issuer != "") {
 			return user, err
@@ -100,6 +102,10 @@ func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
 }
 
 func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, error) {
+	removed, err := s.overlayAccount(u)
+	if err != nil {
+		return apitype.User{}, err
+	}
 	out := apitype.User{
 		ID: u.ID(), Issuer: u.Issuer, Subject: u.Subject, Name: u.Name, ProviderName: u.Claims.Username, FullName: u.Claims.Name,
 		Email: u.Claims.Email, Roles: u.Claims.Roles, VerifiedAt: optionalTime(u.Claims.Issued), Sessions: []apitype.UserSession{},
@@ -118,7 +124,9 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	if out.Passwords, err = s.Passwords(ctx, out.ID); err != nil {
 		return out, err
 	}
-	out.Status, err = s.status(ctx, u)
+	if out.Status, err = s.status(ctx, u); removed {
+		out.Status = apitype.UserRemoved
+	}
 	return out, err
 }
 

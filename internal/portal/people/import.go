@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/access"
 	"zaentrum.io/zae/internal/portal/store"
@@ -64,7 +65,7 @@ func (s *Service) importAll(ctx context.Context, retry bool) {
 	}
 	addons, changed := map[types.UID]*v1alpha1.ZaentrumAddon{}, !s.imports.started.Load()
 	for _, addon := range s.Cluster.AllCached() {
-		if access.Isolated(addon) {
+		if access.Isolated(addon) || s.dex != nil { // shared addons need Dex's users too
 			addons[addon.UID] = addon
 			changed = changed || s.imports.misses(addon)
 		}
@@ -118,20 +119,30 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 		seen[account] = true
 	}
 	byAssigned := map[bool][]store.Account{}
+	var bundled []dex.Account
 	for _, data := range source.BinaryData {
-		accounts, err := decodeAccounts(data)
+		entries, err := decodeAccounts(data)
 		if err != nil {
 			return "", fmt.Errorf("ConfigMap %s is damaged; delete it to continue without it: %w", name, err)
 		}
-		for _, account := range accounts {
-			if !seen[account] {
+		for _, entry := range entries {
+			if entry.Dex != nil {
+				bundled = append(bundled, *entry.Dex)
+			} else if account := entry.Account; !seen[account] {
 				seen[account] = true
 				byAssigned[account.Assigned] = append(byAssigned[account.Assigned], account)
 			}
 		}
 	}
 	// Admins' decisions come first, because they can free a name.
-	return source.ResourceVersion, s.updateEach(ctx, slices.Concat(byAssigned[true], byAssigned[false]), mergeAccount)
+	err = s.updateEach(ctx, slices.Concat(byAssigned[true], byAssigned[false]), mergeAccount)
+	// Accounts follow their blocks. The mirror is only a copy of Dex's storage, so it restores none.
+	if err == nil && s.dex != nil && name == restoredName {
+		ctx, cancel := context.WithTimeout(ctx, clusterTimeout) // the next attempt continues with the rest
+		defer cancel()
+		err = s.dex.Restore(ctx, bundled)
+	}
+	return source.ResourceVersion, err
 }
 
 // LinkSessions creates the records for sessions that an earlier release stored, with the names that those sessions had.

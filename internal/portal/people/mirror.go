@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/store"
 )
@@ -44,6 +45,7 @@ type mirrorState struct {
 func (s *Service) Run(ctx context.Context) {
 	var due time.Time
 	for running := true; running; running = async.Sleep(ctx, syncInterval) {
+		s.recordAccounts(ctx)
 		s.importAll(ctx, true)
 		if !s.imports.started.Load() { // the mirror may hold more than the database
 			continue
@@ -80,7 +82,7 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	accounts, err := s.Store.Accounts(ctx)
+	accounts, err := s.mirrorEntries(ctx)
 	if err != nil || len(accounts) == 0 {
 		return err
 	}
@@ -101,14 +103,35 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	return nil
 }
 
-func encodeAccounts(accounts []store.Account) ([]byte, error) {
+// mirrorEntry is either a user's name and block, or their account at the bundled provider.
+type mirrorEntry struct {
+	store.Account
+	Dex *dex.Account `json:"dex,omitempty"`
+}
+
+func (s *Service) mirrorEntries(ctx context.Context) (entries []mirrorEntry, _ error) {
+	bundled, err := s.dexAccounts()
+	if err != nil {
+		return nil, err
+	}
+	for _, account := range bundled {
+		entries = append(entries, mirrorEntry{Dex: &account})
+	}
+	accounts, err := s.Store.Accounts(ctx)
+	for _, account := range accounts {
+		entries = append(entries, mirrorEntry{Account: account})
+	}
+	return entries, err
+}
+
+func encodeAccounts(accounts []mirrorEntry) ([]byte, error) {
 	var data bytes.Buffer
 	w := gzip.NewWriter(&data)
 	err := errors.Join(json.NewEncoder(w).Encode(accounts), w.Close())
 	return data.Bytes(), err
 }
 
-func decodeAccounts(data []byte) (accounts []store.Account, _ error) {
+func decodeAccounts(data []byte) (accounts []mirrorEntry, _ error) {
 	r, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return nil, err

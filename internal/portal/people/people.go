@@ -48,6 +48,7 @@ type Service struct {
 	roleClients memo.Fallback[[]string]
 	imports     importState
 	mirror      mirrorState
+	dex         *bundledDex // nil with another provider
 }
 
 // record is a stored user, together with what applications learn about them.
@@ -69,6 +70,9 @@ func (s *Service) record(ctx context.Context, id string) (*record, error) {
 	return s.records.Get(ctx, id, func(ctx context.Context) (*record, error) {
 		user, err := s.Store.User(ctx, id)
 		if user == nil {
+			return nil, err
+		}
+		if _, err := s.overlayAccount(user); err != nil {
 			return nil, err
 		}
 		found := &record{User: user, identity: auth.User{ID: id, Subject: user.Subject, Claims: user.Claims, Revision: user.Revision}}
@@ -153,6 +157,9 @@ func (s *Service) Observe(ctx context.Context, token *auth.User, trusted bool) e
 
 // recordToken creates or updates the record of a token's user. It writes only if the token adds something.
 func (s *Service) recordToken(ctx context.Context, token *auth.User, needsName bool) error {
+	if err := s.recordAccount(ctx, token.Subject); err != nil { // before the token starts a session
+		return err
+	}
 	found, err := s.record(ctx, token.ID)
 	if err != nil {
 		return err
@@ -172,6 +179,7 @@ func (s *Service) recordToken(ctx context.Context, token *auth.User, needsName b
 		}
 		tx.stale = append(tx.stale, token.ID) // another replica may have made the change
 		if supersedes(claims, user.Claims) {
+			claims.Stamp = user.Claims.Stamp
 			user.Claims = claims
 			if err := tx.Put(ctx, user); err != nil {
 				return err

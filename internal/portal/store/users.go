@@ -46,6 +46,8 @@ type Claims struct {
 	Groups []string `json:"groups,omitempty"`
 	// Issued is when the provider vouched for these claims.
 	Issued time.Time `json:"issued,omitzero"`
+	// Stamp identifies the password at the bundled provider with which the user's sessions were started.
+	Stamp int64 `json:"stamp,omitempty"`
 }
 
 // User is the record of one subject of one issuer. A record without an issuer only reserves a name.

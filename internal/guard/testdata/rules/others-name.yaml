@@ -8,6 +8,15 @@ pass:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: pull}}
   - {apiVersion: v1, kind: ServiceAccount, metadata: {name: kubernetes}}
 fail:
+- case: the bundled provider's names
+  objects:
+  - {apiVersion: v1, kind: ServiceAccount, metadata: {name: zae-dex}}
+  - {apiVersion: v1, kind: ConfigMap, metadata: {name: zae-dex}}
+  - {apiVersion: v1, kind: Secret, metadata: {name: zae-dex-connectors}}
+  want:
+  - "ServiceAccount/zae-dex: name is reserved for the bundled identity provider (metadata.name)"
+  - "ConfigMap/zae-dex: name is reserved for the bundled identity provider (metadata.name)"
+  - "Secret/zae-dex-connectors: name is reserved for the bundled identity provider (metadata.name)"
 - case: service links that shadow the API server
   objects:
   - {apiVersion: v1, kind: Service, metadata: {name: kubernetes-service}}

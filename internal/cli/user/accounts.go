@@ -1,0 +1,156 @@
+package user
+
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	kube "sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/dex"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// accountOptions are the options of the commands that change a user of the bundled provider.
+type accountOptions struct {
+	confirmation
+	change    apitype.AccountChange
+	direct    bool
+	kube      cmdutil.KubeFlags
+	namespace string
+}
+
+func newAccountCommands(a *cmdutil.App) []*cobra.Command {
+	var o accountOptions
+	add := &cobra.Command{
+		Use:     "add EMAIL",
+		Aliases: []string{"create"},
+		Short:   "add a user to the bundled provider",
+		Long:    "Add a user to the bundled provider, and print their generated password once.",
+		Example: "  zae user add dev@example.org\n  zae user add ops@example.org --role zaentrum-admin",
+		Args:    cmdutil.ExactArgs("EMAIL"),
+	}
+	add.Flags().StringVar(&o.change.Name, "name", "", "`NAME` that applications see (default: the part before the @)")
+	add.Flags().StringSliceVar(&o.change.Roles, "role", nil, "assign this `ROLE`; repeatable")
+	add.Flags().BoolVar(&o.change.Returning, "returning", false, "add a removed user again, with their accounts in applications")
+	commands := []*cobra.Command{add, {
+		Use:     "remove USER",
+		Aliases: []string{"delete", "rm"},
+		Short:   "remove a user of the bundled provider",
+		Long: `Remove a user of the bundled provider, and end their sessions and tokens. Their name and email
+address stay reserved, because applications keep their accounts.`,
+		Example: "  zae user remove dev --yes",
+		Args:    cmdutil.ExactArgs("USER"),
+	}, {
+		Use:     "set-roles USER ROLES",
+		Short:   "replace the roles of a user of the bundled provider",
+		Long:    `Replace a user's roles with a comma-separated list, or with "" for none. Their sessions and tokens` + "\nget the new roles at once.",
+		Example: "  zae user set-roles dev family,zaentrum-admin",
+		Args:    cmdutil.ExactArgs("USER", "ROLES"),
+	}, {
+		Use:   "reset-password USER",
+		Short: "generate a new password at the bundled provider",
+		Long: `Print a new password once, and end the user's sessions and tokens. If no admin can sign in, pass
+--direct to use your kubeconfig.`,
+		Example: "  zae user reset-password dev",
+		Args:    cmdutil.ExactArgs("USER"),
+	}}
+	for _, cmd := range commands {
+		flags := cmd.Flags()
+		if cmd.Name() == apitype.AccountRemove {
+			o.register(cmd)
+		} else {
+			o.output.Register(flags, "json", "yaml", "table") // -o name would lose the password
+			cmdutil.AcceptYes(cmd)
+		}
+		o.kube.Register(flags)
+		flags.BoolVar(&o.direct, "direct", false, "use your kubeconfig instead of the zae server")
+		flags.StringVarP(&o.namespace, "namespace", "n", "zaentrum", "`NAMESPACE` of zae, for --direct")
+		cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
+			o.direct = o.direct || flags.Changed("kubeconfig") || flags.Changed("context") || flags.Changed("namespace")
+			o.change.Action, o.change.User = cmd.Name(), args[0]
+			if len(args) > 1 && args[1] != "" {
+				o.change.Roles = strings.Split(args[1], ",")
+			}
+			return o.run(ctx, a)
+		})
+	}
+	return commands
+}
+
+func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
+	if o.change.Action == apitype.AccountRemove && !o.yes {
+		if err := a.RequireConfirmable(false); err != nil {
+			return err
+		}
+		if err := a.Confirm(ctx, "Remove "+o.change.User+" and end their access?"); err != nil {
+			return err
+		}
+	}
+	var result struct {
+		apitype.Account
+		Password string `json:"password,omitempty"`
+	}
+	if dex.SetsPassword(o.change.Action) {
+		result.Password, o.change.PasswordHash = dex.NewPassword()
+	}
+	apply := o.applyThroughServer
+	if o.direct {
+		apply = o.applyDirectly
+	}
+	if result.Account, err = apply(ctx, a); err != nil {
+		return err
+	}
+	return a.Print(o.output, result, []string{result.Email}, func() {
+		if result.Removed {
+			a.Out.Printf("%s is removed\n", result.Email)
+			return
+		}
+		a.Out.Printf("name:     %s\nroles:    %s\n", result.Name, ui.OrDash(strings.Join(result.Roles, ", ")))
+		if result.Password != "" {
+			PrintCredentials(a, result.Email, result.Password)
+		}
+	})
+}
+
+// PrintCredentials shows a new password.
+func PrintCredentials(a *cmdutil.App, email, password string) {
+	a.Out.Printf("email:    %s\npassword: %s\n", email, password)
+	a.Err.Printf("Save the password now; it is not shown again.\n")
+}
+
+func (o *accountOptions) applyThroughServer(ctx context.Context, a *cmdutil.App) (none apitype.Account, _ error) {
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return none, err
+	}
+	got, err := c.ChangeAccount(ctx, o.change)
+	if err != nil {
+		return none, err
+	}
+	return got.Doc, nil
+}
+
+func (o *accountOptions) applyDirectly(ctx context.Context, a *cmdutil.App) (none apitype.Account, _ error) {
+	config, _, err := o.kube.Load(a)
+	if err != nil {
+		return none, err
+	}
+	c, err := kube.New(config, kube.Options{})
+	if err == nil {
+		err = c.Get(ctx, kube.ObjectKey{Namespace: o.namespace, Name: dex.Name}, &corev1.Service{})
+	}
+	if apierrors.IsNotFound(err) {
+		return none, fault.New(fault.NotFound, "namespace %s of %s has no bundled provider", o.namespace, o.kube.Cluster()).
+			WithHint("pass zae's namespace with -n")
+	} else if err != nil {
+		return none, cmdutil.KubeError(err)
+	}
+	account, err := dex.Storage{Client: c, Namespace: o.namespace, Fault: cmdutil.KubeError}.Change(ctx, o.change, a.Process.Now())
+	return account.Public(), err
+}

@@ -1,0 +1,140 @@
+package dex
+
+import (
+	"context"
+	"encoding/base32"
+	"hash/fnv"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/apitype"
+)
+
+const apiVersion = "dex.coreos.com/v1"
+
+// NewList returns an empty list of one of Dex's kinds.
+func NewList(kind string) *unstructured.UnstructuredList {
+	return &unstructured.UnstructuredList{Object: map[string]any{"apiVersion": apiVersion, "kind": kind + "List"}}
+}
+
+// Decode reads a Password object. A malformed one counts as removed, so that it affects no other user.
+func Decode(object *unstructured.Unstructured) (account Account) {
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &account) != nil {
+		account.Removed = true
+	}
+	return account
+}
+
+// objectName is Dex's idToName, which appends the hash of nothing to the address.
+func objectName(email string) string {
+	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(fnv.New64().Sum([]byte(email))))
+}
+
+// Storage is Dex's storage in one namespace.
+type Storage struct {
+	Client    client.Client
+	Namespace string
+	// Fault translates the errors of Client. It must keep them as the cause.
+	Fault func(error) error
+}
+
+// Change applies an admin's change. Except for a change of roles, it also ends the user's sign-ins at Dex.
+func (s Storage) Change(ctx context.Context, c apitype.AccountChange, now time.Time) (account Account, _ error) {
+	err := s.update(ctx, func(all []Account) (_ []Account, err error) {
+		if account, err = changed(all, c, now); err == nil && c.Action != apitype.AccountSetRoles {
+			err = s.revoke(ctx, account) // first, because a refresh would obtain the new stamp
+		}
+		return []Account{account}, err
+	})
+	if err == nil && c.Action == apitype.AccountResetPassword {
+		err = s.revoke(ctx, account) // the old password was still valid during the first call
+	}
+	return account, err
+}
+
+// AddFirstAdmin adds a user if there is none, and returns their password. Otherwise it returns "".
+func (s Storage) AddFirstAdmin(ctx context.Context, email, role string, now time.Time) (password string, _ error) {
+	password, hash := NewPassword()
+	err := s.update(ctx, func(all []Account) ([]Account, error) {
+		if len(all) > 0 {
+			password = ""
+			return nil, nil
+		}
+		add := apitype.AccountChange{Action: apitype.AccountAdd, User: email, Roles: []string{role}, PasswordHash: hash}
+		admin, err := changed(nil, add, now)
+		admin.Changed = 0
+		return []Account{admin}, err
+	})
+	return password, err
+}
+
+// Restore creates the saved accounts that are missing.
+func (s Storage) Restore(ctx context.Context, saved []Account) error {
+	return s.update(ctx, func(all []Account) ([]Account, error) { return restored(all, saved), nil })
+}
+
+// update writes the accounts that decide returns, and starts again after a concurrent write to one of them.
+func (s Storage) update(ctx context.Context, decide func(all []Account) ([]Account, error)) error {
+	isConflict := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
+	return retry.OnError(retry.DefaultBackoff, isConflict, func() error {
+		list := NewList("Password")
+		if err := s.Client.List(ctx, list, client.InNamespace(s.Namespace)); err != nil {
+			return s.Fault(err)
+		}
+		var all []Account
+		versions := map[string]string{}
+		for _, object := range list.Items {
+			all = append(all, Decode(&object))
+			versions[object.GetName()] = object.GetResourceVersion()
+		}
+		writes, err := decide(all)
+		if err != nil {
+			return err
+		}
+		for _, account := range writes {
+			if err := s.write(ctx, account, versions[objectName(account.Email)]); err != nil {
+				return s.Fault(err)
+			}
+		}
+		return nil
+	})
+}
+
+func (s Storage) write(ctx context.Context, account Account, version string) error {
+	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&account)
+	if err != nil {
+		return err
+	}
+	fields["apiVersion"], fields["kind"] = apiVersion, "Password"
+	fields["metadata"] = map[string]any{"namespace": s.Namespace, "name": objectName(account.Email), "resourceVersion": version}
+	fields["username"] = account.Name // for the claim name
+	if version == "" {
+		return s.Client.Create(ctx, &unstructured.Unstructured{Object: fields})
+	}
+	return s.Client.Update(ctx, &unstructured.Unstructured{Object: fields})
+}
+
+// revoke deletes everything that Dex would exchange for a user's tokens, in the order of a sign-in.
+func (s Storage) revoke(ctx context.Context, account Account) error {
+	for _, kind := range []string{"AuthRequest", "AuthCode", "RefreshToken"} {
+		list := NewList(kind)
+		if err := s.Client.List(ctx, list, client.InNamespace(s.Namespace)); err != nil {
+			return s.Fault(err)
+		}
+		for _, object := range list.Items {
+			if id, _, _ := unstructured.NestedString(object.Object, "claims", "userID"); id != account.UserID {
+				continue
+			}
+			if err := s.Client.Delete(ctx, &object); client.IgnoreNotFound(err) != nil {
+				return s.Fault(err)
+			}
+		}
+	}
+	return nil
+}

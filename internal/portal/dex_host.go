@@ -1,0 +1,96 @@
+package portal
+
+import (
+	"errors"
+	"net/http"
+	"net/http/httputil"
+	"net/url"
+	"strings"
+
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/values"
+)
+
+// Dex stores each anonymous sign-in attempt in Kubernetes, and deletes at most 500 every five minutes. These limits keep
+// three replicas below that rate. One client address may use half of it.
+const (
+	signInsPerSecond = 0.5
+	signInBurst      = 300
+	maxSignInBytes   = 4 << 10
+)
+
+// dexHost serves the issuer's host from the bundled Dex. As a transport, it sends every request to Dex's Service.
+type dexHost struct {
+	*http.Transport
+	service         *url.URL
+	hostname        string
+	pageCallback    string
+	perAddress, all *rateLimiter
+}
+
+func newDexHost(o Options) (*dexHost, error) {
+	service, err := url.Parse(o.Dex)
+	if err != nil || service.Scheme != "http" || service.Host == "" {
+		return nil, errors.New("portal: Dex's address must look like http://zae-dex")
+	}
+	issuer, err := url.Parse(o.Auth.Issuer)
+	_, portal, _ := strings.Cut(strings.TrimSuffix(o.PublicOrigin, "/"), "://")
+	if err != nil || issuer.Host == "" || issuer.Path != "" || values.Hostname(issuer.Host) == values.Hostname(portal) {
+		return nil, errors.New("portal: the bundled provider needs an issuer with a host of its own and no path, such as https://id.example.org")
+	}
+	if !o.Apps.Enabled() || o.Auth.RoleClaim != "groups" {
+		return nil, errors.New("portal: the bundled provider needs a domain for applications, and the role claim groups")
+	}
+	return &dexHost{
+		Transport: &http.Transport{ResponseHeaderTimeout: o.RequestTimeout, DisableKeepAlives: true},
+		service:   service, hostname: values.Hostname(issuer.Host),
+		pageCallback: strings.TrimSuffix(o.PublicOrigin, "/") + "/portal/settings/addons/signed-in",
+		perAddress:   newRateLimiter(signInsPerSecond/2, signInBurst/2, o.Now), all: newRateLimiter(signInsPerSecond, signInBurst, o.Now),
+	}, nil
+}
+
+func (d *dexHost) handles(r *http.Request) bool {
+	return d != nil && values.Hostname(r.Host) == d.hostname
+}
+
+func (d *dexHost) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.URL.Scheme, r.URL.Host = d.service.Scheme, d.service.Host
+	return d.Transport.RoundTrip(r)
+}
+
+func (d *dexHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	r.Pattern = "dex"
+	query := r.URL.Query()
+	switch signsIn := strings.HasPrefix(r.URL.Path, "/auth/") || r.URL.Path == "/device/code"; {
+	case query.Get("prompt") == "none" && query.Get("redirect_uri") == d.pageCallback:
+		// Dex has no browser session and would show its form, interrupting a user whose session is still valid.
+		response := url.Values{"error": {"login_required"}, "state": {query.Get("state")}}
+		http.Redirect(w, r, d.pageCallback+"?"+response.Encode(), http.StatusFound)
+	case !signsIn:
+		d.forward(w, r)
+	case len(r.URL.RawQuery) > maxSignInBytes || r.ContentLength > maxSignInBytes:
+		http.Error(w, "The sign-in request is too large.", http.StatusRequestEntityTooLarge)
+	case !d.allows(r):
+		w.Header().Set("Retry-After", "60")
+		http.Error(w, "There are too many sign-in attempts. Try again in a minute.", http.StatusTooManyRequests)
+	default:
+		r.Body = http.MaxBytesReader(w, r.Body, maxSignInBytes)
+		d.forward(w, r)
+	}
+}
+
+// allows trusts the address that the last proxy added. A forged one is still subject to the overall limit.
+func (d *dexHost) allows(r *http.Request) bool {
+	forwarded := strings.Join(r.Header.Values("X-Forwarded-For"), ",")
+	address := forwarded[max(strings.LastIndex(forwarded, ",")+1, len(forwarded)-64):]
+	return d.perAddress.allow(auth.Caller{Client: address}) == nil && d.all.allow(auth.Caller{}) == nil
+}
+
+func (d *dexHost) forward(w http.ResponseWriter, r *http.Request) {
+	proxy := httputil.ReverseProxy{Transport: d, Rewrite: (*httputil.ProxyRequest).SetXForwarded}
+	proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) {
+		http.Error(w, "Signing in is unavailable. Try again in a minute.", http.StatusServiceUnavailable)
+	}
+	proxy.ServeHTTP(w, r)
+}

@@ -1,0 +1,138 @@
+package portal_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	zaechart "zaentrum.io/zae/deploy"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/dex"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/portal"
+	"zaentrum.io/zae/internal/values"
+)
+
+// dexIssuer has the host of the addon wiki. Nothing resolves it, so zae must use Dex's Service.
+const dexIssuer = "https://wiki." + appsDomain
+
+func (b *fixture) withDex(o *portal.Options) {
+	o.Dex = b.issuer.url
+	o.Auth.Issuer, o.Auth.RoleClaim = dexIssuer, "groups"
+	o.Apps = values.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
+}
+
+// newDexFixture has the chart's CRDs and Role. Its admin is the user of a connector.
+func newDexFixture(t *testing.T) *hostFixture {
+	h := newHostFixture(t)
+	archive, err := zaechart.Archive("dev")
+	h.must(err)
+	chart, err := helmrelease.Preview(helmrelease.Spec{Release: client.ObjectKey{Namespace: h.namespace, Name: "zae"}, Archive: archive, Values: map[string]any{
+		"image": "zae", "url": "https://media.example.org", "issuer": dexIssuer,
+		"apps": map[string]any{"domain": appsDomain}, "dex": map[string]any{"enabled": true},
+	}})
+	h.must(err)
+	for _, o := range chart.Objects {
+		if o.ID().Kind == "RoleBinding" {
+			o.Tree["subjects"] = []any{map[string]any{"kind": "User", "name": limitedUser}}
+		}
+		if o.ID().Kind == "CustomResourceDefinition" || o.ID().Name == "zae-api-dex" {
+			h.must(client.IgnoreAlreadyExists(h.cluster.Create(t.Context(), o.Unstructured())))
+		}
+	}
+	for _, kind := range []string{"Password", "RefreshToken"} {
+		h.eventually(kind, func() error { return h.limited.List(t.Context(), dex.NewList(kind), client.InNamespace(h.namespace)) })
+	}
+	h.issuer = newTestIssuer(t)
+	h.issuer.overrides = map[string]any{"issuer": dexIssuer, "jwks_uri": dexIssuer + "/keys"}
+	h.token = h.issuer.token(map[string]any{"iss": dexIssuer, "groups": []string{"zaentrum-admin"}})
+	h.second = h.restarted(h.withDex).fixture
+	return h.restarted(h.withDex)
+}
+
+// changeDev changes the only account, and returns a token with the claims that Dex would now issue.
+func (h *hostFixture) changeDev(c apitype.AccountChange) string {
+	h.t.Helper()
+	if c.User = "dev@example.org"; dex.SetsPassword(c.Action) {
+		_, c.PasswordHash = dex.NewPassword()
+	}
+	h.expect("POST", apitype.PathAccountChanges, c, http.StatusOK, &apitype.Account{})
+	list := dex.NewList("Password")
+	h.must(h.cluster.List(h.t.Context(), list, client.InNamespace(h.namespace)))
+	account := dex.Decode(&list.Items[0])
+	return h.personToken(account.Subject(), account.Name, map[string]any{"iss": dexIssuer, "groups": account.Groups})
+}
+
+func TestDex_ChangesEndAccess(t *testing.T) {
+	t.Parallel()
+	h, browser := newDexFixture(t), newFakeBrowser("browser-of-the-user-dev")
+	h.setRoute("notes", v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"family"}}, true)
+	await := func(token string, api, session int) {
+		t.Helper()
+		h.onBoth("the token", func(b *fixture) error { return b.do("GET", apitype.PathUsers, nil, bearer(token)).wantStatus(api) })
+		h.onBoth("the session", func(b *fixture) error { return browser.visit(b, "notes", "GET", "/").wantStatus(session) })
+	}
+	signIn := func(token string, api int) {
+		t.Helper()
+		await(token, api, http.StatusUnauthorized)
+		browser.open(h.fixture, "notes", token)
+		await(token, api, http.StatusOK)
+	}
+	token := h.changeDev(apitype.AccountChange{Action: "add", Roles: []string{"family", "zaentrum-admin"}})
+	signIn(token, http.StatusOK)
+	h.expectProblem(h.do("POST", apitype.PathAccountChanges, `{"action":"set-roles","user":"dev"}`, bearer(token)), http.StatusBadRequest, "invalid")
+
+	h.changeDev(apitype.AccountChange{Action: "set-roles"})
+	await(token, http.StatusForbidden, http.StatusForbidden)
+	h.changeDev(apitype.AccountChange{Action: "set-roles", Roles: []string{"family"}})
+	await(token, http.StatusForbidden, http.StatusOK)
+	if groups := h.app.last().Header.Get("Remote-Groups"); groups != "family" {
+		t.Errorf("the application sees the groups %q", groups)
+	}
+
+	second := h.changeDev(apitype.AccountChange{Action: "reset-password"})
+	await(token, http.StatusUnauthorized, http.StatusUnauthorized)
+	signIn(second, http.StatusForbidden)
+
+	await(h.changeDev(apitype.AccountChange{Action: "remove"}), http.StatusUnauthorized, http.StatusUnauthorized)
+	third := h.changeDev(apitype.AccountChange{Action: "add", Returning: true, Roles: []string{"family"}})
+	signIn(third, http.StatusForbidden)
+	await(second, http.StatusUnauthorized, http.StatusOK)
+
+	deleted := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "dex.coreos.com/v1", "kind": "Password"}}
+	h.must(h.cluster.DeleteAllOf(t.Context(), deleted, client.InNamespace(h.namespace)))
+	await(third, http.StatusUnauthorized, http.StatusUnauthorized)
+}
+
+func TestDex_Host(t *testing.T) {
+	t.Parallel()
+	b, now := newClusterlessFixture(t), time.Now()
+	b.serve(b.withDex, func(o *portal.Options) { o.Now = func() time.Time { return now } })
+	b.must(b.visit("wiki", "GET", "/keys").wantStatus(http.StatusOK))
+	b.must(b.visit("wiki", "GET", apitype.PathDiscovery).wantStatus(http.StatusNotFound))
+	b.must(b.visit("wiki", "GET", "/auth/local?state="+strings.Repeat("x", 5000)).wantStatus(http.StatusRequestEntityTooLarge))
+
+	const page = "https://media.example.org/portal/settings/addons/signed-in"
+	for callback, want := range map[string]string{page: page + "?error=login_required&state=s", "https://other.invalid": ""} {
+		r := b.visit("wiki", "GET", "/auth?prompt=none&state=s&redirect_uri="+url.QueryEscape(callback))
+		if got := r.header.Get("Location"); got != want {
+			t.Errorf("prompt=none redirects to %q, want %q", got, want)
+		}
+	}
+	for client, want := range []int{150, 300, 300} {
+		for range 151 {
+			b.visit("wiki", "GET", "/auth/local", fmt.Sprint("X-Forwarded-For: 192.0.2.", client))
+		}
+		if got := b.issuer.requestCount("/auth/local"); got != want {
+			t.Errorf("after client %d, Dex got %d requests, want %d", client, got, want)
+		}
+	}
+	b.must(b.visit("wiki", "GET", "/keys").wantStatus(http.StatusOK))
+}

@@ -1,0 +1,194 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/tools/cache"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/dex"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/informer"
+	"zaentrum.io/zae/internal/kube/lenient"
+	"zaentrum.io/zae/internal/portal/audit"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+const bySubject = "subject"
+
+var errDexNotRead = fault.New(fault.SignIn, "the bundled provider's users have not been read yet").
+	WithHint("try again in a few seconds; if this persists, run zae install")
+
+// bundledDex caches the accounts of the bundled provider. They override tokens and records, so that a change applies at once.
+type bundledDex struct {
+	dex.Storage
+	cache *informer.Informer[*unstructured.Unstructured]
+	// recorded is false while an account may be newer than its record.
+	recorded  atomic.Bool
+	recording sync.Mutex
+}
+
+// UseDex makes the bundled provider's accounts authoritative. It returns the function that watches them.
+func (s *Service) UseDex() (watch func(context.Context)) {
+	s.dex = &bundledDex{Storage: dex.Storage{
+		Client: s.Cluster.API, Namespace: s.Cluster.Namespace, Fault: func(err error) error { return cluster.Fault(err, "access Dex's storage") },
+	}}
+	source := lenient.ListWatch(s.Cluster.API, s.Cluster.Namespace, dex.NewList("Password"))
+	s.dex.cache = informer.New(source, informer.Options[*unstructured.Unstructured]{
+		Name: "passwords",
+		Indexers: cache.Indexers{bySubject: func(object any) ([]string, error) {
+			return []string{dex.Decode(object.(*unstructured.Unstructured)).Subject()}, nil
+		}},
+		OnChange: func(before, after *unstructured.Unstructured) {
+			s.records.Forget(s.keyOf(dex.Decode(cmp.Or(after, before))).ID())
+			s.dex.recorded.Store(false)
+			s.mirror.current.Store(false)
+		},
+	})
+	return s.dex.cache.Run
+}
+
+func (s *Service) keyOf(account dex.Account) store.Account {
+	return store.Account{Issuer: s.Auth.Issuer, Subject: account.Subject()}
+}
+
+// dexAccount returns nil for the user of a connector or another provider. An account that was deleted counts as removed.
+func (s *Service) dexAccount(issuer, subject string) (*dex.Account, error) {
+	if s.dex == nil || issuer != s.Auth.Issuer || !dex.IsLocal(subject) {
+		return nil, nil
+	}
+	if !s.dex.cache.HasSynced() {
+		return nil, errDexNotRead
+	}
+	if found := s.dex.cache.ByIndex(bySubject, subject); len(found) == 1 {
+		return new(dex.Decode(found[0])), nil
+	}
+	return &dex.Account{Removed: true}, nil
+}
+
+func (s *Service) dexAccounts() (all []dex.Account, _ error) {
+	if s.dex == nil {
+		return nil, nil
+	}
+	if !s.dex.cache.HasSynced() {
+		return nil, errDexNotRead
+	}
+	for _, object := range s.dex.cache.List() {
+		all = append(all, dex.Decode(object))
+	}
+	slices.SortFunc(all, func(a, b dex.Account) int { return cmp.Compare(a.Email, b.Email) })
+	return all, nil
+}
+
+// CurrentGroups implements Authenticator.CurrentGroups.
+func (s *Service) CurrentGroups(subject string, groups []string) ([]string, error) {
+	switch account, err := s.dexAccount(s.Auth.Issuer, subject); {
+	case account == nil:
+		return groups, err
+	case account.Accepts(groups):
+		return account.Roles(), nil
+	}
+	return nil, auth.ErrRevoked
+}
+
+// overlayAccount applies a user's account to a copy of their record, which must not be stored afterwards.
+func (s *Service) overlayAccount(user *store.User) (removed bool, _ error) {
+	account, err := s.dexAccount(user.Issuer, user.Subject)
+	if account == nil {
+		return false, err
+	}
+	user.Blocked = user.Blocked || account.Removed
+	user.Claims.Roles, user.Claims.Groups = account.Roles(), account.Roles()
+	user.Revision += account.Changed
+	return account.Removed, nil
+}
+
+// recordAccount creates the record of a new account, and ends the user's credentials once after each change of password.
+func (s *Service) recordAccount(ctx context.Context, subject string) error {
+	account, err := s.dexAccount(s.Auth.Issuer, subject)
+	if account == nil {
+		return err
+	}
+	key := s.keyOf(*account)
+	if found, err := s.record(ctx, key.ID()); err != nil || (found != nil && found.Claims.Stamp >= account.Stamp) {
+		return err
+	}
+	return s.updateEach(ctx, []store.Account{key}, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
+		tx.stale = append(tx.stale, key.ID())
+		if user.Claims.Stamp >= account.Stamp {
+			return nil
+		}
+		blocked := *user // storing a block ends all credentials
+		blocked.Blocked = true
+		user.Claims.Stamp = account.Stamp
+		user.Claims.Username, user.Claims.Email = account.Name, account.Email
+		return tx.putAccounts(ctx, &blocked, user)
+	})
+}
+
+// recordAccounts calls recordAccount for all accounts after one has changed, and again after a failure.
+func (s *Service) recordAccounts(ctx context.Context) {
+	if s.dex == nil {
+		return
+	}
+	s.dex.recording.Lock()
+	defer s.dex.recording.Unlock()
+	if s.dex.recorded.Swap(true) {
+		return
+	}
+	all, err := s.dexAccounts()
+	for i := 0; i < len(all) && err == nil; i++ {
+		err = s.recordAccount(ctx, all[i].Subject())
+	}
+	if err != nil {
+		s.dex.recorded.Store(false)
+	}
+}
+
+// ChangeAccount serves POST /api/portal/account-changes.
+func (s *Service) ChangeAccount(c *httpx.Call, in apitype.AccountChange) (none apitype.Account, _ error) {
+	if s.dex == nil {
+		return none, httpx.Invalid("this installation does not use the bundled provider").WithHint("manage accounts at %s", s.Auth.Issuer)
+	}
+	entry := audit.From(c.WriteCtx)
+	note := httpx.Sanitize(strings.Join(append([]string{in.Action, in.User}, in.Roles...), " "))
+	entry.SetNote(note)
+	if in.Action != apitype.AccountAdd {
+		subject, err := s.subjectOf(c.Ctx, in.User)
+		if err != nil {
+			return none, err
+		}
+		in.User = subject
+		staysAdmin := in.Action == apitype.AccountResetPassword || slices.Contains(in.Roles, s.Auth.AdminRole)
+		if _, caller, _ := strings.Cut(c.Caller, "\n"); caller == subject && !staysAdmin {
+			return none, httpx.Invalid("you cannot remove yourself or your own role %s", s.Auth.AdminRole).WithHint("ask another admin")
+		}
+	}
+	account, err := s.dex.Change(c.WriteCtx, in, s.Now())
+	if err != nil {
+		return none, err
+	}
+	entry.SetUser(s.keyOf(account).ID(), note)
+	return account.Public(), nil
+}
+
+// subjectOf is like find, but an email address always means the account, although a connector's user may have it too.
+func (s *Service) subjectOf(ctx context.Context, ref string) (string, error) {
+	if account, err := dex.NewAccount(ref, ""); err == nil {
+		return account.Subject(), nil
+	}
+	user, err := s.find(ctx, httpx.Sanitize(ref))
+	if err != nil {
+		return "", err
+	}
+	return user.Subject, nil
+}
