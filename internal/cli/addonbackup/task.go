@@ -113,6 +113,8 @@ var phaseTexts = map[v1alpha1.BackupPhase]string{
 	v1alpha1.BackupReverting:    "switching back to the previous data",
 	v1alpha1.BackupCleaning:     "deleting the unused copy of the data",
 	v1alpha1.BackupChecking:     "reading the data",
+	v1alpha1.BackupSyncing:      "saving the users",
+	v1alpha1.BackupBlocked:      "cannot switch back to the previous data",
 	v1alpha1.BackupApplying:     "restoring the values and the spec",
 	v1alpha1.BackupStarting:     "starting the addon",
 }
