@@ -213,6 +213,7 @@ func (b *backupHarness) testSharedDatabase() {
 func (b *backupHarness) testExternalDatabase() {
 	uri := b.exec(b.ledgerPod(), `echo "$DATABASE"`)
 	b.kubectl("create", "secret", "generic", "outside", "--from-literal=uri="+strings.TrimSpace(uri))
+	b.run(0, "service update postgres/ledger --consumers-only=false --yes --wait") // it stands in for the external server
 	b.run(0, "service create postgres/outside --external outside --yes --wait")
 	b.run(0, "addon upgrade ledger --bind database=postgres/outside --yes --wait --timeout 15m")
 	b.setEntries(5)

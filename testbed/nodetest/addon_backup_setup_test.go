@@ -150,15 +150,23 @@ func (b *backupHarness) setEntries(n int) {
 		rm -f /data/entries/* && for n in $(seq %[1]d); do echo $n >/data/entries/$n; done && sync`, n))
 }
 
-// entries returns the number of rows, and fails unless the files agree with them, both now and when the pod started.
-func (b *backupHarness) entries() (rows int) {
+// entriesAtStart returns the number of rows that a pod found, and fails unless the files agreed. The log begins with
+// errors if the database's NetworkPolicy did not admit the new pod yet.
+func (b *backupHarness) entriesAtStart(pod string) (rows int) {
 	b.Helper()
-	pod := b.ledgerPod()
 	var files int
 	log := b.kubectl("logs", pod)
 	if _, err := fmt.Sscanf(log[max(strings.Index(log, "rows="), 0):], "rows=%d files=%d", &rows, &files); err != nil || rows != files {
 		b.Fatalf("the ledger started on a mixture: %s", log)
 	}
+	return rows
+}
+
+// entries returns the number of rows, and fails unless the files agree with them, both now and when the pod started.
+func (b *backupHarness) entries() int {
+	b.Helper()
+	pod := b.ledgerPod()
+	b.entriesAtStart(pod)
 	inRows := strings.Fields(b.exec(pod, `psql -Atc 'SELECT n FROM entries ORDER BY n' "$DATABASE"`))
 	if inFiles := strings.Fields(b.exec(pod, "find /data/entries -type f -exec cat {} + | sort -n")); !slices.Equal(inRows, inFiles) {
 		b.Fatalf("the rows are %v, and the files %v", inRows, inFiles)

@@ -132,9 +132,7 @@ func (b *backupHarness) testConsistency() {
 	status := b.runTask(backUpLedger, "")
 	b.Logf("the addon was stopped for %d s", status.DowntimeSeconds)
 	pod := b.ledgerPod()
-	var atBackup int
-	_, err := fmt.Sscanf(b.kubectl("logs", pod), "rows=%d", &atBackup)
-	b.must(err)
+	atBackup := b.entriesAtStart(pod)
 	b.eventually("the ledger has written more", func() bool { return b.exec(pod, fmt.Sprintf("ls /data/entries/%d || :", atBackup+3)) != "" })
 
 	b.Log(b.run(0, "addon restore ledger --yes", "pvc/ledger", "postgres/ledger"))
