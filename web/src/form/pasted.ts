@@ -128,10 +128,11 @@ function routeField(value: unknown): Pick<Document, 'route'> {
   if (value === undefined || value === null) return {}
   const route = object('route', value)
   if (route.mode !== 'Isolated' && route.mode !== 'Shared') throw new ImportError('route.mode must be Isolated or Shared')
-  for (const list of [route.roles ?? [], route.publicPaths ?? []]) {
+  for (const list of [route.roles, route.publicPaths, route.signInPaths, route.oidcCallbacks, route.groups].map((field) => field ?? [])) {
     if (!Array.isArray(list) || list.some((item) => typeof item !== 'string'))
-      throw new ImportError('route.roles and route.publicPaths must be lists of strings')
+      throw new ImportError('the roles, paths, callbacks and groups of route must be lists of strings')
   }
+  if (typeof (route.userHeader ?? '') !== 'string') throw new ImportError('route.userHeader must be a string')
   return { route: { ...route, mode: route.mode } }
 }
 

@@ -17,15 +17,18 @@ interface Props {
   onChange: (change: Change) => void
 }
 
-interface Fields {
+type TextField = 'roles' | 'publicPaths' | 'signInPaths' | 'oidcCallbacks' | 'userHeader' | 'groups'
+
+interface Fields extends Record<TextField, string> {
   mode: string
   access: string
-  roles: string
-  publicPaths: string
+  passThrough: boolean
   passwords: boolean
 }
 
-/** The CRD's pattern. */
+/** The CRD's patterns. */
+const callback = /^(?!https?:)([a-z][a-z0-9.+-]*:)?\/[\w.~@+/:?&=-]*$/
+const userHeader = /^([Xx]-[A-Za-z0-9-]{1,62}|Remote-User)$/
 const publicPath = /^(\/\.?[\w~@+-][\w.~@+-]*)+\/?$/
 
 function listOf(text: string, separator: RegExp): string[] | undefined {
@@ -33,7 +36,12 @@ function listOf(text: string, separator: RegExp): string[] | undefined {
   return items.length > 0 ? [...new Set(items)] : undefined
 }
 
-function parse({ mode, access, roles, publicPaths, passwords }: Fields, base: AddonRoute | undefined) {
+function pathError(paths: string[] | undefined): string | undefined {
+  const invalid = paths?.find((path) => !publicPath.test(path))
+  return invalid && `${invalid} is not a path prefix such as /api. Wildcards are not supported.`
+}
+
+function parse({ mode, access, roles, publicPaths, passwords, ...more }: Fields, base: AddonRoute | undefined) {
   const route: AddonRoute =
     mode === 'Shared'
       ? { mode }
@@ -44,16 +52,25 @@ function parse({ mode, access, roles, publicPaths, passwords }: Fields, base: Ad
           roles: access === 'Roles' ? listOf(roles, /\n/) : undefined,
           publicPaths: listOf(publicPaths, /[\s,]/),
           passwords: passwords || undefined,
+          passThrough: more.passThrough || undefined,
+          // These keep their deployed values unless they are cleared explicitly.
+          signInPaths: listOf(more.signInPaths, /[\s,]/) ?? (base?.signInPaths && []),
+          oidcCallbacks: listOf(more.oidcCallbacks, /[\s,]/) ?? (base?.oidcCallbacks && []),
+          groups: listOf(more.groups, /\n/) ?? (base?.groups && []),
+          userHeader: more.userHeader.trim() || (base?.userHeader && 'Remote-User'),
         }
-  const invalid = route.publicPaths?.find((path) => !publicPath.test(path))
+  const invalid = route.oidcCallbacks?.find((uri) => !callback.test(uri))
   const errors = {
     roles: route.access === 'Roles' && !route.roles ? 'Enter at least one role' : undefined,
-    publicPaths: invalid && `${invalid} is not a path prefix such as /api. Wildcards are not supported.`,
+    publicPaths: pathError(route.publicPaths),
+    signInPaths: pathError(route.signInPaths),
+    oidcCallbacks: invalid && `${invalid} is not a path such as /oauth/callback, or a native application’s URI`,
+    userHeader: route.userHeader && !userHeader.test(route.userHeader) ? 'Enter a header that starts with X-' : undefined,
   }
-  return { route, errors, valid: !errors.roles && !errors.publicPaths }
+  return { route, errors, valid: !Object.values(errors).some(Boolean) }
 }
 
-/** Edits an addon's mode, access rule and public paths. Its other settings are left as they are. */
+/** Edits an addon's route. Its peers and own clients are left as they are. */
 export function RouteForm({ route, initial, host, disabled, unsaved, onChange }: Props) {
   // Holds the fields while they are invalid or being typed.
   const [edit, setEdit] = useState<Fields>()
@@ -64,6 +81,11 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
     roles: from?.roles?.join('\n') ?? '',
     publicPaths: from?.publicPaths?.join(', ') ?? '',
     passwords: from?.passwords ?? false,
+    passThrough: from?.passThrough ?? false,
+    signInPaths: from?.signInPaths?.join(', ') ?? '',
+    oidcCallbacks: from?.oidcCallbacks?.join(', ') ?? '',
+    groups: from?.groups?.join('\n') ?? '',
+    userHeader: from?.userHeader ?? '',
   }
   const { route: edited, errors, valid } = parse(fields, from)
 
@@ -89,8 +111,8 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
   useLayoutEffect(() => unsaved.setDirty('route', dirty), [unsaved, dirty])
   useEffect(() => unsaved.register('route', { send: () => flush.current(), drop: () => setEdit(undefined) }), [unsaved])
 
-  const text = (name: 'roles' | 'publicPaths') => ({
-    value: name === 'roles' ? fields.roles : fields.publicPaths,
+  const text = (name: TextField) => ({
+    value: fields[name],
     readOnly: disabled,
     onChange: (e: { target: { value: string } }) => setEdit({ ...fields, [name]: e.target.value }),
     onBlur: () => finish(fields),
@@ -134,6 +156,32 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
               disabled={disabled}
               onChange={(e) => finish({ ...fields, passwords: e.target.checked })}
             />
+            <Checkbox
+              label="Let all requests through"
+              help="Exposes the application, which must then check its own clients. The access rule decides only who gets an identity."
+              checked={fields.passThrough}
+              disabled={disabled}
+              onChange={(e) => finish({ ...fields, passThrough: e.target.checked })}
+            />
+            <details>
+              <summary>Sign-in settings</summary>
+              <div className="stack">
+                <TextInput
+                  label="OpenID Connect callbacks"
+                  help="The application’s redirect paths. Separate them with commas."
+                  error={errors.oidcCallbacks}
+                  {...text('oidcCallbacks')}
+                />
+                <TextInput
+                  label="Sign-in paths"
+                  help="Prefixes that always need a sign-in. Separate them with commas."
+                  error={errors.signInPaths}
+                  {...text('signInPaths')}
+                />
+                <TextInput label="User header" help="Also carries the user’s name" error={errors.userHeader} {...text('userHeader')} />
+                <TextArea label="Groups" help="One per line. If set, the addon learns only these of a user’s groups." rows={2} {...text('groups')} />
+              </div>
+            </details>
           </>
         ) : null}
       </div>

@@ -88,6 +88,16 @@ describe('the route of a new addon', () => {
     expect((await install()).route).toEqual({ mode: 'Isolated', access: 'Roles', roles: ['cn=readers,ou=groups', 'editors'] })
   })
 
+  it('can offer OpenID Connect and let all requests through', async () => {
+    await add()
+    await fill('OpenID Connect callbacks', 'https://example.org/callback')
+    await screen.findByText(/is not a path such as/)
+    await fill('OpenID Connect callbacks', '/callback, org.example:/done')
+    fireEvent.click(screen.getByLabelText('Let all requests through'))
+    await waitFor(() => plan().getByText('All requests, without sign-in'))
+    expect((await install()).route).toMatchObject({ passThrough: true, oidcCallbacks: ['/callback', 'org.example:/done'] })
+  })
+
   it('comes from a pasted resource instead of the suggestion', async () => {
     const route = { mode: 'Isolated', access: 'Roles', roles: ['readers'] }
     visit(server, { page: 'add' })
