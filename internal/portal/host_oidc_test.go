@@ -125,6 +125,12 @@ func (b *fixture) redeem(addon, code, changes string, headers ...string) (out to
 	return out
 }
 
+func (b *fixture) idToken(session string) string {
+	b.t.Helper()
+	code, _ := b.authorize("", session)
+	return b.redeem("notes", code, "").ID
+}
+
 func (b *fixture) oidcUserInfo(addon, token string) reply {
 	return b.visit(addon, "GET", "/.zae/oidc/userinfo", "Authorization: Bearer "+token)
 }
@@ -150,7 +156,7 @@ func TestOIDC_AuthorizationRequests(t *testing.T) {
 		"code": {
 			"", "prompt=none", "prompt=consent", pkceChallenge, "redirect_uri=" + nativeCallback, "redirect_uri=" + notesOrigin + "/?app=login",
 			"display=popup&ui_locales=fr-CA+x_y&claims_locales=de&acr_values=1&other=1&scope=openid+offline_access",
-			"id_token_hint=" + h.personToken("1", "", nil),
+			"id_token_hint=" + h.idToken(session),
 		},
 		"400": {
 			"client_id=wiki", "state=1&state=2", "redirect_uri=", "redirect_uri=/callback", "redirect_uri=" + notesOrigin + "/callback/",
@@ -160,7 +166,7 @@ func TestOIDC_AuthorizationRequests(t *testing.T) {
 		"invalid_request": {
 			"code_challenge=plain", "code_challenge_method=S256", "prompt=none+login", "response_mode=fragment", "nonce=" + strings.Repeat("n", 5000),
 		},
-		"login_required":            {"prompt=login", "max_age=60", "id_token_hint=" + h.personToken("2", "", nil)},
+		"login_required":            {"prompt=login", "max_age=60", "id_token_hint=" + h.idToken(h.staffSession("2", nil))},
 		"unsupported_response_type": {"response_type=id_token", "response_type=code+token"},
 		"request_not_supported":     {"request=a.b.c"},
 		"request_uri_not_supported": {"request_uri=urn:example"},
@@ -312,8 +318,8 @@ func TestOIDC_ClaimsAndKey(t *testing.T) {
 		var info map[string]any
 		h.must(json.Unmarshal(h.oidcUserInfo("notes", tokens.Access).body, &info))
 		for _, c := range []map[string]any{id, info} {
-			got := fmt.Sprintln(c["email"], c["email_verified"], c["groups"], c["zae_roles"], c["sub"], c["preferred_username"])
-			if want := fmt.Sprintf("%s %d user-%[2]d\n", tc.want, i); !strings.HasSuffix(got, want) {
+			got := fmt.Sprintln(c["email"], c["email_verified"], c["groups"], c["zae_roles"], c["preferred_username"])
+			if want := fmt.Sprintf("%s user-%d\n", tc.want, i); !strings.HasSuffix(got, want) || c["sub"] != id["sub"] {
 				t.Errorf("%v: got %q, want %q", tc.provider, got, want)
 			}
 		}
@@ -338,6 +344,26 @@ func TestOIDC_ClaimsAndKey(t *testing.T) {
 	if got := h.redeem("new", code, "client_secret="); got.Error != "invalid_client" {
 		t.Errorf("a client without a secret: got %q", got.Error)
 	}
+}
+
+func TestOIDC_AccountsFollowTheName(t *testing.T) {
+	t.Parallel()
+	h := newOIDCFixture(t)
+	expect := func(subject, name string, wantSams bool) {
+		t.Helper()
+		claims, err := h.verifyIDToken(h.idToken(h.staffSession(subject, map[string]any{"preferred_username": name})))
+		h.must(err)
+		const sams = "e96e02d8e47f2a7c03be5117b3ed175c" // applications store it, so it must never change
+		if (claims["sub"] == sams) != wantSams {
+			t.Errorf("subject %s as %s has sub %s; want sam's account: %t", subject, name, claims["sub"], wantSams)
+		}
+	}
+	expect("1", "sam", true)
+	expect("1", "samuel", true)
+	expect("2", "lee", false)
+	expect("2", "sam", false)
+	h.patchUser("2", `{"name": "Sam", "take": true}`)
+	expect("2", "lee", true)
 }
 
 func TestOIDC_KeepsOnlyCookiesOfNoOtherUser(t *testing.T) {

@@ -112,7 +112,7 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 	}
 	if request.IDTokenHint != "" { // it can only cause a refusal, so its signature does not matter
 		var hint oidc.TokenClaims
-		if _, err := oidc.ParseToken(request.IDTokenHint, &hint); err != nil || hint.Subject != user.Subject {
+		if _, err := oidc.ParseToken(request.IDTokenHint, &hint); err != nil || hint.Subject != user.AccountID() {
 			return "", oidc.ErrLoginRequired().WithDescription("the user of id_token_hint is not signed in")
 		}
 	}

@@ -113,7 +113,7 @@ func (p *Provider) userInfo(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any
 func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.User, authorized url.Values) map[string]any {
 	groups, _ := p.identity.Groups(addon.DeployedRoute(), user)
 	claims := map[string]any{
-		"sub": user.Subject, "preferred_username": user.Username, "name": cmp.Or(user.Name, user.Username),
+		"sub": user.AccountID(), "preferred_username": user.Username, "name": cmp.Or(user.Name, user.Username),
 		"groups": append([]string{}, groups...), claimRoles: []string{"user"},
 	}
 	if slices.Contains(user.Roles, p.identity.AdminRole) {
@@ -123,7 +123,7 @@ func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.User, author
 	case user.Email != "":
 		claims["email"], claims["email_verified"] = user.Email, user.EmailVerified
 	case slices.Contains(authorized["scope"], scopeEmailFallback):
-		claims["email"], claims["email_verified"] = values.SecretHash(user.ID)[:20]+"@users.invalid", false
+		claims["email"], claims["email_verified"] = user.AccountID()+"@users.invalid", false
 	}
 	return claims
 }

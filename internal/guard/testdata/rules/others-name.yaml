@@ -25,6 +25,11 @@ fail:
   want:
   - "Service/kubernetes-service: name is reserved for Kubernetes: its service links would overwrite KUBERNETES_* variables (metadata.name)"
   - "Service/kubernetes-port-443-tcp: name is reserved for Kubernetes: its service links would overwrite KUBERNETES_* variables (metadata.name)"
+- case: the key of the issuers
+  objects:
+  - {apiVersion: v1, kind: ConfigMap, metadata: {name: zae-oidc}}
+  want:
+  - "ConfigMap/zae-oidc: name is reserved for the key of zae's OpenID Connect issuers (metadata.name)"
 - case: records of a release
   objects:
   - {apiVersion: v1, kind: Secret, metadata: {name: sh.helm.release.v1.zaentrum.v99}}
