@@ -26,16 +26,13 @@ func addonsController(flags *pflag.FlagSet) runController {
 	flags.DurationVar(&c.Resync, "resync", 5*time.Minute, "maximum `DURATION` between reconciles of an addon")
 	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	flags.StringVar(&compat, "compat", "", "compatibility `MODE`: platform writes plans in the format of the platform's own operator")
-	readCA := registerIssuerAccess(flags, &c.Apps)
+	registerIssuerAccess(flags, &c.Apps)
 	registerApps(flags, &c.Apps)
 	registerBackups(flags, &c.Backups)
 	cmdutil.RegisterAllowRules(flags, &c.AllowRules)
 	return func(ctx context.Context, o *operatorOptions) (err error) {
 		if c.PlatformCompat = compat == "platform"; compat != "" && !c.PlatformCompat {
 			return fault.New(fault.Usage, "--compat: unknown mode %q", compat).WithHint("the only mode is platform")
-		}
-		if err := readCA(); err != nil {
-			return err
 		}
 		if err := checkApps(c.Apps); err != nil {
 			return err

@@ -17,9 +17,8 @@ func registerApps(flags *pflag.FlagSet, apps *values.Apps) {
 	flags.Func("apps-issuer", "`URL` at which addons reach the API server's /api/portal/identity", apps.SetIssuer)
 }
 
-// registerIssuerAccess adds the flags with which pods reach their addon's OpenID Connect issuer. The file is read
-// separately, because zae install parses the flags on another machine.
-func registerIssuerAccess(flags *pflag.FlagSet, apps *values.Apps) (readCA func() error) {
+// registerIssuerAccess adds the flags with which pods reach their addon's OpenID Connect issuer.
+func registerIssuerAccess(flags *pflag.FlagSet, apps *values.Apps) {
 	flags.Func("apps-ingress-ip", "`IP` at which pods reach the addons' hosts, instead of the address in DNS", func(ip string) error {
 		if net.ParseIP(ip) == nil {
 			return errors.New("must be an IP address")
@@ -27,18 +26,11 @@ func registerIssuerAccess(flags *pflag.FlagSet, apps *values.Apps) (readCA func(
 		apps.IngressIP = ip
 		return nil
 	})
-	file := flags.String("apps-ca", "", "`FILE` with the PEM certificates that pods need to trust the addons' hosts")
-	return func() error {
-		if *file == "" {
-			return nil
-		}
-		text, err := os.ReadFile(*file)
-		if err != nil {
-			return fault.New(fault.Usage, "--apps-ca: %s", err)
-		}
+	flags.Func("apps-ca", "`FILE` with the PEM certificates that pods need to trust the addons' hosts", func(name string) error {
+		text, err := os.ReadFile(name)
 		apps.SetCA(text)
-		return nil
-	}
+		return err
+	})
 }
 
 // checkApps requires both flags or neither.

@@ -16,7 +16,7 @@ import (
 )
 
 // fileFlags name files in a pod, which CheckArgs cannot read.
-var fileFlags = []string{"trust-policy", "registry-config", "capability-catalog", "license-public-key"}
+var fileFlags = []string{"trust-policy", "registry-config", "capability-catalog", "license-public-key", "apps-ca"}
 
 // errChecked ends a controller whose options are valid, before it contacts anything.
 var errChecked = errors.New("the options are valid")
