@@ -204,6 +204,9 @@ components:
         backups:
           $ref: '#/components/schemas/AddonBackups'
           description: Omitted unless the installation has a backup repository.
+        certificate:
+          $ref: '#/components/schemas/CertificateStatus'
+          description: Omitted unless zae requests a certificate for this addon.
         chart:
           $ref: '#/components/schemas/Chart'
         components:
@@ -1367,6 +1370,24 @@ components:
       - name
       - url
       - charts
+      type: object
+    CertificateStatus:
+      description: CertificateStatus is the state of the certificate for an isolated
+        addon's host.
+      properties:
+        message:
+          type: string
+        ready:
+          description: Whether the host has a valid certificate.
+          type: boolean
+        reason:
+          description: 'Issued, or the state of a request or renewal: Pending, Blocked
+            or Failed.'
+          type: string
+      required:
+      - ready
+      - reason
+      - message
       type: object
     Changes:
       description: Changes are the differences between the plan and the deployed objects.

@@ -192,6 +192,18 @@ ingress:
   # One Ingress for both hosts, for a controller that creates a load balancer per Ingress.
   combined: false
 
+# A certificate from cert-manager for each host without a tlsSecret; see docs/operate/certificates.md.
+certificates:
+  # The contact of the ACME account. Setting it accepts the service's terms, and makes the host names public.
+  email: ""
+  server: https://acme-v02.api.letsencrypt.org/directory
+  # PEM certificates that verify a private ACME service.
+  serverCA: ""
+  # Check each host before the service does. Turn it off if the cluster cannot reach its own public address.
+  selfCheck: true
+  # Your own ClusterIssuer, instead of the values above.
+  clusterIssuer: ""
+
 # The same routes for the Gateway API. The Gateway terminates TLS.
 httpRoute:
   enabled: false

@@ -225,6 +225,8 @@ type AddonChart struct {
 	IssuerWarning string `json:"issuerWarning,omitempty"`
 	// Set if other pods can connect to an isolated addon, because the cluster does not enforce its NetworkPolicy.
 	NetworkWarning string `json:"networkWarning,omitempty"`
+	// Omitted unless zae requests a certificate for this addon.
+	Certificate *CertificateStatus `json:"certificate,omitempty"`
 	// Omitted unless the installation has a backup repository.
 	Backups *v1alpha1.AddonBackups `json:"backups,omitempty"`
 	// WaitingForBackup or BackupFailed while a change of chart version waits for a backup. The message has the details.

@@ -652,6 +652,7 @@ func (p *fakePortal) roll(addon *fakeAddon) {
 	addon.Phase, addon.Message, addon.Components, addon.Jobs = f.Phase, f.Message, f.Components, f.Jobs
 	addon.Registered, addon.RegistrationError = f.Registered, f.RegistrationError
 	addon.URL, addon.NetworkWarning, addon.BackupWait = f.URL, f.NetworkWarning, f.BackupWait
+	addon.Certificate = f.Certificate
 	if addon.Plan != nil {
 		addon.DeployedRoute = addon.Plan.Route
 	}

@@ -66,7 +66,7 @@ func runTestZae(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 		ConfigDir: os.UserConfigDir, Now: time.Now, Keyring: testKeyring,
 	}, cmdutil.Timing{
 		Poll: 20 * time.Millisecond, PollList: 20 * time.Millisecond, Tick: 10 * time.Millisecond,
-		Degraded: 50 * time.Millisecond, Registration: 50 * time.Millisecond,
+		Degraded: 50 * time.Millisecond, Registration: 50 * time.Millisecond, Certificate: 50 * time.Millisecond,
 		WriteGrace: testWait("TEST_GRACE_WAIT", time.Minute), Revert: time.Minute,
 		Keyring: testWait("TEST_KEYRING_WAIT", time.Minute), Browser: testWait("TEST_BROWSER_WAIT", time.Minute),
 		Request: testWait("TEST_ANSWER_WAIT", time.Minute), Completion: testWait("TEST_COMPLETE_WAIT", time.Minute),

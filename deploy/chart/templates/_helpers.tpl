@@ -103,6 +103,14 @@ securityContext:
   exact: {{ $standalone | ternary "[/, /portal]" "[]" }}
   {{- end }}
 {{- with .Values.apps.domain }}
+{{- $perHost := and (or ($.Values.certificates).email ($.Values.certificates).clusterIssuer) (not $.Values.apps.tlsSecret) }}
+{{- $sameSite := and (hasPrefix "apps." .) (hasSuffix (trimPrefix "apps" .) (include "zae.url" $)) }}
+{{- if and $perHost (not $sameSite) }}
+- name: zae-relay # a sign-in across sites passes through this host
+  host: {{ splitList ":" . | first | print "zae-api." | quote }}
+  prefixes: [/]
+  exact: []
+{{- end }}
 - name: zae-apps
   host: {{ splitList ":" . | first | print "*." | quote }}
   tlsSecret: {{ quote $.Values.apps.tlsSecret }}

@@ -29,6 +29,14 @@
   - {apiGroups: [services.zaentrum.io], resources: [postgresclusters], verbs: [create]}
   {{- end }}
   {{- end }}
+  {{- if include "zae.certificateHosts" . }}
+  - {apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [list, watch, create, patch, delete]}
+  - {apiGroups: [cert-manager.io], resources: [issuers], verbs: [list, watch, create, patch, delete]}
+  - {apiGroups: [cert-manager.io], resources: [certificates], verbs: [list, watch]}
+  - {apiGroups: [cert-manager.io], resources: [certificaterequests], verbs: [list]}
+  - {apiGroups: [cert-manager.io], resources: [certificates/status], verbs: [patch]}
+  - {apiGroups: [acme.cert-manager.io], resources: [orders, challenges], verbs: [list]}
+  {{- end }}
   - apiGroups: [zaentrum.io]
     resources: [zaentrums]
     verbs: [list, watch]

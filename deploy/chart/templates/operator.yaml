@@ -36,6 +36,9 @@ subjects:
 {{- if .Values.privateCA }}{{ $args = append $args "--apps-ca=/etc/zae/ca/ca.crt" }}{{ end }}
 {{- end }}
 {{- $args = include "zae.backupArgs" . | fromYamlArray | concat $args }}
+{{- with include "zae.certificateHosts" . }}
+{{- $args = contains "*" . | ternary "addons" "issuer" | print "--certificates=" | append $args }}
+{{- end }}
 {{- $ports := dict "metrics" 8080 "probes" 8081 }}
 {{ include "zae.component" (dict "root" . "component" "operator" "namespace" $ns "container" "operator" "args" $args "ports" $ports) }}
 {{- end }}

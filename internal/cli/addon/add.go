@@ -182,7 +182,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	}
 	// The user will want to open it next.
 	isolated := body.Route.Isolated() || (body.Route == nil && before != nil && before.Route.Isolated())
-	if ch.adding && (isolated || len(ch.services) > 0) && a.Interactive() && !o.planOnly && !o.waitFlag.Changed {
+	if (ch.adding || lacksCertificate(before)) && (isolated || len(ch.services) > 0) && a.Interactive() && !o.planOnly && !o.waitFlag.Changed {
 		ch.flags.wait = true
 	}
 	if len(ch.services) > 0 {

@@ -119,6 +119,10 @@ func (ch *change) followAtomic(ctx context.Context, installed int64) error {
 		if !registered {
 			ch.a.Err.Printf("note: %s is not registered, so it has no route: %s\n", ch.name, cmp.Or(f.last.RegistrationError, "its manifest was not fetched yet"))
 		}
+		if err := ch.waitCertificate(ctx, f.last); err != nil {
+			ch.emitEnd(ui.EndInstalled, "")
+			return err
+		}
 		ch.printReady(f.last, f.last.DeployedVersion, registered)
 		return nil
 	}

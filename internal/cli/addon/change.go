@@ -6,6 +6,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/valueflags"
+	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -31,12 +32,15 @@ type change struct {
 	adding      bool // zae addon add targets an addon that has never been installed
 	cancelled   bool // by the user, rather than refused
 	noop        bool // the change turned out to change nothing
+	healthy     bool // the addon became Ready, so --atomic has nothing to undo
 	// serverRestores is set with --atomic if the server can restore the deployed revision.
 	serverRestores bool
 
 	// services are bound by zae addon add, and confirmedPreview is the digest of the plan that was confirmed with them.
 	services         []*ownService
 	confirmedPreview string
+
+	certificate watch.CertificateTimer
 
 	planned  *apitype.AddonChart // the latest plan; nil until there is one
 	deployed *apitype.Install    // the deployed revision, loaded on demand; may be nil

@@ -43,7 +43,7 @@ func (ch *change) afterInstall(ctx context.Context) (err error) {
 	} else if err == nil && ch.flags.wait {
 		err = ch.waitReady(ctx)
 	}
-	if ch.flags.atomic && !ch.noop && fault.CodeOf(err) == fault.NotReady {
+	if ch.flags.atomic && !ch.noop && !ch.healthy && fault.CodeOf(err) == fault.NotReady {
 		return ch.undoFailed(ctx, err)
 	}
 	if ch.flags.wait && !ch.noop {

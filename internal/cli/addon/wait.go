@@ -30,6 +30,9 @@ func (ch *change) waitReady(ctx context.Context) error {
 	}
 	switch {
 	case err == nil:
+		if err := ch.waitCertificate(ctx, f.last); err != nil {
+			return err
+		}
 		ch.printReady(f.last, f.version, true)
 		return nil
 	case errors.Is(err, watch.ErrTimeout):
@@ -107,6 +110,9 @@ func (f *readyWaiter) observe(got *client.Response[apitype.AddonChart]) (bool, e
 		return false, watch.ConflictError(f.ch.name, doc.Generation, f.ch.generation)
 	}
 	f.view.Update(doc, f.ch.generation)
+	if lacksCertificate(doc) && doc.Generation == f.ch.generation && !f.ch.flags.atomic && f.ch.certificate.Failed(f.ch.a, *doc.Certificate) {
+		return false, certificateError(doc) // the addon may be waiting for it
+	}
 	if doc.ObservedGeneration < f.ch.generation || doc.BackupWait != "" {
 		return false, backupFailure(doc) // the status predates the install
 	}

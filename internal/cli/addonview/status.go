@@ -121,6 +121,9 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	if doc.NetworkWarning != "" {
 		t.Row("network", ui.Style(ui.Changed, "warning: "+doc.NetworkWarning))
 	}
+	if c := doc.Certificate; c != nil {
+		t.Row("certificate", c.Reason+": "+c.Message)
+	}
 	t.Field("secrets set", strings.Join(doc.SecretKeys, ", "))
 	for _, path := range doc.SecretKeys {
 		if b, ok := doc.SecretRefs[path].Binding(doc.Name, path); ok {

@@ -18,7 +18,6 @@ import (
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/configfile"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
@@ -147,7 +146,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 		}
 	}
 	tested.print(a)
-	saveContext(ctx, a, i)
+	a.SaveContext(ctx, i)
 	return a.Print(o.output, doc, ui.NonEmpty(doc.User), func() {})
 }
 
@@ -390,33 +389,4 @@ func spaced(code string) string {
 		return code
 	}
 	return strings.Join(strings.Split(display.Printable(code), ""), " ")
-}
-
-// saveContext saves a new server as a context, and makes the first one current. Errors do not fail the sign-in.
-func saveContext(ctx context.Context, a *cmdutil.App, i client.Instance) {
-	c, err := a.Config()
-	if err != nil || c.HasInstance(i) {
-		return
-	}
-	name, current := "", false
-	err = a.UpdateConfig(ctx, func(c *configfile.Config, f *configfile.File) error {
-		var free bool
-		if name, free = c.FreeName(i); !free {
-			return cmdutil.ErrUnchanged
-		}
-		f.AddContext(configfile.Context{Name: name, URL: i.String()})
-		if current = c.Get(configfile.KeyContext) == "" && c.Get(configfile.KeyURL) == ""; current {
-			f.Set(configfile.KeyContext, name)
-		}
-		return nil
-	})
-	switch {
-	case errors.Is(err, cmdutil.ErrUnchanged):
-	case err != nil:
-		a.Err.Printf("note: %s\n", fault.From(err).Message)
-	case current:
-		a.Err.Printf("the current context is now %s (%s)\n", name, c.Path)
-	default:
-		a.Err.Printf("to make it the current context: zae context use %s\n", name)
-	}
 }

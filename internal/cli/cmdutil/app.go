@@ -44,6 +44,7 @@ type Timing struct {
 	Tick         time.Duration // interval for rechecking an unchanged status
 	Degraded     time.Duration // how long Degraded must persist before --wait fails
 	Registration time.Duration // the same for a registration error
+	Certificate  time.Duration // the same for a blocked certificate
 	WriteGrace   time.Duration // time for an in-flight write to finish after an interrupt
 	Revert       time.Duration // timeout for reverting a change
 	Keyring      time.Duration // timeout for a keyring call
@@ -58,7 +59,7 @@ type Timing struct {
 // DefaultTiming is used outside tests.
 var DefaultTiming = Timing{
 	Poll: client.DefaultPoll, PollList: client.DefaultPollList, Tick: time.Second,
-	Degraded: 5 * time.Second, Registration: 30 * time.Second,
+	Degraded: 5 * time.Second, Registration: 30 * time.Second, Certificate: time.Minute,
 	WriteGrace: 5 * time.Second, Revert: 30 * time.Second,
 	Keyring: login.KeyringTimeout, Browser: 5 * time.Minute,
 	Versions: 3 * time.Second, Completion: 250 * time.Millisecond, PlanNotice: 2 * time.Second,

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -18,6 +19,7 @@ type installOptions struct {
 	values                helmcmd.ValueFlags
 	push                  imagePush
 	image, issuer, export string
+	domain, email         string
 	takeOver              []string
 	wait, skipIssuer      bool
 }
@@ -32,10 +34,14 @@ func NewInstall(a *cmdutil.App) *cobra.Command {
 checks the values and the cluster, shows a plan, asks for confirmation, waits for the rollout and
 tries the public URL. It changes nothing that zae does not own, unless you pass --take-over.
 
-A first installation needs the public --url, an --issuer and, unless zae is a published release, an
-image. It asks for them on a terminal. Run it again to upgrade; the previous values are kept, also
-after zae uninstall. --export=values lists all options.`,
-		Example: `  zae install --push-image registry.example.org/tools --url https://media.example.org \
+A first installation needs --domain and --email, which set up the hosts, their certificates and an
+identity provider. To bring your own, pass the public --url and an --issuer instead. Unless zae is a
+published release, it also needs an image.
+
+Run it again to upgrade; the previous values are kept, also after zae uninstall. --export=values
+lists all options.`,
+		Example: `  zae install --push-image registry.example.org/tools --domain example.org --email admin@example.org
+  zae install --push-image registry.example.org/tools --url https://media.example.org \
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
   zae install --set templates.enabled=true --dry-run
   zae install -f values.yaml --export > zae.yaml`,
@@ -47,6 +53,8 @@ after zae uninstall. --export=values lists all options.`,
 	o.Kube.UsesURL = true // the public URL
 	o.values.Register(flags)
 	o.push.register(flags)
+	flags.StringVar(&o.domain, "domain", "", "serve zae at zae.`DOMAIN` and applications under apps.DOMAIN")
+	flags.StringVar(&o.email, "email", "", "the admin's `ADDRESS`; requests certificates, by default from Let's Encrypt")
 	flags.StringVar(&o.image, "image", "", "deploy this `IMAGE`; the tag defaults to zae's version")
 	flags.StringVar(&o.issuer, "issuer", "", "OpenID issuer `URL` for sign-in")
 	flags.BoolVar(&o.skipIssuer, "skip-issuer-check", false, "do not contact the issuer from this machine")
@@ -75,6 +83,9 @@ func (o *installOptions) validate() error {
 	case o.export != "" && len(o.takeOver) > 0:
 		return fault.New(fault.Usage, "--export and --take-over are mutually exclusive")
 	}
+	if err := o.parseDomain(); err != nil {
+		return err
+	}
 	return o.commonFlags.validate()
 }
 
@@ -92,9 +103,10 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err := in.preflight(ctx, a, o); err != nil {
 		return err
 	}
-	plan := installPlan{Plan: in.plan(), Addresses: in.addresses, Interruption: in.interruption()}
+	plan := installPlan{Plan: in.plan(), Addresses: in.addresses, Interruption: in.interruption(), Certificates: in.certificates}
 	in.PrintPlan(a.Err, plan.Plan)
 	printAddressChanges(a.Err, plan.Addresses)
+	plan.Certificates.print(a.Err)
 	if plan.Interruption != "" {
 		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "Downtime:"), plan.Interruption)
 	}
@@ -130,8 +142,14 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 			return err
 		}
 	}
+	if server, err := client.ParseInstance(text(in.spec.Values, "url")); err == nil && o.domain != "" {
+		a.SaveContext(ctx, server) // zae login then needs no URL
+	}
 	if o.wait {
 		if err := in.awaitRollout(ctx, a, o.timeout); err != nil {
+			return err
+		}
+		if err := in.awaitCertificates(ctx, a, o.timeout); err != nil {
 			return err
 		}
 		if err := in.checkPublicURL(ctx, a, o.timeout); err != nil {

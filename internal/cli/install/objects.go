@@ -23,6 +23,8 @@ const (
 	platformCRD  = "zaentrums.zaentrum.io"
 	nameLabel    = "app.kubernetes.io/name"
 
+	servicesVersion = "services.zaentrum.io/v1alpha1"
+
 	kindCRD        = "CustomResourceDefinition"
 	kindDeployment = "Deployment"
 	kindPVC        = "PersistentVolumeClaim"
@@ -72,6 +74,12 @@ func ignoreAbsent(err error) error {
 // field returns the value at a dotted path, or nil.
 func field(tree map[string]any, path string) any {
 	value, _ := values.Get(tree, strings.Split(path, "."))
+	return value
+}
+
+// text returns the string at a dotted path, or "".
+func text(tree map[string]any, path string) string {
+	value, _ := field(tree, path).(string)
 	return value
 }
 

@@ -26,6 +26,7 @@ type installation struct {
 	resumed       bool         // the previous values were kept by an uninstall
 	routeProblems []string     // found by preflight, each with its fix
 	addresses     []addressChange
+	certificates  *certificatePlan // nil if zae requests none
 }
 
 // target is an object that the installation writes.
@@ -54,6 +55,11 @@ func prepare(ctx context.Context, a *cmdutil.App, o *installOptions) (in *instal
 	}
 	if err := in.prepareDex(ctx, o); err != nil {
 		return nil, err
+	}
+	if o.domain != "" {
+		if err := in.selectIngressClass(ctx); err != nil {
+			return nil, cmdutil.KubeError(err)
+		}
 	}
 	if in.desired, in.omittedCRDs, err = render(ctx, in.spec); err != nil {
 		return nil, err

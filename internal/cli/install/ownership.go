@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/certmanager"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -75,7 +76,7 @@ func fromManifests(desired manifest.Object, live *unstructured.Unstructured) boo
 	case "RoleBinding", "ClusterRoleBinding":
 		return same("subjects") && same("roleRef")
 	}
-	return strings.HasPrefix(live.GetName(), "zae-")
+	return strings.HasPrefix(live.GetName(), "zae-") || live.GetName() == certmanager.Settings
 }
 
 // releasedDescriptions are the CRD schema descriptions of earlier zae versions.

@@ -23,7 +23,8 @@ type installPlan struct {
 	*templates.Plan
 	Addresses []addressChange `json:"addresses,omitempty"`
 	// Interruption explains why applications will be unavailable, if they will.
-	Interruption string `json:"interruption,omitempty"`
+	Interruption string           `json:"interruption,omitempty"`
+	Certificates *certificatePlan `json:"certificates,omitempty"`
 }
 
 func (in *installation) plan() *templates.Plan {

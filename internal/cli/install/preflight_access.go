@@ -57,7 +57,7 @@ func (p *preflight) checkAdmission(ctx context.Context) error {
 			continue
 		}
 		switch id, err := t.QualifiedID(), p.Kube.Create(ctx, t.Clone().Unstructured(), client.DryRunAll); {
-		case meta.IsNoMatchError(err) && id.GVK() != platformKind:
+		case meta.IsNoMatchError(err) && id.GVK() != platformKind && id.APIVersion != servicesVersion:
 			p.fail(fmt.Sprintf("%s: the cluster does not serve %s", id, id.APIVersion), "install the Prometheus Operator, or set monitoring.enabled=false")
 		case apierrors.IsInvalid(err), apierrors.IsForbidden(err), apierrors.IsBadRequest(err):
 			p.fail(fmt.Sprintf("the cluster rejects %s: %s", id, err))

@@ -25,7 +25,7 @@ func (p *preflight) checkOpenShift(ctx context.Context) error {
 	if p.spec.Values["openshift"] != true {
 		p.warn("this is OpenShift, which by default refuses the group that zae's pods request", "set openshift=true")
 	}
-	if sampleAddonURL(p.spec.Values) != nil {
+	if sampleAddonURL(p.spec.Values) != nil && !p.certificates.perAddon() {
 		p.warn("OpenShift's router refuses the wildcard host of apps.domain by default",
 			"set routeAdmission.wildcardPolicy to WildcardsAllowed in its IngressController")
 	}

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/certmanager"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -101,6 +102,9 @@ func (p *preflight) checkIngressClass(ctx context.Context, ingress *networkingv1
 }
 
 func (p *preflight) checkTLSSecret(ctx context.Context, tls networkingv1.IngressTLS, annotations map[string]string) error {
+	if strings.HasPrefix(tls.SecretName, certmanager.SecretPrefix) {
+		return nil // see checkCertificates
+	}
 	value := "ingress.tlsSecret"
 	if strings.HasPrefix(tls.Hosts[0], "*.") {
 		value = "apps.tlsSecret"
@@ -171,6 +175,9 @@ func (p *preflight) checkWildcardHost(ctx context.Context) error {
 	address := sampleAddonURL(p.spec.Values)
 	if address == nil || !deploys(p.desired, apiName) || strings.HasSuffix(address.Hostname(), ".localhost") {
 		return nil
+	}
+	if p.certificates.perAddon() && p.certificates.Server != "" {
+		return nil // checkDNS has reported it
 	}
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()

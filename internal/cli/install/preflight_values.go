@@ -34,6 +34,8 @@ func (p *preflight) checkURLChange() {
 	previous, _ := p.Stored.Values["url"].(string)
 	if flag := p.app.Flags.URL; flag != "" && previous != "" && strings.TrimRight(flag, "/") != strings.TrimRight(previous, "/") {
 		p.warn("--url changes the public URL of this installation, which is "+previous, "to select another installation, pass --context or --kubeconfig")
+	} else if p.options.domain != "" && flag == "" && previous != "" && previous != p.spec.Values["url"] {
+		p.warn("--domain changes the public URL of this installation, which is "+previous, "to keep it, also pass it as --url")
 	}
 }
 

@@ -62,7 +62,7 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 	defer transport.CloseIdleConnections()
 	public := strings.TrimSuffix(fmt.Sprint(in.spec.Values["url"]), "/")
 	addresses := []string{public + apitype.PathDiscovery}
-	if addon := sampleAddonURL(in.spec.Values); addon != nil {
+	if addon := sampleAddonURL(in.spec.Values); addon != nil && !in.certificates.perAddon() {
 		addresses = append(addresses, addon.String())
 	}
 	problem := probeAll(ctx, transport, addresses)

@@ -29,13 +29,18 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 	if spec.Values, err = o.values.Merge(ctx, a, schema, previous); err != nil {
 		return spec, err
 	}
-	if ca, _ := spec.Values["privateCA"].(string); ca != "" && (!x509.NewCertPool().AppendCertsFromPEM([]byte(ca)) || strings.Contains(ca, "PRIVATE KEY")) {
-		return spec, fault.New(fault.Invalid, "privateCA must contain only PEM certificates").WithHint("use --set-file privateCA=FILE")
+	for _, path := range []string{"privateCA", "certificates.serverCA"} {
+		if ca := text(spec.Values, path); ca != "" && (!x509.NewCertPool().AppendCertsFromPEM([]byte(ca)) || strings.Contains(ca, "PRIVATE KEY")) {
+			return spec, fault.New(fault.Invalid, "%s must contain only PEM certificates", path).WithHint("use --set-file %s=FILE", path)
+		}
 	}
 	if catalog, _ := field(spec.Values, "services.catalog").(string); catalog != "" {
 		if err := capability.ValidateOverrides([]byte(catalog)); err != nil {
 			return spec, fault.New(fault.Invalid, "invalid services.catalog: %s", err).WithHint("use --set-file services.catalog=FILE")
 		}
+	}
+	if err := o.deriveValues(spec.Values); err != nil {
+		return spec, err
 	}
 	if err := normalizeDomain(spec.Values); err != nil {
 		return spec, err
@@ -77,9 +82,9 @@ var groupUsers = map[string][]string{
 func render(ctx context.Context, spec helmrelease.Spec) (_ *helmrelease.Rendered, omitted manifest.Set, _ error) {
 	hint := "list the options with zae install --export=values"
 	if spec.Values["image"] == nil && deploy.Image == "" {
-		hint = "a first installation needs --url, --issuer, and --image or --push-image"
+		hint = "a first installation needs --url, --issuer, and --image or --push-image; --domain and --email replace the first two"
 	} else if spec.Values["url"] == nil || spec.Values["issuer"] == nil {
-		hint = "a first installation needs --url and --issuer"
+		hint = "a first installation needs --url and --issuer, or --domain and --email"
 	}
 	rendered, err := helmcmd.Preview(spec, hint)
 	if err != nil {

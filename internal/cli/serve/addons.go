@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -27,6 +28,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 	flags.StringVar(&renderMemory, "render-memory", "384Mi", "maximum memory `SIZE` for rendering a chart")
 	flags.StringVar(&compat, "compat", "", "compatibility `MODE`: platform writes plans in the format of the platform's own operator")
 	registerIssuerAccess(flags, &c.Apps)
+	flags.StringVar(&c.Certificates, "certificates", "", "`SCOPE` of the chart's certificate settings: issuer, or addons to give each its own")
 	registerApps(flags, &c.Apps)
 	registerBackups(flags, &c.Backups)
 	cmdutil.RegisterAllowRules(flags, &c.AllowRules)
@@ -36,6 +38,9 @@ func addonsController(flags *pflag.FlagSet) runController {
 		}
 		if err := checkApps(c.Apps); err != nil {
 			return err
+		}
+		if !slices.Contains([]string{"", addon.CertificatesIssuer, addon.CertificatesAddons}, c.Certificates) {
+			return fault.New(fault.Usage, "--certificates must be issuer or addons")
 		}
 		if err := c.Backups.Check(); err != nil {
 			return fault.New(fault.Usage, "%s", err)

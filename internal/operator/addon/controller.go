@@ -58,6 +58,8 @@ type Options struct {
 	Apps values.Apps
 	// Prober checks whether their NetworkPolicies are enforced. It must be nil outside the pod network.
 	Prober *netpol.Prober
+	// Certificates is CertificatesIssuer, CertificatesAddons or empty.
+	Certificates string
 	// Backups is optional.
 	Backups addonbackup.Options
 
@@ -147,6 +149,9 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		return nil, err
 	}
 	if r.policies, err = netpol.New(mgr, s.Namespace); err != nil {
+		return nil, err
+	}
+	if err := c.setupHosts(r); err != nil {
 		return nil, err
 	}
 	blocking := charts.Stored{Next: c.Fetcher, Client: r.client, Live: r.live}

@@ -143,6 +143,7 @@ type fixture struct {
 	metrics        *prometheus.Registry // of the most recently started operator
 	collector      string               // OTLP endpoint; empty disables tracing
 	apps           values.Apps
+	certificates   string
 	backups        addonbackup.Options
 	prober         *netpol.Prober
 	elect          bool
@@ -263,7 +264,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 				MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: logger, Now: h.clock.now,
 			},
 			Fetcher: counted, Worker: counted, Telemetry: reported, AllowRules: h.allowRules, PlatformCompat: h.platformCompat,
-			Apps: h.apps, Prober: h.prober, Resync: h.resync, FetchWait: h.fetchWait, MaxRetryDelay: time.Second, Backups: h.backups,
+			Apps: h.apps, Certificates: h.certificates, Prober: h.prober, Resync: h.resync, FetchWait: h.fetchWait, MaxRetryDelay: time.Second, Backups: h.backups,
 		})
 	}()
 	var once sync.Once

@@ -79,6 +79,20 @@ func (c addonController) Permissions() []operator.Permission {
 	optional(networking, policies, "restrict the ingress of isolated addons and the egress of VPN pods", "these addons fail and are not applied", "get", "create", "update")
 	optional(networking, policies, "detect drift of policies", "drift is corrected only on resync, and unused policies remain", "list", "watch")
 	optional(networking, policies, "remove unused policies", "unused policies remain", "delete")
+	if c.Certificates != "" {
+		const certManager, only, blocked = "cert-manager.io", "with `certificates`: ", "new certificates are reported as Blocked"
+		optional(networking, "ingresses", only+"request them", blocked, "list", "create", "patch", "delete")
+		optional(certManager, "issuers", only+"request them", blocked, "list", "create", "patch", "delete")
+		optional(certManager, "certificates", only+"report their state", blocked, "list")
+		optional(certManager, "certificaterequests", only+"report their state", blocked, "list")
+		optional("acme."+certManager, "orders", only+"report their state", blocked, "list")
+		optional("acme."+certManager, "challenges", only+"report their state", blocked, "list")
+		const stale = "drift and renewals are noticed once a day"
+		optional(networking, "ingresses", only+"react to changes", stale, "watch")
+		optional(certManager, "issuers", only+"react to changes", stale, "watch")
+		optional(certManager, "certificates", only+"react to changes", stale, "watch")
+		optional(certManager, "certificates/status", only+"retry a failed one", "their state is not updated until cert-manager retries", "patch")
+	}
 	for _, kind := range services.Kinds() {
 		optional(services.GroupVersion.Group, kind.GVR().Resource, "check a newly bound service and name its other consumers",
 			"the plan warns that the service cannot be read, and fails until the binding Secret exists", "get")

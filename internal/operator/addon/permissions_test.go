@@ -26,7 +26,7 @@ func TestPermissions_Documented(t *testing.T) {
 	type row struct{ verb, what, without string }
 	var order []row
 	resources := map[row][]string{}
-	for _, n := range operator.RequiredPermissions(addonController{Options{Backups: addonbackup.Options{Repository: "s3:example"}}}, true) {
+	for _, n := range operator.RequiredPermissions(addonController{Options{Certificates: CertificatesAddons, Backups: addonbackup.Options{Repository: "s3:example"}}}, true) {
 		r := row{n.Verb, n.Purpose, n.Impact}
 		if resources[r] == nil {
 			order = append(order, r)

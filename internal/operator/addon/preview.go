@@ -122,6 +122,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	o.markReviewed(a)
 	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
 	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed)...)
+	o.plan.Effects = append(o.plan.Effects, r.certificateEffects(a, previewed)...)
 	r.listGenerated(a, o, known.Generated)
 
 	var proposed, deployed manifest.Set

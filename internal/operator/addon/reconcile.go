@@ -25,6 +25,7 @@ import (
 	"zaentrum.io/zae/internal/kube/informer"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/charts"
+	"zaentrum.io/zae/internal/operator/addon/hosts"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
@@ -42,6 +43,7 @@ type reconciler struct {
 	namespace *informer.Informer[*corev1.Namespace] // nil if cluster-wide
 	policies  *netpol.Policies
 	probes    *probeRunner
+	hosts     *hosts.Controller // nil unless each isolated addon gets a certificate
 	backups   *addonbackup.Controller
 	apps      values.Apps
 	format    statuspatch.Format
@@ -298,6 +300,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
 	}
 	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed)...)
+	o.plan.Effects = append(o.plan.Effects, r.certificateEffects(a, previewed)...)
 	return o, nil
 }
 

@@ -93,6 +93,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 	status := computeStatus(a, o, secrets, metav1.NewTime(r.now()))
 	r.setIssuerCondition(&status, a)
 	r.setNetworkCondition(&status, a)
+	r.setCertificateCondition(&status, a)
 	status.Backups = r.backups.Summary(a)
 	status.History = trimHistory(a, status.History, maxRevisions)
 	if objects != nil {

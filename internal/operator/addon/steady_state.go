@@ -42,7 +42,8 @@ type unchanged struct {
 	owned manifest.Set
 }
 
-// inputVersions maps the platform and each values object to its version, and the addon to the state of its backups.
+// inputVersions maps the platform and each values object to its version, and the addon to the state of its backups
+// and its certificate.
 type inputVersions map[types.UID]string
 
 // readVersions returns the versions of the addon's inputs, or nil if one of them is not cached.
@@ -58,6 +59,10 @@ func (r *reconciler) readVersions(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if summary := r.backups.Summary(a); summary != nil {
 		text, _ := json.Marshal(summary) // plain data
 		versions[a.UID] = string(text)
+	}
+	if r.hosts != nil {
+		certificate, _ := r.hosts.Status(a)
+		versions[a.UID] += certificate.Message
 	}
 	objects, err := r.valuesObjects(ctx, a) // including those of earlier revisions, whose state the history reports
 	if err != nil {

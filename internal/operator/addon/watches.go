@@ -30,6 +30,9 @@ func (r *reconciler) register(b *builder.Builder, pods *podwatch.Watch) error {
 	for _, gvk := range resources.Kinds {
 		b = b.Watches(resources.New(gvk), handler.EnqueueRequestsFromMapFunc(resources.AddonByLabel))
 	}
+	if r.hosts != nil {
+		b = b.WatchesRawSource(source.Channel(r.hosts.Changed, &handler.EnqueueRequestForObject{}))
+	}
 	if r.namespace != nil {
 		b = b.WatchesRawSource(&source.Informer{
 			Informer: r.namespace, Handler: handler.EnqueueRequestsFromMapFunc(r.addonsInNamespace),

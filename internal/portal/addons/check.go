@@ -57,6 +57,7 @@ func (s *Service) Check(c *httpx.Call, _ httpx.Empty) (apitype.Checks, error) {
 	out.Checks = append(out.Checks, registryChecks(addons)...)
 	out.Checks = append(out.Checks, backupChecks(addons)...)
 	out.Checks = append(out.Checks, networkChecks(addons)...)
+	out.Checks = append(out.Checks, certificateChecks(addons)...)
 	return out, nil
 }
 

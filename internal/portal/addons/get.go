@@ -50,6 +50,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Route:         a.DesiredRoute(), DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
 	}
 	out.Backups, out.BackupWait = a.Status.Backups, a.BackupWait()
+	out.Certificate = certificateOf(a)
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
 	out.Operations = operation.Current(a)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential

@@ -25,7 +25,7 @@ var layers = [][]string{
 	{"internal/telemetry"},
 	{"internal/addon/engine", "internal/service/capability", "internal/template", "internal/service/connection"},
 	{"internal/render/worker", "internal/kube/helmrelease", "extensions", "deploy"},
-	{"internal/chart", "internal/render", "internal/kube/apply", "internal/kube/lenient", "internal/kube/informer", "internal/kube/fence", "internal/client", "internal/dex", "internal/login", "internal/portal/store", "internal/cli/image", "internal/service/pgarchive"},
+	{"internal/chart", "internal/render", "internal/kube/apply", "internal/kube/lenient", "internal/kube/informer", "internal/kube/fence", "internal/kube/certmanager", "internal/client", "internal/dex", "internal/login", "internal/portal/store", "internal/cli/image", "internal/service/pgarchive"},
 	{"internal/apitype", "internal/chart/trust", "internal/addon/compare", "internal/addon/appmanifest"},
 	{"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/lazy", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},

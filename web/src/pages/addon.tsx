@@ -68,6 +68,11 @@ export default function AddonPage({ name }: { name: string }) {
               <p>{capitalize(doc.networkWarning)}</p>
             </Notice>
           ) : null}
+          {doc.certificate && doc.certificate.reason !== 'Issued' ? (
+            <Notice kind="warn" title={doc.certificate.ready ? 'The certificate is not renewed yet' : `${name} has no certificate yet`}>
+              <p>{doc.certificate.message}</p>
+            </Notice>
+          ) : null}
           <OperationNotices doc={doc} />
           <AtomicNotice doc={doc} />
           {doc.suspended ? <ManagedNotice addon={doc} /> : null}

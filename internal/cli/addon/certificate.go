@@ -1,0 +1,42 @@
+package addon
+
+import (
+	"context"
+	"errors"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/client"
+	"zaentrum.io/zae/internal/fault"
+)
+
+func lacksCertificate(doc *apitype.AddonChart) bool {
+	return doc != nil && doc.Certificate != nil && !doc.Certificate.Ready
+}
+
+func certificateError(doc *apitype.AddonChart) error {
+	return fault.New(fault.NotReady, "%s has no certificate: %s", doc.Name, doc.Certificate.Message).
+		WithHint("correct the cause; then repeat zae addon add, or run zae install, to retry at once")
+}
+
+// waitCertificate waits until a Ready addon has its certificate, if it gets one.
+func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) error {
+	if ch.healthy = true; !lacksCertificate(doc) {
+		return nil
+	}
+	var printed string
+	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
+		if doc = &got.Doc; !lacksCertificate(doc) || ch.certificate.Failed(ch.a, *doc.Certificate) {
+			return true, nil
+		}
+		if doc.Certificate.Message != printed {
+			printed = doc.Certificate.Message
+			ch.a.Err.Printf("waiting for the certificate: %s\n", printed)
+		}
+		return false, nil
+	})
+	if lacksCertificate(doc) && (err == nil || errors.Is(err, watch.ErrTimeout)) {
+		return certificateError(doc)
+	}
+	return ch.withContinueHint(ctx, err)
+}
