@@ -214,7 +214,7 @@ func TestGuides_Addons(t *testing.T) {
 	}
 }
 
-// The command reference is generated, TestFirstDay runs the tutorial on the real node, and the other exempt pages list
+// The command reference is generated, TestThreeCommands runs the tutorial on the real node, and the other exempt pages list
 // the commands that run the tests and benchmarks.
 func TestGuides_CoverTheManual(t *testing.T) {
 	covered := []string{"docs/reference/commands.md", "docs/start/tutorial.md", "docs/development/testing.md", "docs/reference/performance.md"}

@@ -45,6 +45,11 @@ func (n *Node) startCluster(ctx context.Context, b *boot, started time.Time) err
 			return err
 		}
 	}
+	if n.options.ACME {
+		if err := n.startACME(ctx, b); err != nil {
+			return err
+		}
+	}
 	return n.startIngress(ctx, b)
 }
 

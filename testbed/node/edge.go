@@ -100,9 +100,23 @@ func (e *edge) listen(b *boot) error {
 }
 
 func (e *edge) serve(ctx context.Context, listener net.Listener) {
-	server := &http.Server{Handler: e.proxy, ErrorLog: e.proxy.ErrorLog, ReadHeaderTimeout: time.Minute}
+	server := &http.Server{Handler: e, ErrorLog: e.proxy.ErrorLog, ReadHeaderTimeout: time.Minute}
 	context.AfterFunc(ctx, func() { server.Close() })
 	_ = server.Serve(listener) // returns when it is closed
+}
+
+// ServeHTTP adds what the servers behind the edge lack: a rate limit, and private repositories.
+func (e *edge) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	user, password, _ := r.BasicAuth()
+	switch {
+	case r.Host == Registry && strings.HasPrefix(r.URL.Path, "/v2/private/") && user+":"+password != RegistryLogin:
+		w.Header().Set("WWW-Authenticate", `Basic realm="registry"`)
+		w.WriteHeader(http.StatusUnauthorized)
+	case r.URL.Path == "/order-plz" && e.node.rateLimited():
+		writeRateLimit(w)
+	default:
+		e.proxy.ServeHTTP(w, r)
+	}
 }
 
 func (e *edge) route(r *httputil.ProxyRequest) {
@@ -113,6 +127,8 @@ func (e *edge) route(r *httputil.ProxyRequest) {
 		r.Out.URL.Host = e.registry.Addr()
 	case "id." + zone, "id.localhost":
 		r.Out.URL.Host = e.node.Identity.Addr()
+	case "acme." + zone:
+		r.Out.URL.Scheme, r.Out.URL.Host = "https", pebbleHost+":14000"
 	default:
 		r.Out.URL.Host = fmt.Sprint(nodeIP, ":", e.publishedPort())
 	}

@@ -38,6 +38,8 @@ const (
 	zone = "zae.test"
 	// Registry is the host of the node's registry. containerd looks for every image there first, whatever its host.
 	Registry = "registry." + zone
+	// RegistryLogin is the user and password for its repositories under private/.
+	RegistryLogin = "tester:secret"
 )
 
 // Options configure a Node. All fields are optional.
@@ -49,6 +51,8 @@ type Options struct {
 	Publish bool
 	// IgnoreNetworkPolicies runs no policy controller, like a cluster whose network plugin has none.
 	IgnoreNetworkPolicies bool
+	// ACME runs Pebble, and its DNS server for the names under [Domain]. It cannot be combined with Publish.
+	ACME bool
 }
 
 // Node is a running cluster. Its fields are set by [Start] and must not be changed.
@@ -77,6 +81,9 @@ type Node struct {
 func Start(ctx context.Context, o Options) (_ *Node, err error) {
 	if err := Supported(); err != nil {
 		return nil, err
+	}
+	if o.ACME && o.Publish {
+		return nil, errors.New("a published node serves plain HTTP, so it cannot use ACME")
 	}
 	n := &Node{options: o}
 	if n.programs, err = provide(ctx, o.Progress); err != nil {
@@ -133,6 +140,12 @@ func (n *Node) prepare() (err error) {
 		}
 	}
 	n.LogDir, n.CAFile = n.path("logs"), n.pki.CAFile()
+	if n.options.ACME {
+		n.CAFile = n.path("etc/trusted.crt")
+		if err := n.writeTrusted(nil); err != nil {
+			return err
+		}
+	}
 	n.Kubeconfig, n.Enter = n.path("etc", "admin.kubeconfig"), n.path("enter")
 	config, err := n.RestConfig()
 	if err != nil {

@@ -38,17 +38,19 @@ var (
 	verificationURL = regexp.MustCompile(`or open (\S+)`)
 )
 
-// tutorial is a user's shell in the node's network, with the files that docs/start/tutorial.md assumes.
+// tutorial is a user's shell in the node's network, with the files that a page of the manual assumes.
 type tutorial struct {
 	*harness
 	text, dir string
+	confirm   func(verificationURL string) error // signs in with a device code
 }
 
-func newTutorial(h *harness, values string) *tutorial {
+// newTutorial reads a page, and replaces its example names: edits are pairs of old and new strings.
+func newTutorial(h *harness, path string, edits ...string) *tutorial {
 	h.Helper()
-	page, err := os.ReadFile(filepath.Join(testbed.Root(), "docs/start/tutorial.md"))
+	page, err := os.ReadFile(filepath.Join(testbed.Root(), path))
 	h.must(err)
-	names := strings.NewReplacer("https://media.example.org", h.URL, "apps.example.org", h.Node.AppsDomain(), "registry.example.org", h.Registry)
+	names := strings.NewReplacer(append(edits, "registry.example.org", h.Registry)...)
 	u := &tutorial{harness: h, text: names.Replace(string(page)), dir: h.TempDir()}
 	for name, target := range map[string]string{
 		"zae": zae, "examples": filepath.Join(testbed.Root(), "examples"),
@@ -56,7 +58,6 @@ func newTutorial(h *harness, values string) *tutorial {
 	} {
 		h.must(os.Symlink(target, filepath.Join(u.dir, name)))
 	}
-	h.must(os.WriteFile(filepath.Join(u.dir, "provider.yaml"), []byte(values), 0o600))
 	return u
 }
 
@@ -88,7 +89,7 @@ func (u *tutorial) shell(script string, want ...string) string {
 	for lines := bufio.NewScanner(pipe); lines.Scan(); {
 		output += lines.Text() + "\n"
 		if match := verificationURL.FindStringSubmatch(lines.Text()); match != nil {
-			u.must(oidcprovider.SignIn(u.ctx, u.Node.Transport, match[1], "admin"))
+			u.must(u.confirm(match[1]))
 		}
 	}
 	u.Logf("%s\n%s", script, output)
@@ -119,18 +120,22 @@ func (h *harness) tutorialValues() string {
 		h.Node.Identity.Issuer(), ca, catalog)
 }
 
-// TestFirstDay runs docs/start/tutorial.md with Traefik, oidc-provider, CloudNativePG and Miniflux.
+// TestFirstDay installs zae with the admin's own provider and certificate, as in the operating guide.
+// It uses Traefik, oidc-provider, CloudNativePG and Miniflux.
 func TestFirstDay(t *testing.T) {
 	h := newNode(t)
 	provider := h.useOIDCProvider(oidcprovider.Options{TokenSeconds: 45})
-	u := newTutorial(h, h.tutorialValues())
+	u := newTutorial(h, "docs/operate/install.md", "https://media.example.org", h.URL, "apps.example.org", h.Node.AppsDomain())
+	u.confirm = func(address string) error { return oidcprovider.SignIn(h.ctx, h.Node.Transport, address, "admin") }
+	h.must(os.WriteFile(filepath.Join(u.dir, "provider.yaml"), []byte(h.tutorialValues()), 0o600))
 	address := h.AddonURL("miniflux")
 
-	u.follow("Install zae", "ok IngressClass traefik", "ok certificate for", "ok wildcard host", h.URL+" is reachable", h.URL+"/portal/settings/addons")
-	if output := u.follow("Sign in", "as admin (name);"); strings.Contains(output, "warning") {
+	u.follow("Bring your own provider and certificate",
+		"ok IngressClass traefik", "ok certificate for", "ok wildcard host", h.URL+" is reachable", h.URL+"/portal/settings/addons")
+	if output := u.shell("zae login --url "+h.URL+"; zae doctor; zae check", "as admin (name);"); strings.Contains(output, "warning") {
 		t.Error("signing in printed a warning")
 	}
-	u.follow("Add the application", "open it at "+address)
+	u.shell("zae addon add miniflux --create-services --set admin.username=admin --yes --wait; zae addon status miniflux; zae service list", "open it at "+address)
 	h.eventually("the session is refreshed", func() bool {
 		u.shell("zae audit; sleep 2", "admin (name)")
 		return strings.Contains(provider.Log(), "grant=refresh_token client=zae\n")
@@ -146,13 +151,10 @@ func TestFirstDay(t *testing.T) {
 		t.Errorf("the users who signed in to Miniflux are %q, want admin", got)
 	}
 	u.shell("zae install --unset apps.domain --dry-run", "miniflux: "+address+" -> none")
-	u.follow("Remove the application")
+	u.shell("zae addon remove miniflux --yes; zae service delete postgres/miniflux --yes --wait")
 	h.eventually("the addon and its database are deleted", func() bool {
 		return len(h.list("pvc", "cnpg.io/cluster")) == 0 && h.get("deploy/miniflux", ".metadata.uid") == ""
 	})
-	if block := shellBlock.FindString(u.text); block != "" {
-		t.Errorf("this part of the tutorial did not run:\n%s", block)
-	}
 
 	t.Log("a class and a Secret that do not exist")
 	h.kubectl("delete", "ingress", "--all")

@@ -18,13 +18,14 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	envFile := fs.String("env-file", "", "write the node's addresses and paths to this file as shell export commands")
 	publish := fs.Bool("publish", false, "serve the ingress on the host's loopback too, with names under localhost, for a browser")
 	ignore := fs.Bool("ignore-network-policies", false, "run no NetworkPolicy controller")
+	acme := fs.Bool("acme", false, "run Pebble and provide cert-manager, for zae install --domain")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
 	}
 	if _, err := exec.LookPath("zae"); err != nil {
 		return fmt.Errorf("%w; run make build, and add the directory bin to PATH", err)
 	}
-	n, err := node.Start(ctx, node.Options{Progress: stdout, Publish: *publish, IgnoreNetworkPolicies: *ignore})
+	n, err := node.Start(ctx, node.Options{Progress: stdout, Publish: *publish, IgnoreNetworkPolicies: *ignore, ACME: *acme})
 	if err != nil {
 		return err
 	}
@@ -34,6 +35,9 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 		return err
 	}
 	fmt.Fprintln(stdout, "building and pushing the images and charts")
+	if *acme {
+		return announceACME(ctx, r, stdout, *envFile)
+	}
 	if _, err := r.PushCloudNativePG(ctx); err != nil {
 		return err
 	}
@@ -59,5 +63,23 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 		{"TESTBED_LOGS", n.LogDir},
 		{"ZAE_URL", r.URL},
 		{"ZAE_TOKEN", r.Token},
+	})
+}
+
+// announceACME prepares the node for the tutorial. It sets no URL or token, because zae install and zae login provide them.
+func announceACME(ctx context.Context, r *stack.Real, stdout io.Writer, envFile string) error {
+	values, provider, err := r.PushTutorial(ctx)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(stdout, "the bundled provider is", provider)
+	return announce(ctx, stdout, envFile, [][2]string{
+		{"TESTBED_ENTER", r.Node.Enter},
+		{"TESTBED_REGISTRY", r.Registry},
+		{"TESTBED_DOMAIN", node.Domain},
+		{"TESTBED_VALUES", values},
+		{"TESTBED_RATE_LIMIT", r.Node.RateLimitFile()},
+		{"TESTBED_CA", r.Node.CAFile},
+		{"TESTBED_LOGS", r.Node.LogDir},
 	})
 }

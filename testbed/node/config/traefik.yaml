@@ -5,6 +5,10 @@ entryPoints:
   websecure:
     address: "{{.NodeIP}}:443"
     http: {tls: {}}
+  {{- if .ACME}}
+  web:
+    address: "{{.NodeIP}}:80"
+  {{- end}}
   {{- with .PublishedPort}}
   published:
     address: "{{$.NodeIP}}:{{.}}"
