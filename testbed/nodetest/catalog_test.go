@@ -8,9 +8,13 @@ import (
 	"net/http/cookiejar"
 	"net/url"
 	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
+	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
 )
@@ -28,6 +32,10 @@ type catalogApp struct {
 }
 
 var catalogApps = []catalogApp{
+	{name: "miniflux", read: "/categories", save: func(v *appVisit, text string) {
+		form := url.Values{"title": {text}, "csrf": {v.find("/category/create", `name="csrf" value="([^"]+)"`)}}
+		v.do(http.MethodPost, "/category/save", form.Encode(), "Content-Type", "application/x-www-form-urlencoded")
+	}},
 	{name: "webdav", read: "/note.txt", save: func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) }},
 	{
 		name: "node-red", repository: "nodered/node-red", image: images.NodeRED, adminsOnly: true, read: "/flows",
@@ -52,13 +60,36 @@ var catalogApps = []catalogApp{
 }
 
 func TestCatalog_KeepsDataThroughRestore(t *testing.T) {
+	charts, err := os.ReadDir(filepath.Join(testbed.Root(), "catalog"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, dir := range charts {
+		if dir.IsDir() && !slices.ContainsFunc(catalogApps, func(app catalogApp) bool { return app.name == dir.Name() }) {
+			t.Errorf("the built-in chart %s has no test", dir.Name())
+		}
+	}
 	b := withBackups(newNode(t), t.TempDir())
-	for _, app := range catalogApps {
-		t.Run(app.name, func(t *testing.T) {
+	run := func(name string, test func(*harness)) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			app.check(wrap(t, b.Real, nil), "builtin/"+app.name)
+			test(wrap(t, b.Real, nil))
 		})
 	}
+	for _, app := range catalogApps {
+		run(app.name, func(h *harness) { app.check(h, "builtin/"+app.name) })
+	}
+	run("init", func(h *harness) {
+		image, _, err := images.Rclone(h.ctx, nil)
+		h.must(err)
+		image.Config.Cmd = strings.Fields("serve webdav /srv/files --addr=:3000 --config=")
+		ref, err := h.PushImage(h.ctx, "files:1", image)
+		h.must(err)
+		dir := h.TempDir()
+		h.zae(0, "addon", "init", "files", "--dir", dir, "--image", ref, "--port", "3000", "--data", "/srv/files")
+		save := func(v *appVisit, text string) { v.do(http.MethodPut, "/a.txt", text) }
+		catalogApp{name: "files", save: save, read: "/a.txt"}.check(h, dir)
+	})
 }
 
 // check installs the application, saves something, and reads it after a backup, a removal and a restore.
@@ -84,6 +115,9 @@ func (app catalogApp) check(h *harness, chart string) {
 
 	h.run(0, "addon backup "+app.name)
 	h.run(0, "addon remove "+app.name+" --yes")
+	if h.get("postgresclusters/"+app.name, ".metadata.uid") != "" {
+		h.run(0, "service delete postgres/"+app.name+" --yes --wait")
+	}
 	h.kubectl("delete", "configmap", "-l", "zaentrum.io/stored-chart,zaentrum.io/addon="+app.name)
 	h.eventually("the data is deleted", func() bool {
 		return len(h.list("pvc", "zaentrum.io/addon="+app.name))+len(h.list("pvc", "cnpg.io/cluster="+app.name)) == 0
