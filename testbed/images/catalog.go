@@ -13,6 +13,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/debian"
 )
 
 // The images in this file stand in for the published ones that the built-in charts name. Each has the real program, and the
@@ -75,6 +76,28 @@ func JupyterLab(ctx context.Context, progress io.Writer) (Image, string, error) 
 		Entrypoint: []string{"start.sh"}, Cmd: []string{"start-notebook.py"},
 	})
 	return image, "lab-" + version, err
+}
+
+// Radicale follows the Dockerfile in Kozea/Radicale. It has Debian's release, which is older than its tag.
+func Radicale(ctx context.Context, progress io.Writer) (Image, string, error) {
+	python, err := condaPrefix(ctx, progress, "python", "3.11")
+	if err != nil {
+		return Image{}, "", err
+	}
+	app, err := debian.Unpack(ctx, progress, "python3-radicale", "python3-dateutil", "python3-defusedxml", "python3-passlib",
+		"python3-pkg-resources", "python3-six", "python3-tz", "python3-vobject")
+	if err != nil {
+		return Image{}, "", err
+	}
+	image, err := application(ctx, progress, []string{python, app}, map[string]string{
+		"/etc/passwd":       "radicale:x:1000:1000::/var/lib/radicale:/bin/false\n",
+		"/app/bin/python":   launcher("env PYTHONPATH=" + app + "/usr/lib/python3/dist-packages python"),
+		"/app/bin/radicale": "from radicale.__main__ import run\nrun()\n",
+	}, v1.Config{
+		User: "radicale", WorkingDir: "/app",
+		Entrypoint: []string{"/app/bin/python", "/app/bin/radicale"}, Cmd: []string{"--hosts", "0.0.0.0:5232,[::]:5232"},
+	})
+	return image, "3.7.8", err
 }
 
 func launcher(command string) string { return "#!/bin/sh\nexec " + command + " \"$@\"\n" }

@@ -38,6 +38,19 @@ var catalogApps = []catalogApp{
 	}},
 	{name: "webdav", read: "/note.txt", save: func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) }},
 	{
+		name: "radicale", repository: "kozea/radicale", image: images.Radicale, read: "/admin/tasks/a.ics",
+		save: func(v *appVisit, text string) {
+			v.do("MKCALENDAR", "/admin/tasks/", "")
+			v.do(http.MethodPut, "/admin/tasks/a.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:a\nSUMMARY:"+text+"\nEND:VTODO\nEND:VCALENDAR\n")
+			other := visitApp(v.harness, "radicale", "viewer")
+			status, _, err := other.send(http.MethodGet, v.origin+"/admin/tasks/a.ics", "",
+				"Authorization", other.authorization, "X-Remote-User", "admin")
+			if status != http.StatusForbidden {
+				v.Errorf("another user gets %d %v for the task, want 403", status, err)
+			}
+		},
+	},
+	{
 		name: "node-red", repository: "nodered/node-red", image: images.NodeRED, adminsOnly: true, read: "/flows",
 		save: func(v *appVisit, text string) {
 			v.do(http.MethodPost, "/flows", `[{"id": "a", "type": "tab", "label": "`+text+`"}]`)
