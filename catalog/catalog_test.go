@@ -43,7 +43,8 @@ func TestCharts_NeedIsolationAndNoInput(t *testing.T) {
 				t.Errorf("%s lacks the annotation %s", m.Name, key)
 			}
 		}
-		for _, route := range []*v1alpha1.Route{nil, {Mode: v1alpha1.RouteShared}, {Mode: v1alpha1.RouteIsolated}} {
+		isolated := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, OIDCCallbacks: []string{"/callback"}}
+		for _, route := range []*v1alpha1.Route{nil, {Mode: v1alpha1.RouteShared}, isolated} {
 			got, err := (&engine.Engine{Fetch: fetcher, Worker: pool}).Check(t.Context(), engine.Request{
 				Name: m.Name, Namespace: "zaentrum", Platform: platform, Route: route, Apps: values.ExampleApps("", "zaentrum"),
 				Chart: v1alpha1.ChartSource{Ref: chart.BuiltinRepository + "/" + m.Name, Version: m.Version},

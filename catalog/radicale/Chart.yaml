@@ -14,3 +14,5 @@ annotations:
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated
   zaentrum.io/user-header: X-Remote-User
+  zaentrum.io/passwords: "true"
+  zaentrum.io/client-help: Add a CalDAV or CardDAV account with these details in your calendar or contacts app, such as DAVx5 or Thunderbird.

@@ -15,3 +15,5 @@ annotations:
   zaentrum.io/any-user: "true"
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated
+  zaentrum.io/passwords: "true"
+  zaentrum.io/client-help: Connect to a WebDAV server with these details in your file manager, or add a remote of the type webdav in rclone.

@@ -302,6 +302,7 @@ func TestOIDC_ClaimsAndKey(t *testing.T) {
 		scope, want string
 	}{
 		{nil, "openid", "<nil> <nil> [staff] [user]"},
+		{map[string]any{"email": "a@example.org", "email_verified": true}, "openid+zae_email_alias", "@users.invalid false [staff] [user]"},
 		{nil, "openid+zae_email_fallback", "@users.invalid false [staff] [user]"},
 		{map[string]any{"email": "a@example.org"}, "openid+zae_email_fallback", "a@example.org false [staff] [user]"},
 		{map[string]any{"email": "a@example.org", "email_verified": true}, "openid", "a@example.org true [staff] [user]"},

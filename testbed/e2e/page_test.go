@@ -288,6 +288,11 @@ func TestPage_Catalog(t *testing.T) {
 	h.browse("catalog.test.ts")
 }
 
+func TestPage_BuiltinCatalog(t *testing.T) {
+	slow(t)
+	newPageHarness(t, oidc.Options{}, "--no-builtin-catalog=false").browse("builtin.test.ts")
+}
+
 func TestPage_ServicesAndTemplates(t *testing.T) {
 	h := newPageHarness(t, oidc.Options{})
 	h.startServices()

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -23,18 +24,7 @@ import (
 // NodeRED follows .docker/Dockerfile.alpine in node-red/node-red-docker.
 func NodeRED(ctx context.Context, progress io.Writer) (Image, string, error) {
 	const version = "5.0.7"
-	node, err := condaPrefix(ctx, progress, "nodejs", "22")
-	if err != nil {
-		return Image{}, "", err
-	}
-	app, err := testbed.Cached(ctx, "node-red-"+version, progress, func(dir string) error {
-		npm := exec.CommandContext(ctx, node+"/bin/node", node+"/bin/npm", "install", "--prefix", dir, "--ignore-scripts", "--no-audit",
-			"node-red@"+version)
-		if output, err := npm.CombinedOutput(); err != nil {
-			return fmt.Errorf("npm install: %w\n%s", err, output)
-		}
-		return nil
-	})
+	node, app, err := npmPackage(ctx, progress, "node-red", version)
 	if err != nil {
 		return Image{}, "", err
 	}
@@ -89,7 +79,7 @@ func Radicale(ctx context.Context, progress io.Writer) (Image, string, error) {
 	if err != nil {
 		return Image{}, "", err
 	}
-	image, err := application(ctx, progress, []string{python, app}, map[string]string{
+	image, err := application(ctx, progress, []string{python, app, "/usr/share/zoneinfo"}, map[string]string{
 		"/etc/passwd":       "radicale:x:1000:1000::/var/lib/radicale:/bin/false\n",
 		"/app/bin/python":   launcher("env PYTHONPATH=" + app + "/usr/lib/python3/dist-packages python"),
 		"/app/bin/radicale": "from radicale.__main__ import run\nrun()\n",
@@ -98,6 +88,64 @@ func Radicale(ctx context.Context, progress io.Writer) (Image, string, error) {
 		Entrypoint: []string{"/app/bin/python", "/app/bin/radicale"}, Cmd: []string{"--hosts", "0.0.0.0:5232,[::]:5232"},
 	})
 	return image, "3.7.8", err
+}
+
+// Gitea follows Dockerfile.rootless in go-gitea/gitea.
+func Gitea(ctx context.Context, progress io.Writer) (Image, string, error) {
+	prefix, err := condaPrefix(ctx, progress, "gitea", giteaVersion)
+	if err != nil {
+		return Image{}, "", err
+	}
+	const work = "/var/lib/gitea"
+	image, err := application(ctx, progress, []string{prefix}, map[string]string{
+		"/etc/passwd":                         "git:x:1000:1000::" + work + "/git:/bin/bash\n",
+		"/usr/local/bin/gitea":                launcher(prefix + "/bin/gitea -c /etc/gitea/app.ini"),
+		"/usr/local/bin/docker-entrypoint.sh": "#!/bin/sh\nmkdir -p $HOME $GITEA_CUSTOM $TMPDIR\n" + launcher(""),
+	}, v1.Config{
+		User: "1000:1000", WorkingDir: work, Entrypoint: []string{"/usr/local/bin/docker-entrypoint.sh"},
+		Env: []string{
+			"GITEA_WORK_DIR=" + work, "GITEA_CUSTOM=" + work + "/custom", "GITEA_APP_INI=/etc/gitea/app.ini", "HOME=" + work + "/git",
+			"TMPDIR=/tmp/gitea",
+		},
+	})
+	return image, giteaVersion + "-rootless", err
+}
+
+// Actual follows the sync server's Dockerfile in actualbudget/actual, which creates the user 1001 but does not select it.
+func Actual(ctx context.Context, progress io.Writer) (Image, string, error) {
+	const name, version = "@actual-app/sync-server", "26.9.0"
+	node, app, err := npmPackage(ctx, progress, name, version, "better-sqlite3")
+	if err != nil {
+		return Image{}, "", err
+	}
+	image, err := application(ctx, progress, []string{node, app}, map[string]string{
+		"/etc/passwd": "actual:x:1001:1001::/home/actual:/bin/sh\n",
+		"/app/app.js": `process.on("SIGTERM", () => process.exit()); import("` + app + "/node_modules/" + name + `/build/app.js")`, // no tini
+	}, v1.Config{WorkingDir: "/app", Env: []string{"NODE_ENV=production"}, Cmd: []string{"node", "app.js"}})
+	return image, version, err
+}
+
+// npmPackage returns the directories of Node.js and of a package, whose native modules it compiles.
+func npmPackage(ctx context.Context, progress io.Writer, name, version string, native ...string) (node, app string, err error) {
+	if node, err = condaPrefix(ctx, progress, "nodejs", "22"); err != nil {
+		return "", "", err
+	}
+	app, err = testbed.Cached(ctx, filepath.Base(name)+"-"+version, progress, func(dir string) error {
+		commands := [][]string{{node + "/bin/npm", "install", "--prefix", dir, "--ignore-scripts", "--no-audit", name + "@" + version}}
+		for _, module := range native {
+			gyp := node + "/lib/node_modules/npm/node_modules/node-gyp/bin/node-gyp.js"
+			commands = append(commands, []string{gyp, "rebuild", "--nodedir=" + node, "--directory=" + dir + "/node_modules/" + module})
+		}
+		for _, args := range commands {
+			cmd := exec.CommandContext(ctx, node+"/bin/node", args...)
+			cmd.Env = append(os.Environ(), "CFLAGS=-O0", "CXXFLAGS=-O0") // optimizing SQLite takes minutes
+			if output, err := cmd.CombinedOutput(); err != nil {
+				return fmt.Errorf("%s %s: %w\n%s", args[1], name, err, output)
+			}
+		}
+		return nil
+	})
+	return node, app, err
 }
 
 func launcher(command string) string { return "#!/bin/sh\nexec " + command + " \"$@\"\n" }

@@ -15,7 +15,9 @@ func MinifluxProgram(ctx context.Context, progress io.Writer) (string, error) {
 	return pins.build(ctx, progress, "miniflux-"+version, "miniflux", path)
 }
 
+const giteaVersion = "1.25.5"
+
 // GiteaProgram returns the path of Gitea from conda-forge.
 func GiteaProgram(ctx context.Context, progress io.Writer) (string, error) {
-	return condaProgram(ctx, progress, "gitea", "1.25.5")
+	return condaProgram(ctx, progress, "gitea", giteaVersion)
 }

@@ -71,7 +71,7 @@ func TestMiniflux_InBrowser(t *testing.T) {
 }
 
 // browse runs a test file from web/e2e in the node's network.
-func (h *harness) browse(file string) {
+func (h *harness) browse(file string, env ...string) {
 	h.Helper()
 	chromium, err := exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
 	h.must(err)
@@ -84,7 +84,7 @@ func (h *harness) browse(file string) {
 	cmd := exec.CommandContext(h.ctx, h.Node.Enter, "node", "node_modules/vitest/vitest.mjs", "run", "--config", "e2e/vitest.config.ts",
 		"--reporter=verbose", "e2e/"+file)
 	cmd.Dir = filepath.Join(testbed.Root(), "web")
-	cmd.Env = append(os.Environ(), "ZAE_E2E="+string(config), "NODE_EXTRA_CA_CERTS="+h.Node.CAFile, "NO_COLOR=1", "CI=1")
+	cmd.Env = append(slices.Concat(os.Environ(), env), "ZAE_E2E="+string(config), "NODE_EXTRA_CA_CERTS="+h.Node.CAFile, "NO_COLOR=1", "CI=1")
 	cmd.Stdout, cmd.Stderr = h.Output(), h.Output()
 	h.must(cmd.Run())
 }
@@ -162,7 +162,7 @@ func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {
 	want(http.StatusMultiStatus, "100%.txt", "PROPFIND", "/my%20notes/", auth, token, "Depth", "1")
 	want(http.StatusOK, content, http.MethodGet, "/my%20notes/100%25.txt", auth, token)
 
-	// As the chart's README describes for clients that only have a password field.
+	// As the chart's README describes for people without an account.
 	password := filepath.Join(t.TempDir(), "password")
 	h.must(os.WriteFile(password, []byte("sesame"), 0o600))
 	h.run(0, "addon upgrade webdav --access public --set-secret-file password="+password+" --yes --wait")

@@ -3,16 +3,19 @@ package nodetest
 import (
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/images"
@@ -26,25 +29,63 @@ type catalogApp struct {
 	repository string
 	image      func(context.Context, io.Writer) (images.Image, string, error)
 	adminsOnly bool
-	save       func(v *appVisit, text string)
+	// client returns the program that web/e2e/clients.test.ts runs with a password, in the slow tier.
+	client func(context.Context, io.Writer) (string, error)
+	save   func(v *appVisit, text string)
+	// login is the application's own step of a sign-in, and adminPath is for its admins only. Both are optional.
+	login     func(*appVisit)
+	adminPath string
 	// read is the path whose response has the text.
 	read string
 }
 
 var catalogApps = []catalogApp{
-	{name: "miniflux", read: "/categories", save: func(v *appVisit, text string) {
-		form := url.Values{"title": {text}, "csrf": {v.find("/category/create", `name="csrf" value="([^"]+)"`)}}
-		v.do(http.MethodPost, "/category/save", form.Encode(), "Content-Type", "application/x-www-form-urlencoded")
-	}},
-	{name: "webdav", read: "/note.txt", save: func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) }},
 	{
-		name: "radicale", repository: "kozea/radicale", image: images.Radicale, read: "/admin/tasks/a.ics",
+		name: "miniflux", read: "/categories", adminPath: "/users",
+		login: func(v *appVisit) { v.do(http.MethodGet, "/oauth2/oidc/redirect", "") },
+		save: func(v *appVisit, text string) {
+			form := url.Values{"title": {text}, "csrf": {v.find("/category/create", `name="csrf" value="([^"]+)"`)}}
+			v.do(http.MethodPost, "/category/save", form.Encode(), "Content-Type", "application/x-www-form-urlencoded")
+		},
+	},
+	{
+		name: "gitea", repository: "gitea/gitea", image: images.Gitea, read: "/auditor/notes/raw/branch/main/README.md", adminPath: "/-/admin",
+		client: func(context.Context, io.Writer) (string, error) { return exec.LookPath("git") },
+		login:  func(v *appVisit) { v.do(http.MethodGet, "/user/oauth2/zae", "") },
+		save: func(v *appVisit, text string) {
+			token := []string{"Authorization", "Bearer " + v.Token}
+			v.do(http.MethodPost, "/api/v1/orgs", `{"username": "auditor"}`, token...)
+			repository := `{"name": "notes", "private": true, "auto_init": true, "description": "` + text + `"}`
+			v.do(http.MethodPost, "/api/v1/orgs/auditor/repos", repository, token...)
+			namesake := visitApp(v.harness, "gitea", "auditor")
+			if status, _, err := namesake.requestURL(http.MethodGet, v.origin+"/api/v1/repos/auditor/notes", ""); status != http.StatusNotFound {
+				v.Errorf("a user with the organization's name gets %d %v for its repository, want 404", status, err)
+			}
+		},
+	},
+	{
+		name: "actual", repository: "actualbudget/actual-server", image: images.Actual, adminsOnly: true, read: "/sync/download-user-file",
+		login: func(v *appVisit) {
+			var started struct{ Data struct{ ReturnURL string } }
+			v.must(json.Unmarshal([]byte(v.do(http.MethodPost, "/account/login", `{"returnUrl": "`+v.origin+`"}`)), &started))
+			v.headers = []string{"X-Actual-Token", v.follow(started.Data.ReturnURL).Query().Get("token"), "X-Actual-File-Id", "budget"}
+			v.find("/account/validate", `"userName":"admin","permission":"ADMIN"`)
+		},
+		save: func(v *appVisit, text string) {
+			v.do(http.MethodPost, "/sync/upload-user-file", text, "X-Actual-Name", "budget", "Content-Type", "application/encrypted-file")
+		},
+	},
+	{
+		name: "webdav", client: images.RcloneProgram, read: "/note.txt",
+		save: func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) },
+	},
+	{
+		name: "radicale", repository: "kozea/radicale", image: images.Radicale, client: images.VdirsyncerProgram, read: "/admin/tasks/a.ics",
 		save: func(v *appVisit, text string) {
 			v.do("MKCALENDAR", "/admin/tasks/", "")
 			v.do(http.MethodPut, "/admin/tasks/a.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:a\nSUMMARY:"+text+"\nEND:VTODO\nEND:VCALENDAR\n")
 			other := visitApp(v.harness, "radicale", "viewer")
-			status, _, err := other.send(http.MethodGet, v.origin+"/admin/tasks/a.ics", "",
-				"Authorization", other.authorization, "X-Remote-User", "admin")
+			status, _, err := other.send(http.MethodGet, v.origin+"/admin/tasks/a.ics", "", "X-Remote-User", "admin")
 			if status != http.StatusForbidden {
 				v.Errorf("another user gets %d %v for the task, want 403", status, err)
 			}
@@ -84,13 +125,10 @@ func TestCatalog_KeepsDataThroughRestore(t *testing.T) {
 	}
 	b := withBackups(newNode(t), t.TempDir())
 	run := func(name string, test func(*harness)) {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			test(wrap(t, b.Real, nil))
-		})
+		t.Run(name, func(t *testing.T) { test(wrap(t, b.Real, nil)) })
 	}
 	for _, app := range catalogApps {
-		run(app.name, func(h *harness) { app.check(h, "builtin/"+app.name) })
+		run(app.name, func(h *harness) { app.check(h, app.chart()) })
 	}
 	run("init", func(h *harness) {
 		image, _, err := images.Rclone(h.ctx, nil)
@@ -99,14 +137,28 @@ func TestCatalog_KeepsDataThroughRestore(t *testing.T) {
 		ref, err := h.PushImage(h.ctx, "files:1", image)
 		h.must(err)
 		dir := h.TempDir()
-		h.zae(0, "addon", "init", "files", "--dir", dir, "--image", ref, "--port", "3000", "--data", "/srv/files")
+		h.zae(0, "addon", "init", "files", "--dir", dir, "--image", ref, "--port", "3000", "--data", "/srv/files",
+			"--oidc-callback", "/callback")
 		save := func(v *appVisit, text string) { v.do(http.MethodPut, "/a.txt", text) }
 		catalogApp{name: "files", save: save, read: "/a.txt"}.check(h, dir)
 	})
 }
 
+// chart returns the argument of zae addon add. The node's registry also has the charts whose images are on every node.
+func (app catalogApp) chart() string {
+	if app.image == nil {
+		return "builtin/" + app.name
+	}
+	return app.name
+}
+
 // check installs the application, saves something, and reads it after a backup, a removal and a restore.
 func (app catalogApp) check(h *harness, chart string) {
+	h.extendTimeout(time.Hour)
+	browses := app.client != nil && tier.All()
+	if !browses {
+		h.Parallel()
+	}
 	if app.image != nil {
 		tier.Slow(h.T)
 		image, tag, err := app.image(h.ctx, os.Stderr)
@@ -120,6 +172,12 @@ func (app catalogApp) check(h *harness, chart string) {
 		}
 	})
 	h.zae(0, "addon", "add", chart, "--create-services", "--yes", "--wait", "--timeout", "15m")
+	if browses {
+		program, err := app.client(h.ctx, os.Stderr)
+		h.must(err)
+		h.browse("clients.test.ts", "ZAE_E2E_ADDON="+app.name, "ZAE_E2E_CLIENT="+program)
+		h.Parallel() // only now, because Chromium aborts its requests whenever a pod's network interface appears
+	}
 	text := rand.Text()
 	admin := app.signIn(h)
 	app.save(admin, text)
@@ -139,30 +197,47 @@ func (app catalogApp) check(h *harness, chart string) {
 	app.signIn(h).find(app.read, text)
 }
 
-// signIn checks who can open the application, and returns an admin's visit.
+// signIn checks who can open the application, and returns an admin's visit. Another user arrives first.
 func (app catalogApp) signIn(h *harness) *appVisit {
 	h.Helper()
-	admin, user := visitApp(h, app.name, "admin"), visitApp(h, app.name, "viewer")
-	admin.do(http.MethodGet, "/", "")
-	want := http.StatusOK
-	if app.adminsOnly {
-		want = http.StatusForbidden
+	if user := visitApp(h, app.name, "viewer"); (user == nil) != app.adminsOnly {
+		h.Errorf("a user who is not an admin is admitted: %t", user != nil)
+	} else if user != nil {
+		app.open(user, http.StatusForbidden)
 	}
-	if status, _, err := user.send(http.MethodGet, user.origin, "", "Authorization", user.authorization); status != want {
-		h.Errorf("a user who is not an admin gets %d %v, want %d", status, err, want)
-	}
-	if status, _, err := h.send(http.MethodGet, user.origin+app.read, "", "Remote-User", "admin"); status != http.StatusUnauthorized {
+	if status, _, err := h.send(http.MethodGet, h.AddonURL(app.name)+app.read, "", "Remote-User", "admin"); status != http.StatusUnauthorized {
 		h.Errorf("an anonymous request gets %d %v, want 401", status, err)
 	}
+	admin := visitApp(h, app.name, "admin")
+	if admin == nil {
+		h.Fatal("an admin is not admitted")
+	}
+	app.open(admin, http.StatusOK)
 	return admin
 }
 
-// appVisit sends one user's requests to an application, with the provider's token and the application's cookies.
-type appVisit struct {
-	*harness
-	origin, authorization string
+func (app catalogApp) open(v *appVisit, adminStatus int) {
+	v.Helper()
+	if app.login != nil {
+		app.login(v)
+	}
+	v.do(http.MethodGet, "/", "")
+	if app.adminPath == "" {
+		return
+	}
+	if status, _, err := v.send(http.MethodGet, v.origin+app.adminPath, "", v.headers...); status != adminStatus {
+		v.Errorf("GET %s: %d %v, want %d", app.adminPath, status, err, adminStatus)
+	}
 }
 
+// appVisit sends one user's requests to an application, with a browser's cookies.
+type appVisit struct {
+	*harness
+	origin  string
+	headers []string
+}
+
+// visitApp signs in as a browser and the portal's page do. It returns nil if the user is not admitted.
 func visitApp(h *harness, addon, user string) *appVisit {
 	h.Helper()
 	client, installation, own := *h.HTTP, *h.Real, *h
@@ -171,15 +246,38 @@ func visitApp(h *harness, addon, user string) *appVisit {
 	h.must(err)
 	installation.HTTP = &client
 	own.Real = &installation
-	token, err := h.Node.Identity.Token(user, "zae")
+	installation.Token, err = h.Node.Identity.Token(user, "zae")
 	h.must(err)
-	return &appVisit{&own, h.AddonURL(addon), "Bearer " + token}
+	v := &appVisit{harness: &own, origin: h.AddonURL(addon)}
+	challenge := v.follow(v.origin + "/.zae/sign-in").Query().Get("challenge")
+	status, answer, err := v.request(http.MethodPost, "/api/portal/sessions", `{"addon": "`+addon+`", "challenge": "`+challenge+`"}`)
+	h.must(err)
+	if status == http.StatusForbidden {
+		return nil
+	}
+	var link struct{ URL string }
+	if json.Unmarshal([]byte(answer), &link) != nil || link.URL == "" {
+		h.Fatalf("signing in: %d %s", status, answer)
+	}
+	v.follow(link.URL)
+	return v
+}
+
+// follow returns the URL at which the redirects from an address end.
+func (v *appVisit) follow(address string) *url.URL {
+	v.Helper()
+	req, err := http.NewRequestWithContext(v.ctx, http.MethodGet, address, nil)
+	v.must(err)
+	resp, err := v.HTTP.Do(req)
+	v.must(err)
+	defer resp.Body.Close()
+	return resp.Request.URL
 }
 
 // do returns the body of a successful response.
 func (v *appVisit) do(method, path, body string, headers ...string) string {
 	v.Helper()
-	status, answer, err := v.send(method, v.origin+path, body, append(headers, "Authorization", v.authorization)...)
+	status, answer, err := v.send(method, v.origin+path, body, append(headers, v.headers...)...)
 	if status/100 != 2 {
 		v.Fatalf("%s %s: %d %.500s %v", method, path, status, answer, err)
 	}

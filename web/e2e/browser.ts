@@ -50,7 +50,7 @@ function encodings(secret: string): string[] {
 }
 
 /** The screenshots in docs/screenshots. */
-const documented = new Set(['addons', 'catalog', 'home', 'install-form', 'plan', 'services', 'templates'])
+const documented = new Set(['addons', 'builtin-catalog', 'catalog', 'home', 'install-form', 'plan', 'services', 'templates'])
 
 /** An isolated browser context that records its console output and requests. */
 export class Visitor {

@@ -10,8 +10,9 @@ const miniflux = 'https://miniflux.apps.zae.test'
 const entry = 'The ferry is back'
 const ready = (v: Visitor) => v.page.locator('.badge.good', { hasText: 'Ready' })
 
-/** Waits for Miniflux's start page, and returns to it after reading the user's name from the settings. */
+/** Signs in to Miniflux's start page, and returns to it after reading the user's name from the settings. */
 async function expectSignedIn(v: Visitor, user: string): Promise<void> {
+  await v.link('Sign in with zae').click()
   await v.page.waitForURL(`${miniflux}/unread`)
   await v.page.goto(`${miniflux}/keys`)
   expect(await v.page.locator('.panel li', { hasText: 'Username' }).locator('strong').innerText()).toBe(user)

@@ -1,6 +1,7 @@
 {{- if not (.Values.zaentrum).url }}
-{{- fail "Miniflux trusts the Remote-User header, so it must be isolated: set apps.domain in zae's chart and choose the isolated mode" }}
+{{- fail "Miniflux relies on zae's sign-in, so it must be isolated: set apps.domain in zae's chart and choose the isolated mode" }}
 {{- end }}
+{{- $oidc := and (not .Values.admin.username) .Values.zaentrum.oidc }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -23,6 +24,12 @@ spec:
         - name: {{ . | quote }}
         {{- end }}
       {{- end }}
+      {{- with $oidc }}
+      hostAliases: {{ toJson .hostAliases }}
+      volumes:
+        - name: zae
+          secret: {secretName: miniflux-oidc}
+      {{- end }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65534
@@ -35,12 +42,29 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+          {{- if $oidc }}
+          volumeMounts:
+            - {name: zae, mountPath: /zae}
+          {{- end }}
           env:
             - {name: LISTEN_ADDR, value: ":8080"}
             - {name: BASE_URL, value: {{ .Values.zaentrum.url | quote }} }
             - {name: RUN_MIGRATIONS, value: "1"}
+            {{- with $oidc }}
+            - {name: OAUTH2_PROVIDER, value: oidc}
+            - {name: OAUTH2_OIDC_PROVIDER_NAME, value: zae}
+            - {name: OAUTH2_OIDC_DISCOVERY_ENDPOINT, value: {{ quote .issuer }} }
+            - {name: OAUTH2_CLIENT_ID, value: {{ quote .clientID }} }
+            - {name: OAUTH2_CLIENT_SECRET_FILE, value: /zae/clientSecret}
+            - {name: OAUTH2_REDIRECT_URL, value: "$(BASE_URL)/oauth2/oidc/callback"}
+            - {name: OAUTH2_USER_CREATION, value: "1"}
+            - {name: OAUTH2_GROUP_CLAIM, value: zae_roles}
+            - {name: OAUTH2_ADMIN_GROUP, value: admin}
+            - {name: SSL_CERT_DIR, value: "/etc/ssl/certs:/zae"}
+            {{- else }}
             - {name: AUTH_PROXY_HEADER, value: Remote-User}
             - {name: AUTH_PROXY_USER_CREATION, value: "1"}
+            {{- end }}
             - {name: DISABLE_LOCAL_AUTH, value: "1"}
             # zae's NetworkPolicy decides who can connect.
             - {name: TRUSTED_REVERSE_PROXY_NETWORKS, value: "0.0.0.0/0,::/0"}

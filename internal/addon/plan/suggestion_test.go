@@ -23,6 +23,9 @@ func TestSuggestedRoute(t *testing.T) {
 		ignored     string
 	}{
 		{"title=x", standard, ""},
+		{"passwords=True", v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, Passwords: true}, ""},
+		{"passwords=yes", standard, "passwords"},
+		{"mode=shared;passwords=true", shared, "passwords"},
 		{"mode=SHARED", shared, ""},
 		{"mode=shared;access=public;public-paths=/a", shared, "access public-paths"},
 		{"mode=own;access=everyone", standard, "mode access"},

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/cli/scaffold"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 // NewInit returns the zae addon init command.
@@ -34,7 +35,7 @@ the addon name. Existing files are never overwritten.
 With --image, the chart runs that image on its own host and needs no editing. The image must work as
 a non-root user. Without --image, the chart is a sample with one input of each kind.`,
 		Example: `  zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 3000 --data /data
-  zae addon init wiki --image ghcr.io/example/wiki:1.0.0 --postgres
+  zae addon init wiki --image ghcr.io/example/wiki:1.0.0 --postgres --oidc-callback /callback
   zae addon init example --dir chart`,
 		Args: cmdutil.ExactArgs("NAME"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -51,6 +52,8 @@ a non-root user. Without --image, the chart is a sample with one input of each k
 	cmd.Flags().IntVar(&app.User, "user", 1000, "`NUMBER` of the user that runs the image")
 	cmd.Flags().StringVar(&app.Data, "data", "", "keep the container's directory `PATH` on a PVC")
 	cmd.Flags().BoolVar(&app.Postgres, "postgres", false, "ask for a PostgreSQL database, and pass it in DATABASE_URL")
+	cmd.Flags().StringVar(&app.Callback, "oidc-callback", "",
+		"sign in through OpenID Connect with the redirect `PATH`, and pass the client in OIDC_* variables")
 	out.Register(cmd.Flags())
 	return cmd
 }
@@ -59,7 +62,7 @@ var imageReference = lazy.Regexp(`^[A-Za-z0-9][\w.:-]*(/\w[\w.:-]*)*(@sha256:[a-
 
 func checkApplication(cmd *cobra.Command, app scaffold.Application) error {
 	if !cmd.Flags().Changed("image") {
-		for _, flag := range []string{"port", "user", "data", "postgres"} {
+		for _, flag := range []string{"port", "user", "data", "postgres", "oidc-callback"} {
 			if cmd.Flags().Changed(flag) {
 				return fault.New(fault.Usage, "--%s requires --image", flag)
 			}
@@ -74,6 +77,8 @@ func checkApplication(cmd *cobra.Command, app scaffold.Application) error {
 		return fault.New(fault.Usage, "--port must be between 1 and %d", math.MaxUint16)
 	case app.User < 1 || app.User > math.MaxInt32:
 		return fault.New(fault.Usage, "--user must be between 1 and %d, because addons cannot run as root", math.MaxInt32)
+	case cmd.Flags().Changed("oidc-callback") && (!path.IsAbs(app.Callback) || !values.ValidCallback(app.Callback)):
+		return fault.New(fault.Usage, "invalid --oidc-callback: expected a path on the addon's host, such as /oauth/callback")
 	case cmd.Flags().Changed("data") && !mountable:
 		return fault.New(fault.Usage, "invalid --data: expected an absolute path in the container, such as /data, without '{' or ':'")
 	}

@@ -32,6 +32,7 @@ type Application struct {
 	Port, User  int
 	Data        string // the directory to persist, if any
 	Postgres    bool
+	Callback    string // for OpenID Connect, if any
 }
 
 // Files returns the files of a chart that runs the application, sorted by name.

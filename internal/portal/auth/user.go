@@ -81,6 +81,9 @@ func (a *Authenticator) userOf(who Caller, claims map[string]any) *User {
 // ValidName reports whether applications can receive a name.
 func ValidName(name string) bool { return exact(name) != "" && len(name) <= MaxName }
 
+// EmailAlias returns an undeliverable address that belongs to the user alone.
+func (u *User) EmailAlias() string { return u.AccountID() + "@users.invalid" }
+
 // HeaderGroups returns the groups that a comma-separated list can hold without ambiguity.
 func (u *User) HeaderGroups() string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(u.Groups), func(group string) bool {

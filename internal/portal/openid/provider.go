@@ -148,7 +148,7 @@ func (p *Provider) discovery(_ *http.Request, addon *v1alpha1.ZaentrumAddon) (an
 		TokenEndpoint:                     issuer + "/token",
 		UserinfoEndpoint:                  issuer + "/userinfo",
 		JwksURI:                           issuer + "/keys",
-		ScopesSupported:                   []string{oidc.ScopeOpenID, oidc.ScopeProfile, oidc.ScopeEmail, "groups", scopeEmailFallback},
+		ScopesSupported:                   []string{oidc.ScopeOpenID, oidc.ScopeProfile, oidc.ScopeEmail, "groups", scopeEmailFallback, scopeEmailAlias},
 		ClaimsSupported:                   []string{"sub", "preferred_username", "name", "email", "email_verified", "groups", claimRoles},
 		ResponseTypesSupported:            []string{string(oidc.ResponseTypeCode)},
 		ResponseModesSupported:            []string{string(oidc.ResponseModeQuery)},

@@ -28,6 +28,8 @@ const (
 	claimRoles = "zae_roles"
 	// scopeEmailFallback is for applications that cannot create an account without an address.
 	scopeEmailFallback = "zae_email_fallback"
+	// scopeEmailAlias is for applications that find the user of a password by their address.
+	scopeEmailAlias = "zae_email_alias"
 )
 
 var errInvalidToken = &oidc.Error{ErrorType: "invalid_token", Description: "the access token is unknown, or its user's access has ended"}
@@ -120,10 +122,12 @@ func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.User, author
 		claims[claimRoles] = []string{"admin", "user"}
 	}
 	switch {
+	case slices.Contains(authorized["scope"], scopeEmailAlias):
+		claims["email"], claims["email_verified"] = user.EmailAlias(), false
 	case user.Email != "":
 		claims["email"], claims["email_verified"] = user.Email, user.EmailVerified
 	case slices.Contains(authorized["scope"], scopeEmailFallback):
-		claims["email"], claims["email_verified"] = user.AccountID()+"@users.invalid", false
+		claims["email"], claims["email_verified"] = user.EmailAlias(), false
 	}
 	return claims
 }

@@ -147,6 +147,9 @@ func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.Zaent
 			note := omitted + " of the user's groups do not fit into the identity headers; select groups with zae addon upgrade --group"
 			p.Sessions.Audit.Notice(ctx, store.VerbOmitGroups, who.user, addon.Name, note)
 		}
+		if err == nil && who.explicit() && addon.DeployedRoute().HasOIDC() { // a browser signs in through the issuer instead
+			h.Set("Remote-Email-Alias", who.user.EmailAlias())
+		}
 		return &h, err
 	})
 	if err != nil {

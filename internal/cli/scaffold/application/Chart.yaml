@@ -10,3 +10,6 @@ annotations:
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated # on its own host, behind zae's sign-in
   zaentrum.io/any-user: "true" # OpenShift may assign another user
+  [[- if .Callback ]]
+  zaentrum.io/oidc-callbacks: "[[ .Callback ]]"
+  [[- end ]]

@@ -14,10 +14,13 @@ spec:
       enableServiceLinks: false # variables such as NAME_PORT break some applications
       imagePullSecrets: [{{ range (.Values.zaentrum).imagePullSecrets }}{name: {{ quote . }} }, {{ end }}]
       securityContext: {runAsUser: [[ .User ]], fsGroup: [[ .User ]], fsGroupChangePolicy: OnRootMismatch}
+      [[- if .Callback ]]
+      hostAliases: {{ toJson ((.Values.zaentrum).oidc).hostAliases }}
+      [[- end ]]
       containers:
         - name: app
           image: "[[ .Image ]]"
-          [[- if .Postgres ]]
+          [[- if or .Postgres .Callback ]]
           envFrom:
             - secretRef: {name: "[[ .Name ]]-env"}
           [[- end ]]
@@ -29,10 +32,21 @@ spec:
           resources:
             requests: {cpu: 20m, memory: 64Mi}
             limits: {memory: 1Gi}
-          [[- if .Data ]]
+          [[- if or .Data .Callback ]]
           volumeMounts:
+            [[- if .Callback ]]
+            - {name: ca, mountPath: /zae}
+            [[- end ]]
+            [[- if .Data ]]
             - {name: data, mountPath: [[ printf "%q" .Data ]]}
+            [[- end ]]
       volumes:
+        [[- end ]]
+        [[- if .Callback ]]
+        - name: ca
+          secret: {secretName: "[[ .Name ]]-env", items: [{key: OIDC_CA, path: ca.crt}]}
+        [[- end ]]
+        [[- if .Data ]]
         - name: data
           persistentVolumeClaim: {claimName: "[[ .Name ]]-data"}
 ---
@@ -44,13 +58,26 @@ spec:
   resources:
     requests: {storage: 10Gi}
 [[- end ]]
-[[- if .Postgres ]]
+[[- if or .Postgres .Callback ]]
 ---
 apiVersion: v1
 kind: Secret
 metadata: {name: "[[ .Name ]]-env"}
+[[- if .Postgres ]]
 data:
   DATABASE_URL: {{ .Values.database.url | b64enc | quote }}
+[[- end ]]
+[[- if .Callback ]]
+{{- $oidc := required "the route needs the mode isolated and the OpenID Connect callback [[ .Callback ]]" (.Values.zaentrum).oidc }}
+stringData: # use the names that the application reads
+  OIDC_ISSUER: {{ quote $oidc.issuer }}
+  OIDC_CLIENT_ID: {{ quote $oidc.clientID }}
+  OIDC_CLIENT_SECRET: {{ quote $oidc.clientSecret }}
+  OIDC_REDIRECT_URL: {{ print .Values.zaentrum.url "[[ .Callback ]]" | quote }}
+  OIDC_CA: {{ quote $oidc.ca }}
+  SSL_CERT_DIR: /etc/ssl/certs:/zae
+  NODE_EXTRA_CA_CERTS: /zae/ca.crt
+[[- end ]]
 [[- end ]]
 ---
 apiVersion: v1

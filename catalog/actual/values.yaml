@@ -1,0 +1,3 @@
+storage:
+  size: 10Gi
+memory: 512Mi

@@ -1,0 +1,19 @@
+apiVersion: v2
+name: gitea
+description: Git repositories, issues and code review
+version: 1.0.0
+appVersion: "1.25.5"
+home: https://about.gitea.com
+annotations:
+  zaentrum.io/addon: "true"
+  zaentrum.io/primary: gitea
+  zaentrum.io/title: Gitea
+  zaentrum.io/icon: code
+  zaentrum.io/category: Development
+  zaentrum.io/any-user: "true"
+  # The tile signs in through OpenID Connect, which updates the admin role.
+  zaentrum.io/manifest: '{"ui": {"tiles": [{"key": "open", "title": "Gitea", "description": "Git repositories", "target": "/user/oauth2/zae"}]}}'
+  zaentrum.io/mode: isolated
+  zaentrum.io/oidc-callbacks: /user/oauth2/zae/callback
+  zaentrum.io/passwords: "true"
+  zaentrum.io/client-help: Open Gitea once, which creates your account. Then clone a repository's HTTPS address, and enter these details when Git asks.
