@@ -420,7 +420,7 @@ func Rules() []Rule {
 		{
 			ID: "host-aliases", Title: "no host aliases", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: hostAliases,
 			Why: "Host aliases override DNS inside the pod.",
-			Fix: "Use hostAliases only to map the OIDC issuer's host name to zaentrum.issuerHostAliasIP.",
+			Fix: "Use hostAliases only to map the OIDC issuer's host name to zaentrum.issuerHostAliasIP, or for zaentrum.oidc.hostAliases.",
 		},
 		{
 			ID: "media-writable", Title: "media is mounted read-only", Level: Warn, ZaeOnly: true, Notice: true, Kinds: pods, object: mediaWritable,

@@ -34,12 +34,12 @@ func TestOpenIDConnect_RealClients(t *testing.T) {
 
 	for _, app := range []struct{ name, callback, flags string }{
 		{"gitea", "/user/oauth2/zae/callback", "--role user --pass-through"},
-		{"miniflux", "/oauth2/oidc/callback", "--bind database=postgres/feeds"},
+		{"miniflux", "/oauth2/oidc/callback", "--bind database=postgres/feeds --public-path /js"},
 		{"static", "/other", "--role zaentrum-admin --oidc-callback /callback.html"},
 	} {
 		ref, err := h.PushFS(h.ctx, app.name, os.DirFS("testdata/oidc"), "ADDON", app.name, "CALLBACK", app.callback, "IMAGE", h.Image("clients:1"))
 		h.must(err)
-		t.Log(h.run(0, "addon add "+ref+" --yes --wait "+app.flags, "OIDC callbacks"))
+		h.run(0, "addon add "+ref+" --yes --wait "+app.flags, "OIDC callbacks")
 		if got := h.get("zaddon/"+app.name, `.status.conditions[?(@.type=="IssuerReachable")].reason`); got != "Reachable" {
 			t.Errorf("the issuer of %s is %q", app.name, got)
 		}

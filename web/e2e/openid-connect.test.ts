@@ -88,6 +88,7 @@ test('the key outlasts a restart, and a removed client secret is replaced', asyn
   expect(await kubectl('get deploy/zae-api -o jsonpath={.status.readyReplicas}')).toBe('2')
   await expect.poll(clientSecret).not.toBe(before.secret)
   await kubectl('rollout status deploy/static')
+  await eventually('the old pods are gone', async () => !(await kubectl('get pods -o jsonpath={..deletionTimestamp}')))
   expect([await keys(), await keys()]).toEqual([before.keys, before.keys])
 })
 

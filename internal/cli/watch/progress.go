@@ -148,6 +148,8 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	}
 	waiting := len(Unready(doc.Components))
 	switch {
+	case doc.Phase == v1alpha1.PhaseInstalling && doc.IssuerWarning != "":
+		return doc.Message
 	case doc.Phase == v1alpha1.PhaseInstalling && waiting > 0:
 		return "applied, waiting for " + display.Count(waiting, "component")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc) && ActiveJobs(doc) > 0:

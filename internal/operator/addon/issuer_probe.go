@@ -20,11 +20,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/operator/addonbackup"
+	"zaentrum.io/zae/internal/addon/engine"
 )
 
 const (
-	// maxIssuerWait is enough for a new host's certificate. It is limited, because pods may reach what the operator cannot.
+	// maxIssuerWait starts once a requested certificate is issued. There is a limit, because pods may reach what the operator cannot.
 	maxIssuerWait      = 3 * time.Minute
 	issuerProbeTimeout = 5 * time.Second
 )
@@ -37,14 +37,16 @@ type issuerState struct {
 }
 
 // awaitIssuer holds the apply that turns on OpenID Connect until the issuer answers, because many applications read its
-// configuration only when they start.
-func (r *reconciler) awaitIssuer(a *v1alpha1.ZaentrumAddon, planned *v1alpha1.Route) error {
+// configuration only when they start. It returns nil if the apply can proceed.
+func (r *reconciler) awaitIssuer(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	s := &r.state(a).issuer
-	if r.probes.prober == nil || !planned.HasOIDC() || a.DeployedRoute().HasOIDC() {
+	if r.probes.prober == nil || !p.PlannedRoute().HasOIDC() || a.DeployedRoute().HasOIDC() {
 		s.waitingSince = time.Time{}
 		return nil
 	}
-	s.waitingSince = cmp.Or(s.waitingSince, r.now())
+	if s.waitingSince.IsZero() || meta.IsStatusConditionFalse(a.Status.Conditions, v1alpha1.ConditionCertificateReady) {
+		s.waitingSince = r.now()
+	}
 	result := r.probeIssuer(a, clusterRetry)
 	message := "waiting for the addon's OpenID Connect issuer"
 	if result != nil {
@@ -53,7 +55,10 @@ func (r *reconciler) awaitIssuer(a *v1alpha1.ZaentrumAddon, planned *v1alpha1.Ro
 		}
 		message += ": " + result.message
 	}
-	return &addonbackup.Hold{Reason: reasonProgressing, Message: message}
+	o := planOutcome(a, p)
+	o.phase, o.message = v1alpha1.PhaseInstalling, message
+	o.ready = condition{metav1.ConditionFalse, reasonProgressing, message}
+	return o
 }
 
 // refreshIssuer probes a deployed issuer, and ends the steady state if the status lacks the result.
@@ -69,7 +74,8 @@ func (r *reconciler) refreshIssuer(a *v1alpha1.ZaentrumAddon) {
 
 // setIssuerCondition sets IssuerReachable in the next status. Until a probe has a result, the status keeps its own.
 func (r *reconciler) setIssuerCondition(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon) {
-	if s.Route == nil || !s.Route.HasOIDC() {
+	deployed := s.Route != nil && s.Route.HasOIDC()
+	if awaited := s.Phase == v1alpha1.PhaseInstalling && !r.state(a).issuer.waitingSince.IsZero(); !deployed && !awaited {
 		meta.RemoveStatusCondition(&s.Conditions, v1alpha1.ConditionIssuerReachable)
 	} else if result := r.state(a).issuer.result.Load(); result != nil {
 		setCondition(s, a, v1alpha1.ConditionIssuerReachable, *result, metav1.NewTime(r.now()))
@@ -122,7 +128,7 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	operation, _ := errors.AsType[*net.OpError](err)
 	switch alert := operation != nil && operation.Op == "remote error"; {
 	case alert, errors.As(err, new(*tls.CertificateVerificationError)):
-		return failed("CertificateInvalid", "it has no trusted certificate; if a private CA issues it, set privateCA in zae's chart")
+		return failed("CertificateInvalid", "it has no trusted certificate yet; if a private CA issues it, set privateCA in zae's chart")
 	case errors.As(err, new(*net.DNSError)):
 		return failed("NameNotResolved", "its host name does not resolve"+setIP)
 	case err != nil:

@@ -105,15 +105,14 @@ func TestOIDC_WaitsForTheIssuer(t *testing.T) {
 		})
 	}
 	h.must(h.Create(t.Context(), h.oidcAddon()))
-	h.waitFor("the reason for the wait", func() bool { return strings.Contains(h.getAddon("web").Status.Message, "set privateCA") })
+	h.waitMessage("web", v1alpha1.PhaseInstalling, "set privateCA")
+	waitReason("CertificateInvalid")
 	if h.exists(&appsv1.Deployment{}, "web") {
 		t.Error("the pods started before the issuer had a certificate")
 	}
 	h.clock.step(3 * time.Minute)
+	h.waitFor("the end of the wait", func() bool { return h.getAddon("web").DeployedRoute().HasOIDC() })
 	waitReason("CertificateInvalid")
-	if !h.exists(&appsv1.Deployment{}, "web") {
-		t.Error("the wait did not end")
-	}
 
 	h.stop()
 	h.apps.SetCA(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: ingress.Certificate().Raw}))

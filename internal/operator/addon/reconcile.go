@@ -327,8 +327,8 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 	if prepared.Changeset != nil {
-		if err := r.awaitIssuer(a, prepared.PlannedRoute()); err != nil {
-			return nil, err
+		if held := r.awaitIssuer(a, prepared); held != nil {
+			return held, nil
 		}
 		if err := r.awaitBackup(ctx, a, prepared); err != nil {
 			return nil, err
