@@ -206,3 +206,17 @@ func TestPassword_API(t *testing.T) {
 	}
 	h.must(h.do("POST", path, valid, ada).wantStatus(http.StatusBadRequest))
 }
+
+// A browser must sign in through the issuer, which also tells the application who is an admin.
+func TestHost_EmailAliasIsForOtherClients(t *testing.T) {
+	t.Parallel()
+	h := newOIDCFixture(t)
+	token := h.staffToken("ada")
+	session := newFakeBrowser("a").open(h.fixture, "notes", token).cookie()
+	for credential, want := range map[string]bool{"Authorization: Bearer " + token: true, session: false, "Cookie: a=b": false} {
+		h.must(h.visit("notes", "GET", "/", credential, "Remote-Email-Alias: forged").wantStatus(http.StatusOK))
+		if got := h.app.last().Header.Get("Remote-Email-Alias"); got == "forged" || strings.HasSuffix(got, "@users.invalid") != want {
+			t.Errorf("with %.20s, the alias is %q", credential, got)
+		}
+	}
+}

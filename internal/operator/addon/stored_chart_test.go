@@ -79,7 +79,7 @@ func TestStoredChart_IsKeptWhileRevisionNeedsIt(t *testing.T) {
 	h.deployNotes(third, "third")
 	waitCollected(first)
 
-	h.replaceOperator(notesChart("1.0.0", "builtin")) // a newer zae with an empty cache, and a built-in chart of that name
+	h.replaceOperator(notesChart("2.0.0", "builtin")) // a newer zae with an empty cache, and a built-in chart of that name
 	h.deployNotes(third, "third")
 	h.deployNotes(v1alpha1.ChartSource(h.getAddon("notes").Status.History[1].Chart), "restored")
 

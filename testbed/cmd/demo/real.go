@@ -62,7 +62,8 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 	d := &realDemo{demo: demo{ctx: ctx, stack: r.Stack}, real: r}
 	d.storeNote(chart)
 	d.step("Install Miniflux from the catalog, with a database of its own")
-	d.zae("addon", "add", "miniflux", "--set", "admin.username=admin", "--create-services", "--yes", "--wait")
+	// Pods cannot reach an issuer under localhost, so Miniflux reads its user from a header.
+	d.zae("addon", "add", "miniflux", "--set", "admin.username=admin", "--oidc-callback=", "--create-services", "--yes", "--wait")
 	if keep && d.err == nil {
 		return d.keepRunning()
 	}
