@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -34,7 +35,8 @@ func newDexFixture(t *testing.T) *hostFixture {
 	h := newHostFixture(t)
 	archive, err := zaechart.Archive("dev")
 	h.must(err)
-	chart, err := helmrelease.Preview(helmrelease.Spec{Release: client.ObjectKey{Namespace: h.namespace, Name: "zae"}, Archive: archive, Values: map[string]any{
+	release := client.ObjectKey{Namespace: h.namespace, Name: "zae"}
+	chart, err := helmrelease.Preview(helmrelease.Spec{Release: release, Archive: archive, Values: map[string]any{
 		"image": "zae", "url": "https://media.example.org", "issuer": dexIssuer,
 		"apps": map[string]any{"domain": appsDomain}, "dex": map[string]any{"enabled": true},
 	}})
@@ -73,7 +75,9 @@ func (h *hostFixture) changeDev(c apitype.AccountChange) string {
 func TestDex_ChangesEndAccess(t *testing.T) {
 	t.Parallel()
 	h, browser := newDexFixture(t), newFakeBrowser("browser-of-the-user-dev")
-	h.setRoute("notes", v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"family"}}, true)
+	h.setRoute("notes", v1alpha1.Route{
+		Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"family"}, Passwords: true,
+	}, true)
 	await := func(token string, api, session int) {
 		t.Helper()
 		h.onBoth("the token", func(b *fixture) error { return b.do("GET", apitype.PathUsers, nil, bearer(token)).wantStatus(api) })
@@ -87,7 +91,8 @@ func TestDex_ChangesEndAccess(t *testing.T) {
 	}
 	token := h.changeDev(apitype.AccountChange{Action: "add", Roles: []string{"family", "zaentrum-admin"}})
 	signIn(token, http.StatusOK)
-	h.expectProblem(h.do("POST", apitype.PathAccountChanges, `{"action":"set-roles","user":"dev"}`, bearer(token)), http.StatusBadRequest, "invalid")
+	demoted := h.do("POST", apitype.PathAccountChanges, `{"action":"set-roles","user":"dev"}`, bearer(token))
+	h.expectProblem(demoted, http.StatusBadRequest, "invalid")
 
 	h.changeDev(apitype.AccountChange{Action: "set-roles"})
 	await(token, http.StatusForbidden, http.StatusForbidden)
@@ -97,8 +102,14 @@ func TestDex_ChangesEndAccess(t *testing.T) {
 		t.Errorf("the application sees the groups %q", groups)
 	}
 
+	var phone apitype.NewPassword
+	h.must(json.Unmarshal(h.do("POST", apitype.PathPasswords, `{"addon":"notes","name":"phone"}`, bearer(token)).body, &phone))
+	basic := basicHeader("dev", phone.Password)
+	h.must(h.visit("notes", "GET", "/", basic).wantStatus(http.StatusOK))
+
 	second := h.changeDev(apitype.AccountChange{Action: "reset-password"})
 	await(token, http.StatusUnauthorized, http.StatusUnauthorized)
+	h.onBoth("the phone", func(b *fixture) error { return b.visit("notes", "GET", "/", basic).wantStatus(http.StatusUnauthorized) })
 	signIn(second, http.StatusForbidden)
 
 	await(h.changeDev(apitype.AccountChange{Action: "remove"}), http.StatusUnauthorized, http.StatusUnauthorized)

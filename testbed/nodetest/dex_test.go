@@ -200,6 +200,7 @@ func TestBundledProvider(t *testing.T) {
 		d.expireLogin()
 		d.cli(0, "whoami", "user admin ", "roles zaentrum-admin admin yes")
 	}
+	t.Log(d.cli(0, "doctor"))
 	d.cli(0, "addon add webdav --role family --yes --wait")
 	d.cli(1, "addon add webdav --name login --dry-run", "the identity provider's host")
 
@@ -219,6 +220,7 @@ func TestBundledProvider(t *testing.T) {
 	d.cli(0, "user remove guest --yes")
 	d.awaitAccess(token, http.StatusUnauthorized, http.StatusUnauthorized)
 	d.expectWrongPassword(dexGuest, guest)
+	d.cli(0, "audit", "set-roles dev family", "remove guest")
 
 	t.Log("sign-ins survive a restart")
 	d.kubectl("rollout", "restart", "deploy/zae-dex")
@@ -258,6 +260,15 @@ func TestBundledProvider(t *testing.T) {
 		t.Errorf("the users' IDs changed from %q to %q", ids, after)
 	}
 	d.cli(1, "user add guest@example.com", "the name guest is or was used")
+
+	t.Log("users and sign-ins survive a reinstallation")
+	d.cli(0, "uninstall --yes", "Kept: the bundled provider's users")
+	if r := d.cli(0, "install --yes"); dex.Password(r.Stdout) != "" {
+		t.Errorf("a new password:\n%s", r)
+	}
+	d.awaitDex()
+	d.expireLogin()
+	d.cli(0, "user list", "dev dev@example.org active")
 	if used != stack.FakeDex {
 		d.checkConnector()
 	}

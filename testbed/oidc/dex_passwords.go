@@ -43,7 +43,8 @@ type dexPassword struct {
 
 func (p dexPassword) user() User {
 	message := fmt.Appendf(nil, "\n%c%s\x12\x05local", len(p.UserID), p.UserID)
-	return User{Name: p.Username, Username: p.PreferredUsername, Email: p.Email, Roles: p.Groups, Subject: base64.RawURLEncoding.EncodeToString(message)}
+	subject := base64.RawURLEncoding.EncodeToString(message)
+	return User{Name: p.Username, Username: p.PreferredUsername, Email: p.Email, Roles: p.Groups, Subject: subject}
 }
 
 type dexRefreshToken struct {

@@ -133,6 +133,9 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 	} else if err := r.findData(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
+	if field(r.Stored.Values, "dex.enabled") == true {
+		r.kept = append(r.kept, "the bundled provider's users and keys, until the namespace is deleted")
+	}
 	if !o.crds {
 		r.kept = append(r.kept, "CRDs")
 		return nil

@@ -47,9 +47,10 @@ address stay reserved, because applications keep their accounts.`,
 		Example: "  zae user remove dev --yes",
 		Args:    cmdutil.ExactArgs("USER"),
 	}, {
-		Use:     "set-roles USER ROLES",
-		Short:   "replace the roles of a user of the bundled provider",
-		Long:    `Replace a user's roles with a comma-separated list, or with "" for none. Their sessions and tokens` + "\nget the new roles at once.",
+		Use:   "set-roles USER ROLES",
+		Short: "replace the roles of a user of the bundled provider",
+		Long: `Replace a user's roles with a comma-separated list, or with "" for none. Their sessions and tokens
+get the new roles at once.`,
 		Example: "  zae user set-roles dev family,zaentrum-admin",
 		Args:    cmdutil.ExactArgs("USER", "ROLES"),
 	}, {
