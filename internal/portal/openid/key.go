@@ -82,7 +82,7 @@ func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
 		}
 		return k.load(ctx) // another replica may have been first
 	}
-	encrypted, err := jose.ParseEncrypted(*stored, []jose.KeyAlgorithm{jose.DIRECT}, []jose.ContentEncryption{jose.A256GCM})
+	encrypted, err := jose.ParseEncryptedJSON(*stored, []jose.KeyAlgorithm{jose.DIRECT}, []jose.ContentEncryption{jose.A256GCM})
 	if err != nil {
 		return nil, err
 	}
