@@ -79,7 +79,7 @@ type Visit struct {
 	PortalURL, User string
 	// Password defaults to the constant of that name.
 	Password string
-	// ApplicationURL is optionally opened afterwards.
+	// ApplicationURL is optionally opened afterwards. Without a PortalURL, the sign-in starts there.
 	ApplicationURL string
 	// Enter optionally runs the browser in another network.
 	Enter string

@@ -1,5 +1,5 @@
 // Signs in on the settings page, forces a refresh, and prints the grants that the page used and its text. Then it
-// opens the optional application URL, and prints that page's text too.
+// opens the optional application URL, and prints that page's text too. Without a portal URL, it signs in at the application.
 import { createRequire } from 'node:module'
 
 const [web, executablePath, url, user, application, password] = process.argv.slice(2)
@@ -16,16 +16,21 @@ const signedIn = page.getByRole('button', { name: 'Sign out' })
 const failed = page.locator('.auth-card [role=alert]')
 const form = page.locator('form[method=post]').first()
 const listed = () => page.waitForResponse((r) => r.url().includes('/api/portal/addon') && r.status() === 200)
-try {
+
+async function submit() {
+  if (await page.locator('[name=login]').isVisible()) {
+    await page.fill('[name=login]', user)
+    await page.fill('[name=password]', password)
+  }
+  await Promise.all([page.waitForEvent('framenavigated'), form.locator('[type=submit]').click()])
+}
+
+async function visitPortal() {
   await page.goto(`${url}/portal/settings/addons`)
   for (;;) {
     await signedIn.or(failed).or(form).first().waitFor()
     if (!(await form.isVisible())) break
-    if (await page.locator('[name=login]').isVisible()) {
-      await page.fill('[name=login]', user)
-      await page.fill('[name=password]', password)
-    }
-    await Promise.all([page.waitForEvent('framenavigated'), form.locator('[type=submit]').click()])
+    await submit()
   }
   if (await signedIn.isVisible()) {
     await page.evaluate(() => {
@@ -35,9 +40,17 @@ try {
     await Promise.all([listed(), page.reload()])
     await signedIn.waitFor()
   }
+}
+
+try {
+  if (url) await visitPortal()
   if (application) {
     console.log(await page.locator('body').textContent())
     await page.goto(application)
+    if (!url) {
+      await page.locator('[name=password]').waitFor()
+      await submit()
+    }
     await page.waitForURL((at) => at.origin === new URL(application).origin && !at.pathname.startsWith('/.zae/'))
   }
 } finally {

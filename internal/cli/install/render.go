@@ -30,7 +30,8 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 		return spec, err
 	}
 	for _, path := range []string{"privateCA", "certificates.serverCA"} {
-		if ca := text(spec.Values, path); ca != "" && (!x509.NewCertPool().AppendCertsFromPEM([]byte(ca)) || strings.Contains(ca, "PRIVATE KEY")) {
+		ca := text(spec.Values, path)
+		if ca != "" && (!x509.NewCertPool().AppendCertsFromPEM([]byte(ca)) || strings.Contains(ca, "PRIVATE KEY")) {
 			return spec, fault.New(fault.Invalid, "%s must contain only PEM certificates", path).WithHint("use --set-file %s=FILE", path)
 		}
 	}

@@ -72,7 +72,8 @@ func (c *Controller) sync(ctx context.Context, settings *corev1.ConfigMap, kind 
 		live := remaining[desired.GetName()]
 		delete(remaining, desired.GetName())
 		if err == nil && (live == nil || !equality.Semantic.DeepDerivative(desired.Object, live.Object)) {
-			err = c.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
+			object := client.ApplyConfigurationFromUnstructured(desired)
+			err = c.Client.Apply(ctx, object, client.FieldOwner(v1alpha1.FieldManager), client.ForceOwnership)
 		}
 		problems = append(problems, err)
 	}
