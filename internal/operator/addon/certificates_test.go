@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/kube/certmanager"
 	"zaentrum.io/zae/internal/operator/addon"
 	"zaentrum.io/zae/internal/test/upstreamtest"
@@ -42,7 +43,12 @@ func TestCertificates_Lifecycle(t *testing.T) {
 	}
 	a := h.isolated("web")
 	a.Spec.Suspend = true
-	if plan := h.create(a, v1alpha1.PhasePlanned).Status.Plan; routed() || !strings.Contains(fmt.Sprint(plan.Effects), "becomes public") {
+	previewed := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan
+	plan := h.create(a, v1alpha1.PhasePlanned).Status.Plan
+	if apitype.PlanDigest(previewed) != apitype.PlanDigest(plan) {
+		t.Errorf("previewed %+v\nstored %+v", previewed, plan)
+	}
+	if routed() || !strings.Contains(fmt.Sprint(plan.Effects), "becomes public") {
 		t.Fatalf("a plan must announce the certificate without requesting it: %v", plan.Effects)
 	}
 	h.change("web", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = false })

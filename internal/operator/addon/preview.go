@@ -51,7 +51,8 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 		e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
 		run := previewRun{&reconciler{
 			shard: r.shard, client: dryRun, live: r.live, charts: c.Fetcher, engine: &e, telemetry: r.telemetry, log: r.log,
-			apps: r.apps, backups: r.backups, now: r.now, shuttingDown: r.shuttingDown, states: map[types.NamespacedName]*addonState{},
+			apps: r.apps, backups: r.backups, hosts: r.hosts, now: r.now, shuttingDown: r.shuttingDown,
+			states: map[types.NamespacedName]*addonState{},
 		}, recorder, current}
 		r.mu.Lock()
 		if state := r.states[key]; state != nil {
