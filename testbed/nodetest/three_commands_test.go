@@ -44,6 +44,12 @@ func TestThreeCommands(t *testing.T) {
 	openGitea("dev", dex.Password(u.follow("Add a user")), false)
 	u.follow("Check the installation", "certificate Issued: valid until")
 
+	t.Log("an addon that does not call its own address is served as soon as --wait ends")
+	u.shell("zae addon add webdav --yes --wait")
+	if h.servedCertificate("webdav."+appsDomain) == nil {
+		t.Error("WebDAV has no valid certificate")
+	}
+
 	t.Log("cert-manager renews a certificate that is due")
 	h.kubectl("annotate", "ingress/zae-apps."+gitea, "cert-manager.io/renew-before=2159h59m") // of 90 days
 	h.awaitCertificate(gitea, first)

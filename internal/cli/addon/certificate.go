@@ -21,8 +21,11 @@ func certificateError(doc *apitype.AddonChart) error {
 
 // waitCertificate waits until a Ready addon has its certificate, if it gets one.
 func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) error {
-	if ch.healthy = true; !lacksCertificate(doc) {
+	if ch.healthy = true; doc == nil || doc.Certificate == nil {
 		return nil
+	}
+	if doc.Certificate.Ready {
+		return watch.ServedCertificate(ctx, ch.a, doc.URL)
 	}
 	var printed string
 	err := watch.Addon(ctx, ch.a, ch.c, ch.name, ch.flags.timeout, func(got *client.Response[apitype.AddonChart]) (bool, error) {
@@ -37,6 +40,9 @@ func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) 
 	})
 	if lacksCertificate(doc) && (err == nil || errors.Is(err, watch.ErrTimeout)) {
 		return certificateError(doc)
+	}
+	if err == nil {
+		err = watch.ServedCertificate(ctx, ch.a, doc.URL)
 	}
 	return ch.withContinueHint(ctx, err)
 }

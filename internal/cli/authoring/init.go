@@ -32,7 +32,7 @@ func NewInit(a *cmdutil.App) *cobra.Command {
 		Long: `Create an addon chart for an ordinary web application, which needs to know nothing about zae. NAME is
 the addon name. Existing files are never overwritten.
 
-With --image, the chart runs that image on its own host and needs no editing. The image must work as
+With --image, the chart runs that image's default command on its own host. The image must work as
 a non-root user. Without --image, the chart is a sample with one input of each kind.`,
 		Example: `  zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 3000 --data /data
   zae addon init wiki --image ghcr.io/example/wiki:1.0.0 --postgres --oidc-callback /callback

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
+	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/certmanager"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -24,7 +25,7 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 	const hint = "zae is installed; correct the cause and run zae install again, which retries at once"
 	var timer watch.CertificateTimer
 	retried := false
-	return await(ctx, a, timeout, hint, func() (string, error) {
+	err := await(ctx, a, timeout, hint, func() (string, error) {
 		snapshot, err := certmanager.Read(ctx, in.Kube, in.Namespace)
 		if err != nil {
 			return "", err
@@ -53,6 +54,10 @@ func (in *installation) awaitCertificates(ctx context.Context, a *cmdutil.App, t
 		}
 		return "", nil
 	})
+	if err == nil && deploys(in.desired, dex.Name) { // checkPublicURL covers the portal's host
+		return watch.ServedCertificate(ctx, a, text(in.spec.Values, "issuer"))
+	}
+	return err
 }
 
 func (in *installation) certManagerState(ctx context.Context) (string, error) {

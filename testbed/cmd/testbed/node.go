@@ -35,6 +35,12 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 		return err
 	}
 	fmt.Fprintln(stdout, "building and pushing the images and charts")
+	if _, err := r.PushRestic(ctx); err != nil {
+		return err
+	}
+	if err := r.PushBusybox(ctx); err != nil {
+		return err
+	}
 	if *acme {
 		return announceACME(ctx, r, stdout, *envFile)
 	}
@@ -45,12 +51,6 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 		return err
 	}
 	if _, err := r.PushApplications(ctx); err != nil {
-		return err
-	}
-	if _, err := r.PushRestic(ctx); err != nil {
-		return err
-	}
-	if err := r.PushBusybox(ctx); err != nil {
 		return err
 	}
 	return announce(ctx, stdout, *envFile, [][2]string{
