@@ -65,7 +65,7 @@ func TestCertificates_Faults(t *testing.T) {
 		t.Helper()
 		u.shell(command+" || echo exit $?", append(want, "exit 1")...)
 	}
-	const port80, add, host = " INPUT -t mangle -p tcp --dport 80 -j DROP", "zae addon add webdav --yes --wait", "webdav." + appsDomain
+	const port80, add, host = " INPUT -t mangle -p tcp --dport 80 -j DROP", "zae addon add gitea --yes --wait", "gitea." + appsDomain
 	limit, lift := "touch "+h.Node.RateLimitFile()+"; ", "rm "+h.Node.RateLimitFile()+"; "
 
 	h.setDNS("")
@@ -78,13 +78,13 @@ func TestCertificates_Faults(t *testing.T) {
 	u.shell("iptables -D"+port80+"; "+install, "https://"+portalHost+" is reachable")
 
 	u.shell("zae login --token-stdin < token")
-	fails(limit+add, "error: webdav has no certificate: the ACME service's rate limit is reached")
-	fails("zae addon status webdav; zae check", "certificate Failed: the ACME service's rate limit", "not renewed for webdav")
+	fails(limit+add, "error: gitea has no certificate: the ACME service's rate limit is reached")
+	fails("zae addon status gitea; zae check", "certificate Failed: the ACME service's rate limit", "not renewed for gitea")
 	u.shell(lift+add, "is Ready")
 	first := h.awaitCertificate(host, nil)
 
 	t.Log("adding the addon again needs no order")
-	u.shell("zae addon remove webdav --yes")
+	u.shell("zae addon remove gitea --yes")
 	h.eventually("the host is removed", func() bool { return len(h.list("certificates,ingress", "")) == 2 && len(h.list("zaddon", "")) == 0 })
 	u.shell(limit + add + "; " + lift)
 	if !h.awaitCertificate(host, nil).Equal(first) {
@@ -93,7 +93,7 @@ func TestCertificates_Faults(t *testing.T) {
 
 	t.Log("pods cannot reach the public address")
 	u.shell("iptables -I" + port80 + " -s 10.244.0.0/24; kubectl -n zaentrum delete secret zaentrum-addon-tls." + host)
-	h.eventually("the status has the remedy", func() bool { return strings.Contains(h.get("zaddon/webdav", ".status.conditions"), "selfCheck=false") })
+	h.eventually("the status has the remedy", func() bool { return strings.Contains(h.get("zaddon/gitea", ".status.conditions"), "selfCheck=false") })
 	u.shell("zae install --yes --set certificates.selfCheck=false")
 	second := h.awaitCertificate(host, first)
 
@@ -105,6 +105,6 @@ func TestCertificates_Faults(t *testing.T) {
 	u.shell("kubectl -n zaentrum create secret tls own --cert tls.crt --key tls.key; zae install --yes --url "+h.URL+
 		" --set ingress.tlsSecret=own,apps.tlsSecret=own,apps.domain="+h.Node.AppsDomain(), h.URL+" is reachable")
 	h.eventually("only the chart's two Ingresses remain", func() bool {
-		return len(h.list("issuers,certificates,ingress", "")) == 2 && !strings.Contains(h.get("zaddon/webdav", ".status.conditions"), "Certificate")
+		return len(h.list("issuers,certificates,ingress", "")) == 2 && !strings.Contains(h.get("zaddon/gitea", ".status.conditions"), "Certificate")
 	})
 }

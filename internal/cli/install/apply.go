@@ -37,6 +37,9 @@ func (in *installation) apply(ctx context.Context) error {
 	if err := in.Helm.Apply(ctx, in.spec); err != nil {
 		return err
 	}
+	if err := in.deleteUnusedCertificates(ctx); err != nil {
+		return err
+	}
 	return ignoreForbidden(deleteKeptValues(ctx, in.Release)) // the release has the values now
 }
 

@@ -18,6 +18,8 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
+var settingsID = manifest.ID{APIVersion: "v1", Kind: "ConfigMap", Name: certmanager.Settings}
+
 // certificatePlan describes the certificates that the installation requests.
 type certificatePlan struct {
 	// Hosts has *.DOMAIN if each isolated addon gets a certificate.
@@ -34,7 +36,7 @@ func (c *certificatePlan) perAddon() bool {
 
 // checkCertificates plans the certificates, and checks what they depend on.
 func (p *preflight) checkCertificates(ctx context.Context) error {
-	settings, found := p.desired.Objects.Find(manifest.ID{APIVersion: "v1", Kind: "ConfigMap", Name: certmanager.Settings})
+	settings, found := p.desired.Objects.Find(settingsID)
 	if !found {
 		return nil
 	}
@@ -78,6 +80,26 @@ func (p *preflight) checkDNS(ctx context.Context, host string) {
 	default:
 		p.warn(host+" does not resolve on this machine", fix)
 	}
+}
+
+// deleteUnusedCertificates stops the renewals for the hosts of zae that no longer request a certificate. cert-manager
+// ignores an Ingress that loses its annotation.
+func (in *installation) deleteUnusedCertificates(ctx context.Context) error {
+	previous, _ := in.Stored.Objects.Find(settingsID)
+	for host := range strings.FieldsSeq(text(previous.Tree, "data.hosts")) {
+		if strings.HasPrefix(host, "*") || (in.certificates != nil && slices.Contains(in.certificates.Hosts, host)) {
+			continue
+		}
+		id := manifest.ID{APIVersion: certmanager.APIVersion, Kind: "Certificate", Namespace: in.Namespace, Name: certmanager.SecretPrefix + host}
+		live, err := get(ctx, in.Kube, id)
+		if live != nil {
+			err = in.Kube.Delete(ctx, live)
+		}
+		if ignoreAbsent(err) != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // termsOf returns the address of an ACME service's terms, or "". It does not contact the default service.
