@@ -63,6 +63,9 @@ func (s *responses) serve(w http.ResponseWriter, r *http.Request) {
 // The cluster has no zae CRDs, and runs a CloudNativePG from plain manifests.
 func TestCapabilityScan_RealCluster(t *testing.T) {
 	tier.Slow(t)
+	if testing.Short() {
+		t.Skip("needs an API server: skipped with -short")
+	}
 	t.Parallel()
 	env, config, err := clustertest.Start(func(*envtest.Environment) {})
 	if err != nil {
