@@ -160,7 +160,7 @@ func TestCheck_ReportsComponents(t *testing.T) {
 	b.expectProblem(b.do(http.MethodGet, apitype.PathCheck+"?x=1", nil), http.StatusBadRequest, "malformed")
 	b.wantCheck("charts", apitype.CheckOK, "in namespace "+b.namespace)
 	b.wantCheck("operator", apitype.CheckUnknown, "Lease zae-operator not found")
-	b.wantCheck("registry", apitype.CheckUnknown, "no charts have been pulled yet")
+	b.wantCheck("registry", apitype.CheckUnknown, "no charts have been pulled from a registry yet")
 
 	// The operator check follows its Lease.
 	lease := &coordinationv1.Lease{

@@ -127,8 +127,10 @@ func (r *reconciler) fetchIssuerKeys(ctx context.Context, issuer string) conditi
 	response, err := transport.RoundTrip(request)
 	operation, _ := errors.AsType[*net.OpError](err)
 	switch alert := operation != nil && operation.Op == "remote error"; {
-	case alert, errors.As(err, new(*tls.CertificateVerificationError)):
-		return failed("CertificateInvalid", "it has no trusted certificate yet; if a private CA issues it, set privateCA in zae's chart")
+	case alert, errors.As(err, new(x509.HostnameError)):
+		return failed("CertificateInvalid", "the ingress controller has no certificate for it yet")
+	case errors.As(err, new(*tls.CertificateVerificationError)):
+		return failed("CertificateInvalid", "its certificate is not trusted; if a private CA issues it, set privateCA in zae's chart")
 	case errors.As(err, new(*net.DNSError)):
 		return failed("NameNotResolved", "its host name does not resolve"+setIP)
 	case err != nil:

@@ -98,6 +98,9 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		}
 	} else {
 		p.Route = cmp.Or(target.Addon.Spec.Route, &v1alpha1.Route{Mode: v1alpha1.RouteShared})
+		if p.Route.Passwords {
+			r.warn("the passwords of other clients are not restored; users create new ones on the home page")
+		}
 	}
 	if target.Backup.Live {
 		r.warn("the addon was running during this backup, so its files and rows may not agree")

@@ -116,7 +116,7 @@ func TestOrigins_SuccessorHidesNothing(t *testing.T) {
 func TestOrigins_RemovalAndDrill(t *testing.T) {
 	c := newCluster(t)
 	a := c.addon("notes")
-	a.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessPublic}
+	a.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessPublic, Passwords: true}
 	c.must(c.api.Update(t.Context(), a))
 	c.diverge()
 	c.setUsers("ada")
@@ -131,6 +131,7 @@ func TestOrigins_RemovalAndDrill(t *testing.T) {
 	c.equal("the users precede the addon", c.get(restoredUsersName, &corev1.ConfigMap{}) && !c.get("notes", a), true)
 	status := c.finish(restore, "")
 	c.equal("the planned access", status.Plan.Route.Access, v1alpha1.AccessPublic)
+	c.contains(status.Warnings, "passwords of other clients are not restored")
 	c.equal("a warning about the route", strings.Contains(strings.Join(status.Warnings, " "), "route is that of the backup"), true)
 	c.expect("saved")
 	c.setUsers("ada and the tester")

@@ -157,7 +157,7 @@ func registryChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
 		}
 	}
 	if len(out) == 0 {
-		out = append(out, apitype.PartCheck{Name: "registry", State: apitype.CheckUnknown, Note: "no charts have been pulled yet"})
+		out = append(out, apitype.PartCheck{Name: "registry", State: apitype.CheckUnknown, Note: "no charts have been pulled from a registry yet"})
 	}
 	return out
 }
