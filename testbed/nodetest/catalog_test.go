@@ -29,7 +29,7 @@ type catalogApp struct {
 	repository string
 	image      func(context.Context, io.Writer) (images.Image, string, error)
 	adminsOnly bool
-	// client returns the program that web/e2e/clients.test.ts runs with a password, in the slow tier.
+	// client returns the program that web/e2e/clients.test.ts runs with a password, if any. It is for the slow tier.
 	client func(context.Context, io.Writer) (string, error)
 	save   func(v *appVisit, text string)
 	// login is the application's own step of a sign-in, and adminPath is for its admins only. Both are optional.
@@ -58,13 +58,14 @@ var catalogApps = []catalogApp{
 			repository := `{"name": "notes", "private": true, "auto_init": true, "description": "` + text + `"}`
 			v.do(http.MethodPost, "/api/v1/orgs/auditor/repos", repository, token...)
 			namesake := visitApp(v.harness, "gitea", "auditor")
-			if status, _, err := namesake.requestURL(http.MethodGet, v.origin+"/api/v1/repos/auditor/notes", ""); status != http.StatusNotFound {
-				v.Errorf("a user with the organization's name gets %d %v for its repository, want 404", status, err)
+			if status, _, err := namesake.requestURL(http.MethodGet, v.origin+"/api/v1/repos/auditor/notes", ""); status != http.StatusUnauthorized {
+				v.Errorf("a user with the organization's name gets %d %v for its repository, want 401", status, err)
 			}
 		},
 	},
 	{
 		name: "actual", repository: "actualbudget/actual-server", image: images.Actual, adminsOnly: true, read: "/sync/download-user-file",
+		client: func(context.Context, io.Writer) (string, error) { return "", nil },
 		login: func(v *appVisit) {
 			var started struct{ Data struct{ ReturnURL string } }
 			v.must(json.Unmarshal([]byte(v.do(http.MethodPost, "/account/login", `{"returnUrl": "`+v.origin+`"}`)), &started))

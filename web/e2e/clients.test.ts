@@ -102,3 +102,11 @@ test.runIf(addon === 'gitea')('Gitea knows who is an admin, and git works until 
   expect(read('copy/data') === content).toBe(true)
   await revoke(v, () => client('-C', 'copy', 'fetch'), /Authentication failed/)
 })
+
+test.runIf(addon === 'actual')('Actual signs its owner in', async () => {
+  const v = await visit()
+  await v.signIn('admin', '/home')
+  await v.link('Actual').click()
+  await v.button(/^(Start using|Sign in with) OpenID$/).click()
+  await waitVisible(v.page.getByText('Ada Admin'), 60_000)
+})
