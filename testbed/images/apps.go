@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// Miniflux returns an image of the release that testbed/miniflux pins, and its version.
+// Miniflux returns an image of the release that testbed/miniflux pins, and its version. It follows Miniflux's Dockerfile.
 func Miniflux(ctx context.Context, progress io.Writer) (image Image, version string, err error) {
 	const pins, path = module("miniflux"), "miniflux.app/v2"
 	if version, _, err = pins.download(ctx, path); err != nil {
@@ -18,7 +20,8 @@ func Miniflux(ctx context.Context, progress io.Writer) (image Image, version str
 	if err != nil {
 		return image, "", err
 	}
-	image, err = Program(binary)
+	image.Config = v1.Config{User: "65534", Env: []string{"LISTEN_ADDR=0.0.0.0:8080"}, Cmd: []string{"/usr/bin/miniflux"}}
+	image, err = image.WithFile("/usr/bin/miniflux", binary)
 	return image, version, err
 }
 
@@ -29,14 +32,14 @@ func RcloneProgram(ctx context.Context, progress io.Writer) (string, error) {
 	return condaProgram(ctx, progress, "rclone", rcloneVersion)
 }
 
-// Rclone returns an image with that program, and its version.
+// Rclone returns an image with that program, and its version. It follows rclone's Dockerfile, which selects no user.
 func Rclone(ctx context.Context, progress io.Writer) (image Image, version string, err error) {
 	binary, err := RcloneProgram(ctx, progress)
 	if err != nil {
 		return image, "", err
 	}
-	image.Config.User, image.Config.Entrypoint = nonRoot, []string{"/program"}
-	image, err = withProgram(image, "/program", binary)
+	image.Config = v1.Config{WorkingDir: "/data", Env: []string{"XDG_CONFIG_HOME=/config", "PATH=/usr/local/bin"}, Entrypoint: []string{"rclone"}}
+	image, err = withProgram(image, "/usr/local/bin/rclone", binary)
 	return image, rcloneVersion, err
 }
 

@@ -133,6 +133,7 @@ func TestAutoUpdate_WebDAV(t *testing.T) {
 	h.must(err)
 	miniflux, _, err := images.Miniflux(h.ctx, nil) // it exits without a database
 	h.must(err)
+	miniflux.Config.Entrypoint = miniflux.Config.Cmd // the chart passes arguments
 	_, err = h.PushImage(h.ctx, "rclone/rclone:"+version+"-next", rclone)
 	h.must(err)
 	_, err = h.PushImage(h.ctx, "rclone/rclone:"+version+"-broken", miniflux)

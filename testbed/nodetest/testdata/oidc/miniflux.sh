@@ -1,2 +1,2 @@
 export LISTEN_ADDR=:8080 RUN_MIGRATIONS=1 OAUTH2_PROVIDER=oidc OAUTH2_USER_CREATION=1 OAUTH2_REDIRECT_URL="$BASE_URL/oauth2/oidc/callback"
-exec /program
+exec /usr/bin/miniflux
