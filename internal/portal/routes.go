@@ -11,8 +11,8 @@ import (
 
 // routes returns all endpoints of the API.
 func (s *Server) routes() []route {
-	return slices.Concat(s.coreRoutes(), s.revisionRoutes(), s.removalRoutes(), s.debugRoutes(), s.previewRoutes(), s.backupRoutes(), s.catalogRoutes(), s.serviceRoutes(), s.templateRoutes(),
-		s.passwordRoutes(), s.sessionRoutes(), s.userRoutes())
+	return slices.Concat(s.coreRoutes(), s.revisionRoutes(), s.removalRoutes(), s.debugRoutes(), s.previewRoutes(), s.backupRoutes(),
+		s.catalogRoutes(), s.serviceRoutes(), s.templateRoutes(), s.passwordRoutes(), s.sessionRoutes(), s.userRoutes())
 }
 
 func (s *Server) coreRoutes() []route {

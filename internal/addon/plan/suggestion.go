@@ -89,12 +89,13 @@ func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSu
 	if check(v1alpha1.ChartAnnotationOIDCCallbacks, valid, "list 1 to 64 callbacks, separated by commas; "+values.CallbackHint) {
 		route.OIDCCallbacks = callbacks
 	}
-	pass := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationPassThrough])
-	route.PassThrough = pass == "true"
-	check(v1alpha1.ChartAnnotationPassThrough, pass == "true" || pass == "false", `use "true" or "false"`)
-	passwords := strings.ToLower(strings.TrimSpace(annotations[v1alpha1.ChartAnnotationPasswords]))
-	route.Passwords = passwords == "true"
-	check(v1alpha1.ChartAnnotationPasswords, route.Passwords || passwords == "false", "use true or false")
+	enabled := func(key string) bool {
+		value := strings.ToLower(strings.TrimSpace(annotations[key]))
+		check(key, value == "true" || value == "false", `use "true" or "false"`)
+		return value == "true"
+	}
+	route.PassThrough = enabled(v1alpha1.ChartAnnotationPassThrough)
+	route.Passwords = enabled(v1alpha1.ChartAnnotationPasswords)
 	header := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationUserHeader])
 	if check(v1alpha1.ChartAnnotationUserHeader, userHeader().MatchString(header), "name a header that starts with X-, such as X-Remote-User") {
 		route.UserHeader = header

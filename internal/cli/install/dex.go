@@ -34,7 +34,7 @@ func (in *installation) prepareDex(ctx context.Context, o *installOptions) error
 		return fault.New(fault.Usage, "--issuer conflicts with this installation's bundled provider").
 			WithHint("to replace it, add --set dex.enabled=false; to move it to another host, use --set issuer=URL")
 	}
-	if email, _ := field(tree, "dex.adminEmail").(string); email != "" {
+	if email := text(tree, "dex.adminEmail"); email != "" {
 		if _, err := dex.NewAccount(email, ""); err != nil {
 			return fault.New(fault.Invalid, "invalid dex.adminEmail: %s", err)
 		}
@@ -49,7 +49,7 @@ func (in *installation) prepareDex(ctx context.Context, o *installOptions) error
 // createFirstAdmin adds dex.adminEmail if Dex has no user. It must be the last step that can fail, so that the run which
 // creates the password also shows it.
 func (in *installation) createFirstAdmin(ctx context.Context, a *cmdutil.App, o *installOptions) error {
-	email, _ := field(in.spec.Values, "dex.adminEmail").(string)
+	email := text(in.spec.Values, "dex.adminEmail")
 	if email == "" || !deploys(in.desired, dex.Name) {
 		return nil
 	}
@@ -63,7 +63,7 @@ func (in *installation) createFirstAdmin(ctx context.Context, a *cmdutil.App, o 
 	if err != nil {
 		return err
 	}
-	role, _ := field(in.spec.Values, "signIn.adminRole").(string)
+	role := text(in.spec.Values, "signIn.adminRole")
 	storage := dex.Storage{Client: in.Kube, Namespace: in.Namespace, Fault: cmdutil.KubeError}
 	password, err := storage.AddFirstAdmin(ctx, email, cmp.Or(role, "zaentrum-admin"), a.Process.Now())
 	if err == nil && password != "" {

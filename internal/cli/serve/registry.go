@@ -39,7 +39,7 @@ users created for their clients are not copied.`,
 			if err != nil {
 				return err
 			}
-			a.Err.Printf("copied %d rows\n", rows)
+			a.Err.Printf("copied %d rows; sessions and the passwords of other clients are not copied\n", rows)
 			return a.Print(out, map[string]int{"rows": rows}, nil, func() {})
 		}),
 	}

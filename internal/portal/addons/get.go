@@ -46,11 +46,10 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
 		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback}, Replanning: replanning(a),
 		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
-		IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable),
-		Route:         a.DesiredRoute(), DeployedRoute: a.Status.Route, NetworkWarning: networkWarning(a), URL: registered.URL, HasSetup: registered.HasSetup,
+		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, URL: registered.URL, HasSetup: registered.HasSetup,
+		NetworkWarning: networkWarning(a), IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: certificateOf(a),
 	}
 	out.Backups, out.BackupWait = a.Status.Backups, a.BackupWait()
-	out.Certificate = certificateOf(a)
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
 	out.Operations = operation.Current(a)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
