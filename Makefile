@@ -239,7 +239,7 @@ test-testbed: $(E2E_NEEDS)
 
 .PHONY: test-node
 test-node: need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED))) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
-	@hack/need iproute2 postgresql
+	@hack/need iproute2 postgresql $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 
 .PHONY: test-cluster
