@@ -231,6 +231,7 @@ func TestPeople_ReturnAfterALoss(t *testing.T) {
 		h.install("notes", map[string]string{v1alpha1.ChartAnnotationManifest: "{}"})
 	}
 	restore(saved)
+	expectRestored(h.restarted(func(*portal.Options) {})) // another replica imports first
 	expectRestored(h)
 
 	h.patchUser("2", `{"blocked": false}`)

@@ -136,6 +136,9 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 	}
 	// Admins' decisions come first, because they can free a name.
 	err = s.updateEach(ctx, slices.Concat(byAssigned[true], byAssigned[false]), mergeAccount)
+	if err == nil { // another replica may have merged them, which leaves this one's cache outdated
+		s.records.Clear()
+	}
 	// Accounts follow their blocks. The mirror is only a copy of Dex's storage, so it restores none.
 	if err == nil && s.dex != nil && name == restoredName {
 		ctx, cancel := context.WithTimeout(ctx, clusterTimeout) // the next attempt continues with the rest
