@@ -56,6 +56,10 @@ rules:
     resourceNames: [zae-people] # the users' names and blocks, for backups
     verbs: [patch]
   - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [zae-oidc, zae-people] # without this rule, they are polled
+    verbs: [list, watch]
+  - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs
     verbs: [get]
   - apiGroups: [""]

@@ -3,6 +3,7 @@ package portal_test
 import (
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -329,11 +330,13 @@ func TestOIDC_ClaimsAndKey(t *testing.T) {
 	h.must(err)
 
 	h.must(h.cluster.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-oidc"}}))
-	h.expireCaches()
-	h.second.expireCaches()
-	if _, err := h.verifyIDToken(tokens.ID); err == nil {
-		t.Error("the key outlived its ConfigMap")
-	}
+	h.onBoth("a new key", func(b *fixture) error {
+		b.expireCaches()
+		if _, err := b.verifyIDToken(tokens.ID); err == nil {
+			return errors.New("the key outlived its ConfigMap")
+		}
+		return nil
+	})
 	code, _ := h.authorize("", h.staffSession("next", nil))
 	_, err = h.second.verifyIDToken(h.redeem("notes", code, "").ID)
 	h.must(err)
@@ -345,6 +348,28 @@ func TestOIDC_ClaimsAndKey(t *testing.T) {
 	if got := h.redeem("new", code, "client_secret="); got.Error != "invalid_client" {
 		t.Errorf("a client without a secret: got %q", got.Error)
 	}
+}
+
+// The operator fetches the keys at every resync.
+func TestOIDC_IdleServerSendsNoRequests(t *testing.T) {
+	t.Parallel()
+	h := newOIDCFixture(t)
+	h.staffSession("1", nil)
+	h.savedPeople("user-1")
+	var last atomic.Pointer[http.Request]
+	h.transport.intercept(func(r *http.Request) *http.Response {
+		last.Store(r)
+		return nil
+	})
+	h.eventually("a resync without a request", func() error {
+		h.skew.Add(int64(6 * time.Minute))
+		h.must(h.visit("notes", "GET", "/.zae/oidc/keys").wantStatus(http.StatusOK))
+		time.Sleep(3 * time.Second) // for one check of the users' mirror
+		if r := last.Swap(nil); r != nil {
+			return fmt.Errorf("%s %s", r.Method, r.URL)
+		}
+		return nil
+	})
 }
 
 func TestOIDC_AccountsFollowTheName(t *testing.T) {

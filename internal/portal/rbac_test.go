@@ -199,6 +199,9 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 		if strings.HasPrefix(permissionFor(r), "watch zaentrumaddonpreviews") {
 			return failure(http.StatusInternalServerError, "InternalError") // no operator would answer
 		}
+		if strings.HasPrefix(permissionFor(r), "watch configmaps") && r.URL.Query().Has("sendInitialEvents") {
+			return failure(http.StatusUnprocessableEntity, "Invalid") // as on a cluster without streaming lists
+		}
 		return nil
 	})
 	b.do("GET", apitype.PathAddons, nil) // before the watch starts
@@ -287,6 +290,8 @@ func permissionFor(r *http.Request) string {
 	scopedByName := group == "coordination.k8s.io" || (resource == "configmaps" && verb == "patch")
 	if scopedByName && len(parts) > 1 {
 		name = parts[1]
+	} else if resource == "configmaps" {
+		name = strings.TrimPrefix(r.URL.Query().Get("fieldSelector"), "metadata.name=")
 	}
 	return permission(verb, group, resource, name)
 }

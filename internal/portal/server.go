@@ -196,6 +196,8 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 	group.Go(func() { s.events.Run(ctx, watch) })
 	group.Go(func() { watch.Run(watching) })
 	if s.o.Apps.Enabled() {
+		group.Go(func() { s.cluster.WatchConfigMap(watching, people.MirrorName) })
+		group.Go(func() { s.cluster.WatchConfigMap(watching, openid.KeyConfigMap) })
 		group.Go(func() { s.people.Run(watching) })
 		group.Go(func() { s.proxy.Preload(ctx) })
 	}

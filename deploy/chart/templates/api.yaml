@@ -39,6 +39,10 @@ rules:
     resources: [configmaps]
     resourceNames: [zae-people] # the users' names and blocks, for backups
     verbs: [patch]
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [zae-oidc, zae-people] # without this rule, they are polled
+    verbs: [list, watch]
 {{- if .Values.api.logs }}
   - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs

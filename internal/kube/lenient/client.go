@@ -100,14 +100,14 @@ func NewInformer(c client.WithWatch, namespace string) func(cache.ListerWatcher,
 }
 
 // ListWatch lists and watches resources in namespace through c. empty is an empty list of the type to read.
-func ListWatch(c client.WithWatch, namespace string, empty client.ObjectList) *cache.ListWatch {
+func ListWatch(c client.WithWatch, namespace string, empty client.ObjectList, selectors ...client.ListOption) *cache.ListWatch {
 	return &cache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 			list := empty.DeepCopyObject().(client.ObjectList)
-			return list, c.List(ctx, list, &client.ListOptions{Namespace: namespace, Limit: o.Limit, Continue: o.Continue, Raw: &o})
+			return list, c.List(ctx, list, (&client.ListOptions{Namespace: namespace, Limit: o.Limit, Continue: o.Continue, Raw: &o}).ApplyOptions(selectors))
 		},
 		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-			return c.Watch(ctx, empty, &client.ListOptions{Namespace: namespace, Raw: &o})
+			return c.Watch(ctx, empty, (&client.ListOptions{Namespace: namespace, Raw: &o}).ApplyOptions(selectors))
 		},
 	}
 }

@@ -31,8 +31,9 @@ type Client struct {
 	Log              *slog.Logger
 	Now              func() time.Time
 
-	watch  atomic.Pointer[Watch] // nil unless a Watch is running
-	writes lastwrite.Tracker[string, lastwrite.Write]
+	watch      atomic.Pointer[Watch] // nil unless a Watch is running
+	configMaps sync.Map              // the informers of WatchConfigMap, by name
+	writes     lastwrite.Tracker[string, lastwrite.Write]
 
 	// The availability cache. mu is held during a probe, so that concurrent requests share it.
 	mu      sync.Mutex

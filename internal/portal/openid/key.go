@@ -9,10 +9,7 @@ import (
 	"time"
 
 	"github.com/go-jose/go-jose/v4"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/cluster"
@@ -21,7 +18,8 @@ import (
 )
 
 const (
-	keyConfigMap       = "zae-oidc"
+	// KeyConfigMap holds the key that decrypts the signing key.
+	KeyConfigMap       = "zae-oidc"
 	keyField           = "encryption-key"
 	encryptionKeyBytes = 32
 	// keyRefresh is how long replicas can disagree after the ConfigMap is deleted.
@@ -118,20 +116,22 @@ func (k *signingKey) create(ctx context.Context, id string, secret []byte) error
 
 // encryptionKey reads the ConfigMap, and creates it if it is missing.
 func (k *signingKey) encryptionKey(ctx context.Context) ([]byte, error) {
-	found := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: k.cluster.Namespace, Name: keyConfigMap}}
-	err := k.cluster.API.Get(ctx, client.ObjectKeyFromObject(found), found)
-	if apierrors.IsNotFound(err) {
+	found, err := k.cluster.ConfigMap(ctx, KeyConfigMap)
+	if err != nil {
+		return nil, err
+	}
+	if found.Name == "" {
+		found.Namespace, found.Name = k.cluster.Namespace, KeyConfigMap
 		found.BinaryData = map[string][]byte{keyField: make([]byte, encryptionKeyBytes)}
 		_, _ = rand.Read(found.BinaryData[keyField]) // never fails
 		if err = k.cluster.API.Create(ctx, found); apierrors.IsAlreadyExists(err) {
 			return k.encryptionKey(ctx)
+		} else if err != nil {
+			return nil, cluster.Fault(err, "create ConfigMap "+KeyConfigMap)
 		}
 	}
-	if err != nil {
-		return nil, cluster.Fault(err, "read or create ConfigMap "+keyConfigMap)
-	}
 	if len(found.BinaryData[keyField]) != encryptionKeyBytes {
-		return nil, fault.New(fault.Cluster, "ConfigMap %s has no valid key", keyConfigMap).WithHint("delete it, and zae creates a new one")
+		return nil, fault.New(fault.Cluster, "ConfigMap %s has no valid key", KeyConfigMap).WithHint("delete it, and zae creates a new one")
 	}
 	return found.BinaryData[keyField], nil
 }

@@ -85,7 +85,7 @@ func (s *Service) importAll(ctx context.Context, retry bool) {
 func (s *Service) importSources(ctx context.Context) error {
 	if !s.imports.started.Load() {
 		// The mirror outlives a database that was lost, or replaced with an older copy.
-		if _, err := s.importConfigMap(ctx, mirrorName, ""); err != nil {
+		if _, err := s.importConfigMap(ctx, MirrorName, ""); err != nil {
 			return err
 		}
 		if err := s.linkSessions(ctx); err != nil {

@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	// The operator saves the ConfigMap mirrorName with each backup, and a restore returns its content as restoredName.
-	mirrorName   = "zae-people"
+	// MirrorName is the ConfigMap that the operator saves with each backup. A restore returns its content as restoredName.
+	MirrorName   = "zae-people"
 	restoredName = "zae-people-restored"
 	mirrorKey    = "people"
 
@@ -70,20 +70,16 @@ func (s *Service) Run(ctx context.Context) {
 func (s *Service) configMap(ctx context.Context, name string) (*corev1.ConfigMap, error) {
 	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
 	defer cancel()
-	var found corev1.ConfigMap
-	if err := s.Cluster.API.Get(ctx, client.ObjectKey{Namespace: s.Cluster.Namespace, Name: name}, &found); client.IgnoreNotFound(err) != nil {
-		return nil, cluster.Fault(err, "read ConfigMap "+name)
-	}
-	return &found, nil
+	return s.Cluster.ConfigMap(ctx, name)
 }
 
 func (s *Service) writeMirror(ctx context.Context) error {
-	mirror, err := s.configMap(ctx, mirrorName)
-	if err != nil {
-		return err
-	}
 	accounts, err := s.mirrorEntries(ctx)
 	if err != nil || len(accounts) == 0 {
+		return err
+	}
+	mirror, err := s.configMap(ctx, MirrorName)
+	if err != nil {
 		return err
 	}
 	data, err := encodeAccounts(accounts)
@@ -91,13 +87,13 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	case err != nil, bytes.Equal(data, mirror.BinaryData[mirrorKey]):
 		return err
 	case len(data) > corev1.MaxSecretSize:
-		return fmt.Errorf("%d users do not fit into ConfigMap %s", len(accounts), mirrorName)
+		return fmt.Errorf("%d users do not fit into ConfigMap %s", len(accounts), MirrorName)
 	}
 	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
 	defer cancel()
-	desired := corev1apply.ConfigMap(mirrorName, s.Cluster.Namespace).WithBinaryData(map[string][]byte{mirrorKey: data})
+	desired := corev1apply.ConfigMap(MirrorName, s.Cluster.Namespace).WithBinaryData(map[string][]byte{mirrorKey: data})
 	if err := s.Cluster.API.Apply(ctx, desired, cluster.FieldManager, client.ForceOwnership); err != nil {
-		return cluster.Fault(err, "write ConfigMap "+mirrorName)
+		return cluster.Fault(err, "write ConfigMap "+MirrorName)
 	}
 	s.mirror.current.Store(false) // check again, because this may have overwritten another replica's newer write
 	return nil
