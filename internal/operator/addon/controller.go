@@ -132,15 +132,17 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 	fetcher := charts.NewAsync(ctx, c.Fetcher, c.FetchWait, c.Now, c.Telemetry.Fetch)
 	stored := charts.Stored{Next: fetcher, Client: mgr.GetClient(), Live: s.Live}
 	r := &reconciler{
-		shard: s, client: mgr.GetClient(), live: s.Live, charts: stored, telemetry: c.Telemetry, log: c.Log,
-		apps: c.Apps, probes: &probeRunner{prober: c.Prober},
-		now: c.Now, resync: c.Resync, maxRetryDelay: c.MaxRetryDelay, format: statuspatch.Format{Platform: c.PlatformCompat},
+		environment: environment{
+			shard: s, live: s.Live, apps: c.Apps, telemetry: c.Telemetry, log: c.Log, now: c.Now,
+			shuttingDown: func() bool { return ctx.Err() != nil },
+		},
+		client: mgr.GetClient(), charts: stored, probes: &probeRunner{prober: c.Prober},
+		resync: c.Resync, maxRetryDelay: c.MaxRetryDelay, format: statuspatch.Format{Platform: c.PlatformCompat},
 		engine: &engine.Engine{
 			Fetch: stored, Worker: c.Worker, Cluster: c.newCluster(mgr, pods), OnStep: c.Telemetry.Step,
 			Now: c.Now, AllowRules: c.AllowRules, ServerVersion: s.ServerVersion, AssignsUsers: assignsUsers(s.Live),
 		},
-		shuttingDown: func() bool { return ctx.Err() != nil },
-		states:       map[types.NamespacedName]*addonState{},
+		states: map[types.NamespacedName]*addonState{},
 	}
 	if r.addons, err = s.Cache.GetInformer(ctx, &v1alpha1.ZaentrumAddon{}); err != nil {
 		return nil, err

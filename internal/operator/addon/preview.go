@@ -49,10 +49,9 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 		e.Worker, e.Cluster, e.OnStep = recorder, c.newCluster(r.shard.Manager, pods), nil
 		e.Cluster.OwnerExists = func(context.Context, apply.Owner) (bool, error) { return true, nil }
 		e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
+		deployed := charts.Stored{Next: c.Fetcher, Client: dryRun, Live: r.live}
 		run := previewRun{&reconciler{
-			shard: r.shard, client: dryRun, live: r.live, charts: c.Fetcher, engine: &e, telemetry: r.telemetry, log: r.log,
-			apps: r.apps, backups: r.backups, hosts: r.hosts, now: r.now, shuttingDown: r.shuttingDown,
-			states: map[types.NamespacedName]*addonState{},
+			environment: r.environment, client: dryRun, charts: deployed, engine: &e, states: map[types.NamespacedName]*addonState{},
 		}, recorder, current}
 		r.mu.Lock()
 		if state := r.states[key]; state != nil {
@@ -111,19 +110,11 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if err != nil {
 		return nil, nil, err
 	}
-	rendered, err := r.check(ctx, a, request, known)
+	o, previewed, err := r.planForReview(ctx, a, request, known)
 	if err != nil {
 		return nil, nil, err
 	}
-	previewed, err := r.engine.Preview(ctx, request, rendered, owner(a))
-	if err != nil {
-		return nil, nil, err
-	}
-	o := previewOutcome(a, previewed)
-	o.markReviewed(a)
 	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
-	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed)...)
-	o.plan.Effects = append(o.plan.Effects, r.certificateEffects(a, previewed)...)
 	r.listGenerated(a, o, known.Generated)
 
 	var proposed, deployed manifest.Set

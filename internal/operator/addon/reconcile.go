@@ -35,27 +35,32 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
+// environment is what the reconciler shares with previews. Whatever a plan reads belongs here.
+type environment struct {
+	shard        *operator.Shard
+	live         client.Reader     // reads from the API server
+	hosts        *hosts.Controller // nil unless each isolated addon gets a certificate
+	backups      *addonbackup.Controller
+	apps         values.Apps
+	telemetry    *telemetry.Operator
+	log          *slog.Logger
+	now          func() time.Time
+	shuttingDown func() bool
+}
+
 type reconciler struct {
-	shard     *operator.Shard
+	environment
 	client    client.Client // reads from the cache
-	live      client.Reader // reads from the API server
 	addons    cache.Informer
 	namespace *informer.Informer[*corev1.Namespace] // nil if cluster-wide
 	policies  *netpol.Policies
 	probes    *probeRunner
-	hosts     *hosts.Controller // nil unless each isolated addon gets a certificate
-	backups   *addonbackup.Controller
-	apps      values.Apps
 	format    statuspatch.Format
 	charts    charts.Fetcher
 	engine    *engine.Engine
-	telemetry *telemetry.Operator
-	log       *slog.Logger
 
-	now           func() time.Time
 	resync        time.Duration
 	maxRetryDelay time.Duration
-	shuttingDown  func() bool
 
 	mu     sync.Mutex
 	states map[types.NamespacedName]*addonState
@@ -281,26 +286,34 @@ func (r *reconciler) check(ctx context.Context, a *v1alpha1.ZaentrumAddon, reque
 	return checked, nil
 }
 
-// preview plans a suspended addon.
-func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, error) {
+// planForReview builds the plan that a user confirms, for a suspended addon or a preview.
+func (r *reconciler) planForReview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, *engine.Previewed, error) {
 	checked, err := r.check(ctx, a, request, known)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	previewed, err := r.engine.Preview(ctx, request, checked, owner(a))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	o := previewOutcome(a, previewed)
 	o.markReviewed(a)
+	o.plan.Effects = slices.Concat(o.plan.Effects, r.backupEffects(a, previewed), r.certificateEffects(a, previewed))
+	return o, previewed, nil
+}
+
+// preview plans a suspended addon.
+func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, request engine.Request, known *redaction.Secrets) (*outcome, error) {
+	o, previewed, err := r.planForReview(ctx, a, request, known)
+	if err != nil {
+		return nil, err
+	}
 	if changesChart(a, previewed) {
 		o.addComparison(r.checkDeployed(ctx, a, request, r.engine.Worker, known), previewed)
 	}
 	if !previewed.Blocked() {
 		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
 	}
-	o.plan.Effects = append(o.plan.Effects, r.backupEffects(a, previewed)...)
-	o.plan.Effects = append(o.plan.Effects, r.certificateEffects(a, previewed)...)
 	return o, nil
 }
 

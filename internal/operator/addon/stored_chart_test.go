@@ -1,6 +1,7 @@
 package addon_test
 
 import (
+	"strings"
 	"testing"
 	"testing/fstest"
 	"time"
@@ -107,4 +108,17 @@ func TestBuiltinChart_IsUnchangedByOtherRelease(t *testing.T) {
 	h.deployNotes(first, "first")
 	h.deployNotes(v1alpha1.ChartSource{Ref: first.Ref, Version: "1.1.0"}, "second")
 	h.deployNotes(first, "first")
+}
+
+func TestStoredChart_PreviewComparesWithIt(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.deployNotes(h.storeNotes(chart.LocalRepository+"/notes", "first"), "first")
+	a := h.getAddon("notes")
+	a.Spec.Chart = h.storeNotes(a.Spec.Chart.Ref, "second")
+	previewed := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned)
+	if warnings := strings.Join(previewed.Plan.Warnings, "\n"); strings.Contains(warnings, v1alpha1.DiffWarningPrefix) {
+		t.Error(warnings)
+	}
+	h.wantDiff(previewed, "create ConfigMap/second")
 }
