@@ -42,7 +42,7 @@ it('imports a request', () => {
 })
 
 it('imports an API response', () => {
-  const doc = addonOf('contract-installed')
+  const doc = { ...addonOf('contract-installed'), features: ['atomic'], fieldOfALaterRelease: true }
   expect(parseOk(doc)).toEqual({
     name: 'example',
     ref: doc.chart.ref,
@@ -154,6 +154,11 @@ it.each([
   ['password: "canary', 'Invalid YAML at line 1, column 18: missing char'],
   ['{"a": {"b": 1, "b": 2}}', 'Duplicate key "b"'],
   [{ chart: ref, secretValue: { a: 'canary' } }, 'Unknown field "secretValue"'],
+  [{ chart: { ref }, phase: 'Ready', valuesHidden: true }, 'The document has no values, because it was read by a viewer'],
+  [
+    { chart: { ref }, phase: 'Ready', valuesFrom: [{ kind: 'ConfigMap', name: 'a' }] },
+    'valuesFrom[0] must reference a single Secret key; set other sources directly on the resource',
+  ],
   [{ chart: ref, values: [] }, 'values must be an object'],
   [{ chart: ref, version: 1.2 }, 'version must be a string'],
   [{ chart: ref, secretValues: { 'canary value': 'x' } }, 'secretValues: keys must be input paths, such as database.url'],

@@ -26,13 +26,7 @@ export interface Pasted {
 
 const maxLength = 1 << 20 // the API's request size limit
 
-/** Fields to import. API responses also have the status fields below, which are ignored. */
 const requestFields = new Set(['name', 'chart', 'ref', 'version', 'digest', 'values', 'secretValues', 'secretRefs', 'route'])
-const statusFields = new Set([
-  ...['suspended', 'deleting', 'phase', 'message', 'generation', 'observedGeneration', 'plan', 'inputs', 'groups', 'components', 'jobs', 'lastAppliedChart'],
-  ...['secretKeys', 'registered', 'registrationError', 'deployedVersion', 'desiredVersion', 'pending', 'managedBy', 'planDigest', 'adopt', 'repo'],
-  ...['url', 'hasSetup', 'networkWarning', 'issuerWarning', 'deployedRoute', 'routeUnconfirmed'],
-])
 
 /** Extra nesting allowed for the document that wraps the values. */
 const wrapperDepth = 20
@@ -88,38 +82,43 @@ function isRequest(doc: Values): boolean {
 const isReference = (v: unknown) => typeof v === 'string' && /^(?:oci|https):\/\//.test(v)
 
 function fromRequest(doc: Values): Document {
-  const answer = isObject(doc.chart)
-  const unknown = Object.keys(doc).find((key) => !requestFields.has(key) && !(answer && statusFields.has(key)))
+  // A response of the API also has the addon's status, which gains fields with each release.
+  const isResponse = isObject(doc.chart) && Object.hasOwn(doc, 'phase')
+  const unknown = isResponse ? undefined : Object.keys(doc).find((key) => !requestFields.has(key))
   if (unknown !== undefined) throw new ImportError(`Unknown field ${JSON.stringify(unknown)}`)
   if (doc.chart !== undefined && doc.ref !== undefined) throw new ImportError('Set either chart or ref, not both')
+  if (doc.valuesHidden === true) throw new ImportError('The document has no values, because it was read by a viewer')
   const chart = isObject(doc.chart) ? doc.chart : { ref: doc.chart ?? doc.ref, version: doc.version, digest: doc.digest }
   return {
     ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: doc.name }),
     ...routeField(doc.route),
     values: object('values', doc.values),
     secretValues: secrets(doc.secretValues),
-    secretRefs: references(doc.secretRefs),
+    secretRefs: { ...sources('valuesFrom', doc.valuesFrom ?? []), ...references(doc.secretRefs) },
   }
+}
+
+function sources(field: string, from: unknown): Record<string, SecretRef> {
+  if (!Array.isArray(from)) throw new ImportError(`${field} must be a list`)
+  const secretRefs: [string, unknown][] = []
+  for (const [i, source] of from.entries()) {
+    if (!isObject(source) || source.kind !== 'Secret' || typeof source.targetPath !== 'string') {
+      throw new ImportError(`${field}[${i}] must reference a single Secret key; set other sources directly on the resource`)
+    }
+    secretRefs.push([source.targetPath, { name: source.name, key: source.valuesKey ?? 'values.yaml' }])
+  }
+  return references(Object.fromEntries(secretRefs))
 }
 
 function fromResource(doc: Values): Document {
   const spec = object('spec', doc.spec)
   const chart = object('spec.chart', spec.chart)
-  const from = spec.valuesFrom ?? []
-  if (!Array.isArray(from)) throw new ImportError('spec.valuesFrom must be a list')
-  const secretRefs: [string, unknown][] = []
-  for (const [i, source] of from.entries()) {
-    if (!isObject(source) || source.kind !== 'Secret' || typeof source.targetPath !== 'string') {
-      throw new ImportError(`spec.valuesFrom[${i}] must reference a single Secret key; set other sources directly on the resource`)
-    }
-    secretRefs.push([source.targetPath, { name: source.name, key: source.valuesKey ?? 'values.yaml' }])
-  }
   return {
     ...stringFields({ ref: chart.ref, version: chart.version, digest: chart.digest, name: object('metadata', doc.metadata).name }),
     ...routeField(spec.route),
     values: object('spec.values', spec.values),
     secretValues: {},
-    secretRefs: references(Object.fromEntries(secretRefs)),
+    secretRefs: sources('spec.valuesFrom', spec.valuesFrom ?? []),
   }
 }
 
