@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/values"
 )
 
 // List serves GET /api/portal/passwords.
@@ -50,7 +51,7 @@ func (s *Service) Create(c *httpx.Call, in apitype.PasswordRequest) (none apityp
 	// Lowercase letters are easier to type on a phone.
 	out := apitype.NewPassword{ID: strings.ToLower(rand.Text()[:10]), Username: user.Username, Password: prefix + strings.ToLower(rand.Text())}
 	row := store.Password{
-		Hash: hash(out.Password), ID: out.ID, UserID: user.ID, Addon: addon.Name, AddonUID: string(addon.UID),
+		Hash: values.SecretHash(out.Password), ID: out.ID, UserID: user.ID, Addon: addon.Name, AddonUID: string(addon.UID),
 		Name: name, Created: s.sessions.Now(),
 	}
 	if added, err := s.store.AddPassword(c.WriteCtx, row); err != nil || !added {

@@ -3,9 +3,7 @@ package passwords
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/base64"
-	"encoding/hex"
 	"net/http"
 	"strings"
 	"time"
@@ -22,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/portal/people"
 	"zaentrum.io/zae/internal/portal/sessions"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -52,11 +51,6 @@ func New(db store.Passwords, s *sessions.Service, lifetime time.Duration) *Servi
 		cache:  memo.Fallback[store.Password]{Grace: people.OutageGrace, Now: s.Now},
 		hashes: memo.Fallback[sets.Set[string]]{Grace: people.OutageGrace, Now: s.Now},
 	}
-}
-
-func hash(password string) string {
-	sum := sha256.Sum256([]byte(password))
-	return hex.EncodeToString(sum[:])
 }
 
 // Take removes the Authorization header if it holds a password, valid or not, and returns that. Users also enter one as
@@ -97,7 +91,7 @@ func (s *Service) mayExist(ctx context.Context, password string) bool {
 		hashes, err := s.store.PasswordHashes(ctx)
 		return new(sets.New(hashes...)), err
 	})
-	return err != nil || known.Has(hash(password))
+	return err != nil || known.Has(values.SecretHash(password))
 }
 
 // User returns the user of a password for this addon, or nil. It fails with fault.Forbidden if they may not use it now.
@@ -105,7 +99,7 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 	if !access.AcceptsPasswords(addon) {
 		return nil, notAccepted(addon)
 	}
-	key := hash(password)
+	key := values.SecretHash(password)
 	found, err := s.cache.Get(ctx, key, func(ctx context.Context) (*store.Password, error) { return s.load(ctx, key) })
 	if found == nil || found.AddonUID != string(addon.UID) {
 		return nil, err

@@ -1,15 +1,14 @@
 package proxy
 
 import (
-	"crypto/sha256"
 	"encoding/base64"
-	"fmt"
 	"net/http"
 	"path"
 	"strings"
 	"time"
 
 	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -54,9 +53,7 @@ func cookieNames(r *http.Request) (names []string) {
 	return names
 }
 
-func digest(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
-
-func markOf(user *auth.User) string { return digest(user.ID + "\n" + user.Username) }
+func markOf(user *auth.User) string { return values.SecretHash(user.ID + "\n" + user.Username) }
 
 // expiredCookies returns the Set-Cookie headers that delete the application's cookies and the session.
 func expiredCookies(r *http.Request) (lines []string) {
