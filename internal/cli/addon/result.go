@@ -64,11 +64,19 @@ func (ch *change) afterInstall(ctx context.Context) (err error) {
 	case ch.noop:
 		ch.printStatusHint()
 	default:
-		ch.a.Out.Printf("%s is being installed\n", ch.name)
+		ch.a.Out.Printf("%s\n", ch.inProgress())
 		ch.a.Err.Printf("to check progress: zae addon status %s\n", ch.name)
 		ch.printUndo()
 	}
 	return context.Cause(ctx)
+}
+
+// inProgress describes a change that the server has accepted.
+func (ch *change) inProgress() string {
+	if ch.before != nil && ch.before.LastAppliedChart != nil {
+		return "the change to " + ch.name + " is being applied"
+	}
+	return ch.name + " is being installed"
 }
 
 // withContinueHint adds a hint that the install continues in the background, if the command was interrupted.

@@ -80,7 +80,7 @@ func (ch *change) reportNew(now *client.Response[apitype.AddonChart], err error)
 	case err != nil:
 		ch.leave(ui.EndLeft, ch.undo(), "%s may have been created", ch.name)
 	case !now.Doc.Suspended:
-		ch.leave(ui.EndInstalled, ch.undo(), "%s is being installed", ch.name)
+		ch.leave(ui.EndInstalled, ch.undo(), "%s", ch.inProgress())
 	default:
 		ch.printPending(&now.Doc, ch.values)
 		ch.emitEnd(ui.EndPlanned, ch.undo())
@@ -113,7 +113,7 @@ func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, er
 		return false, nil
 	case ch.installSent && !now.Suspended:
 		ch.installed = true
-		ch.leave(ui.EndInstalled, ch.undo(), "the install was accepted: %s is being installed", ch.name)
+		ch.leave(ui.EndInstalled, ch.undo(), "the install was accepted: %s", ch.inProgress())
 		return false, nil
 	case ch.generation == 0 && ch.sent.couldHaveProduced(now):
 		// The response was lost, but the state matches our write.

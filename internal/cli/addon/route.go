@@ -27,7 +27,6 @@ type routeFlags struct {
 	mode, access              string
 	roles, publicPaths, peers []string
 	identity                  identityFlags
-	oidc                      oidcFlags
 }
 
 func (f *routeFlags) register(flags *pflag.FlagSet) {
@@ -37,7 +36,6 @@ func (f *routeFlags) register(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&f.publicPaths, "public-path", nil, "serve the prefix `PATH` without sign-in; repeatable, replaces the list, and '' clears it")
 	flags.StringArrayVar(&f.peers, "peer", nil, "let other `PODS` connect, as NAMESPACE[:LABEL=VALUE,...]; repeatable, replaces the list, and '' clears it")
 	f.identity.register(flags)
-	f.oidc.register(flags)
 	flags.Lookup("mode").Annotations = map[string][]string{cmdutil.AnnotationChoices: slices.Sorted(maps.Keys(routeModes))}
 	flags.Lookup("access").Annotations = map[string][]string{cmdutil.AnnotationChoices: slices.Sorted(maps.Keys(accessRules))}
 }
@@ -45,7 +43,7 @@ func (f *routeFlags) register(flags *pflag.FlagSet) {
 func (f *routeFlags) empty() bool { return f.mode == "" && !f.needIsolation() }
 
 func (f *routeFlags) needIsolation() bool {
-	return f.access != "" || f.roles != nil || f.publicPaths != nil || f.peers != nil || f.identity.isSet() || f.oidc.isSet()
+	return f.access != "" || f.roles != nil || f.publicPaths != nil || f.peers != nil || f.identity.isSet()
 }
 
 // apply returns base, which may be nil, with the flags applied. The server validates the paths and the peers.
@@ -64,9 +62,7 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 	case f.access != "" && access == "":
 		return nil, fault.New(fault.Usage, "--access must be signed-in, roles or public")
 	case f.identity.isSet() && !route.Isolated():
-		return nil, fault.New(fault.Usage, "--passwords, --sign-in-path, --user-header, --group and --own-client require --mode isolated")
-	case f.oidc.isSet() && !route.Isolated():
-		return nil, fault.New(fault.Usage, "--oidc-callback and --pass-through require --mode isolated")
+		return nil, fault.New(fault.Usage, "--passwords, --sign-in-path, --user-header, --group, --own-client, --oidc-callback and --pass-through require --mode isolated")
 	case f.needIsolation() && !route.Isolated():
 		return nil, fault.New(fault.Usage, "--access, --role, --public-path and --peer require --mode isolated")
 	case f.roles != nil && (len(f.roles) == 0 || slices.Contains(f.roles, "")): // an unset variable must not widen the access
@@ -84,7 +80,6 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 		route.PublicPaths = f.publicPaths
 	}
 	f.identity.apply(route)
-	f.oidc.apply(route)
 	var err error
 	if f.peers != nil {
 		route.Peers, err = parsePeers(f.peers)

@@ -10,9 +10,9 @@ import (
 
 // identityFlags change what an isolated addon learns about its users. A list or header is nil unless it is set.
 type identityFlags struct {
-	signInPaths, groups, clients []string
-	userHeader                   *string
-	passwords                    *pflag.Flag
+	signInPaths, groups, clients, callbacks []string
+	userHeader                              *string
+	passwords, passThrough                  *pflag.Flag
 }
 
 func (f *identityFlags) register(flags *pflag.FlagSet) {
@@ -21,7 +21,9 @@ func (f *identityFlags) register(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&f.groups, "group", nil, "send the addon only this `GROUP` or PREFIX* of a user's groups"+list)
 	flags.StringSliceVar(&f.clients, "own-client", nil, "pass on the tokens of the application's own `CLIENT` at the provider"+list)
 	flags.Bool("passwords", false, "let users create passwords for clients such as Git; =false turns them off")
-	f.passwords = flags.Lookup("passwords")
+	flags.StringSliceVar(&f.callbacks, "oidc-callback", nil, "offer OpenID Connect with the redirect `PATH` or native URI"+list)
+	flags.Bool("pass-through", false, "let all requests reach the application; the access rule decides only who gets an identity")
+	f.passwords, f.passThrough = flags.Lookup("passwords"), flags.Lookup("pass-through")
 	flags.Func("user-header", "also send the user's name in `HEADER`, such as X-Remote-User; '' clears it", func(name string) error {
 		f.userHeader = &name
 		return nil
@@ -29,16 +31,22 @@ func (f *identityFlags) register(flags *pflag.FlagSet) {
 }
 
 func (f *identityFlags) isSet() bool {
-	return f.signInPaths != nil || f.groups != nil || f.clients != nil || f.userHeader != nil || f.setsPasswords()
+	return f.signInPaths != nil || f.groups != nil || f.clients != nil || f.callbacks != nil || f.userHeader != nil || given(f.passwords) || given(f.passThrough)
 }
 
-func (f *identityFlags) setsPasswords() bool { return f.passwords != nil && f.passwords.Changed }
+func given(flag *pflag.Flag) bool { return flag != nil && flag.Changed }
 
 func (f *identityFlags) apply(route *v1alpha1.Route) {
 	if f.signInPaths != nil {
 		route.SignInPaths = f.signInPaths
 	}
-	if f.setsPasswords() {
+	if f.callbacks != nil {
+		route.OIDCCallbacks = f.callbacks
+	}
+	if given(f.passThrough) {
+		route.PassThrough = f.passThrough.Value.String() == "true"
+	}
+	if given(f.passwords) {
 		route.Passwords = f.passwords.Value.String() == "true"
 	}
 	if f.groups != nil {
