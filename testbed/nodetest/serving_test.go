@@ -190,7 +190,10 @@ func (h *harness) sendTraffic(name string) (stop func()) {
 		failures []string
 		sent     int
 	)
+	open := make(chan struct{}, 20) // a short stall of the machine must not exceed the proxy's limit of 25 per user
 	send := func(method, path string, want int) {
+		open <- struct{}{}
+		defer func() { <-open }()
 		status, body, err := h.request(method, "/api/portal/apps/"+name+path, "")
 		if err != nil || status != want {
 			mu.Lock()
