@@ -293,3 +293,6 @@ export class Visitor {
 export async function waitVisible(what: Locator, within = 120_000): Promise<void> {
   await what.first().waitFor({ state: 'visible', timeout: within })
 }
+
+/** What Gitea's own scripts log on a busy machine, or on a page that is left. */
+export const giteaErrors = /slow init functions|worker port event|Failed to fetch/

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, test } from 'vitest'
-import { browserFixture, waitVisible, type Visitor } from './browser'
+import { browserFixture, giteaErrors, waitVisible, type Visitor } from './browser'
 
 // A built-in application and its real client on the real node: ZAE_TEST_ALL=1 make test-node RUN=TestCatalog
 
@@ -78,7 +78,7 @@ test.runIf(addon === 'radicale')('vdirsyncer syncs two devices until its passwor
 test.runIf(addon === 'gitea')('Gitea knows who is an admin, and git works until its password is revoked', async () => {
   const arrive = async (user: string, adminStatus: number) => {
     const v = await visit()
-    v.expected.push(/slow init functions|worker port event|Failed to fetch/) // Gitea's scripts, on a busy machine or a page that is left
+    v.expected.push(giteaErrors)
     await v.signIn(user, '/home')
     await v.link('Gitea').click()
     await v.page.locator(`#navbar a[href="/${user}"]`).first().waitFor({ state: 'attached' })

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import * as openid from 'openid-client'
 import { describe, expect, test } from 'vitest'
-import { browserFixture, waitVisible, type Visitor } from './browser'
+import { browserFixture, giteaErrors, waitVisible, type Visitor } from './browser'
 import { eventually } from './testbed'
 
 const visit = browserFixture()
@@ -24,7 +24,7 @@ async function signInToGitea(v: Visitor, user: string): Promise<[string | null, 
 function signIns(): void {
   test('Gitea gets an admin, and then a user in the same browser', async () => {
     const v = await visit()
-    v.expected.push(/Manifest|EventSource/)
+    v.expected.push(/Manifest|EventSource/, giteaErrors)
     expect(await signInToGitea(v, 'admin')).toEqual(['admin', true])
     await v.go('/home')
     await v.button('Sign out').click()

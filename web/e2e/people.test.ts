@@ -1,7 +1,7 @@
 // The real Miniflux and Gitea must always see the right person.
 import { expect, test } from 'vitest'
 import { openTile, originOf, signOutOfPortal, zae } from './addon-hosts'
-import { browserFixture, waitVisible } from './browser'
+import { browserFixture, giteaErrors, waitVisible } from './browser'
 
 const visit = browserFixture()
 const [miniflux, gitea] = [originOf('miniflux'), originOf('gitea')]
@@ -51,7 +51,7 @@ test('a name in Miniflux belongs to one person, whom an admin can block', async 
 
 test('an account in Gitea does not pass to the next user of a browser', async () => {
   const v = await visit()
-  v.expected.push(/Manifest|EventSource/)
+  v.expected.push(/Manifest|EventSource/, giteaErrors)
   const account = async (path: string) => {
     await v.page.goto(gitea + path)
     await waitVisible(v.page.locator('#navbar'))
