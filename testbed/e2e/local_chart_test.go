@@ -20,7 +20,7 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 		t.Helper()
 		h.eventually("the ConfigMap has "+text, func() bool { return h.get("configmap/extra", ".data.text") == text })
 	}
-	fails := func(exit int, want string, args ...string) {
+	prints := func(exit int, want string, args ...string) {
 		t.Helper()
 		if r := h.zae(exit, args...); !strings.Contains(r.Stdout+r.Stderr, want) {
 			t.Errorf("missing %q in %s", want, r)
@@ -31,6 +31,7 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	edit("kind: ConfigMap\ndata: {text: first}")
 	t.Log(h.zae(0, "addon", "add", dir, "--yes", "--wait"))
 	edit("kind: ConfigMap\ndata: {text: second}") // under the same version
+	prints(0, "- data.text: \"first\"\n+ data.text: \"second\"", "addon", "diff", "notes", "--chart", dir)
 	h.zae(0, "addon", "upgrade", "notes", "--chart", dir, "--dry-run")
 	deploys("first")
 	t.Log(h.zae(0, upgrade...))
@@ -44,12 +45,12 @@ func TestLocalChart_NeedsNoRegistryOrCache(t *testing.T) {
 	h.zae(0, upgrade...)
 
 	edit("kind: Pod")
-	fails(1, "refused", upgrade...)
-	fails(2, "no other versions", "addon", "upgrade", "notes", "--version", "2.0.0", "--yes")
+	prints(1, "refused", upgrade...)
+	prints(2, "no other versions", "addon", "upgrade", "notes", "--version", "2.0.0", "--yes")
 	noise := make([]byte, 513<<10)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise)
 	h.must(os.WriteFile(filepath.Join(dir, "large"), noise, 0o600))
-	fails(1, "zae addon push", upgrade...)
+	prints(1, "zae addon push", upgrade...)
 
 	h.must(os.RemoveAll(h.CacheDir("zae-operator-" + h.Namespace)))
 	h.restart(h.Operator)

@@ -100,6 +100,9 @@ func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, tim
 	if p.revisionFlag.Changed && (p.revision < 1 || !p.empty()) {
 		return nil, fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with flags that change the chart or values")
 	}
+	if err := p.chart.readLocal(a); err != nil {
+		return nil, err
+	}
 	ch, err := newChangeToExisting(ctx, a, name, &changeFlags{dryRun: true, timeout: timeout}, &p.values)
 	if err != nil {
 		return nil, err

@@ -118,9 +118,6 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 		return fault.New(fault.Conflict, "%s was suspended after the check for updates; %s", name, valueflags.NothingSent)
 	}
 	patch, err := o.prepare(ctx, ch)
-	if err == nil {
-		err = o.chart.upload(ctx, ch)
-	}
 	switch {
 	case err != nil:
 		return ch.noteCancelled(err)
@@ -135,7 +132,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	return ch.run(ctx, ch.patch(ctx, patch))
 }
 
-// prepare builds and checks the request, and then prompts for its secrets.
+// prepare builds and checks the request, prompts for its secrets, and uploads a local chart.
 func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.PatchRequest, error) {
 	patch, err := o.patch(ch)
 	if err != nil {
@@ -148,7 +145,10 @@ func (o *upgradeOptions) prepare(ctx context.Context, ch *change) (apitype.Patch
 		return patch, err
 	}
 	ch.noteUnknownRefs(ctx)
-	return patch, valueflags.PromptSecrets(ctx, ch.a, ch.values, valueflags.PlannedSchema(ch.before)) // also fills patch.SecretValues, the same map
+	if err := valueflags.PromptSecrets(ctx, ch.a, ch.values, valueflags.PlannedSchema(ch.before)); err != nil { // also fills patch.SecretValues, the same map
+		return patch, err
+	}
+	return patch, o.chart.upload(ctx, ch)
 }
 
 // replacedParts returns the parts of a pending change that the flags replace entirely.
