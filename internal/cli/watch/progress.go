@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -144,6 +145,9 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 		return doc.Message
 	}
 	if doc.ObservedGeneration < generation {
+		if slices.ContainsFunc(doc.Operations, func(o operation.Operation) bool { return o.Kind == operation.Stopped }) {
+			return "accepted, waiting while the addon's data is copied"
+		}
 		return "accepted, waiting for the operator"
 	}
 	waiting := len(Unready(doc.Components))
@@ -157,7 +161,7 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc):
 		return "Ready and registered"
 	case doc.Phase == v1alpha1.PhaseReady && RegistrationError(doc) != "":
-		return "Ready, not registered: " + RegistrationError(doc)
+		return "Ready, waiting for registration; last attempt: " + RegistrationError(doc)
 	case doc.Phase == v1alpha1.PhaseReady:
 		return "Ready, waiting for registration"
 	case doc.Phase == "":
