@@ -14,10 +14,9 @@ import (
 func TestServices_RealCloudNativePG(t *testing.T) {
 	slow(t)
 	h := newHarnessWith(t, options{serial: true}) // it replaces CRDs
-	// The manager would connect to the IPs of its simulated pods, which can belong to real hosts. Its pods request no
-	// resources, so this quota rejects them and admits the addon's.
-	h.kubectl("create", "quota", "no-database-pods", "--hard=pods=0", "--scopes=BestEffort")
-	h.waitField("resourcequota/no-database-pods", ".status.hard.pods", "0")
+	// The manager would connect to the IPs of its simulated pods, which can belong to real hosts. This quota rejects every pod.
+	h.kubectl("create", "quota", "no-pods", "--hard=pods=0")
+	h.waitField("resourcequota/no-pods", ".status.hard.pods", "0")
 	h.startCloudNativePG()
 	h.startServices()
 	h.login()
@@ -29,7 +28,8 @@ func TestServices_RealCloudNativePG(t *testing.T) {
 	h.waitField("job/main-1-initdb", ".metadata.ownerReferences[0].kind", "Cluster")
 	h.canary = h.secretValue("main-app", "password")
 
-	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/main", "--yes", "--wait")
+	h.zae(0, "addon", "add", h.ref("example"), "--version", "1.2.0", "--bind", "database.url=postgres/main", "--yes")
+	h.waitField("secret/example-env", ".metadata.name", "example-env")
 	want := strings.Replace(h.secretValue("main-app", "fqdn-uri"), ".cluster.local", "", 1)
 	if h.secretValue("example-env", "database-url") != want {
 		t.Error("the addon's URL differs from the one that CloudNativePG published")
