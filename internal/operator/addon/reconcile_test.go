@@ -178,8 +178,7 @@ func TestReconcile_ReportsHealthWithoutChart(t *testing.T) {
 }
 
 func TestReconcile_ReportsManyRejections(t *testing.T) {
-	t.Parallel()
-	tier.Slow(t)
+	tier.Slow(t) // not parallel, because each of its dry runs would wait behind the other tests' requests
 	h := newFixture(t)
 	h.pushChart("many", "1.0.0", "{{ range until 450 }}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ printf \"cm-%04d-%s\" . (repeat 60 \"x\") }}\ndata: {\"bad key\": x}\n{{ end }}\n")
 	h.must(h.Create(t.Context(), h.addon("many", "many", "1.0.0")))
