@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore, type MouseEvent } from 'react'
 import { asApiError, type ApiError } from '../api/problem'
 import type { AddonChart, Change } from '../api/types'
 import { boundService } from '../flow/binding'
@@ -262,11 +262,11 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       </div>
       {hasPlan ? (
         <div className="bar" role="group" aria-label="plan actions">
-          <Button variant="primary" disabledReason={installBlocker} onClick={() => submit(doc)}>
+          <Button {...focusOnRelease} variant="primary" disabledReason={installBlocker} onClick={() => submit(doc)}>
             {verb}
           </Button>
           {draft || !stored?.lastAppliedChart ? (
-            <Button disabledReason={frozen ? 'Please wait' : undefined} onClick={draft ? discardEdits : () => go({ page: 'remove', name })}>
+            <Button {...focusOnRelease} disabledReason={frozen ? 'Please wait' : undefined} onClick={draft ? discardEdits : () => go({ page: 'remove', name })}>
               {!draft ? 'Cancel install' : stored && !draft.rollback && !draft.patch.version ? 'Discard edits' : 'Cancel'}
             </Button>
           ) : null}
@@ -292,6 +292,12 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       ) : null}
     </>
   )
+}
+
+/** A field can change its height when it loses the focus. During a press, that would move the button from under the pointer. */
+const focusOnRelease = {
+  onMouseDown: (e: MouseEvent) => e.preventDefault(),
+  onMouseUp: (e: MouseEvent<HTMLElement>) => e.currentTarget.focus(),
 }
 
 function focusInvalidInput() {
