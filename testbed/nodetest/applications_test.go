@@ -154,11 +154,18 @@ func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {
 	want(http.StatusCreated, "", http.MethodPut, "/draft.txt", auth, token)
 	want(http.StatusCreated, "", "MOVE", "/draft.txt", auth, token, "Destination", url+"/my%20notes/100%25.txt")
 
+	// What a restore unpacks must not reach the clients that synchronize the folder.
+	volume := filepath.Join(h.Node.Dir, "volumes", h.get("pvc/webdav", ".spec.volumeName"))
+	h.must(os.Mkdir(filepath.Join(volume, ".zae-restore-1"), 0o755))
+	h.must(os.Mkdir(filepath.Join(volume, ".other"), 0o755))
+
 	before := h.list("pod", "app=webdav")
 	h.run(0, "addon restart webdav --wait")
 	if after := h.list("pod", "app=webdav"); len(after) != 1 || slices.Equal(before, after) {
 		t.Fatalf("the pods went from %q to %q, want one new pod", before, after)
 	}
+	want(http.StatusNotFound, "", "PROPFIND", "/.zae-restore-1/", auth, token, "Depth", "1")
+	want(http.StatusMultiStatus, ".other", "PROPFIND", "/.other/", auth, token, "Depth", "1")
 	want(http.StatusMultiStatus, "100%.txt", "PROPFIND", "/my%20notes/", auth, token, "Depth", "1")
 	want(http.StatusOK, content, http.MethodGet, "/my%20notes/100%25.txt", auth, token)
 

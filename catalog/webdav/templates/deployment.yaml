@@ -42,6 +42,7 @@ spec:
             - /data
             - --addr=:8080
             - --config=
+            - --exclude=/.zae-restore-*/** # where zae unpacks a backup while rclone runs
             - --max-header-bytes=65536 # zae's token can exceed the default of 4 KiB
             {{- if .Values.password }}
             - --user=webdav
