@@ -5,7 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/backups"
+	"zaentrum.io/zae/internal/portal/api/backups"
 )
 
 func (s *Server) backupRoutes() []route {

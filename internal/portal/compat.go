@@ -4,8 +4,8 @@ import (
 	"net/http"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/api/platform"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/portal/platform"
 )
 
 // withPlatformShapes uses the platform's request and response formats, unless a client asks for zae's with

@@ -5,7 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/logs"
+	"zaentrum.io/zae/internal/portal/api/logs"
 )
 
 // debugRoutes returns the endpoints for logs, restarts and reruns.

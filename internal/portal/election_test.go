@@ -19,7 +19,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/portal/registration"
+	"zaentrum.io/zae/internal/portal/controller/registration"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/test/postgrestest"
 	"zaentrum.io/zae/internal/test/tier"

@@ -13,10 +13,10 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/api/sse"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/idempotency"
-	"zaentrum.io/zae/internal/portal/sse"
 	"zaentrum.io/zae/internal/portal/viewer"
 )
 

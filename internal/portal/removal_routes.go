@@ -5,7 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/previews"
+	"zaentrum.io/zae/internal/portal/api/previews"
 )
 
 func (s *Server) removalRoutes() []route {

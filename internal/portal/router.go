@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/gateway/openid"
+	"zaentrum.io/zae/internal/portal/gateway/proxy"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/portal/openid"
-	"zaentrum.io/zae/internal/portal/proxy"
 )
 
 const textPlain = "text/plain; charset=utf-8"

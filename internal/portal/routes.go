@@ -6,7 +6,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/templates"
+	"zaentrum.io/zae/internal/portal/api/templates"
 )
 
 // routes returns all endpoints of the API.

@@ -5,7 +5,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/services"
+	"zaentrum.io/zae/internal/portal/api/services"
 )
 
 func (s *Server) serviceRoutes() []route {

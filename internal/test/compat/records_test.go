@@ -12,7 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/portal/addons"
+	"zaentrum.io/zae/internal/portal/api/addons"
 	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/values"
 )

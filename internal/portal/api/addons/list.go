@@ -1,0 +1,111 @@
+package addons
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/gateway/access"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+// List serves GET /api/portal/addons.
+func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Addons, error) { return s.All(c.Ctx) }
+
+// All returns both chart addons and addons registered by address. If chart addons are unavailable, the registered
+// ones are listed from the database.
+func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
+	out := apitype.Addons{Addons: []apitype.Addon{}}
+	note, err := s.Cluster.Availability(ctx)
+	if err != nil {
+		return out, err
+	}
+	var inCluster []*v1alpha1.ZaentrumAddon
+	if note == "" {
+		if inCluster, err = s.Cluster.List(ctx); err != nil {
+			return out, err
+		}
+	}
+	registered, failures, err := s.registered(ctx)
+	if err != nil {
+		return out, err
+	}
+	urls, err := s.urls(ctx)
+	if err != nil {
+		return out, err
+	}
+	for _, a := range inCluster {
+		known, ok := registered[a.Name]
+		item := apitype.Addon{
+			Name: a.Name,
+			Chart: &apitype.AddonListChart{
+				Ref: a.Spec.Chart.Ref, Version: a.Spec.Chart.Version, Digest: a.Spec.Chart.Digest, LastApplied: a.Status.LastAppliedChart,
+			},
+			Phase: a.Status.Phase, Suspended: a.Spec.Suspend,
+			RegistrationError: failures[a.Name].Message, Components: nonNil(a.Status.Components),
+			ChangedAt:       changedAt(a),
+			DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
+			AutoUpdate: AutoUpdateOf(a), Backups: a.Status.Backups, Access: access.Describe(a),
+		}
+		item.Update, _ = s.updateOf(a)
+		switch item.Phase {
+		case v1alpha1.PhasePlanFailed, v1alpha1.PhaseDegraded, v1alpha1.PhaseFailed:
+			item.Message = a.Status.Message
+		}
+		item.Message = cmp.Or(a.SpecError, a.StatusError, item.Message)
+		if ok && known.Source == store.SourceChart {
+			item.Registered, item.Title, item.URL, item.HasSetup = true, known.Title, urls[a.Name], hasSetup(known)
+			delete(registered, a.Name)
+		} else if a.Status.Plan != nil {
+			item.Title = a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationTitle]
+		}
+		out.Addons = append(out.Addons, item)
+	}
+	for _, a := range registered {
+		item := apitype.Addon{Name: a.Key, Title: a.Title, Registered: true, Address: a.Address, Components: []v1alpha1.Component{}}
+		item.URL, item.HasSetup = urls[a.Key], hasSetup(a)
+		if !a.RegisteredAt.IsZero() {
+			item.ChangedAt = &metav1.Time{Time: a.RegisteredAt}
+		}
+		if a.Source == store.SourceChart {
+			if note == "" {
+				continue // deleted, but not unregistered yet
+			}
+			item.Chart = &apitype.AddonListChart{Ref: a.Chart.Ref, Version: a.Chart.Version, Digest: a.Chart.Digest}
+		} else {
+			item.Access = access.Shared
+		}
+		out.Addons = append(out.Addons, item)
+	}
+	slices.SortFunc(out.Addons, func(a, b apitype.Addon) int {
+		// On a name collision the chart addon is the unregistered one, so it sorts second.
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(b.Address, a.Address))
+	})
+	return out, nil
+}
+
+func changedAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
+	if len(a.Status.History) > 0 {
+		return &a.Status.History[0].InstalledAt
+	}
+	return &a.CreationTimestamp
+}
+
+func (s *Service) registered(ctx context.Context) (map[string]store.Addon, map[string]store.Failure, error) {
+	all, err := s.Store.Addons(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	byKey := make(map[string]store.Addon, len(all))
+	for _, a := range all {
+		byKey[a.Key] = a
+	}
+	failures, err := s.Store.Failures(ctx)
+	return byKey, failures, err
+}

@@ -1,0 +1,91 @@
+package addons
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/api/services"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+// Removal serves GET /api/portal/addon-charts/{name}/removal. The API cannot read the objects, so it uses the status.
+func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error) {
+	r, err := s.Cluster.Get(c.Ctx, c.Name)
+	if err != nil {
+		return apitype.Removal{}, err
+	}
+	addon := &r.Addon
+	doc, _ := Document(addon, Registration{}) // only the values can fail to decode, which must not prevent a removal
+	var kept []string
+	deleted := []string{}
+	for _, secret := range addon.Status.ValuesSecrets {
+		if secret.Kept {
+			kept = append(kept, secret.Name)
+		} else {
+			deleted = append(deleted, secret.Name)
+		}
+	}
+	out, impact := apitype.RemovalOf(&doc, addon.Status.VolumeClaims, kept)
+	impact.KeepData = addon.KeepsData()
+	out.ValuesSecrets, out.Impact = deleted, &impact
+	out.Services, out.DeletedServices, _ = s.boundServices(c.Ctx, addon) // the notes report a failure
+	out.Rows, err = s.Store.Rows(c.Ctx, c.Name, store.SourceChart)
+	return out, err
+}
+
+// boundServices divides the services that an addon is bound to by what happens to their data. One that cannot be read is
+// listed as kept, with a note, and the error is returned too unless the API has no access to the service.
+func (s *Service) boundServices(ctx context.Context, addon *v1alpha1.ZaentrumAddon) (kept []apitype.KeptService, deleted []string, unread error) {
+	refs := map[string]servicesv1.Ref{}
+	for _, binding := range servicesv1.Bindings(addon) {
+		refs[binding.Service.String()] = binding.Service
+	}
+	for _, id := range slices.Sorted(maps.Keys(refs)) {
+		switch service, err := (&services.Handlers{Cluster: s.Cluster}).Read(ctx, refs[id]); {
+		case fault.CodeOf(err) == fault.NotFound:
+		case err != nil:
+			kept = append(kept, apitype.KeptService{Service: id, Note: noteDataStays + " unless it is being deleted, which could not be checked"})
+			if fault.CodeOf(err) != fault.Unavailable {
+				unread = err
+			}
+		case serviceplan.LosesDataOnceUnused(service):
+			deleted = append(deleted, id)
+		default:
+			kept = append(kept, keptService(service, addon.Name))
+		}
+	}
+	return kept, deleted, unread
+}
+
+const noteDataStays = "the addon's data stays in it"
+
+func keptService(s *servicesv1.Service, addon string) apitype.KeptService {
+	kept := apitype.KeptService{Service: s.Ref().String(), Note: noteDataStays}
+	kept.UsedBy = slices.DeleteFunc(s.Status.UsedBy, func(user string) bool { return user == serviceplan.AddonPrefix+addon })
+	switch {
+	case s.DeletionTimestamp != nil:
+		kept.Note = "it is being deleted, but the addon's data stays in its datastore; once the service is gone, adopt the datastore to use it again"
+	case len(kept.UsedBy) > 0:
+		kept.Note += ", and is accessible to " + strings.Join(kept.UsedBy, ", ")
+	default:
+		kept.DeleteCommand = "zae service delete " + kept.Service
+	}
+	return kept
+}
+
+// checkServicesKept fails unless the addon's services are known to keep their data, or the API has no access to services.
+func (s *Service) checkServicesKept(ctx context.Context, addon *v1alpha1.ZaentrumAddon) error {
+	_, deleted, err := s.boundServices(ctx, addon)
+	if err != nil {
+		return err
+	}
+	return apitype.CheckKeepData(deleted)
+}

@@ -1,0 +1,190 @@
+// Package previews implements the endpoint that plans a change without storing it. Each request creates a
+// ZaentrumAddonPreview, waits for the operator's result and then deletes the resource.
+package previews
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/api/addons"
+	"zaentrum.io/zae/internal/portal/cluster"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/idempotency"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+const deleteTimeout = 5 * time.Second
+
+// Handlers holds the endpoint's dependencies.
+type Handlers struct {
+	Cluster *cluster.Client
+	Addons  *addons.Service
+	// AdminRole replaces the default admin role in the route that a chart suggests.
+	AdminRole string
+}
+
+// Create serves POST /api/portal/addon-previews.
+func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Preview, error) {
+	return h.plan(c.Ctx, c.WriteCtx, c.Caller, in)
+}
+
+// Plan plans a change for a controller.
+func (h *Handlers) Plan(ctx context.Context, caller string, in apitype.PreviewRequest) (apitype.Preview, error) {
+	return h.plan(ctx, ctx, caller, in)
+}
+
+// plan creates the preview with writeCtx, and waits for its result until ctx is done.
+func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype.PreviewRequest) (apitype.Preview, error) {
+	var zero apitype.Preview
+	suffix := idempotency.NewSuffix()
+	addon, secrets, err := h.Addons.Propose(writeCtx, in, suffix)
+	if err != nil {
+		return zero, err
+	}
+	if err := h.checkLimit(ctx); err != nil {
+		return zero, err
+	}
+	p := &v1alpha1.ZaentrumAddonPreview{
+		ObjectMeta: metav1.ObjectMeta{Namespace: addon.Namespace, Name: addon.Name + "-" + suffix},
+		Spec: v1alpha1.PreviewSpec{
+			Addon: addon.Name, Proposed: addon.Spec,
+			Annotations: map[string]string{
+				v1alpha1.AnnotationAdopt: addon.Annotations[v1alpha1.AnnotationAdopt],
+				chart.AnnotationOrigins:  addon.Annotations[chart.AnnotationOrigins],
+			},
+		},
+	}
+	if len(secrets) > 0 {
+		p.Spec.Secret = v1alpha1.PreviewSecretPrefix(addon.Name) + suffix
+	}
+	if err := h.Cluster.API.Create(writeCtx, p, cluster.FieldManager); err != nil {
+		return zero, clusterFault(err, "create previews")
+	}
+	defer h.delete(ctx, p)
+	h.Cluster.Log.InfoContext(ctx, "preview requested",
+		telemetry.KeyAddon, addon.Name, "chart", cluster.RedactRef(addon.Spec.Chart.Ref), "caller", strings.ReplaceAll(caller, "\n", " "))
+	if len(secrets) > 0 {
+		if err := h.Cluster.API.Create(writeCtx, newSecret(p, secrets), cluster.FieldManager); err != nil {
+			return zero, cluster.Fault(err, "create the preview's Secret")
+		}
+	}
+	result, err := h.wait(ctx, p)
+	if err != nil {
+		return zero, err
+	}
+	h.suggestAdminRole(result.Plan)
+	return response(addon, result)
+}
+
+// suggestAdminRole lets a chart admit only admins, without knowing the name of their role.
+func (h *Handlers) suggestAdminRole(plan *v1alpha1.Plan) {
+	if plan == nil || plan.SuggestedRoute == nil || h.AdminRole == "" {
+		return
+	}
+	if i := slices.Index(plan.SuggestedRoute.Roles, "zaentrum-admin"); i >= 0 {
+		plan.SuggestedRoute.Roles[i] = h.AdminRole
+	}
+}
+
+func response(addon *v1alpha1.ZaentrumAddon, result *v1alpha1.PreviewStatus) (apitype.Preview, error) {
+	status := &addon.Status
+	status.Phase, status.Message, status.Plan, status.ObservedGeneration = result.Phase, result.Message, result.Plan, addon.Generation
+	doc, err := addons.Document(addon, addons.Registration{})
+	out := apitype.Preview{Addon: doc, Diff: append([]v1alpha1.ObjectDiff{}, result.Diff...)}
+	for _, s := range result.ValuesSecrets {
+		out.ValuesSecrets = append(out.ValuesSecrets, apitype.ValuesSecret{
+			Name: s.Name, Keys: append([]string{}, s.Keys...), CreatedAt: &s.CreatedAt, Kept: s.Kept, Generated: s.Generated, Seen: true,
+			Referenced: slices.DeleteFunc(slices.Clone(doc.SecretKeys), func(path string) bool { return doc.SecretRefs[path].Name != s.Name }),
+		})
+	}
+	return out, err
+}
+
+// checkLimit enforces the limit on previews across all replicas. Concurrent requests can all pass this check and exceed
+// the limit, so the operator checks again.
+func (h *Handlers) checkLimit(ctx context.Context) error {
+	var list v1alpha1.ZaentrumAddonPreviewList
+	if err := h.Cluster.API.List(ctx, &list, client.InNamespace(h.Cluster.Namespace)); err != nil {
+		return clusterFault(err, "list previews")
+	}
+	current := slices.DeleteFunc(list.Items, func(p v1alpha1.ZaentrumAddonPreview) bool { return !p.Expiry().After(h.Cluster.Now()) })
+	if len(current) < v1alpha1.MaxPreviews {
+		return nil
+	}
+	return httpx.RetryAfter(fault.New(fault.RateLimited, "too many previews: the limit is %d at a time", v1alpha1.MaxPreviews).
+		WithHint("retry later; abandoned previews expire after %d seconds", v1alpha1.PreviewTTLSeconds), time.Second)
+}
+
+// newSecret returns the Secret for a preview's secret inputs. It has an owner from the start, so a crash cannot leak it.
+func newSecret(p *v1alpha1.ZaentrumAddonPreview, data map[string]string) *corev1.Secret {
+	return &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Spec.Secret, OwnerReferences: []metav1.OwnerReference{{
+			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddonPreview, Name: p.Name, UID: p.UID,
+		}}},
+		Type: corev1.SecretTypeOpaque, StringData: data,
+	}
+}
+
+// wait returns the preview's status once it is complete.
+func (h *Handlers) wait(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) (*v1alpha1.PreviewStatus, error) {
+	w, err := h.Cluster.API.Watch(ctx, &v1alpha1.ZaentrumAddonPreviewList{}, &client.ListOptions{
+		Namespace: p.Namespace, FieldSelector: fields.OneTermEqualSelector("metadata.name", p.Name),
+		Raw: &metav1.ListOptions{ResourceVersion: p.ResourceVersion},
+	})
+	if err != nil {
+		return nil, clusterFault(err, "watch previews")
+	}
+	defer w.Stop()
+	for event := range w.ResultChan() {
+		latest, ok := event.Object.(*v1alpha1.ZaentrumAddonPreview)
+		if !ok || event.Type == watch.Deleted {
+			break
+		}
+		if p = latest; p.Complete() {
+			return &p.Status, nil
+		}
+	}
+	switch {
+	case ctx.Err() == nil:
+		return nil, fault.New(fault.Cluster, "the preview was deleted, or its watch was interrupted").WithHint("retry")
+	case p.Status.Message != "":
+		return nil, fault.New(fault.NotReady, "the preview timed out: %s", p.Status.Message).WithHint("retry later")
+	}
+	return nil, fault.New(fault.NotReady, "timed out waiting for the operator to compute the preview").
+		WithHint("check that the operator is running and up to date, and that its Role includes zaentrumaddonpreviews")
+}
+
+// delete deletes the preview, even after a disconnect or timeout. If that fails, the operator deletes it when it
+// expires.
+func (h *Handlers) delete(ctx context.Context, p *v1alpha1.ZaentrumAddonPreview) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), deleteTimeout)
+	defer cancel()
+	if err := client.IgnoreNotFound(h.Cluster.API.Delete(ctx, p)); err != nil {
+		h.Cluster.Log.WarnContext(ctx, "preview not deleted", telemetry.KeyAddon, p.Spec.Addon, "error", clusterFault(err, "delete previews"))
+	}
+}
+
+// clusterFault reports a missing CRD or permission as fault.Unavailable.
+func clusterFault(err error, action string) error {
+	const hint = "apply this release's CRDs and roles, for example with zae install"
+	if apierrors.IsForbidden(err) {
+		return fault.New(fault.Unavailable, "previews are not available: portal-api is not allowed to %s", action).WithHint(hint)
+	}
+	if err = cluster.Fault(err, action); fault.CodeOf(err) == fault.Unavailable {
+		return fault.New(fault.Unavailable, "previews are not available: the ZaentrumAddonPreview CRD is not installed").WithHint(hint)
+	}
+	return err
+}

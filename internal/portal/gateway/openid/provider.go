@@ -1,0 +1,169 @@
+// Package openid is the OpenID Connect issuer of each isolated addon that has callbacks. It offers the authorization code
+// flow to one confidential client, the addon, and takes its users from the sessions on the addon's host.
+package openid
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/go-jose/go-jose/v4"
+	"github.com/zitadel/oidc/v3/pkg/oidc"
+	"github.com/zitadel/schema"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/gateway/access"
+	"zaentrum.io/zae/internal/portal/gateway/identity"
+	"zaentrum.io/zae/internal/portal/gateway/sessions"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/values"
+)
+
+const (
+	// EntryPrefix and an addon's name form the path of its authorization endpoint, on the portal's host.
+	EntryPrefix = "/api/portal/authorize/"
+
+	maxFormBytes   = 32 << 10
+	requestTimeout = 20 * time.Second
+)
+
+var errOff = fault.New(fault.NotFound, "OpenID Connect is not turned on for this application")
+
+// Provider serves the issuers of all addons.
+type Provider struct {
+	store    store.OpenID
+	sessions *sessions.Service
+	identity *identity.Issuer
+	key      *signingKey
+	decoder  *schema.Decoder
+	log      *slog.Logger
+}
+
+// New returns a Provider.
+func New(db store.OpenID, s *sessions.Service, i *identity.Issuer, log *slog.Logger) *Provider {
+	decoder := schema.NewDecoder()
+	decoder.IgnoreUnknownKeys(true)
+	key := &signingKey{store: db, cluster: s.Cluster, now: s.Now, log: log}
+	return &Provider{store: db, sessions: s, identity: i, key: key, decoder: decoder, log: log}
+}
+
+// EntryURL returns an addon's authorization endpoint.
+func (p *Provider) EntryURL(addon string) string { return p.sessions.Portal + EntryPrefix + addon }
+
+// ParseForm checks a request's method and reads its parameters.
+func ParseForm(w http.ResponseWriter, r *http.Request, methods ...string) error {
+	if !slices.Contains(methods, r.Method) {
+		return httpx.MethodNotAllowed(strings.Join(methods, ", "))
+	}
+	if r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes); r.ParseForm() != nil {
+		return httpx.Invalid("the request's parameters are malformed or too long")
+	}
+	return nil
+}
+
+func repeatsParameter(r *http.Request) bool {
+	for name, all := range r.Form {
+		if len(all) > 1 && name != "resource" { // RFC 8707 allows several
+			return true
+		}
+	}
+	return false
+}
+
+// Serve serves the endpoints that the application calls itself. It returns the errors that OAuth does not define.
+func (p *Provider) Serve(w http.ResponseWriter, r *http.Request, name string) error {
+	addon, known := p.sessions.Cluster.Cached(name)
+	switch {
+	case !known:
+		return access.ErrUnknown
+	case addon == nil:
+		return errOff
+	case addon.Status.LastAppliedChart == nil: // its first pod may start before the status has a route
+	case !addon.DesiredRoute().HasOIDC() && !addon.DeployedRoute().HasOIDC():
+		return errOff
+	}
+	var endpoint func(*http.Request, *v1alpha1.ZaentrumAddon) (any, error)
+	methods := []string{http.MethodGet, http.MethodHead}
+	switch strings.TrimPrefix(r.URL.Path, values.OIDCPath) {
+	case oidc.DiscoveryEndpoint:
+		endpoint = p.discovery
+	case "/keys":
+		endpoint = p.keys
+	case "/token":
+		endpoint, methods = p.token, []string{http.MethodPost}
+	case "/userinfo":
+		endpoint, methods = p.userInfo, []string{http.MethodGet, http.MethodPost}
+	default:
+		return httpx.ErrUnknownEndpoint
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
+	defer cancel()
+	r = r.Clone(ctx)
+	r.URL.RawQuery = "" // credentials do not belong in a URL
+	if err := ParseForm(w, r, methods...); err != nil {
+		return err
+	}
+	body, err := endpoint(r, addon)
+	if refusal, ok := errors.AsType[*oidc.Error](err); ok {
+		p.logRefusal(ctx, name, refusal)
+		writeRefusal(w, refusal)
+		return nil
+	}
+	if err == nil {
+		w.Header().Set("Pragma", "no-cache")
+		httpx.WriteJSON(w, http.StatusOK, "application/json", body)
+	}
+	return err
+}
+
+// logRefusal helps to configure an application, since many hide the reason. No description quotes the request.
+func (p *Provider) logRefusal(ctx context.Context, addon string, refusal *oidc.Error) {
+	p.log.InfoContext(ctx, "OpenID Connect request refused", "addon", addon, "code", string(refusal.ErrorType), "reason", refusal.Description)
+}
+
+func writeRefusal(w http.ResponseWriter, refusal *oidc.Error) {
+	status := http.StatusUnauthorized
+	switch refusal.ErrorType {
+	case oidc.InvalidClient:
+		w.Header().Set("WWW-Authenticate", `Basic realm="zaentrum"`)
+	case errInvalidToken.ErrorType:
+		w.Header().Set("WWW-Authenticate", `Bearer error="invalid_token"`)
+	default:
+		status = http.StatusBadRequest
+	}
+	httpx.WriteJSON(w, status, "application/json", map[string]any{"error": refusal.ErrorType, "error_description": refusal.Description})
+}
+
+func (p *Provider) discovery(_ *http.Request, addon *v1alpha1.ZaentrumAddon) (any, error) {
+	issuer := p.sessions.Apps.OIDCIssuer(addon.Name)
+	return &oidc.DiscoveryConfiguration{
+		Issuer:                            issuer,
+		AuthorizationEndpoint:             p.EntryURL(addon.Name),
+		TokenEndpoint:                     issuer + "/token",
+		UserinfoEndpoint:                  issuer + "/userinfo",
+		JwksURI:                           issuer + "/keys",
+		ScopesSupported:                   []string{oidc.ScopeOpenID, oidc.ScopeProfile, oidc.ScopeEmail, "groups", scopeEmailFallback, scopeEmailAlias},
+		ClaimsSupported:                   []string{"sub", "preferred_username", "name", "email", "email_verified", "groups", claimRoles},
+		ResponseTypesSupported:            []string{string(oidc.ResponseTypeCode)},
+		ResponseModesSupported:            []string{string(oidc.ResponseModeQuery)},
+		GrantTypesSupported:               []oidc.GrantType{oidc.GrantTypeCode},
+		SubjectTypesSupported:             []string{"public"},
+		IDTokenSigningAlgValuesSupported:  []string{string(jose.RS256)},
+		TokenEndpointAuthMethodsSupported: []oidc.AuthMethod{oidc.AuthMethodBasic, oidc.AuthMethodPost},
+		CodeChallengeMethodsSupported:     []oidc.CodeChallengeMethod{oidc.CodeChallengeMethodS256},
+	}, nil
+}
+
+func (p *Provider) keys(r *http.Request, _ *v1alpha1.ZaentrumAddon) (any, error) {
+	key, err := p.key.get(r.Context())
+	if err != nil {
+		return nil, err
+	}
+	return jose.JSONWebKeySet{Keys: []jose.JSONWebKey{key.Public()}}, nil
+}

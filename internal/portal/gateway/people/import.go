@@ -1,0 +1,200 @@
+package people
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/dex"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/gateway/access"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+// importState tracks what has been merged into the database. A restore writes its ConfigMap before it creates or starts
+// an addon, so reading it after each change of an addon is enough.
+type importState struct {
+	// addons holds the isolated addons as they were before the last import.
+	addons atomic.Pointer[map[types.UID]*v1alpha1.ZaentrumAddon]
+	// started is set once the mirror and the sessions of an earlier release are imported.
+	started atomic.Bool
+	failing atomic.Bool
+
+	mu      sync.Mutex
+	version string // of the restored ConfigMap that was merged last
+}
+
+func (i *importState) known() map[types.UID]*v1alpha1.ZaentrumAddon {
+	if addons := i.addons.Load(); addons != nil {
+		return *addons
+	}
+	return nil
+}
+
+func (i *importState) misses(addon *v1alpha1.ZaentrumAddon) bool {
+	known := i.known()[addon.UID]
+	return known == nil || known.ResourceVersion != addon.ResourceVersion
+}
+
+var errNotImported = fault.New(fault.AddonDown, "the users' names and blocks have not been read yet").WithHint("try again in a few seconds")
+
+// awaitImport returns once the names and blocks that a restore of addon brought are in the database. While imports fail,
+// addons that were already served continue.
+func (s *Service) awaitImport(ctx context.Context, addon *v1alpha1.ZaentrumAddon) error {
+	if s.imports.misses(addon) && !s.imports.failing.Load() {
+		s.importAll(context.WithoutCancel(ctx), false)
+	}
+	if s.imports.known()[addon.UID] == nil {
+		return errNotImported
+	}
+	return nil
+}
+
+// importAll imports names and blocks if an isolated addon has changed. After a failure, it does nothing unless retry is set.
+func (s *Service) importAll(ctx context.Context, retry bool) {
+	s.imports.mu.Lock()
+	defer s.imports.mu.Unlock()
+	if s.imports.failing.Load() && !retry {
+		return
+	}
+	addons, changed := map[types.UID]*v1alpha1.ZaentrumAddon{}, !s.imports.started.Load()
+	for _, addon := range s.Cluster.AllCached() {
+		if access.Isolated(addon) || s.dex != nil { // shared addons need Dex's users too
+			addons[addon.UID] = addon
+			changed = changed || s.imports.misses(addon)
+		}
+	}
+	var err error
+	if changed {
+		err = s.importSources(ctx)
+	}
+	if err == nil {
+		s.imports.addons.Store(&addons)
+	}
+	if wasFailing := s.imports.failing.Swap(err != nil); err != nil && !wasFailing && ctx.Err() == nil {
+		s.Log.ErrorContext(ctx, "cannot import the users' names and blocks; addons that are new to this server admit no user", "error", err)
+	}
+}
+
+func (s *Service) importSources(ctx context.Context) error {
+	if !s.imports.started.Load() {
+		// The mirror outlives a database that was lost, or replaced with an older copy.
+		if _, err := s.importConfigMap(ctx, MirrorName, ""); err != nil {
+			return err
+		}
+		if err := s.linkSessions(ctx); err != nil {
+			return err
+		}
+		s.imports.started.Store(true)
+	}
+	version, err := s.importConfigMap(ctx, restoredName, s.imports.version)
+	if err == nil {
+		s.imports.version = version
+	}
+	return err
+}
+
+// importConfigMap merges every key of a ConfigMap, unless it still has the version merged. It returns its version.
+func (s *Service) importConfigMap(ctx context.Context, name, merged string) (string, error) {
+	source, err := s.configMap(ctx, name)
+	if err != nil || source.ResourceVersion == merged {
+		return merged, err
+	}
+	if len(source.OwnerReferences) > 0 { // a chart must not decide who users are
+		s.Log.WarnContext(ctx, "ignoring a ConfigMap of names and blocks that has an owner", "name", name)
+		return source.ResourceVersion, nil
+	}
+	stored, err := s.Store.Accounts(ctx)
+	if err != nil {
+		return "", err
+	}
+	seen := map[store.Account]bool{}
+	for _, account := range stored {
+		seen[account] = true
+	}
+	byAssigned := map[bool][]store.Account{}
+	var bundled []dex.Account
+	for _, data := range source.BinaryData {
+		entries, err := decodeAccounts(data)
+		if err != nil {
+			return "", fmt.Errorf("ConfigMap %s is damaged; delete it to continue without it: %w", name, err)
+		}
+		for _, entry := range entries {
+			if entry.Dex != nil {
+				bundled = append(bundled, *entry.Dex)
+			} else if account := entry.Account; !seen[account] {
+				seen[account] = true
+				byAssigned[account.Assigned] = append(byAssigned[account.Assigned], account)
+			}
+		}
+	}
+	// Admins' decisions come first, because they can free a name.
+	err = s.updateEach(ctx, slices.Concat(byAssigned[true], byAssigned[false]), mergeAccount)
+	if err == nil { // another replica may have merged them, which leaves this one's cache outdated
+		s.records.Clear()
+	}
+	// Accounts follow their blocks. The mirror is only a copy of Dex's storage, so it restores none.
+	if err == nil && s.dex != nil && name == restoredName {
+		ctx, cancel := context.WithTimeout(ctx, clusterTimeout) // the next attempt continues with the rest
+		defer cancel()
+		err = s.dex.Restore(ctx, bundled)
+	}
+	return source.ResourceVersion, err
+}
+
+// LinkSessions creates the records for sessions that an earlier release stored, with the names that those sessions had.
+// If two subjects had the same name, the one with the oldest session keeps it.
+func (s *Service) LinkSessions(ctx context.Context, addon *v1alpha1.ZaentrumAddon) error {
+	if err := s.awaitImport(ctx, addon); err != nil { // links most of them, once for all callers
+		return err
+	}
+	return s.linkSessions(ctx)
+}
+
+func (s *Service) linkSessions(ctx context.Context) error {
+	sessions, err := s.Store.UnlinkedSessions(ctx)
+	if err != nil || len(sessions) == 0 {
+		return err
+	}
+	if _, err := s.receivesRoles(ctx, s.Auth.WebClient, true); err != nil { // their roles came from its tokens
+		return err
+	}
+	var accounts []store.Account
+	started := map[string]time.Time{}
+	for _, session := range sessions {
+		accounts = append(accounts, store.Account{Issuer: s.Auth.Issuer, Subject: session.Subject})
+		started[session.Subject] = time.Unix(min(session.Expires.Add(-s.SessionLifetime).Unix(), s.Now().Unix()), 0)
+	}
+	return s.updateEach(ctx, accounts, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
+		claims, err := tx.UnlinkedClaims(ctx, user.Subject)
+		if claims == nil {
+			return err
+		}
+		claims.RolesKnown, claims.Issued = true, started[user.Subject]
+		if !user.Claims.RolesKnown {
+			user.Claims = *claims
+		}
+		if user.Name == "" {
+			if err := tx.claimName(ctx, user, claims.Username); err != nil {
+				return err
+			}
+		}
+		if err := tx.LinkSessions(ctx, user); err != nil {
+			return err
+		}
+		return tx.putAccounts(ctx, user)
+	})
+}
+
+// isApplicationClient reports whether an addon receives the tokens of this client of the provider.
+func (s *Service) isApplicationClient(client string) bool {
+	return slices.ContainsFunc(s.Cluster.AllCached(), func(addon *v1alpha1.ZaentrumAddon) bool {
+		return access.Isolated(addon) && slices.Contains(addon.DeployedRoute().Clients, client)
+	})
+}

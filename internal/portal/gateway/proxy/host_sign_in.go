@@ -1,0 +1,147 @@
+package proxy
+
+import (
+	"cmp"
+	"crypto/rand"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/gateway/sessions"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/values"
+)
+
+const (
+	// sessionPath reports whether the browser has a session, and signedInPath ends a sign-in in a second tab.
+	sessionPath  = sessions.ReservedPrefix + "session"
+	signedInPath = sessions.ReservedPrefix + "signed-in"
+
+	signInLifetime = 30 * time.Minute
+	// renewalAttempts is how often a renewal is tried in the second half of a session.
+	renewalAttempts = 4
+)
+
+// serveReserved serves the paths that zae keeps for itself on an addon's host.
+func (p *Proxy) serveReserved(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
+	switch r.Method + " " + rawPath(r) {
+	case "GET " + values.SignInPath:
+		if !p.relayIfCrossSite(w, r, addon.Name) {
+			to := strings.TrimPrefix(r.URL.Query().Get("to"), p.Apps.URL(addon.Name))
+			p.beginSignIn(w, r, addon.Name, cmp.Or(to, "/"), false)
+		}
+	case "GET " + sessions.CallbackPath:
+		if !p.relayIfCrossSite(w, r, addon.Name) {
+			return p.completeSignIn(w, r, addon)
+		}
+	case "GET " + authorizePath:
+		if !p.relayIfCrossSite(w, r, addon.Name) {
+			return p.authorize(w, r, addon)
+		}
+	case "GET " + values.SignOutPath, "POST " + values.SignOutPath:
+		return p.signOut(w, r, addon)
+	case "GET " + sessionPath:
+		return p.checkSession(w, r, addon)
+	case "GET " + signedInPath:
+		p.writePage(w, http.StatusOK, hostPage{Title: "Signed in", Text: []string{"You can close this tab and continue in the other one"}})
+	default:
+		return httpx.ErrUnknownEndpoint
+	}
+	return nil
+}
+
+func nonces(r *http.Request) []*http.Cookie {
+	return slices.DeleteFunc(r.Cookies(), func(c *http.Cookie) bool { return !strings.HasPrefix(c.Name, nonceCookies) || c.Value == "" })
+}
+
+// beginSignIn sends the browser to the portal, which returns it to the path and query to.
+func (p *Proxy) beginSignIn(w http.ResponseWriter, r *http.Request, addon, to string, renewal bool) {
+	nonce := newCookie(nonceCookies+"-"+rand.Text()[:6], rand.Text(), signInLifetime)
+	if existing := nonces(r); len(existing) > 0 {
+		nonce.Name, nonce.Value = existing[0].Name, existing[0].Value
+	}
+	http.SetCookie(w, nonce)
+	p.continueAt(w, r, p.Sessions.SignInURL(addon, nonce.Value, to, renewal))
+}
+
+// renewIfDue starts to renew an ageing session if r loads a page, and reports whether it did. The session stays valid.
+func (p *Proxy) renewIfDue(w http.ResponseWriter, r *http.Request, addon string, user *auth.User) bool {
+	half := p.Sessions.Lifetime / 2
+	if r.Header.Get("Sec-Fetch-Dest") != "document" || !isNavigation(r) || user.Expires.Sub(p.Now()) > half {
+		return false
+	}
+	// A download would leave the browser on the portal's page.
+	isFile := !slices.Contains([]string{"", ".html", ".htm", ".php"}, path.Ext(r.URL.Path))
+	if isFile || isPrefetch(r) || cookieValue(r, renewalCookie) != "" {
+		return false
+	}
+	http.SetCookie(w, newCookie(renewalCookie, "1", max(half/renewalAttempts, time.Minute)))
+	p.beginSignIn(w, r, addon, rawPath(r)+rawQuery(r), true)
+	return true
+}
+
+func isPrefetch(r *http.Request) bool { return r.Header.Get("Sec-Purpose") != "" }
+
+func (p *Proxy) completeSignIn(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
+	browser := sessions.Browser{Secret: cookieValue(r, sessionCookie)}
+	for _, nonce := range nonces(r) {
+		browser.Nonces = append(browser.Nonces, nonce.Value)
+	}
+	done, err := p.Sessions.Complete(r.Context(), addon, r.URL.Query().Get("code"), browser)
+	if err != nil {
+		return err
+	}
+	mark := markOf(done.User)
+	query, authorizing := strings.CutPrefix(done.ReturnURL, p.Apps.URL(addon.Name)+authorizePath+"?")
+	if authorizing && p.isSignInFetch(r) {
+		done.ReturnURL = p.OpenID.EntryURL(addon.Name) + "?" + query
+	}
+	// Cookies that belong to no user yet hold the state of the sign-in that the application has started.
+	holdsState := authorizing && cookieValue(r, userCookie) == ""
+	if renewed := done.Secret == browser.Secret; !renewed && !holdsState && cookieValue(r, userCookie) != mark {
+		w.Header()["Set-Cookie"] = expiredCookies(r)
+	}
+	if cookieValue(r, renewalCookie) != "" { // the next renewal is due after half the lifetime
+		http.SetCookie(w, newCookie(renewalCookie, "1", max(p.Sessions.Lifetime/2, 5*time.Second)))
+	}
+	http.SetCookie(w, newCookie(userCookie, mark, userLifetime))
+	http.SetCookie(w, newCookie(sessionCookie, done.Secret, p.Sessions.Lifetime))
+	p.continueAt(w, r, done.ReturnURL)
+	return nil
+}
+
+// checkSession succeeds if the browser has a session. If the query has a user's mark, it must be that user's.
+func (p *Proxy) checkSession(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
+	user, err := p.Sessions.User(r.Context(), addon, cookieValue(r, sessionCookie))
+	if err != nil {
+		return err
+	}
+	if user == nil || !slices.Contains([]string{"", markOf(user)}, r.URL.Query().Get("user")) {
+		return errNoSession
+	}
+	httpx.SetSecurityHeaders(w.Header(), p.Origin)
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
+// signOut accepts GET, because applications redirect to it. It asks first if another site sent the browser.
+func (p *Proxy) signOut(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
+	if !isSameOrigin(r) || isPrefetch(r) {
+		p.writePage(w, http.StatusOK, hostPage{Title: "Sign out of " + addon.Name + "?", Submit: "Sign out"})
+		return nil
+	}
+	if err := p.Sessions.SignOut(r.Context(), addon, cookieValue(r, sessionCookie)); err != nil {
+		return err
+	}
+	w.Header()["Set-Cookie"] = expiredCookies(r)
+	p.writePage(w, http.StatusOK, hostPage{
+		Title: "Signed out of " + addon.Name,
+		Text:  []string{"On a shared computer, also sign out on the home page. Until then, this browser can sign in again without a password"},
+		Link:  "Sign in again", URL: p.Sessions.OpenURL(addon.Name),
+	})
+	return nil
+}
