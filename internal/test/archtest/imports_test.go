@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -37,6 +38,11 @@ var layers = [][]string{
 var sideways = map[string]string{
 	"internal/render": "internal/chart", "internal/values/inputs": "internal/values", "internal/addon/plan": "internal/values",
 	"internal/guard": "internal/values",
+}
+
+// forbidden lists the imports that the layers would allow, by the importing tree.
+var forbidden = map[string][]string{
+	"internal/portal/gateway": {"internal/portal/api"},
 }
 
 // exempt lists test-only packages.
@@ -149,6 +155,8 @@ func checkImport(own string, layer int, name, imported string) []string {
 	switch {
 	case treeOf(inside, exempt) != "":
 		found = append(found, name+" imports "+inside+", which is for tests only")
+	case treeOf(inside, forbidden[treeOf(name, slices.Collect(maps.Keys(forbidden)))]) != "":
+		found = append(found, name+" must not import "+inside)
 	case own == other, sideways[own] == other && other != "":
 	case other != "" && below == layer:
 		found = append(found, name+" imports sideways: "+inside)
@@ -196,6 +204,7 @@ func TestProblemsAreFound(t *testing.T) {
 		"upward, from inside":              {pkg{m + "internal/guard/x", []string{m + "internal/apitype"}, nil}, "internal/guard/x imports upward: internal/apitype"},
 		"sideways":                         {pkg{m + "internal/addon/plan", []string{m + "internal/guard"}, nil}, "internal/addon/plan imports sideways: internal/guard"},
 		"chart must not import render":     {pkg{m + "internal/chart", []string{m + "internal/render"}, nil}, "internal/chart imports sideways: internal/render"},
+		"the gateway imports the API":      {pkg{m + "internal/portal/gateway/proxy", []string{m + "internal/portal/api/addons"}, nil}, "internal/portal/gateway/proxy must not import internal/portal/api/addons"},
 		"Helm elsewhere":                   {pkg{m + "internal/addon/engine", []string{"helm.sh/helm/v3/pkg/chart"}, nil}, "internal/addon/engine imports helm.sh/helm/v3/pkg/chart, which only internal/chart and internal/render and internal/kube/helmrelease may"},
 		"cobra elsewhere":                  {pkg{m + "internal/portal", []string{"github.com/spf13/cobra"}, nil}, "internal/portal imports github.com/spf13/cobra, which only internal/cli and hack/gendocs may"},
 		"a clock in a pure package":        {pkg{m + "internal/values", []string{"time"}, nil}, "internal/values is pure and imports time"},
