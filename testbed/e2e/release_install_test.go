@@ -13,6 +13,8 @@ import (
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
 
+func TestUpgradeFromRelease_FourthInstallation(t *testing.T) { upgradeInstallation(t, fourthRelease) }
+
 func TestUpgradeFromRelease_ThirdInstallation(t *testing.T) { upgradeInstallation(t, thirdRelease) }
 
 func TestUpgradeFromRelease_SecondInstallation(t *testing.T) { upgradeInstallation(t, secondRelease) }

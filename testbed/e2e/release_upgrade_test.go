@@ -17,7 +17,8 @@ const (
 	firstRelease  = "4a91e65"
 	secondRelease = "4e9ff69"
 	thirdRelease  = "e70cd4f4"
-	latestRelease = "2b74509b"
+	fourthRelease = "2b74509b"
+	latestRelease = "2146646c"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -86,6 +87,11 @@ func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestR
 func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	slow(t)
 	upgradeControllers(t, latestRelease, false)
+}
+
+func TestUpgradeFromRelease_Fourth(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, fourthRelease, true)
 }
 
 func TestUpgradeFromRelease_Third(t *testing.T) {

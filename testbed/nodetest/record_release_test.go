@@ -8,7 +8,7 @@ import (
 )
 
 // TestRecordRelease_Backups writes the fixtures of a release that need real pods: a repository with one backup of an
-// isolated ledger with three entries, and the addon and tasks that refer to it.
+// isolated ledger with three entries, the addon and tasks that refer to it, and a built-in addon with its stored chart.
 func TestRecordRelease_Backups(t *testing.T) {
 	dir := os.Getenv("RECORD_BACKUPS")
 	if dir == "" {
@@ -26,8 +26,10 @@ func TestRecordRelease_Backups(t *testing.T) {
 	b.runTask("action: List", "")
 	b.runTask("action: Restore, addon: ledger, confirmed: true", "")
 	b.awaitTask(b.startTask("action: Restore, addon: ledger"), "Planned")
+	b.run(0, "addon add webdav --plan-only --yes")
+	storedCharts := b.kubectl("get", "configmaps", "-l", "zaentrum.io/stored-chart", "-o", "name")
 	var objects string
-	for name := range strings.FieldsSeq(b.kubectl("get", "zaddon,zaentrumbackuptasks", "-o", "name")) {
+	for name := range strings.FieldsSeq(b.kubectl("get", "zaddon,zaentrumbackuptasks", "-o", "name") + " " + storedCharts) {
 		objects += "---\n" + strings.TrimSpace(b.kubectl("get", name, "-o", "yaml")) + "\n"
 	}
 	b.must(os.WriteFile(filepath.Join(dir, "backup-objects.yaml"), []byte(objects), 0o644))
