@@ -27,6 +27,9 @@ const (
 	ChartAnnotationPasswords = "zaentrum.io/passwords" //nolint:gosec // a key
 	// ChartAnnotationClientHelp explains to a user who creates a password how to connect a client.
 	ChartAnnotationClientHelp = "zaentrum.io/client-help"
+	// ChartAnnotationRedirectFetches set to "true" answers a page's background requests without a session with a redirect
+	// instead of 401. It grants no access, so it needs no field in the route.
+	ChartAnnotationRedirectFetches = "zaentrum.io/redirect-fetches"
 	// ChartAnnotationSignInPaths suggests path prefixes that need a sign-in, separated by commas.
 	ChartAnnotationSignInPaths = "zaentrum.io/sign-in-paths"
 	// ChartAnnotationUserHeader suggests an additional header for the user's name.

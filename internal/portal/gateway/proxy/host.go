@@ -85,6 +85,10 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		return nil
 	case who.user != nil:
 		return p.Sessions.Refuse(r.Context(), who.user, name)
+	case redirectsFetch(addon, r):
+		httpx.Drain(r)
+		p.redirect(w, values.SignInPath, http.StatusSeeOther)
+		return nil
 	default:
 		return errNoSession
 	}
@@ -105,6 +109,16 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 func isPublic(addon *v1alpha1.ZaentrumAddon, path string) bool {
 	needsSignIn := func(route *v1alpha1.Route) bool { return route != nil && apppath.MayBeWithin(path, route.SignInPaths) }
 	return access.Public(addon, path) && !needsSignIn(addon.DeployedRoute()) && !needsSignIn(access.Confirmed(addon))
+}
+
+// redirectsFetch reports whether r comes from the page of an application that notices an ended session only by a redirect.
+// Such a page is loaded by its service worker, so no navigation reaches the proxy.
+func redirectsFetch(addon *v1alpha1.ZaentrumAddon, r *http.Request) bool {
+	plan := addon.Status.Plan
+	if plan == nil || plan.Chart.Annotations[v1alpha1.ChartAnnotationRedirectFetches] != "true" {
+		return false
+	}
+	return r.Header.Get("Sec-Fetch-Site") == "same-origin" && r.Header.Get("Sec-Fetch-Mode") == "cors"
 }
 
 func isFormOfEndedSession(r *http.Request) bool {
