@@ -139,6 +139,9 @@ components:
       properties:
         addon:
           type: string
+        endJobs:
+          description: Deletes the addon's running Jobs instead of waiting for them.
+          type: boolean
         live:
           description: Keeps the addon running, so its files and rows may not agree.
           type: boolean
@@ -166,6 +169,16 @@ components:
         last:
           $ref: '#/components/schemas/Backup'
           description: Last is the last complete backup.
+        missing:
+          description: Missing lists the IDs of backups that this status named and
+            that have vanished from the repository, and MissingAt is when that was
+            first found. Both stay until an admin accepts the loss.
+          items:
+            type: string
+          type: array
+        missingAt:
+          format: date-time
+          type: string
         repository:
           $ref: '#/components/schemas/RepositoryHealth'
           description: Repository is the same for all addons of a namespace.
@@ -173,17 +186,40 @@ components:
           description: RestoredFrom is the ID of the last backup of another origin
             that the addon was restored from.
           type: string
+        retainedDatabases:
+          description: RetainedDatabases were replaced by a restore, and stay until
+            an admin deletes them.
+          items:
+            $ref: '#/components/schemas/RetainedDatabase'
+          type: array
+        shrunkAt:
+          format: date-time
+          type: string
+        shrunkFrom:
+          $ref: '#/components/schemas/Backup'
+          description: ShrunkFrom is an earlier backup that is more than twice as
+            large as Last, and ShrunkAt the time of the first small one. A backup
+            that is taken a week after that clears both.
         task:
           description: Task names the backup or restore that is in progress.
           type: string
         taskAction:
           description: TaskAction and TaskPhase describe that task. TaskMessage is
-            set only in the phase Blocked.
+            set only in the phases Blocked and Unhealthy.
           type: string
         taskMessage:
           type: string
         taskPhase:
           type: string
+        trial:
+          $ref: '#/components/schemas/BackupTrial'
+          description: Trial is the last trial restore of the addon's last backup
+            at that time.
+        volumes:
+          description: Volumes is the usage of the addon's PVCs at their last backup.
+          items:
+            $ref: '#/components/schemas/VolumeUsage'
+          type: array
       type: object
     AddonChart:
       description: AddonChart is the response to GET /api/portal/addon-charts/{name}.
@@ -859,6 +895,10 @@ components:
           type: boolean
         revision:
           type: integer
+        sequence:
+          description: Sequence orders the backups of one addon even if the clock
+            was wrong. Older backups have none.
+          type: integer
         time:
           format: date-time
           type: string
@@ -938,6 +978,11 @@ components:
     BackupTaskSpec:
       description: BackupTaskSpec is the request of a task.
       properties:
+        accept:
+          description: Accept lets a restore in the phase Unhealthy finish, and delete
+            the previous data. For a check, it accepts the loss of a repository or
+            of backups, which is then no longer reported.
+          type: boolean
         action:
           type: string
         addon:
@@ -961,6 +1006,13 @@ components:
           type: string
         confirmed:
           description: Confirmed lets a restore continue after the phase Planned.
+          type: boolean
+        database:
+          description: Database is the retained database to delete.
+          type: string
+        endJobs:
+          description: EndJobs lets a backup delete the addon's running Jobs instead
+            of waiting for them. A restore always does.
           type: boolean
         giveUp:
           description: GiveUp ends a restore in the phase Blocked, and starts the
@@ -1016,6 +1068,11 @@ components:
           type: integer
         error:
           type: string
+        expired:
+          description: Expired lists the IDs of the backups that the task deletes.
+          items:
+            type: string
+          type: array
         generation:
           type: integer
         message:
@@ -1044,10 +1101,31 @@ components:
             how long that request lasted.
           format: date-time
           type: string
+        volumes:
+          description: Volumes is the usage of the PVCs that the task saved.
+          items:
+            $ref: '#/components/schemas/VolumeUsage'
+          type: array
         warnings:
           items:
             type: string
           type: array
+      type: object
+    BackupTrial:
+      description: BackupTrial is the result of a trial restore.
+      properties:
+        backup:
+          description: Backup is the ID of the backup.
+          type: string
+        error:
+          description: Error is empty if the backup passed.
+          type: string
+        time:
+          format: date-time
+          type: string
+      required:
+      - backup
+      - time
       type: object
     BrowserRequest:
       additionalProperties: false
@@ -1522,6 +1600,9 @@ components:
       additionalProperties: false
       description: CheckRepositoryRequest is the body of POST /api/portal/addon-backups/check.
       properties:
+        acceptLoss:
+          description: Stops reporting a repository or backups that have vanished.
+          type: boolean
         readPercent:
           description: The share of the data to read, from 1 to 100. The default is
             100.
@@ -3291,6 +3372,17 @@ components:
           description: Error describes the damage, or else why the last check could
             not run.
           type: string
+        lostAt:
+          description: LostAt is when the repository was found to be missing, or replaced
+            by another at the same address. It stays until the repository returns
+            or an admin accepts the loss.
+          format: date-time
+          type: string
+        secretMissingAt:
+          description: SecretMissingAt is when the repository's Secret, or the password
+            in it, was found to be missing.
+          format: date-time
+          type: string
       type: object
     RerunRequest:
       additionalProperties: false
@@ -3438,10 +3530,20 @@ components:
           description: Aborted is true once the restore has failed, and is returning
             to the previous state.
           type: boolean
+        accepted:
+          description: Accepted is true once the restored addon has been healthy,
+            or an admin has accepted it.
+          type: boolean
         failures:
           description: Failures counts the failures of the current phase, and LastError
             describes the last one.
           type: integer
+        fits:
+          description: Fits lists the PVCs that were measured to have room for the
+            backup once their current files are deleted.
+          items:
+            type: string
+          type: array
         lastError:
           type: string
         overwritten:
@@ -3453,6 +3555,16 @@ components:
           items:
             type: string
           type: array
+        recoverable:
+          description: Recoverable lists the databases whose safety dump has loaded,
+            and the PVCs that have room for their safety backup.
+          items:
+            type: string
+          type: array
+        started:
+          description: Started is true once the addon may have run on the restored
+            data.
+          type: boolean
         unsaved:
           description: Unsaved and PartlySaved list the current data that spec.allowUnsaved
             has applied to.
@@ -3497,6 +3609,24 @@ components:
           type: array
       required:
       - addon
+      type: object
+    RetainedDatabase:
+      description: RetainedDatabase is a replaced database that no backup is known
+        to hold.
+      properties:
+        name:
+          description: Name is the database's name on that service's server.
+          type: string
+        service:
+          description: Service is named as in Backup.Data.
+          type: string
+        since:
+          format: date-time
+          type: string
+      required:
+      - service
+      - name
+      - since
       type: object
     Rollback:
       description: Rollback is the response to GET /api/portal/addon-charts/{name}/rollback.
@@ -5021,6 +5151,27 @@ components:
           type: string
       required:
       - candidates
+      type: object
+    VolumeUsage:
+      description: VolumeUsage describes the file system of a PVC. With some storage
+        classes, other volumes share it.
+      properties:
+        measuredAt:
+          format: date-time
+          type: string
+        name:
+          description: Name is the name of the PVC.
+          type: string
+        totalBytes:
+          description: TotalBytes excludes the blocks that only root can use.
+          type: integer
+        usedBytes:
+          type: integer
+      required:
+      - name
+      - usedBytes
+      - totalBytes
+      - measuredAt
       type: object
     Workload:
       description: Workload is a Deployment or Job with its distinct images and container

@@ -50,7 +50,7 @@ type ZaentrumBackupTaskList struct {
 
 // BackupAction is what a task does.
 //
-// +kubebuilder:validation:Enum=Backup;Restore;List;Skip;Check;Verify;Sync
+// +kubebuilder:validation:Enum=Backup;Restore;List;Skip;Check;Verify;Sync;Delete
 type BackupAction string
 
 // The actions of a task.
@@ -66,6 +66,8 @@ const (
 	ActionVerify BackupAction = "Verify"
 	// ActionSync saves the installation's users and removed addons. The operator starts it when they change.
 	ActionSync BackupAction = "Sync"
+	// ActionDelete deletes the backup in spec.backup, or the retained database in spec.database.
+	ActionDelete BackupAction = "Delete"
 )
 
 // BackupCause is why a backup was taken.
@@ -138,6 +140,20 @@ type BackupTaskSpec struct {
 	// +optional
 	GiveUp bool `json:"giveUp,omitempty"`
 
+	// Accept lets a restore in the phase Unhealthy finish, and delete the previous data. For a check, it accepts the loss of
+	// a repository or of backups, which is then no longer reported.
+	// +optional
+	Accept bool `json:"accept,omitempty"`
+
+	// EndJobs lets a backup delete the addon's running Jobs instead of waiting for them. A restore always does.
+	// +optional
+	EndJobs bool `json:"endJobs,omitempty"`
+
+	// Database is the retained database to delete.
+	// +optional
+	// +kubebuilder:validation:Pattern=`^zae_replaced_[0-9a-f]{8}$`
+	Database string `json:"database,omitempty"`
+
 	// ReadPercent is the share of the data that a check reads. The default is 100.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
@@ -175,11 +191,14 @@ const (
 	BackupSaving       BackupPhase = "Saving"       // copies the changed files and the databases
 	BackupRecording    BackupPhase = "Recording"    // stores the resources, which completes the backup
 	BackupPruning      BackupPhase = "Pruning"      // deletes expired backups
+	BackupProving      BackupPhase = "Proving"      // tries the safety backup before its source is overwritten or dropped
 	BackupReplacing    BackupPhase = "Replacing"    // switches to the restored data
 	BackupApplying     BackupPhase = "Applying"     // writes the values and the spec
 	BackupReverting    BackupPhase = "Reverting"    // switches back after a failure
 	BackupBlocked      BackupPhase = "Blocked"      // cannot switch back; waits for a retry, spec.giveUp or another restore
-	BackupStarting     BackupPhase = "Starting"     // waits for the operator to apply that spec
+	BackupStarting     BackupPhase = "Starting"     // waits until that spec is applied and the addon is healthy
+	BackupUnhealthy    BackupPhase = "Unhealthy"    // keeps the previous data; waits for health, spec.accept or a cancellation
+	BackupDeleting     BackupPhase = "Deleting"     // deletes a backup or a retained database on request
 	BackupCleaning     BackupPhase = "Cleaning"     // deletes the copy of the data that is not in use
 	BackupSucceeded    BackupPhase = "Succeeded"
 	BackupFailed       BackupPhase = "Failed"
@@ -206,6 +225,7 @@ const (
 	BackupCanceled         = "Canceled"
 	BackupDamaged          = "RepositoryDamaged"
 	BackupVolumeFull       = "VolumeFull"
+	BackupNotHealthy       = "NotHealthy"      // the restored addon
 	BackupAmbiguous        = "AmbiguousOrigin" // status.backups has the newest backup of each origin
 )
 
@@ -246,6 +266,14 @@ type BackupTaskStatus struct {
 	// Backup is the complete backup that the task took. For a restore, it holds the state that was replaced.
 	// +optional
 	Backup *Backup `json:"backup,omitempty"`
+	// Expired lists the IDs of the backups that the task deletes.
+	// +optional
+	// +listType=atomic
+	Expired []string `json:"expired,omitempty"`
+	// Volumes is the usage of the PVCs that the task saved.
+	// +optional
+	// +listType=atomic
+	Volumes []VolumeUsage `json:"volumes,omitempty"`
 	// Plan is what a restore does. For Verify, it only names the backup.
 	// +optional
 	Plan *RestorePlan `json:"plan,omitempty"`
@@ -279,6 +307,20 @@ type RestoreProgress struct {
 	// +optional
 	// +listType=atomic
 	PartlySaved []string `json:"partlySaved,omitempty"`
+	// Fits lists the PVCs that were measured to have room for the backup once their current files are deleted.
+	// +optional
+	// +listType=atomic
+	Fits []string `json:"fits,omitempty"`
+	// Recoverable lists the databases whose safety dump has loaded, and the PVCs that have room for their safety backup.
+	// +optional
+	// +listType=atomic
+	Recoverable []string `json:"recoverable,omitempty"`
+	// Started is true once the addon may have run on the restored data.
+	// +optional
+	Started bool `json:"started,omitempty"`
+	// Accepted is true once the restored addon has been healthy, or an admin has accepted it.
+	// +optional
+	Accepted bool `json:"accepted,omitempty"`
 }
 
 // Backup describes a complete backup in the repository.
@@ -293,6 +335,9 @@ type Backup struct {
 	Version string `json:"version,omitempty"`
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
+	// Sequence orders the backups of one addon even if the clock was wrong. Older backups have none.
+	// +optional
+	Sequence int64 `json:"sequence,omitempty"`
 	// Bytes is the size of the files and dumps, before compression and deduplication.
 	// +optional
 	Bytes int64 `json:"bytes,omitempty"`
@@ -381,7 +426,7 @@ type AddonBackups struct {
 	// Task names the backup or restore that is in progress.
 	// +optional
 	Task string `json:"task,omitempty"`
-	// TaskAction and TaskPhase describe that task. TaskMessage is set only in the phase Blocked.
+	// TaskAction and TaskPhase describe that task. TaskMessage is set only in the phases Blocked and Unhealthy.
 	// +optional
 	TaskAction BackupAction `json:"taskAction,omitempty"`
 	// +optional
@@ -391,6 +436,30 @@ type AddonBackups struct {
 	// RestoredFrom is the ID of the last backup of another origin that the addon was restored from.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
+	// Missing lists the IDs of backups that this status named and that have vanished from the repository, and MissingAt is
+	// when that was first found. Both stay until an admin accepts the loss.
+	// +optional
+	// +listType=atomic
+	Missing []string `json:"missing,omitempty"`
+	// +optional
+	MissingAt *metav1.Time `json:"missingAt,omitempty"`
+	// ShrunkFrom is an earlier backup that is more than twice as large as Last, and ShrunkAt the time of the first small one.
+	// A backup that is taken a week after that clears both.
+	// +optional
+	ShrunkFrom *Backup `json:"shrunkFrom,omitempty"`
+	// +optional
+	ShrunkAt *metav1.Time `json:"shrunkAt,omitempty"`
+	// Trial is the last trial restore of the addon's last backup at that time.
+	// +optional
+	Trial *BackupTrial `json:"trial,omitempty"`
+	// RetainedDatabases were replaced by a restore, and stay until an admin deletes them.
+	// +optional
+	// +listType=atomic
+	RetainedDatabases []RetainedDatabase `json:"retainedDatabases,omitempty"`
+	// Volumes is the usage of the addon's PVCs at their last backup.
+	// +optional
+	// +listType=atomic
+	Volumes []VolumeUsage `json:"volumes,omitempty"`
 	// Repository is the same for all addons of a namespace.
 	// +optional
 	Repository RepositoryHealth `json:"repository,omitzero"`
@@ -404,7 +473,43 @@ type RepositoryHealth struct {
 	// DamagedAt is when a task found damage. Only a check that reads all data clears it.
 	// +optional
 	DamagedAt *metav1.Time `json:"damagedAt,omitempty"`
+	// LostAt is when the repository was found to be missing, or replaced by another at the same address. It stays until the
+	// repository returns or an admin accepts the loss.
+	// +optional
+	LostAt *metav1.Time `json:"lostAt,omitempty"`
+	// SecretMissingAt is when the repository's Secret, or the password in it, was found to be missing.
+	// +optional
+	SecretMissingAt *metav1.Time `json:"secretMissingAt,omitempty"`
 	// Error describes the damage, or else why the last check could not run.
 	// +optional
 	Error string `json:"error,omitempty"`
+}
+
+// BackupTrial is the result of a trial restore.
+type BackupTrial struct {
+	// Backup is the ID of the backup.
+	Backup string      `json:"backup"`
+	Time   metav1.Time `json:"time"`
+	// Error is empty if the backup passed.
+	// +optional
+	Error string `json:"error,omitempty"`
+}
+
+// RetainedDatabase is a replaced database that no backup is known to hold.
+type RetainedDatabase struct {
+	// Service is named as in Backup.Data.
+	Service string `json:"service"`
+	// Name is the database's name on that service's server.
+	Name  string      `json:"name"`
+	Since metav1.Time `json:"since"`
+}
+
+// VolumeUsage describes the file system of a PVC. With some storage classes, other volumes share it.
+type VolumeUsage struct {
+	// Name is the name of the PVC.
+	Name      string `json:"name"`
+	UsedBytes int64  `json:"usedBytes"`
+	// TotalBytes excludes the blocks that only root can use.
+	TotalBytes int64       `json:"totalBytes"`
+	MeasuredAt metav1.Time `json:"measuredAt"`
 }

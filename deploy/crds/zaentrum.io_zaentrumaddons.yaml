@@ -378,6 +378,11 @@ spec:
                       revision:
                         format: int64
                         type: integer
+                      sequence:
+                        description: Sequence orders the backups of one addon even
+                          if the clock was wrong. Older backups have none.
+                        format: int64
+                        type: integer
                       time:
                         format: date-time
                         type: string
@@ -475,6 +480,11 @@ spec:
                       revision:
                         format: int64
                         type: integer
+                      sequence:
+                        description: Sequence orders the backups of one addon even
+                          if the clock was wrong. Older backups have none.
+                        format: int64
+                        type: integer
                       time:
                         format: date-time
                         type: string
@@ -492,6 +502,17 @@ spec:
                     - id
                     - time
                     type: object
+                  missing:
+                    description: |-
+                      Missing lists the IDs of backups that this status named and that have vanished from the repository, and MissingAt is
+                      when that was first found. Both stay until an admin accepts the loss.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  missingAt:
+                    format: date-time
+                    type: string
                   repository:
                     description: Repository is the same for all addons of a namespace.
                     properties:
@@ -509,17 +530,147 @@ spec:
                         description: Error describes the damage, or else why the last
                           check could not run.
                         type: string
+                      lostAt:
+                        description: |-
+                          LostAt is when the repository was found to be missing, or replaced by another at the same address. It stays until the
+                          repository returns or an admin accepts the loss.
+                        format: date-time
+                        type: string
+                      secretMissingAt:
+                        description: SecretMissingAt is when the repository's Secret,
+                          or the password in it, was found to be missing.
+                        format: date-time
+                        type: string
                     type: object
                   restoredFrom:
                     description: RestoredFrom is the ID of the last backup of another
                       origin that the addon was restored from.
                     type: string
+                  retainedDatabases:
+                    description: RetainedDatabases were replaced by a restore, and
+                      stay until an admin deletes them.
+                    items:
+                      description: RetainedDatabase is a replaced database that no
+                        backup is known to hold.
+                      properties:
+                        name:
+                          description: Name is the database's name on that service's
+                            server.
+                          type: string
+                        service:
+                          description: Service is named as in Backup.Data.
+                          type: string
+                        since:
+                          format: date-time
+                          type: string
+                      required:
+                      - name
+                      - service
+                      - since
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  shrunkAt:
+                    format: date-time
+                    type: string
+                  shrunkFrom:
+                    description: |-
+                      ShrunkFrom is an earlier backup that is more than twice as large as Last, and ShrunkAt the time of the first small one.
+                      A backup that is taken a week after that clears both.
+                    properties:
+                      addon:
+                        type: string
+                      addonUID:
+                        description: AddonUID distinguishes addons that had the same
+                          name.
+                        type: string
+                      bytes:
+                        description: Bytes is the size of the files and dumps, before
+                          compression and deduplication.
+                        format: int64
+                        type: integer
+                      candidate:
+                        description: Candidate is true in a list if a restore that
+                          names no backup could mean this one.
+                        type: boolean
+                      cause:
+                        description: BackupCause is why a backup was taken.
+                        enum:
+                        - Request
+                        - Schedule
+                        - Upgrade
+                        - Downgrade
+                        - Restore
+                        type: string
+                      data:
+                        description: Data lists the PVCs and databases in the backup,
+                          such as pvc/files and postgres/notes.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      extensions:
+                        description: Extensions lists the PostgreSQL extensions of
+                          its databases.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      foreign:
+                        description: Foreign is true if another installation took
+                          the backup.
+                        type: boolean
+                      id:
+                        type: string
+                      installation:
+                        description: Installation is the start of the UID of the namespace
+                          in which the backup was taken. Older backups have none.
+                        type: string
+                      leftOut:
+                        description: LeftOut lists what the addon used and the backup
+                          does not hold, such as redis/cache.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      live:
+                        description: Live is true if the addon was not stopped.
+                        type: boolean
+                      removed:
+                        description: Removed is true if that addon has been removed
+                          since.
+                        type: boolean
+                      revision:
+                        format: int64
+                        type: integer
+                      sequence:
+                        description: Sequence orders the backups of one addon even
+                          if the clock was wrong. Older backups have none.
+                        format: int64
+                        type: integer
+                      time:
+                        format: date-time
+                        type: string
+                      verifiedAt:
+                        description: VerifiedAt is when the backup last passed a trial
+                          restore in this installation.
+                        format: date-time
+                        type: string
+                      version:
+                        description: Version and Revision are the chart version and
+                          the revision that were deployed.
+                        type: string
+                    required:
+                    - addon
+                    - id
+                    - time
+                    type: object
                   task:
                     description: Task names the backup or restore that is in progress.
                     type: string
                   taskAction:
                     description: TaskAction and TaskPhase describe that task. TaskMessage
-                      is set only in the phase Blocked.
+                      is set only in the phases Blocked and Unhealthy.
                     enum:
                     - Backup
                     - Restore
@@ -528,6 +679,7 @@ spec:
                     - Check
                     - Verify
                     - Sync
+                    - Delete
                     type: string
                   taskMessage:
                     type: string
@@ -535,6 +687,52 @@ spec:
                     description: BackupPhase is the phase of a task. It is empty before
                       the first reconcile.
                     type: string
+                  trial:
+                    description: Trial is the last trial restore of the addon's last
+                      backup at that time.
+                    properties:
+                      backup:
+                        description: Backup is the ID of the backup.
+                        type: string
+                      error:
+                        description: Error is empty if the backup passed.
+                        type: string
+                      time:
+                        format: date-time
+                        type: string
+                    required:
+                    - backup
+                    - time
+                    type: object
+                  volumes:
+                    description: Volumes is the usage of the addon's PVCs at their
+                      last backup.
+                    items:
+                      description: VolumeUsage describes the file system of a PVC.
+                        With some storage classes, other volumes share it.
+                      properties:
+                        measuredAt:
+                          format: date-time
+                          type: string
+                        name:
+                          description: Name is the name of the PVC.
+                          type: string
+                        totalBytes:
+                          description: TotalBytes excludes the blocks that only root
+                            can use.
+                          format: int64
+                          type: integer
+                        usedBytes:
+                          format: int64
+                          type: integer
+                      required:
+                      - measuredAt
+                      - name
+                      - totalBytes
+                      - usedBytes
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                 type: object
               components:
                 description: Components are the applied Deployments.

@@ -59,6 +59,11 @@ spec:
           spec:
             description: BackupTaskSpec is the request of a task.
             properties:
+              accept:
+                description: |-
+                  Accept lets a restore in the phase Unhealthy finish, and delete the previous data. For a check, it accepts the loss of
+                  a repository or of backups, which is then no longer reported.
+                type: boolean
               action:
                 description: BackupAction is what a task does.
                 enum:
@@ -69,6 +74,7 @@ spec:
                 - Check
                 - Verify
                 - Sync
+                - Delete
                 type: string
               addon:
                 description: Addon is the name of the addon, which need not exist
@@ -100,6 +106,14 @@ spec:
                 type: string
               confirmed:
                 description: Confirmed lets a restore continue after the phase Planned.
+                type: boolean
+              database:
+                description: Database is the retained database to delete.
+                pattern: ^zae_replaced_[0-9a-f]{8}$
+                type: string
+              endJobs:
+                description: EndJobs lets a backup delete the addon's running Jobs
+                  instead of waiting for them. A restore always does.
                 type: boolean
               giveUp:
                 description: GiveUp ends a restore in the phase Blocked, and starts
@@ -234,6 +248,11 @@ spec:
                   revision:
                     format: int64
                     type: integer
+                  sequence:
+                    description: Sequence orders the backups of one addon even if
+                      the clock was wrong. Older backups have none.
+                    format: int64
+                    type: integer
                   time:
                     format: date-time
                     type: string
@@ -321,6 +340,11 @@ spec:
                     revision:
                       format: int64
                       type: integer
+                    sequence:
+                      description: Sequence orders the backups of one addon even if
+                        the clock was wrong. Older backups have none.
+                      format: int64
+                      type: integer
                     time:
                       format: date-time
                       type: string
@@ -345,6 +369,12 @@ spec:
                 type: integer
               error:
                 type: string
+              expired:
+                description: Expired lists the IDs of the backups that the task deletes.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               generation:
                 format: int64
                 type: integer
@@ -426,6 +456,11 @@ spec:
                           since.
                         type: boolean
                       revision:
+                        format: int64
+                        type: integer
+                      sequence:
+                        description: Sequence orders the backups of one addon even
+                          if the clock was wrong. Older backups have none.
                         format: int64
                         type: integer
                       time:
@@ -643,11 +678,22 @@ spec:
                     description: Aborted is true once the restore has failed, and
                       is returning to the previous state.
                     type: boolean
+                  accepted:
+                    description: Accepted is true once the restored addon has been
+                      healthy, or an admin has accepted it.
+                    type: boolean
                   failures:
                     description: Failures counts the failures of the current phase,
                       and LastError describes the last one.
                     format: int32
                     type: integer
+                  fits:
+                    description: Fits lists the PVCs that were measured to have room
+                      for the backup once their current files are deleted.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   lastError:
                     type: string
                   overwritten:
@@ -662,6 +708,17 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  recoverable:
+                    description: Recoverable lists the databases whose safety dump
+                      has loaded, and the PVCs that have room for their safety backup.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  started:
+                    description: Started is true once the addon may have run on the
+                      restored data.
+                    type: boolean
                   unsaved:
                     description: Unsaved and PartlySaved list the current data that
                       spec.allowUnsaved has applied to.
@@ -679,6 +736,34 @@ spec:
                   how long that request lasted.
                 format: date-time
                 type: string
+              volumes:
+                description: Volumes is the usage of the PVCs that the task saved.
+                items:
+                  description: VolumeUsage describes the file system of a PVC. With
+                    some storage classes, other volumes share it.
+                  properties:
+                    measuredAt:
+                      format: date-time
+                      type: string
+                    name:
+                      description: Name is the name of the PVC.
+                      type: string
+                    totalBytes:
+                      description: TotalBytes excludes the blocks that only root can
+                        use.
+                      format: int64
+                      type: integer
+                    usedBytes:
+                      format: int64
+                      type: integer
+                  required:
+                  - measuredAt
+                  - name
+                  - totalBytes
+                  - usedBytes
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               warnings:
                 items:
                   type: string

@@ -17,6 +17,8 @@ type AddonBackupRequest struct {
 	Addon string `json:"addon"`
 	// Keeps the addon running, so its files and rows may not agree.
 	Live bool `json:"live,omitempty"`
+	// Deletes the addon's running Jobs instead of waiting for them.
+	EndJobs bool `json:"endJobs,omitempty"`
 }
 
 // AddonSelector is the body of POST /api/portal/addon-backups/list and skip.
@@ -59,6 +61,17 @@ type VerifyBackupRequest struct {
 type CheckRepositoryRequest struct {
 	// The share of the data to read, from 1 to 100. The default is 100.
 	ReadPercent int32 `json:"readPercent,omitempty"`
+	// Stops reporting a repository or backups that have vanished.
+	AcceptLoss bool `json:"acceptLoss,omitempty"`
+}
+
+// DeleteBackupRequest is the body of POST /api/portal/addon-backups/delete. It names either a backup or a database.
+type DeleteBackupRequest struct {
+	Addon string `json:"addon"`
+	// The ID of a backup.
+	Backup string `json:"backup,omitempty"`
+	// The name of a database that a restore has retained.
+	Database string `json:"database,omitempty"`
 }
 
 // BackupTask is a backup, a restore or another task that the operator carries out.
