@@ -35,6 +35,24 @@ type Application struct {
 	Callback    string // for OpenID Connect, if any
 }
 
+// Repository returns the image without its tag and digest.
+func (a Application) Repository() string {
+	name, _, _ := strings.Cut(a.Image, "@")
+	if colon := strings.LastIndex(name, ":"); colon > strings.LastIndex(name, "/") {
+		return name[:colon]
+	}
+	return name
+}
+
+// Tag returns the image's tag, followed by its digest if it has one.
+func (a Application) Tag() string {
+	rest, tagged := strings.CutPrefix(strings.TrimPrefix(a.Image, a.Repository()), ":")
+	if tagged {
+		return rest
+	}
+	return "latest" + rest
+}
+
 // Files returns the files of a chart that runs the application, sorted by name.
 func (a Application) Files() ([]File, error) {
 	return expand("application", func(text string) (string, error) {
@@ -48,7 +66,7 @@ func (a Application) Files() ([]File, error) {
 	})
 }
 
-// expand fills in each file of an embedded chart, and omits those that come out empty.
+// expand fills in each file of an embedded chart.
 func expand(dir string, fill func(string) (string, error)) ([]File, error) {
 	root, err := fs.Sub(charts, dir)
 	if err != nil {
@@ -64,9 +82,7 @@ func expand(dir string, fill func(string) (string, error)) ([]File, error) {
 			return err
 		}
 		filled, err := fill(string(text))
-		if filled != "" {
-			out = append(out, File{file, filled})
-		}
+		out = append(out, File{file, filled})
 		return err
 	})
 	return out, err

@@ -172,3 +172,17 @@ func TestFiles_Deterministic(t *testing.T) {
 		t.Errorf("differs, %v", err)
 	}
 }
+
+func TestApplication_SplitsTheImage(t *testing.T) {
+	for image, want := range map[string]string{
+		"notes":                       "notes latest",
+		"host:5000/notes":             "host:5000/notes latest",
+		"host:5000/notes:1.2":         "host:5000/notes 1.2",
+		"notes@sha256:0a":             "notes latest@sha256:0a",
+		"host:5000/notes:1@sha256:0a": "host:5000/notes 1@sha256:0a",
+	} {
+		if app := (scaffold.Application{Image: image}); app.Repository()+" "+app.Tag() != want {
+			t.Errorf("%s: got %s %s, want %s", image, app.Repository(), app.Tag(), want)
+		}
+	}
+}

@@ -4,7 +4,7 @@ description: What the addon does, in one sentence
 type: application
 # The chart version. Increase it with every change.
 version: 0.1.0
-# The application version, used as the image tag.
+# The application version. Change it together with image.tag in values.yaml.
 appVersion: "0.1.0"
 annotations:
   zaentrum.io/addon: "true"

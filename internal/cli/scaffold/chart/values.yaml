@@ -3,3 +3,7 @@
 logLevel: info
 upstream:
   url: https://api.example.org
+memory: 128Mi
+image:
+  repository: "ghcr.io/example/@NAME@"
+  tag: "0.1.0"

@@ -19,7 +19,7 @@ spec:
       [[- end ]]
       containers:
         - name: app
-          image: "[[ .Image ]]"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           [[- if or .Postgres .Callback ]]
           envFrom:
             - secretRef: {name: "[[ .Name ]]-env"}
@@ -31,7 +31,7 @@ spec:
             periodSeconds: 5
           resources:
             requests: {cpu: 20m, memory: 64Mi}
-            limits: {memory: 1Gi}
+            limits: {memory: {{ quote .Values.memory }} }
           [[- if or .Data .Callback ]]
           volumeMounts:
             [[- if .Callback ]]
@@ -56,7 +56,7 @@ metadata: {name: "[[ .Name ]]-data"} # renaming it deletes the data
 spec:
   accessModes: [ReadWriteOnce]
   resources:
-    requests: {storage: 10Gi}
+    requests: {storage: {{ quote .Values.storage.size }} }
 [[- end ]]
 [[- if or .Postgres .Callback ]]
 ---

@@ -27,7 +27,7 @@ spec:
       containers:
         - name: primary
           # The image must run as a numeric, non-root user.
-          image: "ghcr.io/example/@NAME@:{{ .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           ports:
             - name: http
               containerPort: 8080
@@ -62,7 +62,7 @@ spec:
               cpu: 20m
               memory: 32Mi
             limits:
-              memory: 128Mi
+              memory: {{ .Values.memory | quote }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
