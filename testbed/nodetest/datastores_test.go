@@ -51,7 +51,7 @@ func newDatastoreNode(t *testing.T) *harness {
 		}
 	}
 	push(images.Image{}.WithFile("/operator", operatorPath))("opstree/redis-operator:test")
-	push(images.WithPrograms(h.ctx, os.Stderr, server, cli))("opstree/redis:v7.0.15", "opstree/redis:v7.2.11")
+	push(images.WithPrograms(h.ctx, os.Stderr, server, cli))("opstree/redis:v7.2.16", "opstree/redis:v7.2.17")
 	curl, err := exec.LookPath("curl")
 	h.must(err)
 	push(images.WithPrograms(h.ctx, os.Stderr, curl))("curl:1")
@@ -119,7 +119,7 @@ spec:
           command: [sh, -c, 'mkdir -p /www/.well-known && echo "$MANIFEST" > /www/.well-known/zaentrum-capability.json && exec httpd -f -p 8080 -h /www']
           volumeMounts: [{name: www, mountPath: /www}]
         - name: redis
-          image: REGISTRY/opstree/redis:v7.0.15
+          image: REGISTRY/opstree/redis:v7.2.16
           envFrom: [{secretRef: {name: client}}]
           command: [sleep, "3600"]
 `
@@ -131,7 +131,7 @@ metadata: {name: reader}
 spec:
   containers:
     - {name: http, image: "REGISTRY/curl:1", command: [sleep, "3600"]}
-    - {name: redis, image: "REGISTRY/opstree/redis:v7.0.15", command: [sleep, "3600"]}
+    - {name: redis, image: "REGISTRY/opstree/redis:v7.2.16", command: [sleep, "3600"]}
 `
 
 // published returns a key of the connection Secret of a service, given as NAME-KIND.
@@ -230,16 +230,16 @@ func (h *harness) bindAndHandOverWithoutRestart() {
 func (h *harness) changeRedisStorageAndVersion() {
 	h.run(1, "service update redis/cache --storage 5Gi --yes --wait", "cannot grow to 5Gi")
 	h.run(1, "service update redis/cache --storage-class block --yes --wait", "cannot change from storage class")
-	h.run(0, "service update redis/cache --version 7.2.99 --yes", "changes from 7.0.15 to 7.2.99")
+	h.run(0, "service update redis/cache --version 7.2.99 --yes", "changes from 7.2.16 to 7.2.99")
 	h.eventually("the status names the missing image", func() bool {
 		return strings.Contains(h.get("redisinstances/cache", ".status.message"), "ImagePullBackOff: image quay.io/opstree/redis:v7.2.99")
 	})
-	h.run(0, "service update redis/cache --version 7.2.11 --yes --wait")
-	if image := h.get("pod/cache-redis-0", ".spec.containers[0].image"); !strings.HasSuffix(image, ":v7.2.11") {
+	h.run(0, "service update redis/cache --version 7.2.17 --yes --wait")
+	if image := h.get("pod/cache-redis-0", ".spec.containers[0].image"); !strings.HasSuffix(image, ":v7.2.17") {
 		h.Errorf("the service is Ready, but the pod runs %s", image)
 	}
 	h.wantRedis("cache", "get note", "precious")
-	h.run(1, "service update redis/cache --version 7.0.15 --yes", "cannot read the data of version 7.2.11")
+	h.run(1, "service update redis/cache --version 7.0.15 --yes", "cannot read the data of version 7.2.17")
 }
 
 // rotateRedisPassword returns the new password.

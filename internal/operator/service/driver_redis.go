@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	redisImage     = "quay.io/opstree/redis:v7.0.15"
+	redisImage     = "quay.io/opstree/redis:v7.2.16"
 	redisImagePath = "kubernetesConfig.image"
 )
 

@@ -26,8 +26,8 @@ capabilities:
     release: {name: cnpg, namespace: cnpg-system}
     chart:
       repo: https://cloudnative-pg.github.io/charts
-      version: 0.29.0
-      digest: sha256:668e065ff53508d58238788fd35b355a925060843629a951df0e6a9362e6d32f
+      version: 0.29.2
+      digest: sha256:9df3f074ecaa8af10277ad155899470618ea9a565d7c7c48187bdc7887655960
     initialValues: # OpenShift assigns the user; elsewhere, the image's applies
       containerSecurityContext: {runAsUser: null, runAsGroup: null}
     identity:
