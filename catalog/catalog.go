@@ -8,3 +8,6 @@ import "embed"
 //
 //go:embed */Chart.yaml */README.md */values.* */templates/*
 var Charts embed.FS
+
+// PinnedOn is the date on which the pinned images were last compared with their newest releases.
+const PinnedOn = "2026-12-29"

@@ -2,6 +2,8 @@ package catalog_test
 
 import (
 	"context"
+	"fmt"
+	"strings"
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -24,37 +26,83 @@ func generate(_ context.Context, wanted []inputs.Input) (map[string]string, erro
 	return generated, nil
 }
 
-func TestCharts_NeedIsolationAndNoInput(t *testing.T) {
+func newEngine(t *testing.T) (*engine.Engine, *chart.Fetcher) {
+	t.Helper()
 	fetcher, err := chart.NewFetcher(chart.FetcherOptions{Builtin: catalog.Charts})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = fetcher.Close() }()
+	t.Cleanup(func() { _ = fetcher.Close() })
 	pool, err := worker.NewPool(worker.Options{Limits: workertest.GenerousLimits()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = pool.Close() }()
+	t.Cleanup(func() { _ = pool.Close() })
+	return &engine.Engine{Fetch: fetcher, Worker: pool}, fetcher
+}
+
+var isolated = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, OIDCCallbacks: []string{"/callback"}}
+
+func request(name, version string, route *v1alpha1.Route) engine.Request {
 	platform := values.DefaultPlatform()
 	platform.Spec.ImagePullSecrets = []string{"mirror", "on"}
+	return engine.Request{
+		Name: name, Namespace: "zaentrum", Platform: platform, Route: route, Apps: values.ExampleApps("", "zaentrum"),
+		Chart: v1alpha1.ChartSource{Ref: chart.BuiltinRepository + "/" + name, Version: version},
+		From:  []values.From{{TargetPath: "database.url", Text: "postgres://db/app"}}, Generated: generate,
+	}
+}
+
+func TestCharts_NeedIsolationAndNoInput(t *testing.T) {
+	e, fetcher := newEngine(t)
 	for _, m := range fetcher.ListBuiltin() {
 		for key, value := range m.Annotations {
 			if value == "" {
 				t.Errorf("%s lacks the annotation %s", m.Name, key)
 			}
 		}
-		isolated := &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, OIDCCallbacks: []string{"/callback"}}
 		for _, route := range []*v1alpha1.Route{nil, {Mode: v1alpha1.RouteShared}, isolated} {
-			got, err := (&engine.Engine{Fetch: fetcher, Worker: pool}).Check(t.Context(), engine.Request{
-				Name: m.Name, Namespace: "zaentrum", Platform: platform, Route: route, Apps: values.ExampleApps("", "zaentrum"),
-				Chart: v1alpha1.ChartSource{Ref: chart.BuiltinRepository + "/" + m.Name, Version: m.Version},
-				From:  []values.From{{TargetPath: "database.url", Text: "postgres://db/app"}}, Generated: generate,
-			})
+			got, err := e.Check(t.Context(), request(m.Name, m.Version, route))
 			if err != nil {
 				t.Fatalf("%s: %v", m.Name, err)
 			}
 			if got.Blocked() == route.Isolated() {
 				t.Errorf("%s with the route %v: blocked is %t: %v %v", m.Name, route, got.Blocked(), got.ValuesErrors, got.Findings)
+			}
+		}
+	}
+}
+
+func TestCharts_HaveInputsForImageAndLimits(t *testing.T) {
+	e, fetcher := newEngine(t)
+	for _, m := range fetcher.ListBuiltin() {
+		render := func(spec map[string]any) string {
+			r := request(m.Name, m.Version, isolated)
+			r.Spec = spec
+			got, err := e.Check(t.Context(), r)
+			if err != nil || got.Blocked() {
+				t.Fatalf("%s with %v: %v %+v", m.Name, spec, err, got)
+			}
+			var trees []any
+			for _, o := range got.Objects {
+				trees = append(trees, o.Tree)
+			}
+			return fmt.Sprint(trees)
+		}
+		_, rest, _ := strings.Cut(render(nil), " image:")
+		if image, _, _ := strings.Cut(rest, " "); !strings.Contains(image, m.AppVersion) {
+			t.Errorf("%s has the appVersion %s, but runs %s", m.Name, m.AppVersion, image)
+		}
+		objects := render(map[string]any{
+			"image": map[string]any{"repository": "mirror:5000/app", "tag": "99"}, "memory": "7Gi", "storage": map[string]any{"size": "77Gi"},
+		})
+		want := []string{"image:mirror:5000/app:99", "memory:7Gi"}
+		if strings.Contains(objects, "kind:PersistentVolumeClaim") {
+			want = append(want, "storage:77Gi")
+		}
+		for _, field := range want {
+			if !strings.Contains(objects, field) {
+				t.Errorf("%s does not render %s", m.Name, field)
 			}
 		}
 	}

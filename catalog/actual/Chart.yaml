@@ -1,7 +1,7 @@
 apiVersion: v2
 name: actual
 description: Budgets for your household
-version: 1.0.0
+version: 1.1.0
 appVersion: "26.9.0"
 home: https://actualbudget.org
 annotations:
@@ -16,3 +16,4 @@ annotations:
   zaentrum.io/roles: zaentrum-admin # its first user becomes its admin
   zaentrum.io/oidc-callbacks: /openid/callback
   zaentrum.io/public-paths: /manifest.webmanifest # browsers request it without cookies
+  zaentrum.io/redirect-fetches: "true" # after a 401, it would stop syncing without a notice

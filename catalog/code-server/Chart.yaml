@@ -1,8 +1,8 @@
 apiVersion: v2
 name: code-server
 description: VS Code in the browser
-version: 1.0.0
-appVersion: "4.114.0"
+version: 1.1.0
+appVersion: "4.146.0"
 home: https://github.com/coder/code-server
 annotations:
   zaentrum.io/addon: "true"

@@ -1,8 +1,8 @@
 apiVersion: v2
 name: gitea
 description: Git repositories, issues and code review
-version: 1.0.0
-appVersion: "1.25.5"
+version: 2.0.0
+appVersion: "28.4.0"
 home: https://about.gitea.com
 annotations:
   zaentrum.io/addon: "true"

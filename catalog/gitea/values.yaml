@@ -1,3 +1,7 @@
 storage:
   size: 10Gi
 memory: 1Gi
+anonymousAccess: false
+image:
+  repository: docker.io/gitea/gitea
+  tag: "28.4.0-rootless"

@@ -1,7 +1,7 @@
 apiVersion: v2
 name: jupyterlab
 description: Python notebooks
-version: 1.0.0
+version: 1.1.0
 appVersion: "4.6.4"
 home: https://jupyter.org
 annotations:

@@ -1,7 +1,7 @@
 apiVersion: v2
 name: node-red
 description: Automation with flows that you draw
-version: 1.0.0
+version: 1.1.0
 appVersion: "5.0.7"
 home: https://nodered.org
 annotations:

@@ -2,9 +2,9 @@ apiVersion: v2
 name: webdav
 description: A shared folder over WebDAV
 type: application
-version: 1.0.0
-appVersion: "1.73.3"
-home: https://rclone.org/commands/rclone_serve_webdav/
+version: 2.0.0
+appVersion: "2.4.72"
+home: https://httpd.apache.org/docs/2.4/mod/mod_dav.html
 annotations:
   zaentrum.io/addon: "true"
   zaentrum.io/primary: webdav

@@ -20,7 +20,10 @@ func Miniflux(ctx context.Context, progress io.Writer) (image Image, version str
 	if err != nil {
 		return image, "", err
 	}
-	image.Config = v1.Config{User: "65534", Env: []string{"LISTEN_ADDR=0.0.0.0:8080"}, Cmd: []string{"/usr/bin/miniflux"}}
+	if image, err = Busybox(ctx, progress); err != nil {
+		return image, "", err
+	}
+	image.Config = v1.Config{User: "65534", Env: []string{"PATH=/usr/bin:/bin", "LISTEN_ADDR=0.0.0.0:8080"}, Cmd: []string{"/usr/bin/miniflux"}}
 	image, err = image.WithFile("/usr/bin/miniflux", binary)
 	return image, version, err
 }

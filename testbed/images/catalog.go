@@ -19,7 +19,7 @@ import (
 
 // The images in this file stand in for the published ones that the built-in charts name. Each has the real program, and the
 // user, entry point, environment and paths of its project's Dockerfile. The entry point scripts only start the program.
-// Each function also returns the image's tag.
+// Each function also returns the program's version, which can be older than the chart's.
 
 // NodeRED follows .docker/Dockerfile.alpine in node-red/node-red-docker.
 func NodeRED(ctx context.Context, progress io.Writer) (Image, string, error) {
@@ -65,10 +65,10 @@ func JupyterLab(ctx context.Context, progress io.Writer) (Image, string, error) 
 		User: "1000", WorkingDir: "/home/jovyan", Env: []string{"HOME=/home/jovyan", "JUPYTER_PORT=8888"},
 		Entrypoint: []string{"start.sh"}, Cmd: []string{"start-notebook.py"},
 	})
-	return image, "lab-" + version, err
+	return image, version, err
 }
 
-// Radicale follows the Dockerfile in Kozea/Radicale. It has Debian's release, which is older than its tag.
+// Radicale follows the Dockerfile in Kozea/Radicale. It has Debian's release, which lacks one of the chart's options.
 func Radicale(ctx context.Context, progress io.Writer) (Image, string, error) {
 	python, err := condaPrefix(ctx, progress, "python", "3.11")
 	if err != nil {
@@ -82,12 +82,12 @@ func Radicale(ctx context.Context, progress io.Writer) (Image, string, error) {
 	image, err := application(ctx, progress, []string{python, app, "/usr/share/zoneinfo"}, map[string]string{
 		"/etc/passwd":       "radicale:x:1000:1000::/var/lib/radicale:/bin/false\n",
 		"/app/bin/python":   launcher("env PYTHONPATH=" + app + "/usr/lib/python3/dist-packages python"),
-		"/app/bin/radicale": "from radicale.__main__ import run\nrun()\n",
+		"/app/bin/radicale": "import sys, radicale.__main__\nsys.argv.remove('--web-prefer-browser-login')\nradicale.__main__.run()\n",
 	}, v1.Config{
 		User: "radicale", WorkingDir: "/app",
 		Entrypoint: []string{"/app/bin/python", "/app/bin/radicale"}, Cmd: []string{"--hosts", "0.0.0.0:5232,[::]:5232"},
 	})
-	return image, "3.7.8", err
+	return image, "3.1.8", err
 }
 
 // Gitea follows Dockerfile.rootless in go-gitea/gitea.
@@ -108,7 +108,7 @@ func Gitea(ctx context.Context, progress io.Writer) (Image, string, error) {
 			"TMPDIR=/tmp/gitea",
 		},
 	})
-	return image, giteaVersion + "-rootless", err
+	return image, giteaVersion, err
 }
 
 // Actual follows the sync server's Dockerfile in actualbudget/actual, which creates the user 1001 but does not select it.

@@ -68,6 +68,8 @@ type layer struct {
 	copies map[string]string // from files on the host
 	texts  map[string]string
 	links  map[string]string
+	// libraryPath is a directory with libraries that are not installed on the host.
+	libraryPath string
 }
 
 func (l layer) archive() ([]byte, error) {

@@ -86,7 +86,9 @@ func postgresLayer(ctx context.Context, prefix string) ([]byte, error) {
 
 // archiveWithLibraries adds this machine's shared libraries that the programs need.
 func (l layer) archiveWithLibraries(ctx context.Context, programs ...string) ([]byte, error) {
-	libraries, err := exec.CommandContext(ctx, "ldd", programs...).Output()
+	ldd := exec.CommandContext(ctx, "ldd", programs...)
+	ldd.Env = append(os.Environ(), "LD_LIBRARY_PATH="+l.libraryPath)
+	libraries, err := ldd.Output()
 	if len(libraries) == 0 { // it also fails if one of the programs is a script
 		return nil, fmt.Errorf("ldd: %w", err)
 	}

@@ -49,12 +49,16 @@ func TestMiniflux_InBrowser(t *testing.T) {
 	apps, err := h.PushApplications(h.ctx)
 	h.must(err)
 	// The next release has the same program under another tag, so the upgrade replaces the pod.
-	image, version, err := images.Miniflux(h.ctx, nil)
+	pin, err := images.ReadPin("miniflux")
 	h.must(err)
-	_, err = h.PushImage(h.ctx, "miniflux/miniflux:"+version+"-next", image)
+	image, _, err := images.Miniflux(h.ctx, nil)
 	h.must(err)
-	_, err = h.PushApplication(h.ctx, "miniflux", "version: 1.0.0", "version: 1.0.1", version, version+"-next")
+	_, err = h.PushImage(h.ctx, pin.Name()+"-next", image)
 	h.must(err)
+	for version, tag := range map[string]string{"9.0.0": pin.Tag, "9.0.1": pin.Tag + "-next"} {
+		_, err = h.PushApplication(h.ctx, "miniflux", "version: "+pin.ChartVersion, "version: "+version, pin.Tag, tag)
+		h.must(err)
+	}
 	h.install(slices.Concat(services, apps)...)
 	h.apply(feedServer)
 	h.kubectl("label", "namespace", h.Namespace, "pod-security.kubernetes.io/enforce=restricted")
@@ -166,7 +170,7 @@ func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {
 	}
 	want(http.StatusNotFound, "", "PROPFIND", "/.zae-restore-1/", auth, token, "Depth", "1")
 	want(http.StatusMultiStatus, ".other", "PROPFIND", "/.other/", auth, token, "Depth", "1")
-	want(http.StatusMultiStatus, "100%.txt", "PROPFIND", "/my%20notes/", auth, token, "Depth", "1")
+	want(http.StatusMultiStatus, "100%25.txt", "PROPFIND", "/my%20notes/", auth, token, "Depth", "1")
 	want(http.StatusOK, content, http.MethodGet, "/my%20notes/100%25.txt", auth, token)
 
 	// As the chart's README describes for people without an account.

@@ -129,20 +129,23 @@ func TestAutoUpdate_WebDAV(t *testing.T) {
 	h := newNode(t)
 	apps, err := h.PushApplications(h.ctx)
 	h.must(err)
-	rclone, version, err := images.Rclone(h.ctx, nil)
+	pin, err := images.ReadPin("webdav")
+	h.must(err)
+	httpd, _, err := images.HTTPD(h.ctx, nil)
 	h.must(err)
 	miniflux, _, err := images.Miniflux(h.ctx, nil) // it exits without a database
 	h.must(err)
 	miniflux.Config.Entrypoint = miniflux.Config.Cmd // the chart passes arguments
-	_, err = h.PushImage(h.ctx, "rclone/rclone:"+version+"-next", rclone)
+	_, err = h.PushImage(h.ctx, pin.Name()+"-next", httpd)
 	h.must(err)
-	_, err = h.PushImage(h.ctx, "rclone/rclone:"+version+"-broken", miniflux)
+	_, err = h.PushImage(h.ctx, pin.Name()+"-broken", miniflux)
 	h.must(err)
 	publish := func(chartVersion, tag string, edits ...string) {
 		t.Helper()
-		_, err := h.PushApplication(h.ctx, "webdav", append(edits, "version: 1.0.0", "version: "+chartVersion, version, version+tag)...)
+		_, err := h.PushApplication(h.ctx, "webdav", append(edits, "version: "+pin.ChartVersion, "version: "+chartVersion, pin.Tag, pin.Tag+tag)...)
 		h.must(err)
 	}
+	publish("9.0.0", "")
 	h.install(append(apps, "--set", "catalog.updateInterval=2s")...)
 	h.run(0, "addon add webdav --yes --wait")
 	const content = "written before the updates"
@@ -158,16 +161,16 @@ func TestAutoUpdate_WebDAV(t *testing.T) {
 		})
 	}
 
-	publish("1.0.1", "-next")
-	publish("1.1.0", "-next", "mountPath: /data", "mountPath: /srv")
-	h.run(0, "addon auto-update webdav --range ^1 --health-timeout 1h")
-	h.waitOutcome("webdav", "1.0.1", "Installed")
+	publish("9.0.1", "-next")
+	publish("9.1.0", "-next", "mountPath: /data", "mountPath: /srv")
+	h.run(0, "addon auto-update webdav --range ^9 --health-timeout 1h")
+	h.waitOutcome("webdav", "9.0.1", "Installed")
 	wantFile()
-	t.Log(h.run(0, "addon outdated", "webdav 1.0.1 1.1.0 waiting for review: it is not known to be harmless", "/data", "/srv"))
+	t.Log(h.run(0, "addon outdated", "webdav 9.0.1 9.1.0 waiting for review: it is not known to be harmless", "/data", "/srv"))
 
 	// The Deployment uses Recreate, so this is an outage. It must end long before the timeout.
-	publish("1.0.2", "-broken")
-	h.waitOutcome("webdav", "1.0.2", "RolledBack")
+	publish("9.0.2", "-broken")
+	h.waitOutcome("webdav", "9.0.2", "RolledBack")
 	wantFile()
 	t.Log(h.run(0, "addon events webdav", "it was rolled back because it kept crashing"))
 }

@@ -25,9 +25,8 @@ import (
 // catalogApp describes how to use the application of a built-in chart.
 type catalogApp struct {
 	name string
-	// repository and image are set for the slow tier. The other images are on every node.
-	repository string
-	image      func(context.Context, io.Writer) (images.Image, string, error)
+	// slow is set unless the image is on every node.
+	slow       bool
 	adminsOnly bool
 	// client returns the program that web/e2e/clients.test.ts runs with a password, if any. It is for the slow tier.
 	client func(context.Context, io.Writer) (string, error)
@@ -49,7 +48,7 @@ var catalogApps = []catalogApp{
 		},
 	},
 	{
-		name: "gitea", repository: "gitea/gitea", image: images.Gitea, read: "/auditor/notes/raw/branch/main/README.md", adminPath: "/-/admin",
+		name: "gitea", slow: true, read: "/auditor/notes/raw/branch/main/README.md", adminPath: "/-/admin",
 		client: func(context.Context, io.Writer) (string, error) { return exec.LookPath("git") },
 		login:  func(v *appVisit) { v.do(http.MethodGet, "/user/oauth2/zae", "") },
 		save: func(v *appVisit, text string) {
@@ -64,7 +63,7 @@ var catalogApps = []catalogApp{
 		},
 	},
 	{
-		name: "actual", repository: "actualbudget/actual-server", image: images.Actual, adminsOnly: true, read: "/sync/download-user-file",
+		name: "actual", slow: true, adminsOnly: true, read: "/sync/download-user-file",
 		client: func(context.Context, io.Writer) (string, error) { return "", nil },
 		login: func(v *appVisit) {
 			var started struct{ Data struct{ ReturnURL string } }
@@ -81,7 +80,7 @@ var catalogApps = []catalogApp{
 		save: func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) },
 	},
 	{
-		name: "radicale", repository: "kozea/radicale", image: images.Radicale, client: images.VdirsyncerProgram, read: "/admin/tasks/a.ics",
+		name: "radicale", slow: true, client: images.VdirsyncerProgram, read: "/admin/tasks/a.ics",
 		save: func(v *appVisit, text string) {
 			v.do("MKCALENDAR", "/admin/tasks/", "")
 			v.do(http.MethodPut, "/admin/tasks/a.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:a\nSUMMARY:"+text+"\nEND:VTODO\nEND:VCALENDAR\n")
@@ -93,19 +92,19 @@ var catalogApps = []catalogApp{
 		},
 	},
 	{
-		name: "node-red", repository: "nodered/node-red", image: images.NodeRED, adminsOnly: true, read: "/flows",
+		name: "node-red", slow: true, adminsOnly: true, read: "/flows",
 		save: func(v *appVisit, text string) {
 			v.do(http.MethodPost, "/flows", `[{"id": "a", "type": "tab", "label": "`+text+`"}]`)
 		},
 	},
 	{
-		name: "code-server", repository: "codercom/code-server", image: images.CodeServer, adminsOnly: true,
+		name: "code-server", slow: true, adminsOnly: true,
 		read: "/vscode-remote-resource?path=/home/coder/note.txt",
 		// The editor saves through a protocol of its own, so this writes the file as its terminal would.
 		save: func(v *appVisit, text string) { v.exec("deploy/code-server", "echo "+text+" > ~/note.txt") },
 	},
 	{
-		name: "jupyterlab", repository: "jupyter/base-notebook", image: images.JupyterLab, adminsOnly: true, read: "/api/contents/note.txt",
+		name: "jupyterlab", slow: true, adminsOnly: true, read: "/api/contents/note.txt",
 		save: func(v *appVisit, text string) {
 			file := `{"type": "file", "format": "text", "content": "` + text + `"}`
 			v.do(http.MethodPut, "/api/contents/note.txt", file, "X-XSRFToken", v.cookie("_xsrf"))
@@ -147,7 +146,7 @@ func TestCatalog_KeepsDataThroughRestore(t *testing.T) {
 
 // chart returns the argument of zae addon add. The node's registry also has the charts whose images are on every node.
 func (app catalogApp) chart() string {
-	if app.image == nil {
+	if !app.slow {
 		return "builtin/" + app.name
 	}
 	return app.name
@@ -160,12 +159,11 @@ func (app catalogApp) check(h *harness, chart string) {
 	if !browses {
 		h.Parallel()
 	}
-	if app.image != nil {
+	if app.slow {
 		tier.Slow(h.T)
-		image, tag, err := app.image(h.ctx, os.Stderr)
+		version, err := h.PushBuiltinImage(h.ctx, app.name)
 		h.must(err)
-		_, err = h.PushImage(h.ctx, app.repository+":"+tag, image)
-		h.must(err)
+		h.Log("the image has version", version)
 	}
 	h.Cleanup(func() {
 		if h.Failed() {

@@ -14,7 +14,6 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed"
-	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/server"
 	"zaentrum.io/zae/testbed/oidcprovider"
 )
@@ -106,9 +105,7 @@ func (u *tutorial) shell(script string, want ...string) string {
 // CA and size.
 func (h *harness) tutorialValues() string {
 	h.Helper()
-	image, version, err := images.Miniflux(h.ctx, nil)
-	h.must(err)
-	_, err = h.PushImage(h.ctx, "miniflux/miniflux:"+version, image)
+	_, err := h.PushBuiltinImage(h.ctx, "miniflux")
 	h.must(err)
 	services, err := h.PushCloudNativePG(h.ctx)
 	h.must(err)

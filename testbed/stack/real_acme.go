@@ -24,11 +24,7 @@ func (r *Real) PushTutorial(ctx context.Context) (valuesFile, provider string, e
 	if _, err := r.PushApplications(ctx); err != nil {
 		return "", "", err
 	}
-	gitea, tag, err := images.Gitea(ctx, r.options.Progress)
-	if err == nil {
-		_, err = r.PushImage(ctx, "gitea/gitea:"+tag, gitea)
-	}
-	if err != nil {
+	if _, err := r.PushBuiltinImage(ctx, "gitea"); err != nil {
 		return "", "", err
 	}
 	if provider, err = r.PushDex(ctx); err != nil {

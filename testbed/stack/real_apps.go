@@ -3,7 +3,6 @@ package stack
 import (
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,33 +11,34 @@ import (
 	"zaentrum.io/zae/testbed/images"
 )
 
-// applications are the built-in charts that many tests use, with the repository and the content of each one's image.
-var applications = []struct {
-	chart, repository string
-	build             func(context.Context, io.Writer) (images.Image, string, error)
-}{
-	{"miniflux", "miniflux/miniflux", images.Miniflux},
-	{"webdav", "rclone/rclone", images.Rclone},
+// PushBuiltinImage pushes the stand-in for a built-in chart's image under the name that the chart pins, and returns the
+// version of the program in it.
+func (r *Real) PushBuiltinImage(ctx context.Context, chart string) (version string, err error) {
+	pin, err := images.ReadPin(chart)
+	if err != nil {
+		return "", err
+	}
+	image, version, err := images.Builtin[chart](ctx, r.options.Progress)
+	if err == nil {
+		_, err = r.PushImage(ctx, pin.Name(), image)
+	}
+	return version, err
 }
 
-// PushApplications pushes those charts unchanged, and their images under the upstream names, to the
+// PushApplications pushes the charts of Miniflux and WebDAV unchanged, and their images under the upstream names, to the
 // node's registry. It returns the arguments of zae install that offer them in the catalog and serve isolated addons.
 // Only one installation on a node can use these.
 func (r *Real) PushApplications(ctx context.Context) (installArgs []string, err error) {
 	values := []string{"apps.domain=" + r.Node.AppsDomain()}
-	for i, app := range applications {
-		image, version, err := app.build(ctx, r.options.Progress)
+	for i, chart := range []string{"miniflux", "webdav"} {
+		if _, err := r.PushBuiltinImage(ctx, chart); err != nil {
+			return nil, err
+		}
+		ref, err := r.PushApplication(ctx, chart)
 		if err != nil {
 			return nil, err
 		}
-		if _, err := r.PushImage(ctx, app.repository+":"+version, image); err != nil {
-			return nil, err
-		}
-		ref, err := r.PushApplication(ctx, app.chart)
-		if err != nil {
-			return nil, err
-		}
-		values = append(values, fmt.Sprintf("catalog.sources[%d].name=%s,catalog.sources[%[1]d].url=%[3]s", i, app.chart, ref))
+		values = append(values, fmt.Sprintf("catalog.sources[%d].name=%s,catalog.sources[%[1]d].url=%[3]s", i, chart, ref))
 	}
 	return []string{"--set", strings.Join(values, ",")}, nil
 }

@@ -18,7 +18,7 @@ spec:
       securityContext: {runAsUser: 1001, runAsGroup: 1001, fsGroup: 1001, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: actual
-          image: "docker.io/actualbudget/actual-server:{{ .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           env:
             - {name: ACTUAL_LOGIN_METHOD, value: openid}
             - {name: ACTUAL_ALLOWED_LOGIN_METHODS, value: openid}

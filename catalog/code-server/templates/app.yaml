@@ -17,7 +17,7 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: code-server
-          image: "docker.io/codercom/code-server:{{ .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           args: [--auth=none, --disable-telemetry, --disable-update-check]
           env:
             - {name: HOME, value: /home/coder}

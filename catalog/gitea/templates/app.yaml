@@ -15,7 +15,7 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: gitea
-          image: "docker.io/gitea/gitea:{{ .Chart.AppVersion }}-rootless"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           args: [sh, -e, /zae/start.sh]
           env:
             - {name: SSL_CERT_DIR, value: "/etc/ssl/certs:/zae"}

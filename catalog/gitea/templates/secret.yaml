@@ -32,8 +32,6 @@ stringData:
     DB_TYPE = sqlite3
     [session]
     PROVIDER = db
-    [cron.update_checker]
-    ENABLED = false
     [security]
     INSTALL_LOCK = true
     SECRET_KEY = {{ .Values.secretKey }}
@@ -42,10 +40,13 @@ stringData:
     ; A lookup by name would also find an organization, or the jo that Gitea makes of jo@example.org.
     REVERSE_PROXY_AUTHENTICATION_EMAIL = Remote-Email-Alias
     [service]
+    ; This also sends a link to a private page through the sign-in, instead of answering 404.
+    REQUIRE_SIGNIN_VIEW = {{ not .Values.anonymousAccess }}
     ENABLE_REVERSE_PROXY_AUTHENTICATION = true
     ENABLE_REVERSE_PROXY_AUTHENTICATION_API = true
     ENABLE_REVERSE_PROXY_EMAIL = true
     DEFAULT_KEEP_EMAIL_PRIVATE = true
+    DISABLE_REGISTRATION = false
     ALLOW_ONLY_EXTERNAL_REGISTRATION = true
     SHOW_REGISTRATION_BUTTON = false
     ENABLE_PASSWORD_SIGNIN_FORM = false
@@ -57,5 +58,8 @@ stringData:
     ENABLE_AUTO_REGISTRATION = true
     USERNAME = preferred_username
     ACCOUNT_LINKING = disabled
+    [actions]
+    ; Gitea 28 would delete runs after 400 days.
+    RUN_RETENTION_DAYS = 0
     [repository]
     ENABLE_PUSH_CREATE_USER = true

@@ -17,7 +17,7 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 100, fsGroup: 100, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: jupyterlab
-          image: "quay.io/jupyter/base-notebook:lab-{{ .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           args:
             - start-notebook.py
             - --IdentityProvider.token=

@@ -38,7 +38,9 @@ spec:
           type: RuntimeDefault
       containers:
         - name: miniflux
-          image: "docker.io/miniflux/miniflux:{{ .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+          # Miniflux exits if its first connection fails, and the database's NetworkPolicy admits a new pod only after a moment.
+          args: [sh, -c, 'for attempt in $(seq 20); do miniflux -migrate && break; sleep 1; done; exec miniflux']
           ports:
             - name: http
               containerPort: 8080
@@ -92,7 +94,7 @@ spec:
               sleep: {seconds: 5}
           resources:
             requests: {cpu: 20m, memory: 64Mi}
-            limits: {memory: 256Mi}
+            limits: {memory: {{ quote .Values.memory }} }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

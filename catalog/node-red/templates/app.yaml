@@ -17,7 +17,7 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: node-red
-          image: "docker.io/nodered/node-red:{{ .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           args: [--no-telemetry]
           ports:
             - {name: http, containerPort: 1880}

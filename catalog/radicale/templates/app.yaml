@@ -17,13 +17,14 @@ spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: radicale
-          image: "ghcr.io/kozea/radicale:{{ .Chart.AppVersion }}"
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
           args:
             - --config=
             - "--server-hosts=0.0.0.0:5232,[::]:5232"
             - --auth-type=http_x_remote_user
             - --rights-type=owner_only
             - --storage-filesystem-folder=/var/lib/radicale/collections
+            - --web-prefer-browser-login # otherwise its page asks for a password
           ports:
             - {name: http, containerPort: 5232}
           readinessProbe:

@@ -34,24 +34,14 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       containers:
-        - name: rclone
-          image: "docker.io/rclone/rclone:{{ .Chart.AppVersion }}"
-          args:
-            - serve
-            - webdav
-            - /data
-            - --addr=:8080
-            - --config=
-            - --exclude=/.zae-restore-*/** # where zae unpacks a backup while rclone runs
-            - --max-header-bytes=65536 # zae's token can exceed the default of 4 KiB
-            {{- if .Values.password }}
-            - --user=webdav
+        - name: httpd
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+          args: [sh, -e, /zae/start.sh]
+          {{- if .Values.password }}
           envFrom:
             - secretRef:
                 name: webdav
-            {{- else }}
-            - --user-from-header=Remote-User
-            {{- end }}
+          {{- end }}
           ports:
             - name: http
               containerPort: 8080
@@ -66,7 +56,7 @@ spec:
               sleep: {seconds: 5}
           resources:
             requests: {cpu: 20m, memory: 64Mi}
-            limits: {memory: 256Mi}
+            limits: {memory: {{ quote .Values.memory }} }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -74,6 +64,12 @@ spec:
               drop: ["ALL"]
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: config, mountPath: /zae}
+            - {name: tmp, mountPath: /tmp}
       volumes:
+        - name: config
+          configMap: {name: webdav}
+        - name: tmp
+          emptyDir: {sizeLimit: 64Mi}
         - name: data
           persistentVolumeClaim: {claimName: webdav}

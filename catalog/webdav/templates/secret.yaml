@@ -4,5 +4,5 @@ kind: Secret
 metadata:
   name: webdav
 data:
-  RCLONE_PASS: {{ . | b64enc | quote }}
+  PASSWORD: {{ . | b64enc | quote }}
 {{- end }}

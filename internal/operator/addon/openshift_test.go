@@ -3,6 +3,7 @@ package addon_test
 import (
 	"testing"
 
+	"helm.sh/helm/v3/pkg/chartutil"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,7 +21,9 @@ func TestAnyUser_LetsOpenShiftAssignIt(t *testing.T) {
 		h.apps = values.ExampleApps("example.org", h.namespace)
 	})
 	a := h.addon("webdav", "", "")
-	a.Spec.Chart = v1alpha1.ChartSource{Ref: chart.BuiltinRepository + "/webdav", Version: "1.0.0"}
+	metadata, err := chartutil.LoadChartfile("../../../catalog/webdav/Chart.yaml")
+	h.must(err)
+	a.Spec.Chart = v1alpha1.ChartSource{Ref: chart.BuiltinRepository + "/webdav", Version: metadata.Version}
 	a.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
 	h.create(a, v1alpha1.PhaseInstalling)
 	security := func() *corev1.PodSecurityContext {

@@ -41,7 +41,7 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 		return err
 	}
 
-	title("Push the example addon, Miniflux, rclone, CloudNativePG and PostgreSQL to the cluster's registry")
+	title("Push the example addon, Miniflux, Apache, CloudNativePG and PostgreSQL to the cluster's registry")
 	chart, err := r.PushExample(ctx)
 	if err != nil {
 		return err
