@@ -83,6 +83,9 @@ func (p *preflight) checkIngressClass(ctx context.Context, ingress *networkingv1
 		isDefault := class.Unstructured().GetAnnotations()[networkingv1.AnnotationIsDefaultIngressClass] == "true"
 		if name == wanted || (wanted == "" && isDefault) {
 			p.pass("IngressClass " + name)
+			if field(class.Tree, "spec.controller") == traefikController {
+				return p.checkTraefik(ctx)
+			}
 			return nil
 		}
 		names = append(names, name)
