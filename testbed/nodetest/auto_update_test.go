@@ -74,7 +74,7 @@ func TestAutoUpdate_ThreeReleasesWithTwoReplicas(t *testing.T) {
 	h := newNamespace(t, "auto-update")
 	h.installReplicatedAPI("--set", "catalog.updateInterval=2s,catalog.sources[0].name=main,catalog.sources[0].url=oci://"+h.Registry+"/charts/journal")
 	h.publishRelease("1.0.0", "{fault: none, claim: first}")
-	h.run(0, "addon search journal", "journal main 1.0.0 Keeps a journal")
+	h.run(0, "addon search journal", "journal main 1.0.0 - Keeps a journal")
 	h.run(0, "addon add journal --yes --wait")
 	h.exec("deploy/journal", "echo first entry > /data/note")
 	h.run(0, "addon auto-update journal --range ^1 --health-timeout 90s")

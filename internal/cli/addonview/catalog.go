@@ -79,13 +79,13 @@ func printCatalog(a *cmdutil.App, doc *apitype.Catalog) {
 		return
 	}
 	var t ui.Table
-	t.Header("NAME", "SOURCE", "VERSION", "DESCRIPTION")
+	t.Header("NAME", "SOURCE", "VERSION", "APP VERSION", "DESCRIPTION")
 	for _, e := range doc.Charts {
 		text := cmp.Or(e.Description, e.Title)
 		if e.Deprecated {
 			text = strings.TrimSpace("(deprecated) " + text)
 		}
-		t.Row(e.Name, e.Source, e.Version, ui.OrDash(text))
+		t.Row(e.Name, e.Source, e.Version, ui.OrDash(e.AppVersion), ui.OrDash(text))
 	}
 	t.Print(a.Out)
 }

@@ -83,7 +83,7 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
 }
 
 function Tile({ entry }: { entry: CatalogEntry }) {
-  const { source, name, version, description, category, installedAs } = entry
+  const { source, name, version, appVersion, description, category, installedAs } = entry
   const title = sanitize(entry.title || name)
   return (
     <li>
@@ -95,7 +95,7 @@ function Tile({ entry }: { entry: CatalogEntry }) {
           {entry.deprecated ? <Badge tone="warn">Deprecated</Badge> : null}
         </div>
         {description ? <p className="small soft truncate-2">{sanitize(description)}</p> : null}
-        <p className="small faint">{sanitize([category, `${source}/${name} ${version}`].filter(Boolean).join(' · '))}</p>
+        <p className="small faint">{sanitize([category, appVersion && `Version ${appVersion}`, `${source}/${name} ${version}`].filter(Boolean).join(' · '))}</p>
       </div>
     </li>
   )
