@@ -37,7 +37,7 @@ BUILD_FLAGS        := -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=40
 export CGO_ENABLED := 0
 export GOFLAGS     := $(filter-out $(BUILD_FLAGS),$(shell go env GOFLAGS)) $(BUILD_FLAGS)
 # golangci-lint runs vet.
-GOTEST         = go test -vet=off -timeout $(if $(ZAE_TEST_ALL),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
+GOTEST         = go test -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
 E2E            = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
@@ -50,7 +50,7 @@ RACE_ALL      := $(patsubst %,./internal/%/...,addon/engine chart client kube/ap
 LONG_TESTS    := $(patsubst %,./internal/%,operator/service operator/addon operator/template portal)
 # The settings page is built if Node.js is installed; PAGE=no omits it. Tests and releases require it.
 NODE          := $(shell hack/page node)
-PAGE          ?= $(if $(NODE)$(filter test test-e2e test-testbed test-versions test-node test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
+PAGE          ?= $(if $(NODE)$(filter test test-e2e test-testbed test-versions test-node test-cluster test-upgrade e2e snapshot release verify-release,$(MAKECMDGOALS)),yes,no)
 PAGE_SOURCES  := $(shell find web/src web/public web/index.html web/package.json web/package-lock.json web/tsconfig.json docs/openapi.yaml $(wildcard web/*.ts) \
 	-type f ! -name '*.test.*' ! -name '*.gen.ts' 2>/dev/null)
 
@@ -125,6 +125,10 @@ generate: ## generate CRDs, deep copies and roles
 need:
 	@hack/need gcc libc6-dev git ca-certificates postgresql redis-server bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox
 
+.PHONY: need-linux
+need-linux:
+	@[ "$$(uname -s)" = Linux ] || { echo "the local control plane needs Linux: use a Linux VM, or try make test-unit, or bin/zae addon plan examples/tiny after make build" >&2; exit 1; }
+
 .PHONY: need-node
 need-node:
 	@hack/page need
@@ -183,18 +187,18 @@ lint: $(GOLANGCI_LINT) ## run gofmt, vet and the other Go linters on both module
 	cd testbed && $(GOLANGCI_LINT) run --allow-parallel-runners --config ../.golangci.yaml ./...
 
 .PHONY: testbed
-testbed: ## install the local control plane; KUBERNETES=1.29 selects a version
+testbed: need-linux ## install the local control plane; KUBERNETES=1.29 selects a version
 	@cd testbed && go run ./cmd/testbed build >/dev/null
 
 .PHONY: check
 check: lint web/node_modules/.checked test-unit ## lint and run the unit tests affected by a change
 
 .PHONY: test
-test: test-unit page-test testbed bin/zae ## run the unit tests, the page's tests and the main job end to end
+test: need-linux test-unit page-test testbed bin/zae ## run the unit tests, the page's tests and the main job end to end
 	$(E2E) -run '^TestMainJob$$'
 
 .PHONY: test-unit
-test-unit: $(SLOW_PROGRAMS)
+test-unit: $(SLOW_PROGRAMS) ## run the unit tests; they need no control plane
 	$(GOTEST) -short ./... | hack/slowest
 
 # Each stage is a target. FAILED=1 reruns those that have not passed, and SKIP leaves some out.
@@ -238,13 +242,13 @@ test-testbed: $(E2E_NEEDS)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 
 .PHONY: test-node
-test-node: need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2b74509b)) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
+test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2b74509b)) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
 	@hack/need iproute2 postgresql $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 
 .PHONY: test-cluster
 test-cluster: export ZAE_TEST_CLUSTER := 1
-test-cluster: bin/zae ## run the tests with real pods on your own installation; see docs/development/testing.md
+test-cluster: need-linux bin/zae ## run the tests with real pods on your own cluster; see docs/development/testing.md
 	$(NODE_TESTS)
 
 .PHONY: test-race
@@ -318,7 +322,7 @@ fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
 	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'
 
 .PHONY: demo
-demo: bin/zae ## run zae on a local control plane; CHART=path [VALUES=file] adds your chart, KEEP=1 leaves it running, REAL=1 runs real pods
+demo: need-linux bin/zae ## run zae on a local control plane; CHART=path [VALUES=file] adds your chart, KEEP=1 leaves it running, REAL=1 runs real pods
 	@$(if $(REAL),hack/need iproute2 postgresql)
 	@cd testbed && go build -ldflags '-s -w' -o ../bin/demo ./cmd/demo
 	@bin/demo -zae "$(CURDIR)/bin/zae" -chart "$${CHART:-}" -values "$${VALUES:-}"

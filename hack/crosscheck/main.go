@@ -31,7 +31,8 @@ func main() {
 	}
 }
 
-// check type-checks a module's commands and their imports for a target such as windows/amd64.
+// check type-checks a module's commands and their imports for a target such as windows/amd64. For macOS, where the
+// unit tests must compile too, it checks every package with its tests.
 func check(dir, target string) error {
 	system, arch, ok := strings.Cut(target, "/")
 	if !ok {
@@ -42,8 +43,12 @@ func check(dir, target string) error {
 		return err
 	}
 	ours := func(file string) bool { return strings.HasPrefix(file, dir+string(filepath.Separator)) }
+	pattern, tests := "./cmd/...", system == "darwin"
+	if tests {
+		pattern = "./..."
+	}
 	loaded, err := packages.Load(&packages.Config{
-		Dir: dir,
+		Dir: dir, Tests: tests,
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps |
 			packages.NeedTypes | packages.NeedSyntax | packages.NeedTypesSizes | packages.NeedModule,
 		Env: append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+arch),
@@ -55,7 +60,7 @@ func check(dir, target string) error {
 			}
 			return file, err
 		},
-	}, "./cmd/...")
+	}, pattern)
 	if err != nil {
 		return err
 	}

@@ -27,6 +27,13 @@ func TestCheck_FindsPlatformSpecificErrors(t *testing.T) {
 	if err := check(dir, "darwin/arm64"); err != nil {
 		t.Error(err)
 	}
+	linuxOnly := "package part\n\nimport \"syscall\"\n\nvar _ = syscall.SysProcAttr{Pdeathsig: 1}\n"
+	if err := os.WriteFile(filepath.Join(dir, "part/name_test.go"), []byte(linuxOnly), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if err := check(dir, "darwin/arm64"); err == nil || !strings.Contains(err.Error(), "Pdeathsig") {
+		t.Errorf("macOS has no Pdeathsig: %v", err)
+	}
 	if err := check(dir, "windows/amd64"); err == nil || !strings.Contains(err.Error(), "name_windows.go:5") || !strings.Contains(err.Error(), "Getpgrp") {
 		t.Errorf("windows has no Getpgrp: %v", err)
 	}

@@ -258,7 +258,7 @@ func (s *Server) run() error {
 		"-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=", "-c", "fsync=off", "-c", "max_connections=100",
 		"-c", "shared_buffers=16MB", "-c", "log_statement=none")
 	s.prepare(cmd)
-	cmd.SysProcAttr.Pdeathsig = syscall.SIGQUIT
+	quitWithParent(cmd.SysProcAttr)
 	cmd.Stdout, cmd.Stderr = log, log
 	p := &process{cmd: cmd, log: log, done: make(chan struct{})}
 	started := make(chan error)
