@@ -3,6 +3,7 @@ package stack
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -43,12 +44,14 @@ func (s *Stack) pushStandIns(ctx context.Context) (string, error) {
 		return "", err
 	}
 	// A release without backups refuses a catalog that lists their plugin.
-	help, err := exec.CommandContext(ctx, s.options.Zae, "service", "--help").Output()
-	if err != nil {
-		return "", err
-	}
-	if !bytes.Contains(help, []byte("backups")) {
-		data = regexp.MustCompile(`  - id: plugin-barman-cloud\n.*\n`).ReplaceAll(data, nil)
+	if s.options.Zae != "" {
+		help, err := exec.CommandContext(ctx, s.options.Zae, "service", "--help").Output()
+		if err != nil {
+			return "", fmt.Errorf("zae service --help: %w", err)
+		}
+		if !bytes.Contains(help, []byte("backups")) {
+			data = regexp.MustCompile(`  - id: plugin-barman-cloud\n.*\n`).ReplaceAll(data, nil)
+		}
 	}
 	return catalog, os.WriteFile(catalog, []byte(strings.ReplaceAll(string(data), "REGISTRY", s.Bed.Registry)), 0o600)
 }

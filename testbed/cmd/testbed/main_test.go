@@ -24,7 +24,9 @@ func TestCommands(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var out buffer
 	done := make(chan error, 1)
-	go func() { done <- run(ctx, []string{"up", "--dir", dir, "--env-file", envFile}, &out, io.Discard) }()
+	go func() {
+		done <- run(ctx, []string{"up", "--run-pods", "--dir", dir, "--env-file", envFile}, &out, io.Discard)
+	}()
 	defer func() {
 		cancel()
 		if err := <-done; err != nil {
@@ -57,7 +59,7 @@ func TestCommands(t *testing.T) {
 			env[name] = v
 		}
 	}
-	for _, k := range []string{"KUBECONFIG", "TESTBED_API_SERVER", "TESTBED_REGISTRY", "TESTBED_ISSUER", "TESTBED_AUDIT_LOG", "TESTBED_DIR", "TESTBED_LOGS", "KUBECTL"} {
+	for _, k := range []string{"KUBECONFIG", "TESTBED_API_SERVER", "TESTBED_REGISTRY", "TESTBED_ISSUER", "TESTBED_AUDIT_LOG", "TESTBED_DIR", "TESTBED_LOGS", "KUBECTL", "ZAE_URL", "TESTBED_VALUES"} {
 		if env[k] == "" {
 			t.Errorf("%s is missing", k)
 		}

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"strconv"
 
@@ -15,7 +16,7 @@ import (
 func runPods(ctx context.Context, b *testbed.Bed, reachable []string, progress io.Writer) (*stack.Empty, error) {
 	for _, version := range []string{"1.2.0", "1.3.0"} {
 		if _, _, err := (&stack.Stack{Bed: b}).PushChart(ctx, "examples/example/"+version, "example", version); err != nil {
-			return nil, err
+			return nil, fmt.Errorf("push the example chart: %w", err)
 		}
 	}
 	primary, err := stack.BuildPrimary(ctx, b.Dir)
@@ -24,10 +25,10 @@ func runPods(ctx context.Context, b *testbed.Bed, reachable []string, progress i
 	}
 	s, err := stack.StartEmpty(ctx, stack.Options{Bed: b, Primary: primary, Progress: progress}, reachable...)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("start the pod runner: %w", err)
 	}
 	if err := s.UseStandIns(ctx); err != nil {
-		return nil, errors.Join(err, s.Stop())
+		return nil, errors.Join(fmt.Errorf("provide the stand-in operators: %w", err), s.Stop())
 	}
 	return s, nil
 }
