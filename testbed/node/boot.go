@@ -45,7 +45,7 @@ func reexec(name, dir string) *exec.Cmd {
 
 const systemPath = "/usr/sbin:/usr/bin:/sbin:/bin"
 
-// program is a request to init.
+// program is a request to init. It replaces a running program of the same name.
 type program struct {
 	Name      string
 	Args, Env []string

@@ -22,12 +22,12 @@ func (n *Node) writeConfig() error {
 	values := map[string]any{
 		"Dir": n.Dir, "Debian": n.programs.debian, "CA": n.CAFile, "Kubeconfig": n.Kubeconfig, "Socket": containerdSocket,
 		"NodeIP": nodeIP, "EdgeIP": edgeIP, "PodCIDR": podCIDR, "Zone": zone, "Registry": Registry, "Pause": pauseImage,
-		"ServerCert": n.pki.ServerCertFile(), "ServerKey": n.pki.ServerKeyFile(), "PublishedPort": n.edge.publishedPort(),
+		"ServerCert": n.pki.ServerCertFile(), "ServerKey": n.pki.ServerKeyFile(),
 		"ACME": n.options.ACME, "Domain": Domain,
 	}
 	for _, path := range []string{
 		"etc/containerd.toml", "etc/cni/bridge.conflist", "etc/kubelet.yaml", "etc/kube-proxy.yaml", "etc/Corefile",
-		"etc/hosts", "etc/resolv.conf", "etc/traefik.yaml", "etc/traefik-tls.yaml", "bin/iptables", "bin/ipset", "enter",
+		"etc/hosts", "etc/resolv.conf", "etc/traefik-tls.yaml", "bin/iptables", "bin/ipset", "enter",
 		"etc/pebble.json",
 	} {
 		var text strings.Builder

@@ -36,6 +36,7 @@ func runInit(dir string) error {
 			if !ok {
 				return nil
 			}
+			killProgram(running, p.Name)
 			pid, err := startProgram(dir, p)
 			if err != nil {
 				return fmt.Errorf("start %s: %w", p.Name, err)
@@ -81,6 +82,16 @@ func startProgram(dir string, p program) (pid int, err error) {
 		return 0, err
 	}
 	return cmd.Process.Pid, nil
+}
+
+func killProgram(running map[int]string, name string) {
+	for pid := range running {
+		if running[pid] == name {
+			_ = syscall.Kill(pid, syscall.SIGKILL) // both calls fail only if it has exited
+			_, _ = syscall.Wait4(pid, nil, 0, nil)
+			delete(running, pid)
+		}
+	}
 }
 
 // reap collects exited children, including orphans. It returns the name of a program that was among them.

@@ -51,7 +51,8 @@ type Options struct {
 	Publish bool
 	// IgnoreNetworkPolicies runs no policy controller, like a cluster whose network plugin has none.
 	IgnoreNetworkPolicies bool
-	// ACME runs Pebble, and its DNS server for the names under [Domain]. It cannot be combined with Publish.
+	// ACME runs Pebble, its DNS server for the names under [Domain], and a fake of k3s's Helm controller.
+	// It cannot be combined with Publish.
 	ACME bool
 }
 

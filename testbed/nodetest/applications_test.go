@@ -74,6 +74,14 @@ func TestMiniflux_InBrowser(t *testing.T) {
 	}
 }
 
+// caFile returns the certificates that the cluster's clients trust, or "" for the system's.
+func (h *harness) caFile() string {
+	if h.Node == nil {
+		return os.Getenv("SSL_CERT_FILE")
+	}
+	return h.Node.CAFile
+}
+
 // browse runs a test file from web/e2e in the node's network.
 func (h *harness) browse(file string, env ...string) {
 	h.Helper()
@@ -83,12 +91,12 @@ func (h *harness) browse(file string, env ...string) {
 	wrapper := filepath.Join(h.TempDir(), "chromium")
 	h.must(os.WriteFile(wrapper, fmt.Appendf(nil, "#!/bin/sh\nexec %q --ignore-certificate-errors \"$@\"\n", chromium), 0o700))
 	// This mirrors Testbed in web/e2e/testbed.ts. There is no control server.
-	config, err := json.Marshal(map[string]string{"url": h.Page(), "chromium": wrapper, "canary": h.Token, "screenshots": ""})
+	config, err := json.Marshal(map[string]string{"url": h.Page(), "chromium": wrapper, "canary": cmp.Or(h.Token, resticPassword), "screenshots": ""})
 	h.must(err)
-	cmd := exec.CommandContext(h.ctx, h.Node.Enter, "node", "node_modules/vitest/vitest.mjs", "run", "--config", "e2e/vitest.config.ts",
+	cmd := exec.CommandContext(h.ctx, h.Enter, "node", "node_modules/vitest/vitest.mjs", "run", "--config", "e2e/vitest.config.ts",
 		"--reporter=verbose", "e2e/"+file)
 	cmd.Dir = filepath.Join(testbed.Root(), "web")
-	cmd.Env = append(slices.Concat(os.Environ(), env), "ZAE_E2E="+string(config), "NODE_EXTRA_CA_CERTS="+h.Node.CAFile, "NO_COLOR=1", "CI=1")
+	cmd.Env = append(slices.Concat(os.Environ(), env), "ZAE_E2E="+string(config), "NODE_EXTRA_CA_CERTS="+h.caFile(), "NO_COLOR=1", "CI=1")
 	cmd.Stdout, cmd.Stderr = h.Output(), h.Output()
 	h.must(cmd.Run())
 }
@@ -158,16 +166,25 @@ func TestWebDAV_KeepsFileAcrossRestart(t *testing.T) {
 	want(http.StatusCreated, "", http.MethodPut, "/draft.txt", auth, token)
 	want(http.StatusCreated, "", "MOVE", "/draft.txt", auth, token, "Destination", url+"/my%20notes/100%25.txt")
 
+	visitApp(h, "webdav", "admin").checkFailedUploads()
+
 	// What a restore unpacks must not reach the clients that synchronize the folder.
 	volume := filepath.Join(h.Node.Dir, "volumes", h.get("pvc/webdav", ".spec.volumeName"))
 	h.must(os.Mkdir(filepath.Join(volume, ".zae-restore-1"), 0o755))
 	h.must(os.Mkdir(filepath.Join(volume, ".other"), 0o755))
+	abandoned := filepath.Join(volume, ".other", ".davfs.tmp0a1b2c")
+	h.must(os.Chmod(filepath.Dir(abandoned), 0o777))
+	h.must(os.WriteFile(abandoned, nil, 0o644))
 
 	before := h.list("pod", "app=webdav")
 	h.run(0, "addon restart webdav --wait")
 	if after := h.list("pod", "app=webdav"); len(after) != 1 || slices.Equal(before, after) {
 		t.Fatalf("the pods went from %q to %q, want one new pod", before, after)
 	}
+	h.eventually("the upload of a killed server is deleted", func() bool {
+		_, err := os.Stat(abandoned)
+		return os.IsNotExist(err)
+	})
 	want(http.StatusNotFound, "", "PROPFIND", "/.zae-restore-1/", auth, token, "Depth", "1")
 	want(http.StatusMultiStatus, ".other", "PROPFIND", "/.other/", auth, token, "Depth", "1")
 	want(http.StatusMultiStatus, "100%25.txt", "PROPFIND", "/my%20notes/", auth, token, "Depth", "1")

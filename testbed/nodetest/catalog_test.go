@@ -36,12 +36,17 @@ type catalogApp struct {
 	adminPath string
 	// read is the path whose response has the text.
 	read string
+	// routes are those that the manual suggests besides the chart's own. Each builds on the one before.
+	routes []suggestedRoute
+	// private lists paths besides read that a stranger must not see.
+	private []string
 }
 
 var catalogApps = []catalogApp{
 	{
-		name: "miniflux", read: "/categories", adminPath: "/users",
-		login: func(v *appVisit) { v.do(http.MethodGet, "/oauth2/oidc/redirect", "") },
+		name: "miniflux", read: "/categories", adminPath: "/users", private: []string{"/v1/categories"},
+		routes: []suggestedRoute{passThrough("/healthz")},
+		login:  func(v *appVisit) { v.do(http.MethodGet, "/oauth2/oidc/redirect", "") },
 		save: func(v *appVisit, text string) {
 			form := url.Values{"title": {text}, "csrf": {v.find("/category/create", `name="csrf" value="([^"]+)"`)}}
 			v.do(http.MethodPost, "/category/save", form.Encode(), "Content-Type", "application/x-www-form-urlencoded")
@@ -49,6 +54,12 @@ var catalogApps = []catalogApp{
 	},
 	{
 		name: "gitea", slow: true, read: "/auditor/notes/raw/branch/main/README.md", adminPath: "/-/admin",
+		private: []string{"/admin/shared/raw/branch/main/README.md", "/admin/shared.git/info/refs?service=git-upload-pack", "/explore/users", "/api/v1/repos/search"},
+		routes: []suggestedRoute{
+			passThrough("/api/healthz"),
+			{flags: "--pass-through=false --access public --sign-in-path /user/login", open: "/api/healthz"},
+			{flags: "--set anonymousAccess=true", open: "/admin/shared/raw/branch/main/README.md", publishes: true},
+		},
 		client: func(context.Context, io.Writer) (string, error) { return exec.LookPath("git") },
 		login:  func(v *appVisit) { v.do(http.MethodGet, "/user/oauth2/zae", "") },
 		save: func(v *appVisit, text string) {
@@ -56,6 +67,7 @@ var catalogApps = []catalogApp{
 			v.do(http.MethodPost, "/api/v1/orgs", `{"username": "auditor"}`, token...)
 			repository := `{"name": "notes", "private": true, "auto_init": true, "description": "` + text + `"}`
 			v.do(http.MethodPost, "/api/v1/orgs/auditor/repos", repository, token...)
+			v.do(http.MethodPost, "/api/v1/user/repos", `{"name": "shared", "auto_init": true}`, token...)
 			namesake := visitApp(v.harness, "gitea", "auditor")
 			if status, _, err := namesake.requestURL(http.MethodGet, v.origin+"/api/v1/repos/auditor/notes", ""); status != http.StatusUnauthorized {
 				v.Errorf("a user with the organization's name gets %d %v for its repository, want 401", status, err)
@@ -64,6 +76,7 @@ var catalogApps = []catalogApp{
 	},
 	{
 		name: "actual", slow: true, adminsOnly: true, read: "/sync/download-user-file",
+		routes: []suggestedRoute{passThrough("/health")}, private: []string{"/sync/list-user-files", "/admin/users"},
 		client: func(context.Context, io.Writer) (string, error) { return "", nil },
 		login: func(v *appVisit) {
 			var started struct{ Data struct{ ReturnURL string } }
@@ -76,11 +89,13 @@ var catalogApps = []catalogApp{
 		},
 	},
 	{
-		name: "webdav", client: images.RcloneProgram, read: "/note.txt",
-		save: func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) },
+		name: "webdav", client: images.RcloneProgram, read: "/note.txt", private: []string{"/"},
+		routes: []suggestedRoute{passThrough(""), {flags: "--pass-through=false --access public"}},
+		save:   func(v *appVisit, text string) { v.do(http.MethodPut, "/note.txt", text) },
 	},
 	{
 		name: "radicale", slow: true, client: images.VdirsyncerProgram, read: "/admin/tasks/a.ics",
+		routes: []suggestedRoute{passThrough("/.web/")},
 		save: func(v *appVisit, text string) {
 			v.do("MKCALENDAR", "/admin/tasks/", "")
 			v.do(http.MethodPut, "/admin/tasks/a.ics", "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:a\nSUMMARY:"+text+"\nEND:VTODO\nEND:VCALENDAR\n")
@@ -92,19 +107,21 @@ var catalogApps = []catalogApp{
 		},
 	},
 	{
-		name: "node-red", slow: true, adminsOnly: true, read: "/flows",
+		name: "node-red", slow: true, adminsOnly: true, read: "/flows", private: []string{"/", "/hooks/../flows"},
+		routes: []suggestedRoute{{flags: "--public-path /hooks"}, refusedPassThrough},
 		save: func(v *appVisit, text string) {
 			v.do(http.MethodPost, "/flows", `[{"id": "a", "type": "tab", "label": "`+text+`"}]`)
 		},
 	},
 	{
 		name: "code-server", slow: true, adminsOnly: true,
-		read: "/vscode-remote-resource?path=/home/coder/note.txt",
+		read: "/vscode-remote-resource?path=/home/coder/note.txt", routes: []suggestedRoute{refusedPassThrough},
 		// The editor saves through a protocol of its own, so this writes the file as its terminal would.
 		save: func(v *appVisit, text string) { v.exec("deploy/code-server", "echo "+text+" > ~/note.txt") },
 	},
 	{
 		name: "jupyterlab", slow: true, adminsOnly: true, read: "/api/contents/note.txt",
+		routes: []suggestedRoute{refusedPassThrough},
 		save: func(v *appVisit, text string) {
 			file := `{"type": "file", "format": "text", "content": "` + text + `"}`
 			v.do(http.MethodPut, "/api/contents/note.txt", file, "X-XSRFToken", v.cookie("_xsrf"))
@@ -182,7 +199,11 @@ func (app catalogApp) check(h *harness, chart string) {
 	app.save(admin, text)
 	admin.find(app.read, text)
 	h.Log("saved and read")
+	app.checkRestore(h, text)
+}
 
+// checkRestore reads the saved text after a backup, a removal and a restore.
+func (app catalogApp) checkRestore(h *harness, text string) {
 	h.run(0, "addon backup "+app.name)
 	h.run(0, "addon remove "+app.name+" --yes")
 	if h.get("postgresclusters/"+app.name, ".metadata.uid") != "" {
@@ -245,8 +266,7 @@ func visitApp(h *harness, addon, user string) *appVisit {
 	h.must(err)
 	installation.HTTP = &client
 	own.Real = &installation
-	installation.Token, err = h.Node.Identity.Token(user, "zae")
-	h.must(err)
+	installation.Token = h.userToken(user)
 	v := &appVisit{harness: &own, origin: h.AddonURL(addon)}
 	challenge := v.follow(v.origin + "/.zae/sign-in").Query().Get("challenge")
 	status, answer, err := v.request(http.MethodPost, "/api/portal/sessions", `{"addon": "`+addon+`", "challenge": "`+challenge+`"}`)

@@ -24,7 +24,7 @@ func (h *harness) servedCertificate(host string) *x509.Certificate {
 	h.Helper()
 	req, err := http.NewRequestWithContext(h.ctx, http.MethodGet, "https://"+host, nil)
 	h.must(err)
-	resp, err := h.Node.Transport.RoundTrip(req)
+	resp, err := h.HTTP.Transport.RoundTrip(req)
 	if err != nil {
 		return nil
 	}
@@ -54,6 +54,8 @@ func TestCertificates_Faults(t *testing.T) {
 	tier.Slow(t)
 	h := newNodeWith(t, node.Options{ACME: true})
 	values, _, err := h.PushTutorial(h.ctx)
+	h.must(err)
+	_, err = h.PushBuiltinImage(h.ctx, "gitea")
 	h.must(err)
 	u := newTutorial(h, "docs/operate/certificates.md")
 	login := base64.StdEncoding.EncodeToString([]byte(node.RegistryLogin))

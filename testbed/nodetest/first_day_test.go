@@ -51,10 +51,11 @@ func newTutorial(h *harness, path string, edits ...string) *tutorial {
 	h.must(err)
 	names := strings.NewReplacer(append(edits, "registry.example.org", h.Registry)...)
 	u := &tutorial{harness: h, text: names.Replace(string(page)), dir: h.TempDir()}
-	for name, target := range map[string]string{
-		"zae": zae, "examples": filepath.Join(testbed.Root(), "examples"),
-		"tls.crt": h.Node.Dir + "/pki/apiserver.crt", "tls.key": h.Node.Dir + "/pki/apiserver.key",
-	} {
+	links := map[string]string{"zae": zae, "examples": filepath.Join(testbed.Root(), "examples")}
+	if h.Node != nil {
+		links["tls.crt"], links["tls.key"] = h.Node.Dir+"/pki/apiserver.crt", h.Node.Dir+"/pki/apiserver.key"
+	}
+	for name, target := range links {
 		h.must(os.Symlink(target, filepath.Join(u.dir, name)))
 	}
 	return u
@@ -79,8 +80,8 @@ func (u *tutorial) follow(heading string, want ...string) string {
 // shell runs a script that must succeed. If it prints a device code, the user admin confirms it.
 func (u *tutorial) shell(script string, want ...string) string {
 	u.Helper()
-	cmd := exec.CommandContext(u.ctx, u.Node.Enter, "bash", "-ec", fmt.Sprintf("exec 2>&1; cd %q; PATH=$PWD:$PATH\n%s", u.dir, script))
-	cmd.Env = append(u.Env(), "ZAE_URL=")
+	cmd := exec.CommandContext(u.ctx, u.Enter, "bash", "-ec", fmt.Sprintf("exec 2>&1; cd %q; PATH=$PWD:$PATH\n%s", u.dir, script))
+	cmd.Env = append(u.Env(), "ZAE_URL=", "KUBECONFIG="+u.Bed.Kubeconfig, "SSL_CERT_FILE="+u.caFile())
 	pipe, err := cmd.StdoutPipe()
 	u.must(err)
 	u.must(cmd.Start())

@@ -22,6 +22,8 @@ type harness struct {
 	*stack.Real
 	ctx    context.Context
 	dumped bool
+	// passwords are those of the bundled provider's users, by name. It is nil with the node's own provider.
+	passwords map[string]string
 }
 
 // newHarness marks the test as parallel and returns the shared installation. On the node, it has services with the real

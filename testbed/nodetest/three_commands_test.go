@@ -1,62 +1,137 @@
 package nodetest
 
 import (
+	"context"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
 	"strings"
 	"testing"
+	"time"
 
 	"zaentrum.io/zae/testbed/dex"
+	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/node"
 	"zaentrum.io/zae/testbed/oidcprovider"
 )
 
-// TestThreeCommands runs docs/start/tutorial.md with Traefik, Pebble, cert-manager's controllers, Gitea and Chromium. It logs
-// whether the provider is the real Dex.
+// TestThreeCommands runs docs/start/tutorial.md with Traefik, Pebble, cert-manager's controllers, Miniflux and Chromium. It
+// logs whether the provider is the real Dex.
 func TestThreeCommands(t *testing.T) {
-	h := newNodeWith(t, node.Options{ACME: true})
-	values, provider, err := h.PushTutorial(h.ctx)
-	h.must(err)
-	t.Log(provider)
-	u := newTutorial(h, "docs/start/tutorial.md", "example.org", node.Domain, "zae install ", "zae install -f "+values+" ")
-	const gitea = "gitea." + appsDomain
-	openGitea := func(name, password string, admin bool) {
-		t.Helper()
-		text, err := oidcprovider.VisitPage(h.ctx, oidcprovider.Visit{
-			ApplicationURL: "https://" + gitea, User: name + "@" + node.Domain, Password: password, Enter: h.Node.Enter,
-		})
-		h.must(err)
-		text = strings.Join(strings.Fields(text), " ")
-		if !strings.Contains(text, "Signed in as "+name) || strings.Contains(text, "Site Administration") != admin {
-			t.Errorf("Gitea shows %s:\n%s", name, text)
-		}
-	}
-
-	password := dex.Password(u.follow("Install zae", node.ACMEServer, "terms: data:", "become public", portalHost+" is reachable"))
-	u.confirm = func(address string) error { return dex.SignIn(h.ctx, h.HTTP, address, "admin@"+node.Domain, password) }
-	u.follow("Sign in", "signed in to https://"+portalHost+" as admin")
-	u.follow("Add the application", gitea+" gets a certificate", "open it at https://"+gitea)
-	first := h.servedCertificate(gitea) // Chromium does not verify it
-	if first == nil {
-		t.Fatal("Gitea has no valid certificate")
-	}
-	// Chromium cancels its requests when a pod's network interface is removed.
-	h.eventually("the solver has stopped", func() bool { return len(h.list("pod", "acme.cert-manager.io/http01-solver")) == 0 })
-	openGitea("admin", password, true)
-	openGitea("dev", dex.Password(u.follow("Add a user")), false)
-	u.follow("Check the installation", "certificate Issued: valid until")
+	h, values := newTutorialNode(t)
+	h.followTutorial(values)
 
 	t.Log("an addon that does not call its own address is served as soon as --wait ends")
-	u.shell("zae addon add webdav --yes --wait")
-	if h.servedCertificate("webdav."+appsDomain) == nil {
-		t.Error("WebDAV has no valid certificate")
+	const host = "webdav." + appsDomain
+	h.run(0, "addon add webdav --yes --wait")
+	first := h.servedCertificate(host)
+	if first == nil {
+		t.Fatal("WebDAV has no valid certificate")
 	}
 
 	t.Log("cert-manager renews a certificate that is due")
-	h.kubectl("annotate", "ingress/zae-apps."+gitea, "cert-manager.io/renew-before=2159h59m") // of 90 days
-	h.awaitCertificate(gitea, first)
+	h.kubectl("annotate", "ingress/zae-apps."+host, "cert-manager.io/renew-before=2159h59m") // of 90 days
+	h.awaitCertificate(host, first)
+}
+
+// newTutorialNode starts a node for the tutorial, and returns the values that zae needs there.
+func newTutorialNode(t *testing.T) (h *harness, values string) {
+	t.Helper()
+	h = newNodeWith(t, node.Options{ACME: true})
+	h.extendTimeout(time.Hour)
+	values, provider, err := h.PushTutorial(h.ctx)
+	h.must(err)
+	t.Log(provider)
+	return h, values
+}
+
+// followTutorial runs every command of the tutorial on an empty cluster. The CLI is then signed in as admin.
+func (h *harness) followTutorial(values string) {
+	h.must(h.UseDomain(node.Domain))
+	u := newTutorial(h, "docs/start/tutorial.md", "https://s3.example.org", h.serveS3(), "example.org", node.Domain,
+		"zae install --domain", "zae install -f "+values+" --domain",
+		"$RESTIC_PASSWORD", resticPassword, "$AWS_ACCESS_KEY_ID", s3AccessKey, "$AWS_SECRET_ACCESS_KEY", s3SecretKey)
+	const host, uploadWarning = "miniflux." + appsDomain, "Traefik cuts off uploads"
+
+	installed := u.follow("Install zae", "terms: data:", "become public", portalHost+" is reachable", uploadWarning, "kind: HelmChartConfig")
+	h.passwords = map[string]string{"admin": dex.Password(installed)}
+	u.confirm = h.confirmAs("admin")
+	u.follow("Sign in", "signed in to https://"+portalHost+" as admin")
+	u.follow("Add the application", host+" gets a certificate", "open it at https://"+host)
+	if h.servedCertificate(host) == nil { // Chromium does not verify it
+		h.Fatal("Miniflux has no valid certificate")
+	}
+	h.wantNoRestart("miniflux")
+	h.openMiniflux("admin")
+
+	u.follow("Allow long uploads")
+	h.eventually("HTTP redirects to HTTPS", func() bool {
+		status, _, _ := h.send(http.MethodGet, "http://"+portalHost+"/api/portal/cli/discovery", "")
+		return status == http.StatusOK
+	})
+	h.kubectl("-n", "kube-system", "rollout", "status", "deploy/traefik")
+	h.passwords["dev"] = dex.Password(u.follow("Add a user"))
+	h.openMiniflux("dev")
+	if got, want := h.psql("miniflux", "select username, is_admin from users order by 1"), "admin|t\ndev|f"; got != want {
+		h.Errorf("Miniflux has the users %q, want %q", got, want)
+	}
+	if strings.Contains(u.follow("Turn on backups"), uploadWarning) {
+		h.Error("zae install still warns about Traefik")
+	}
+	u.follow("Check the installation", "certificate Issued: valid until")
 
 	u.follow("Remove the application")
-	h.eventually("Gitea's host is removed", func() bool { return h.servedCertificate(gitea) == nil })
+	h.eventually("Miniflux's host is removed", func() bool { return h.servedCertificate(host) == nil })
 	if block := shellBlock.FindString(u.text); block != "" {
-		t.Errorf("this part of the tutorial did not run:\n%s", block)
+		h.Errorf("this part of the tutorial did not run:\n%s", block)
 	}
+}
+
+func (h *harness) confirmAs(user string) func(string) error {
+	return func(address string) error {
+		return dex.SignIn(h.ctx, h.HTTP, address, user+"@"+node.Domain, h.passwords[user])
+	}
+}
+
+func (h *harness) openMiniflux(user string) {
+	h.Helper()
+	h.awaitQuietNetwork()
+	text, err := oidcprovider.VisitPage(h.ctx, oidcprovider.Visit{
+		ApplicationURL: h.AddonURL("miniflux"), User: user + "@" + node.Domain, Password: h.passwords[user], Enter: h.Enter,
+	})
+	h.must(err)
+	if !strings.Contains(text, "There are no unread entries") {
+		h.Errorf("Miniflux shows %s:\n%s", user, text)
+	}
+}
+
+// awaitQuietNetwork waits for short-lived pods, because Chromium cancels its requests when a network interface is removed.
+func (h *harness) awaitQuietNetwork() {
+	h.Helper()
+	h.eventually("the solver has stopped", func() bool { return len(h.list("pod", "acme.cert-manager.io/http01-solver")) == 0 })
+}
+
+func (h *harness) wantNoRestart(app string) {
+	h.Helper()
+	if restarts := h.kubectl("get", "pod", "-l", "app="+app, "-o", "jsonpath={..restartCount}"); restarts != "0" {
+		h.Errorf("%s restarted %s times:\n%s", app, restarts, h.kubectl("logs", "--previous", "deploy/"+app))
+	}
+}
+
+// serveS3 runs an empty S3 server at the address of the cluster's node, which must be this machine, and returns its URL.
+func (h *harness) serveS3() string {
+	h.Helper()
+	rclone, err := images.RcloneProgram(h.ctx, os.Stderr)
+	h.must(err)
+	address := net.JoinHostPort(h.get("nodes", ".items[0].status.addresses[0].address"), "9000")
+	ctx, stop := context.WithCancel(h.ctx)
+	cmd := exec.CommandContext(ctx, h.Enter, rclone, "serve", "s3", h.TempDir(), "--config=", "--quiet", "--etag-hash=",
+		"--addr", address, "--auth-key", s3AccessKey+","+s3SecretKey)
+	h.Cleanup(func() {
+		stop()
+		_ = cmd.Wait() // it was killed
+	})
+	h.must(cmd.Start())
+	return "http://" + address
 }

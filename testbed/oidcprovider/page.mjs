@@ -52,6 +52,12 @@ try {
       await submit()
     }
     await page.waitForURL((at) => at.origin === new URL(application).origin && !at.pathname.startsWith('/.zae/'))
+    const ownStep = page.getByRole('link', { name: 'Sign in with zae' })
+    if (await ownStep.isVisible()) {
+      await ownStep.click()
+      await ownStep.waitFor({ state: 'detached' })
+      await page.waitForLoadState()
+    }
   }
 } finally {
   console.log(await page.locator('body').textContent())

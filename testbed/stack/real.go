@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
 	"zaentrum.io/zae/testbed"
@@ -31,6 +30,11 @@ type Real struct {
 	// HTTP reaches URL.
 	HTTP  *http.Client
 	Token string
+	// Enter is a program that runs its arguments in the cluster's network.
+	Enter string
+
+	domain string
+	zae    string // the binary, without the script around it
 }
 
 // OnNode returns a stack for a namespace of the node, in which zae is not installed yet. It uses only the options Zae,
@@ -45,7 +49,7 @@ func OnNode(n *node.Node, o Options) (*Real, error) {
 		return nil, err
 	}
 	o.Bed = &testbed.Bed{Dir: n.Dir, LogDir: n.LogDir, Kubeconfig: n.Kubeconfig, Registry: n.RegistryOnHost()}
-	return r, r.attach(o, config, n.URL(o.Namespace), n.Enter)
+	return r, r.attach(o, NewReader(config), n.URL(o.Namespace), n.Enter)
 }
 
 // Existing describes a cluster on which zae is installed.
@@ -66,28 +70,36 @@ func OnExisting(e Existing, o Options) (*Real, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Real{Registry: e.Registry, HTTP: http.DefaultClient, Token: e.Token}
+	r := &Real{Registry: e.Registry, HTTP: &http.Client{Transport: http.DefaultTransport}, Token: e.Token}
 	o.Bed = &testbed.Bed{Dir: e.Dir, Kubeconfig: e.Kubeconfig, Registry: e.Registry}
-	return r, r.attach(o, config, e.URL, "env")
+	return r, r.attach(o, NewReader(config), e.URL, "env")
 }
 
 // attach writes the scripts that run zae and kubectl against the cluster, through the program enter.
-func (r *Real) attach(o Options, config *rest.Config, url, enter string) error {
+func (r *Real) attach(o Options, reader Reader, url, enter string) error {
 	home, err := os.MkdirTemp(o.Bed.Dir, "home-"+o.Namespace+"-")
 	if err != nil {
 		return err
 	}
+	r.Enter, r.zae = enter, o.Zae
 	zae := fmt.Sprintf("#!/bin/sh\nexport KUBECONFIG=%q ZAE_URL=${ZAE_URL:-%s} ZAE_TOKEN=${ZAE_TOKEN-%s}\n", o.Bed.Kubeconfig, url, r.Token)
 	if certificates := os.Getenv("SSL_CERT_FILE"); certificates != "" {
 		zae += fmt.Sprintf("export SSL_CERT_FILE=%q\n", certificates)
 	}
 	zae += fmt.Sprintf("exec %q %q \"$@\"\n", enter, o.Zae)
 	o.Zae, o.Bed.Binaries.Kubectl = filepath.Join(home, "zae"), filepath.Join(home, "kubectl")
-	r.Stack, r.Reader = &Stack{Bed: o.Bed, Namespace: o.Namespace, URL: url, Home: home, options: o}, NewReader(config)
+	r.Stack, r.Reader = &Stack{Bed: o.Bed, Namespace: o.Namespace, URL: url, Home: home, options: o}, reader
 	return errors.Join(
 		os.WriteFile(o.Zae, []byte(zae), 0o700),
 		os.WriteFile(o.Bed.Binaries.Kubectl, fmt.Appendf(nil, "#!/bin/sh\nexec %q kubectl \"$@\"\n", enter), 0o700),
 	)
+}
+
+// UseDomain addresses the installation that zae install --domain creates. The CLI then needs zae login.
+func (r *Real) UseDomain(domain string) error {
+	o := r.options
+	o.Zae, r.domain, r.Token = r.zae, domain, ""
+	return r.attach(o, r.Reader, "https://zae."+domain, r.Enter)
 }
 
 // InstallArgs returns the arguments that install zae on the node, as a user would on a real cluster.

@@ -24,7 +24,11 @@ func (r *Real) PushTutorial(ctx context.Context) (valuesFile, provider string, e
 	if _, err := r.PushApplications(ctx); err != nil {
 		return "", "", err
 	}
-	if _, err := r.PushBuiltinImage(ctx, "gitea"); err != nil {
+	if _, err := r.PushRestic(ctx); err != nil {
+		return "", "", err
+	}
+	_, postgres, err := images.Postgres(ctx, r.options.Progress)
+	if err != nil {
 		return "", "", err
 	}
 	if provider, err = r.PushDex(ctx); err != nil {
@@ -43,7 +47,8 @@ func (r *Real) PushTutorial(ctx context.Context) (valuesFile, provider string, e
 privateCA: %[2]q
 operator: {replicas: 1}
 services: {replicas: 1, catalog: %q}
-`, node.ACMEServer, ca, catalog), 0o600)
+addonBackups: {postgresImage: %q}
+`, node.ACMEServer, ca, catalog, r.Image("cloudnative-pg/postgresql:"+postgres)), 0o600)
 }
 
 // pushCertManager replaces the stand-in with cert-manager's CRDs and controllers, without its webhook.

@@ -3,8 +3,11 @@ package stack
 import (
 	"context"
 	"fmt"
+	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"zaentrum.io/zae/testbed"
@@ -48,5 +51,22 @@ func (r *Real) PushApplication(ctx context.Context, name string, edits ...string
 	return r.PushFS(ctx, name, os.DirFS(filepath.Join(testbed.Root(), "catalog", name)), edits...)
 }
 
-// AddonURL returns the origin of an isolated addon on the node.
-func (r *Real) AddonURL(name string) string { return r.Node.URL(name + ".apps") }
+// PushCatalogImages pushes the stand-ins for the images of all built-in charts, and reports their versions.
+func (r *Real) PushCatalogImages(ctx context.Context, report io.Writer) error {
+	for _, chart := range slices.Sorted(maps.Keys(images.Builtin)) {
+		version, err := r.PushBuiltinImage(ctx, chart)
+		if err != nil {
+			return fmt.Errorf("the image of %s: %w", chart, err)
+		}
+		fmt.Fprintf(report, "the image of %s has version %s\n", chart, version)
+	}
+	return nil
+}
+
+// AddonURL returns the origin of an isolated addon, on the node or after UseDomain.
+func (r *Real) AddonURL(name string) string {
+	if r.domain != "" {
+		return "https://" + name + ".apps." + r.domain
+	}
+	return r.Node.URL(name + ".apps")
+}

@@ -1,5 +1,5 @@
 // Command demo installs, upgrades and removes an addon on a local control plane, and shows services and tenant
-// templates. Pods are simulated, so only the example addon, whose server runs as a local process, can register.
+// templates. Pods are simulated, so only the example addon, whose server runs as a local process, serves pages.
 // With REAL=1 in the environment, the example addon and its database run on a real node instead.
 package main
 
@@ -274,8 +274,7 @@ func keepRunning(ctx context.Context, s *stack.Stack) error {
 		return err
 	}
 	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)
-	fmt.Println("Pods are simulated. Any addon can be installed and become Ready, but only the one named example can register,")
-	fmt.Println("so omit --wait for other addons.")
+	fmt.Println("Pods are simulated. Any addon can be installed and become Ready, but only the one named example serves pages.")
 	fmt.Println("The services and template controllers are running. Of the third-party operators, only PostgreSQL's is simulated,")
 	fmt.Println("so managed clickhouse, redis and gateway services do not become Ready.")
 	<-ctx.Done()

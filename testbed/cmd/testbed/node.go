@@ -19,6 +19,7 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	publish := fs.Bool("publish", false, "serve the ingress on the host's loopback too, with names under localhost, for a browser")
 	ignore := fs.Bool("ignore-network-policies", false, "run no NetworkPolicy controller")
 	acme := fs.Bool("acme", false, "run Pebble and provide cert-manager, for zae install --domain")
+	catalog := fs.Bool("catalog", false, "provide the images of all built-in charts, not only Miniflux and WebDAV")
 	if _, err := parse(fs, args, 0); err != nil {
 		return err
 	}
@@ -40,6 +41,11 @@ func upNode(ctx context.Context, args []string, stdout, _ io.Writer) (err error)
 	}
 	if err := r.PushBusybox(ctx); err != nil {
 		return err
+	}
+	if *catalog {
+		if err := r.PushCatalogImages(ctx, stdout); err != nil {
+			return err
+		}
 	}
 	if *acme {
 		return announceACME(ctx, r, stdout, *envFile)
