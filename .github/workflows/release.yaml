@@ -5,11 +5,20 @@ on:
     tags: ["v[0-9]+.[0-9]+.[0-9]+", "v[0-9]+.[0-9]+.[0-9]+-*"]
 
 permissions:
-  contents: write
-  packages: write
+  contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yaml
+
+  cluster:
+    uses: ./.github/workflows/cluster.yaml
+
   release:
+    needs: [test, cluster]
+    permissions:
+      contents: write
+      packages: write
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:

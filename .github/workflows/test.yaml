@@ -6,6 +6,10 @@ on:
   pull_request:
   schedule:
     - cron: "17 3 * * 1" # runs both halves of make test-all
+  workflow_call:
+  workflow_dispatch:
+    inputs:
+      slow: {description: Run the slow tier, type: boolean}
 
 permissions:
   contents: read
@@ -47,7 +51,12 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends postgresql bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox redis-server
-      - run: make ${{ github.event_name == 'schedule' && 'test-slow' || 'test test-ci' }}
+      - name: Allow user namespaces, which the tests of zae install need
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Add swap, because the slow tier needs 20 GiB
+        if: github.event_name == 'schedule' || inputs.slow
+        run: sudo sh -c 'umask 077 && fallocate -l 8G /mnt/zae-swap && mkswap /mnt/zae-swap && swapon /mnt/zae-swap'
+      - run: make ${{ (github.event_name == 'schedule' || inputs.slow) && 'test-slow' || 'test test-ci' }}
 
   audit:
     runs-on: ubuntu-24.04
@@ -68,9 +77,9 @@ jobs:
 
   test-node:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 60 }}
+    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.slow) && 300 || 60 }}
     env:
-      ZAE_TEST_ALL: ${{ github.event_name == 'schedule' && '1' || '' }}
+      ZAE_TEST_ALL: ${{ (github.event_name == 'schedule' || inputs.slow) && '1' || '' }}
     # The node is built from Debian's packages, and needs root and the host's cgroup tree.
     container:
       image: debian:12
@@ -85,6 +94,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          fetch-depth: 0 # the upgrade tests build the released commits
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
