@@ -46,6 +46,10 @@ type Plan struct {
 	// +listType=atomic
 	Workloads []Workload `json:"workloads,omitempty"`
 
+	// AppImage is the rendered image that the chart's inputs image.repository and image.tag select, if it has them.
+	// +optional
+	AppImage string `json:"appImage,omitempty"`
+
 	// Changes are the differences from the deployed objects.
 	// +optional
 	Changes Changes `json:"changes,omitempty"`

@@ -315,6 +315,18 @@ type Installation struct {
 	// +optional
 	ChartVersion string `json:"chartVersion,omitempty"`
 
+	// ChartName is the name in Chart.yaml.
+	// +optional
+	ChartName string `json:"chartName,omitempty"`
+
+	// AppVersion is the appVersion in Chart.yaml.
+	// +optional
+	AppVersion string `json:"appVersion,omitempty"`
+
+	// AppImage is that of the revision's plan.
+	// +optional
+	AppImage string `json:"appImage,omitempty"`
+
 	// DigestPinned is true if spec.chart.digest was set.
 	// +optional
 	DigestPinned bool `json:"digestPinned,omitempty"`

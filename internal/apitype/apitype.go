@@ -178,6 +178,8 @@ type AddonChart struct {
 	RegistrationState RegistrationState `json:"registrationState,omitempty"`
 	// The deployed chart's version. Omitted until the addon is installed.
 	DeployedVersion string `json:"deployedVersion,omitempty"`
+	// The deployed application's version: the tag of its image if the chart has the input image.tag, or else the chart's appVersion.
+	AppVersion string `json:"appVersion,omitempty"`
 	// The chart version in the spec or, for an archive URL, the chart version in the plan.
 	DesiredVersion string `json:"desiredVersion,omitempty"`
 	// Set if the addon is installed and suspended, and its spec differs from the deployed revision.
@@ -358,6 +360,8 @@ type Addon struct {
 	ChangedAt *metav1.Time `json:"changedAt,omitempty"`
 	// The deployed chart's version. Omitted until the addon is installed.
 	DeployedVersion string `json:"deployedVersion,omitempty"`
+	// The deployed application's version: the tag of its image if the chart has the input image.tag, or else the chart's appVersion.
+	AppVersion string `json:"appVersion,omitempty"`
 	// The chart version in the spec or, for an archive URL, the chart version in the plan.
 	DesiredVersion string `json:"desiredVersion,omitempty"`
 	// Set if the addon is installed and suspended, and its spec differs from the deployed revision.

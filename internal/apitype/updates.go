@@ -40,6 +40,8 @@ const (
 type Updates struct {
 	// The addons that have an update or could not be checked, sorted by name.
 	Addons []OutdatedAddon `json:"addons"`
+	// Set only with images=true, and sorted by name.
+	Images []ImageUpdate `json:"images,omitzero"`
 }
 
 // OutdatedAddon is an installed addon with either an update or an error.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
 )
 
 // SearchCatalog lists up to limit addon charts that match all the words.
@@ -27,6 +28,15 @@ func (c *Client) CatalogChart(ctx context.Context, name, version string) (*Respo
 func (c *Client) Updates(ctx context.Context) (*Response[apitype.Updates], error) {
 	got, err := call[apitype.Updates](ctx, c, request{method: http.MethodGet, path: apitype.PathUpdates})
 	return got, explainMissingEndpoint(err, "checking all addons for updates", upgradeHint)
+}
+
+// UpdatesWithImages is like Updates, and also lists newer tags of the addons' images.
+func (c *Client) UpdatesWithImages(ctx context.Context) (*Response[apitype.Updates], error) {
+	got, err := call[apitype.Updates](ctx, c, request{method: http.MethodGet, path: apitype.PathUpdates, query: url.Values{"images": {"true"}}})
+	if err == nil && got.Doc.Images == nil {
+		return nil, fault.New(fault.Unavailable, "this server cannot check images for updates").WithHint(upgradeHint)
+	}
+	return got, explainMissingEndpoint(err, "checking images for updates", upgradeHint)
 }
 
 // SetAutoUpdate replaces the addon's policy for automatic updates. A nil policy turns them off.

@@ -48,6 +48,8 @@ func (s *Server) catalogRoutes() []route {
 			method: "GET", path: apitype.PathUpdates, id: "listUpdates", access: chartAdmin, status: http.StatusOK,
 			summary: "Check the registries for newer versions of the installed addons.",
 			detail:  "listAddons reports the result of the last check without contacting a registry.",
+			query:   []parameter{{"images", "If true, also list newer tags for the addons whose charts have the input image.tag."}},
+			codes:   []fault.Code{fault.Malformed},
 		}, s.addons.Updates),
 		endpoint(s, route{
 			method: "PUT", path: autoUpdate, id: "setAutoUpdate", access: chartAdmin, status: http.StatusOK, codes: refused,

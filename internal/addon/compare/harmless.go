@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
@@ -29,7 +30,7 @@ func newAllowList(c *comparer) *allowList {
 	l := &allowList{c, map[string]bool{}, map[string]bool{}, map[string]bool{}}
 	for _, o := range c.before.Objects {
 		for _, container := range containers(o) {
-			repository, _, _ := parseImage(container.image)
+			repository, _, _ := imageref.Parse(container.image)
 			l.repositories[repository] = true
 		}
 		for key := range dataOf(o) {

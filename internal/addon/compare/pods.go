@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -41,28 +42,10 @@ func containerField(ch change) string {
 
 func isImage(ch change) bool { return containerField(ch) == "image" }
 
-// parseImage splits an image reference. The repository omits Docker Hub's optional prefixes.
-func parseImage(image string) (repository, tag, digest string) {
-	repository, digest, _ = strings.Cut(image, "@")
-	if i := strings.LastIndexByte(repository, ':'); i > strings.LastIndexByte(repository, '/') {
-		repository, tag = repository[:i], repository[i+1:]
-	}
-	// Without its prefix, docker.io/example.org/app would name another registry.
-	if short, ok := strings.CutPrefix(repository, "docker.io/"); ok {
-		if first, _, nested := strings.Cut(short, "/"); !nested || (first != "localhost" && !strings.ContainsAny(first, ".:")) {
-			repository = short
-		}
-	}
-	if official, ok := strings.CutPrefix(repository, "library/"); ok && !strings.Contains(official, "/") {
-		repository = official
-	}
-	return repository, tag, digest
-}
-
 // imageChange returns the ID for replacing a container's image.
 func imageChange(from, to string) string {
-	before, _, _ := parseImage(from)
-	switch after, tag, digest := parseImage(to); {
+	before, _, _ := imageref.Parse(from)
+	switch after, tag, digest := imageref.Parse(to); {
 	case before != after:
 		return ImageRepository
 	case digest == "" && cmp.Or(tag, "latest") == "latest":
@@ -74,7 +57,7 @@ func imageChange(from, to string) string {
 // checkNewContainers reports added containers whose repository the previous version does not use.
 func (c *comparer) checkNewContainers(p pair, used map[string]bool) {
 	for _, added := range containers(p.after) {
-		if repository, _, _ := parseImage(added.image); !used[repository] && !hasContainer(p.before, added.path) {
+		if repository, _, _ := imageref.Parse(added.image); !used[repository] && !hasContainer(p.before, added.path) {
 			c.add(Finding{ID: ImageRepository, Object: p.ref(), Path: added.path + ".image", To: added.image, Problem: "runs " + added.image + ", from a new repository"})
 		}
 	}

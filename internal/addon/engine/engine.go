@@ -14,11 +14,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
@@ -109,6 +111,8 @@ type Checked struct {
 	// Findings come from the guardrails. Notices are informational and never block.
 	Findings []guard.Finding
 	Notices  []guard.Finding
+
+	imageRepository string // the value that the user set for that input, if any
 
 	// For Version.
 	rendered    manifest.Set // Objects, before a plan adjusts them to the cluster
@@ -253,6 +257,8 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		out.Objects, out.rendered = result.Objects, result.Objects
 	}
 	out.spec, out.generated, out.unsupported = r.Spec, generated, len(versionWarnings) > 0
+	repository, _ := values.Layers{Spec: r.Spec, From: r.From}.Lookup()(strings.Split(plan.InputRepository, "."))
+	out.imageRepository, _ = repository.(string)
 	if chart.IsOtherVersion(r.Chart, c.Facts.Version) {
 		out.otherTag = r.Chart.Version
 	}

@@ -183,6 +183,7 @@ func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 	})
 	p.Inputs, p.ValuesOutline = c.Inputs, c.Chart.ValuesOutline
 	p.Route, p.SuggestedRoute = c.Route, c.SuggestedRoute
+	p.AppImage = plan.AppImage(p, c.imageRepository)
 	setFindings(p, c)
 	return p
 }
@@ -210,7 +211,7 @@ var ruleTitles = sync.OnceValue(func() map[string]string {
 func setFindings(p *v1alpha1.Plan, c *Checked) {
 	plan.Clear(p, v1alpha1.PlanViolations)
 	plan.Clear(p, v1alpha1.PlanWarnings)
-	p.Warnings, p.Findings = append(p.Warnings, c.Warnings...), nil
+	p.Warnings, p.Findings = append(plan.ImageWarnings(p), c.Warnings...), nil
 	for _, list := range [][]guard.Finding{c.Findings, c.Notices} {
 		for _, f := range list {
 			object, level := v1alpha1.ObjectRef{Kind: f.Kind, Name: f.Name}, v1alpha1.FindingWarns

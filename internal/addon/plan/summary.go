@@ -10,6 +10,8 @@ import (
 
 // Summary is a plan as clients display it.
 type Summary struct {
+	// The version of the application that the plan installs.
+	AppVersion string `json:"appVersion,omitempty"`
 	// One row per object that changes. Deleted data comes first, and other deletions last.
 	Rows []Row `json:"rows,omitempty"`
 	// The effects that belong to no row.
@@ -60,7 +62,7 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 		return nil
 	}
 	known := details(p)
-	s := &Summary{Rows: rows(p, known)}
+	s := &Summary{AppVersion: AppVersion(p.AppImage, p.Chart.AppVersion), Rows: rows(p, known)}
 	for text, d := range described(p, v1alpha1.PlanValuesErrors, known) {
 		s.ValuesErrors = append(s.ValuesErrors, ValuesError{
 			Path: d.Path, Message: cmp.Or(d.Text, text), MissingSecret: d.Object.Name,

@@ -88,7 +88,7 @@ func printList(a *cmdutil.App, doc *apitype.Addons) {
 
 func listTable(doc *apitype.Addons) ui.Table {
 	var t ui.Table
-	t.Header("NAME", "PHASE", "VERSION", "DEPLOYED", "READY", "REGISTERED", "FROM", "UPDATE", "ACCESS")
+	t.Header("NAME", "PHASE", "VERSION", "DEPLOYED", "READY", "REGISTERED", "FROM", "UPDATE", "ACCESS", "APP VERSION")
 	for _, addon := range doc.Addons {
 		desired, deployed, from := addon.DesiredVersion, addon.DeployedVersion, addon.Address
 		if c := addon.Chart; c != nil {
@@ -98,7 +98,7 @@ func listTable(doc *apitype.Addons) ui.Table {
 			}
 		}
 		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components),
-			registeredText(addon.Registered, addon.RegistrationError), from, updateText(addon.Update), ui.OrDash(addon.Access))
+			registeredText(addon.Registered, addon.RegistrationError), from, updateText(addon.Update), ui.OrDash(addon.Access), ui.OrDash(addon.AppVersion))
 	}
 	return t
 }

@@ -89,6 +89,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 	} else {
 		t.Row("deployed", "nothing yet")
 	}
+	t.Field("app version", doc.AppVersion)
 	if doc.Pending != nil {
 		t.Row("pending", doc.Pending.Summary)
 	}

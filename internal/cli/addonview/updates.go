@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -19,23 +20,33 @@ import (
 // NewOutdated returns the zae addon outdated command.
 func NewOutdated(a *cmdutil.App) *cobra.Command {
 	var output cmdutil.Format
+	var images bool
 	cmd := &cobra.Command{
 		Use:        "outdated",
 		SuggestFor: []string{"updates"},
 		Short:      "list the addons that have a newer version",
 		Long: `Have the server check each addon's registry, and list the newer versions with their changes. If an
-addon cannot be checked, zae lists the others and exits with status 1.`,
+addon cannot be checked, zae lists the others and exits with status 1.
+
+With --images, also list newer tags for each addon whose chart has the input image.tag, as the
+built-in charts do. Automatic updates and zae addon upgrade --all never change that input.`,
 		Example: `  zae addon outdated
+  zae addon outdated --images
   zae addon outdated -o name`,
 		Args: cmdutil.ExactArgs(),
-		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runOutdated(ctx, a, output) }),
+		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runOutdated(ctx, a, output, images) }),
 	}
+	cmd.Flags().BoolVar(&images, "images", false, "also check the applications' images for newer tags")
 	output.Register(cmd.Flags())
 	return cmd
 }
 
-func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format) error {
-	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Updates)
+func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format, images bool) error {
+	check := (*client.Client).Updates
+	if images {
+		check = (*client.Client).UpdatesWithImages
+	}
+	got, err := cmdutil.Fetch(ctx, a, check)
 	if err != nil {
 		return err
 	}
@@ -47,10 +58,22 @@ func runOutdated(ctx context.Context, a *cmdutil.App, output cmdutil.Format) err
 	}
 	outdated := slices.DeleteFunc(got.Doc.Addons, func(addon apitype.OutdatedAddon) bool { return addon.Update == nil })
 	names := cmdutil.Names(outdated, func(addon apitype.OutdatedAddon) string { return addon.Name })
+	for _, image := range got.Doc.Images {
+		switch {
+		case image.Error != "":
+			failures = append(failures, ui.Detail{Message: image.Name + ": " + image.Error})
+		case image.Skip != "":
+			a.Err.Printf("note: %s: %s is not checked: %s\n", image.Name, image.Image, image.Skip)
+		case !slices.Contains(names, image.Name):
+			names = append(names, image.Name)
+		}
+	}
 	err = a.Print(output, got.Raw, names, func() {
 		if len(outdated) > 0 {
 			printOutdated(a, outdated)
-		} else if len(failures) == 0 {
+		}
+		printImageUpdates(a.Out, got.Doc.Images)
+		if len(names)+len(failures) == 0 {
 			a.Err.Printf("no updates found\n")
 		}
 	})
@@ -84,6 +107,19 @@ func printOutdated(a *cmdutil.App, addons []apitype.OutdatedAddon) {
 	if slices.ContainsFunc(addons, func(addon apitype.OutdatedAddon) bool { return addon.Skip == "" }) {
 		a.Err.Printf("to review each plan: zae addon upgrade --all\n")
 		a.Err.Printf("with --yes, it installs the newest harmless version, which may be older than LATEST\n")
+	}
+}
+
+func printImageUpdates(p *ui.Printer, images []apitype.ImageUpdate) {
+	for _, image := range images {
+		if len(image.Newer) == 0 {
+			continue
+		}
+		step := "to install the newest: " + ui.CommandLine("zae addon upgrade", image.Name, "--set-string", plan.InputTag+"="+image.Newer[0])
+		if image.ManagedBy != "" {
+			step = "to install one, set " + plan.InputTag + " in the file that " + image.ManagedBy + " applies"
+		}
+		p.Printf("%s runs %s\n  newer tags: %s\n  %s\n", ui.Style(ui.Strong, image.Name), image.Image, fault.JoinFirst(image.Newer), step)
 	}
 }
 

@@ -45,6 +45,9 @@ func updateHistory(history []v1alpha1.Installation, a *v1alpha1.ZaentrumAddon, o
 	}
 	// Without DigestPinned, discarding a pending change would drop the digest from the spec.
 	history[0].DigestPinned, history[0].KeptClaims = a.Spec.Chart.Digest != "", o.keptClaims
+	if p := o.plan; p != nil { // also for a revision that an earlier release recorded
+		history[0].ChartName, history[0].AppVersion, history[0].AppImage = p.Chart.Name, p.Chart.AppVersion, p.AppImage
+	}
 	return history
 }
 

@@ -29,8 +29,8 @@ var layers = [][]string{
 	{"internal/chart", "internal/render", "internal/kube/apply", "internal/kube/lenient", "internal/kube/informer", "internal/kube/fence", "internal/kube/certmanager", "internal/client", "internal/dex", "internal/login", "internal/portal/store", "internal/cli/image", "internal/service/pgarchive"},
 	{"internal/apitype", "internal/chart/trust", "internal/addon/compare", "internal/addon/appmanifest"},
 	{"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
-	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/lazy", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
-	{"internal/base/display"},
+	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/imageref", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
+	{"internal/base/display", "internal/base/lazy"},
 	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
 }
 

@@ -7,11 +7,17 @@ export function shortDigest(digest: string | undefined): string {
   return digest.length > 24 ? `${digest.slice(0, 15)}…${digest.slice(-4)}` : digest
 }
 
-export function Deployed({ doc: { lastAppliedChart, deployedVersion } }: { doc: AddonChart }) {
+/** Follows a chart's version. */
+export function AppVersion({ version }: { version: string | undefined }) {
+  return version ? <span className="faint"> (app {sanitize(version)})</span> : null
+}
+
+export function Deployed({ doc: { lastAppliedChart, deployedVersion, appVersion } }: { doc: AddonChart }) {
   if (!lastAppliedChart) return 'Not installed'
   return (
     <>
-      {deployedVersion || lastAppliedChart.version || 'Archive URL'} <code className="small faint">{shortDigest(lastAppliedChart.digest)}</code>
+      {deployedVersion || lastAppliedChart.version || 'Archive URL'}
+      <AppVersion version={appVersion} /> <code className="small faint">{shortDigest(lastAppliedChart.digest)}</code>
     </>
   )
 }

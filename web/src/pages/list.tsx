@@ -9,6 +9,7 @@ import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
 import { ago, Badge, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
 import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice } from './common'
+import { AppVersion } from './chart-facts'
 import { OpenLink } from './open-link'
 import { RowActions } from './row-actions'
 import { CheckUpdatesButton, UpdateStatus } from './update-status'
@@ -315,7 +316,12 @@ function Version({ addon }: { addon: Addon }) {
       </span>
     )
   }
-  return <span className="small">{deployed ?? desired ?? ''}</span>
+  return (
+    <span className="small">
+      {deployed ?? desired ?? ''}
+      <AppVersion version={addon.appVersion} />
+    </span>
+  )
 }
 
 function LastChangeCell({ change }: { change: LastChange }) {

@@ -12,7 +12,7 @@ import { Link } from '../router'
 import { useServices } from '../services'
 import { Badge, Card, count, Notice, Table, Facts } from '../ui'
 import { sanitize } from '../ui/text'
-import { ReleaseNotes, shortDigest, signerOf } from './chart-facts'
+import { AppVersion, ReleaseNotes, shortDigest, signerOf } from './chart-facts'
 import { ChangesCard, ObjectList } from './plan-changes'
 
 /** The children describe the services that are created with the addon. */
@@ -176,7 +176,7 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
         {changes ? `${deployed} → ` : null}
         {changes ? <strong>{version}</strong> : version}
         {changes && isOlder(version, deployed) ? <span className="warn-text"> (downgrade)</span> : null}
-        {chart.appVersion ? <span className="faint"> (app {chart.appVersion})</span> : null}
+        <AppVersion version={doc.planSummary?.appVersion ?? chart.appVersion} />
       </>
     ),
     Address: plan.route?.url && <code>{plan.route.url}</code>,

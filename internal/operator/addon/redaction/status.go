@@ -36,7 +36,7 @@ var safeFields = sets.New(
 // because redacting a public word would reveal that this word is the secret.
 var chartFields = sets.New(
 	"PlanChart.Name", "PlanChart.Version", "PlanChart.AppVersion", "PlanChart.Description", "PlanChart.Annotations", "PlanInput.Path",
-	"ChartSignature.Signer", "ChartSignature.Issuer", "ChartSignature.Message",
+	"ChartSignature.Signer", "ChartSignature.Issuer", "ChartSignature.Message", "Installation.ChartName", "Installation.AppVersion",
 )
 
 // RedactStatus removes secrets, control characters and excess length from every string that is not declared safe.

@@ -45,7 +45,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
 		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback}, Replanning: replanning(a),
-		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a),
+		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a), AppVersion: appVersion(a),
 		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, URL: registered.URL, HasSetup: registered.HasSetup,
 		NetworkWarning: networkWarning(a), IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: certificateOf(a),
 	}

@@ -118,9 +118,16 @@ func (s *Service) Recheck(ctx context.Context, a *v1alpha1.ZaentrumAddon) error 
 // Updates serves GET /api/portal/addon-updates.
 func (s *Service) Updates(c *httpx.Call, _ httpx.Empty) (apitype.Updates, error) {
 	out := apitype.Updates{Addons: []apitype.OutdatedAddon{}}
+	images, err := httpx.BoolParam(c.Request.URL.Query(), "images")
+	if err != nil {
+		return out, err
+	}
 	all, err := s.Cluster.List(c.Ctx)
 	if err != nil {
 		return out, err
+	}
+	if images != nil && *images {
+		out.Images = s.imageUpdates(c.Ctx, all)
 	}
 	s.CheckVersions(c.WriteCtx, all, 0) // finish even if the client disconnects, since the results are kept
 	ctx, cancel := context.WithTimeout(c.Ctx, releaseNotesTimeout)

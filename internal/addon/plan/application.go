@@ -1,0 +1,68 @@
+package plan
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"path"
+	"slices"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/imageref"
+)
+
+// The inputs with which a chart lets an admin choose the application's image.
+const (
+	InputRepository = "image.repository"
+	InputTag        = "image.tag"
+)
+
+// chartDefault returns the default of a string input, and whether the chart has that input.
+func chartDefault(p *v1alpha1.Plan, path string) (value string, declared bool) {
+	i := slices.IndexFunc(p.Inputs, func(in v1alpha1.PlanInput) bool { return in.Path == path })
+	if i >= 0 {
+		_ = json.Unmarshal([]byte(p.Inputs[i].ChartValue), &value) // it may have none
+	}
+	return value, i >= 0
+}
+
+// AppImage returns the rendered image that the image inputs select, or "". repository is the user's choice, if any.
+func AppImage(p *v1alpha1.Plan, repository string) string {
+	if _, declared := chartDefault(p, InputTag); !declared {
+		return ""
+	}
+	standard, _ := chartDefault(p, InputRepository)
+	repository, _, _ = imageref.Parse(cmp.Or(repository, standard))
+	for _, w := range p.Workloads {
+		for _, image := range w.Images {
+			if rendered, _, _ := imageref.Parse(image); rendered == repository {
+				return image
+			}
+		}
+	}
+	return ""
+}
+
+// AppVersion returns the application's version: the tag of its image if an admin can choose that, or else the chart's.
+func AppVersion(appImage, chartAppVersion string) string {
+	_, tag, _ := imageref.Parse(appImage)
+	return cmp.Or(tag, chartAppVersion)
+}
+
+// ImageWarnings reports a downgrade of the application, and a chosen tag that is older than the chart's default.
+func ImageWarnings(p *v1alpha1.Plan) (warnings []string) {
+	repository, tag, _ := imageref.Parse(p.AppImage)
+	for _, change := range p.Changes.Images {
+		previous, deployed, _ := imageref.Parse(change.From)
+		sameProgram := change.To == p.AppImage && path.Base(previous) == path.Base(repository) // perhaps from a mirror
+		if sameProgram && imageref.Older(tag, deployed) {
+			warnings = append(warnings, fmt.Sprintf("the application is downgraded from %s to %s, and may not read the data that %[1]s wrote", deployed, tag))
+			break
+		}
+	}
+	if standard, _ := chartDefault(p, InputTag); imageref.Older(tag, standard) {
+		warnings = append(warnings, fmt.Sprintf("%s holds the application at %s, but the chart's default is %s; to follow the chart, pass --unset %[1]s",
+			InputTag, tag, standard))
+	}
+	return warnings
+}

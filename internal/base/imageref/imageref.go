@@ -1,0 +1,22 @@
+// Package imageref reads references to container images, and compares the versions in their tags.
+package imageref
+
+import "strings"
+
+// Parse splits an image reference. The repository omits Docker Hub's optional prefixes.
+func Parse(image string) (repository, tag, digest string) {
+	repository, digest, _ = strings.Cut(image, "@")
+	if i := strings.LastIndexByte(repository, ':'); i > strings.LastIndexByte(repository, '/') {
+		repository, tag = repository[:i], repository[i+1:]
+	}
+	// Without its prefix, docker.io/example.org/app would name another registry.
+	if short, ok := strings.CutPrefix(repository, "docker.io/"); ok {
+		if first, _, nested := strings.Cut(short, "/"); !nested || (first != "localhost" && !strings.ContainsAny(first, ".:")) {
+			repository = short
+		}
+	}
+	if official, ok := strings.CutPrefix(repository, "library/"); ok && !strings.Contains(official, "/") {
+		repository = official
+	}
+	return repository, tag, digest
+}
