@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -20,8 +20,8 @@ import (
 // default platform, and as an isolated one on the other.
 func (l *linter) chooseModes() {
 	l.alt = explore.AltPlatform()
-	mode := plan.ParseMode(l.chart.Facts.Annotations[v1alpha1.ChartAnnotationMode])
-	suggested, _ := plan.SuggestedRoute(l.chart.Facts.Annotations)
+	mode := route.ParseMode(l.chart.Facts.Annotations[v1alpha1.ChartAnnotationMode])
+	suggested, _ := route.Suggested(l.chart.Facts.Annotations)
 	if mode == v1alpha1.RouteIsolated {
 		l.platform = explore.Isolated(l.platform, l.name(), suggested.HasOIDC())
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
 )
@@ -27,7 +27,7 @@ func (c *Checked) signInWarnings(r Request) (warnings []string) {
 	if r.Route.PassThrough {
 		warnings = append(warnings, "the application is exposed: anyone can send it requests, and its own sessions and keys outlive a block in zae")
 	}
-	suggested, _ := plan.SuggestedRoute(c.Chart.Facts.Annotations)
+	suggested, _ := route.Suggested(c.Chart.Facts.Annotations)
 	missing := slices.DeleteFunc(suggested.OIDCCallbacks, func(callback string) bool { return slices.Contains(r.Route.OIDCCallbacks, callback) })
 	if len(missing) > 0 {
 		warnings = append(warnings, "the route lacks the chart's OpenID Connect callback "+strings.Join(missing, " and ")+

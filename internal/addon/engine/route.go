@@ -6,7 +6,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/appmanifest"
-	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/render/worker"
@@ -22,26 +22,26 @@ func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
 }
 
 // setRoutes records the planned route and the suggested one, which is the chart's unless kept data has one.
-func (c *Checked) setRoutes(route guard.RouteFacts, kept *v1alpha1.Route) {
+func (c *Checked) setRoutes(facts guard.RouteFacts, kept *v1alpha1.Route) {
 	c.KeptRoute = kept
-	if route.Spec != nil {
-		c.Route = &v1alpha1.RouteStatus{Route: *route.Spec.DeepCopy()}
-		if route.Spec.Isolated() {
-			c.Route.URL = route.URL
+	if facts.Spec != nil {
+		c.Route = &v1alpha1.RouteStatus{Route: *facts.Spec.DeepCopy()}
+		if facts.Spec.Isolated() {
+			c.Route.URL = facts.URL
 		}
 	}
 	// Such a chart may refuse to render, and its own message is hidden.
-	if !route.Spec.Isolated() && plan.ParseMode(c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationMode]) == v1alpha1.RouteIsolated {
+	if !facts.Spec.Isolated() && route.ParseMode(c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationMode]) == v1alpha1.RouteIsolated {
 		warning := "the chart asks for the isolated mode, and may not work in the shared one"
-		if route.URL == "" {
+		if facts.URL == "" {
 			warning += "; to use it, set apps.domain in zae's chart"
 		}
 		c.Warnings = append(c.Warnings, warning)
 	}
-	if route.URL == "" {
+	if facts.URL == "" {
 		return
 	}
-	suggested, invalid := plan.SuggestedRoute(c.Chart.Facts.Annotations)
+	suggested, invalid := route.Suggested(c.Chart.Facts.Annotations)
 	c.SuggestedRoute = cmp.Or(kept, suggested)
 	for _, suggestion := range invalid {
 		c.Warnings = append(c.Warnings, suggestion.String())

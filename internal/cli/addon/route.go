@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -87,7 +88,7 @@ func (f *routeFlags) apply(base *v1alpha1.Route) (*v1alpha1.Route, error) {
 	return route, err
 }
 
-// parsePeers is the inverse of apitype.FormatPeers. It skips empty arguments.
+// parsePeers is the inverse of route.FormatPeers. It skips empty arguments.
 func parsePeers(args []string) (peers []v1alpha1.Peer, _ error) {
 	for _, arg := range args {
 		namespace, selector, found := strings.Cut(arg, ":")
@@ -158,7 +159,7 @@ func routeArgs(from, to *v1alpha1.Route) (args []string) {
 	list("--user-header", strings.Fields(from.UserHeader), strings.Fields(to.UserHeader))
 	list("--group", from.Groups, to.Groups)
 	list("--own-client", from.Clients, to.Clients)
-	list("--peer", apitype.FormatPeers(from.Peers), apitype.FormatPeers(to.Peers))
+	list("--peer", route.FormatPeers(from.Peers), route.FormatPeers(to.Peers))
 	return args
 }
 

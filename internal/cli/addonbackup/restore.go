@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -181,7 +182,7 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 		t.Row("restores", "version "+backup.Version+" with its values and secrets, in place of "+plan.DeployedVersion)
 	}
 	if plan.Route != nil {
-		t.Row("route", apitype.DescribeRoute(plan.Route))
+		t.Row("route", route.Describe(plan.Route))
 	}
 	t.Row("origin", originText(backup))
 	t.Row("size", formatBytes(backup.Bytes))

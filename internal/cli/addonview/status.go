@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -114,7 +115,7 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 		if doc.RouteUnconfirmed {
 			effect = "it applies once it is installed"
 		}
-		t.Row("pending access", apitype.DescribeAccess(doc.Route)+"; "+effect)
+		t.Row("pending access", route.DescribeAccess(doc.Route)+"; "+effect)
 	}
 	if doc.IssuerWarning != "" {
 		t.Row("sign-in", ui.Style(ui.Changed, "warning: "+doc.IssuerWarning))

@@ -18,7 +18,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -75,7 +75,7 @@ func newOfflineEnv(ctx context.Context, a *cmdutil.App, o *offlineFlags) (*offli
 			return nil, err
 		}
 	}
-	if o.mode != "" && plan.ParseMode(o.mode) == "" {
+	if o.mode != "" && route.ParseMode(o.mode) == "" {
 		return nil, fault.New(fault.Usage, "--mode must be isolated or shared")
 	}
 	platform := values.DefaultPlatform()
@@ -211,12 +211,12 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 // setRoute requests the route of the mode that --mode or the chart names, if any.
 func (c *offlineChart) setRoute() {
 	annotations := c.facts.Facts.Annotations
-	mode := plan.ParseMode(cmp.Or(c.flags.mode, annotations[v1alpha1.ChartAnnotationMode]))
+	mode := route.ParseMode(cmp.Or(c.flags.mode, annotations[v1alpha1.ChartAnnotationMode]))
 	if mode == "" {
 		return
 	}
 	c.request.Apps = values.ExampleApps(c.platform.Spec.Hostname, c.platform.Namespace)
-	if c.request.Route, _ = plan.SuggestedRoute(annotations); c.request.Route.Mode != mode { // the plan reports invalid suggestions
+	if c.request.Route, _ = route.Suggested(annotations); c.request.Route.Mode != mode { // the plan reports invalid suggestions
 		c.request.Route = &v1alpha1.Route{Mode: mode}
 	}
 }

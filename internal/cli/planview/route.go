@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
@@ -12,11 +12,11 @@ import (
 func routeRows(r *v1alpha1.RouteStatus) [][2]string {
 	mode, access := "shared", "anyone can read its pages, without sign-in"
 	if r != nil && r.Isolated() {
-		mode, access = "isolated", apitype.DescribeAccess(&r.Route)
+		mode, access = "isolated", route.DescribeAccess(&r.Route)
 	} else {
 		r = &v1alpha1.RouteStatus{}
 	}
-	return append([][2]string{{"mode", mode}, {"address", r.URL}, {"access", access}}, apitype.RouteSettings(&r.Route)...)
+	return append([][2]string{{"mode", mode}, {"address", r.URL}, {"access", access}}, route.Settings(&r.Route)...)
 }
 
 // AddRouteRows describes a deployed route, unless it is nil.

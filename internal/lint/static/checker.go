@@ -11,7 +11,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint/report"
@@ -75,7 +75,7 @@ func (s *Checker) Run() bool {
 			Message: v1alpha1.PlatformKey + ": this key is reserved for the platform", Fix: "Remove it; the operator supplies these values.",
 		}, s.yaml.Position([]string{v1alpha1.PlatformKey}))
 	}
-	_, invalid := plan.SuggestedRoute(s.facts.Facts.Annotations)
+	_, invalid := route.Suggested(s.facts.Facts.Annotations)
 	for _, suggestion := range invalid {
 		s.Add(report.Finding{Rule: "route-suggestion", Message: suggestion.String()}, s.files.LocateKey(source.ChartFile, "annotations", suggestion.Annotation))
 	}

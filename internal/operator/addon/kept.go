@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -72,8 +72,8 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	var inputs []string
 	_ = json.Unmarshal([]byte(u.GetAnnotations()[v1alpha1.AnnotationKeptInputs]), &inputs) // only a hint
 	var access string
-	if route, _ := recordedRoute(u); route != nil { // the next plan reports an invalid one
-		access = apitype.DescribeAccess(route)
+	if recorded, _ := recordedRoute(u); recorded != nil { // the next plan reports an invalid one
+		access = route.DescribeAccess(recorded)
 	}
 	return &v1alpha1.KeptObject{
 		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs, Access: access,

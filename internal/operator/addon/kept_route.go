@@ -13,7 +13,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -169,11 +169,11 @@ func recordedRoute(o metav1.Object) (*v1alpha1.Route, error) {
 func (o *outcome) noteInheritedRoute(a *v1alpha1.ZaentrumAddon, c *engine.Checked) {
 	switch planned := c.PlannedRoute(); {
 	case c.KeptRoute != nil && c.KeptRoute.Equal(planned):
-		o.plan.Effects = append(o.plan.Effects, "the kept data keeps its route: "+apitype.DescribeRoute(planned))
+		o.plan.Effects = append(o.plan.Effects, "the kept data keeps its route: "+route.Describe(planned))
 	case c.KeptRoute != nil:
-		o.plan.Warnings = append(o.plan.Warnings, "the route of the kept data changes; it was "+apitype.DescribeRoute(c.KeptRoute))
+		o.plan.Warnings = append(o.plan.Warnings, "the route of the kept data changes; it was "+route.Describe(c.KeptRoute))
 	case !planned.Equal(a.Spec.Route):
-		o.plan.Warnings = append(o.plan.Warnings, "the spec omits the access rule or part of it, so the addon stays "+apitype.DescribeRoute(planned)+
+		o.plan.Warnings = append(o.plan.Warnings, "the spec omits the access rule or part of it, so the addon stays "+route.Describe(planned)+
 			"; set spec.route in full, and lift a restriction explicitly, as with access: SignedIn or signInPaths: []")
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -34,7 +35,7 @@ func summarize(c apitype.AuditChanges) string {
 		parts = slices.Insert(parts, 0, fmt.Sprintf("%s to revision %d", verb, c.RollbackTo))
 	}
 	if before := cmp.Or(c.Before, &apitype.AuditState{}); c.After != nil && c.After.Chart != nil && !before.Route.Equal(c.After.Route) {
-		parts = append(parts, "route: "+apitype.DescribeRoute(c.After.Route))
+		parts = append(parts, "route: "+route.Describe(c.After.Route))
 	}
 	if len(c.Changed) > 0 {
 		parts = append(parts, "changed: "+fault.JoinFirst(c.Changed))

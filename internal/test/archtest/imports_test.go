@@ -28,7 +28,9 @@ var layers = [][]string{
 	{"internal/render/worker", "internal/kube/helmrelease", "extensions", "deploy"},
 	{"internal/chart", "internal/render", "internal/kube/apply", "internal/kube/lenient", "internal/kube/informer", "internal/kube/fence", "internal/kube/certmanager", "internal/client", "internal/dex", "internal/login", "internal/portal/store", "internal/cli/image", "internal/service/pgarchive"},
 	{"internal/apitype", "internal/chart/trust", "internal/addon/compare", "internal/addon/appmanifest"},
-	{"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
+	{"internal/values/inputs", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
+	{"internal/addon/route"},
+	{"internal/values"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/imageref", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
 	{"internal/base/display", "internal/base/lazy"},
 	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
@@ -36,8 +38,7 @@ var layers = [][]string{
 
 // sideways lists the imports allowed within a layer.
 var sideways = map[string]string{
-	"internal/render": "internal/chart", "internal/values/inputs": "internal/values", "internal/addon/plan": "internal/values",
-	"internal/guard": "internal/values",
+	"internal/render": "internal/chart",
 }
 
 // forbidden lists the imports that the layers would allow, by the importing tree.
@@ -53,7 +54,7 @@ var exempt = []string{
 // pure lists the packages that do no I/O.
 var pure = []string{
 	"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan",
-	"internal/addon/compare", "internal/fault", "internal/kube/manifest", "internal/redact", "internal/base/display", "api",
+	"internal/addon/route", "internal/addon/compare", "internal/fault", "internal/kube/manifest", "internal/redact", "internal/base/display", "api",
 }
 
 // impure lists the imports that pure packages must not have.

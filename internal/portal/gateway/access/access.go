@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/gateway/proxy/apppath"
 )
@@ -75,9 +75,9 @@ func Describe(addon *v1alpha1.ZaentrumAddon) string {
 		return Shared
 	}
 	deployed, confirmed := addon.DeployedRoute(), Confirmed(addon)
-	text := apitype.DescribeAccess(deployed)
-	if confirmed.Isolated() && confirmed.Access != v1alpha1.AccessPublic && apitype.DescribeAccess(confirmed) != text {
-		text += ", limited by the spec to " + apitype.DescribeAccess(confirmed)
+	text := route.DescribeAccess(deployed)
+	if confirmed.Isolated() && confirmed.Access != v1alpha1.AccessPublic && route.DescribeAccess(confirmed) != text {
+		text += ", limited by the spec to " + route.DescribeAccess(confirmed)
 	}
 	switch {
 	case deployed.Access == v1alpha1.AccessPublic:

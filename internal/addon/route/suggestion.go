@@ -1,4 +1,4 @@
-package plan
+package route
 
 import (
 	"slices"
@@ -10,7 +10,7 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// InvalidSuggestion is a chart annotation that SuggestedRoute ignored.
+// InvalidSuggestion is a chart annotation that Suggested ignored.
 type InvalidSuggestion struct{ Annotation, Reason string }
 
 // String returns the warning for a plan.
@@ -39,9 +39,9 @@ func ParseMode(name string) v1alpha1.RouteMode {
 	return modes[strings.ToLower(strings.TrimSpace(name))]
 }
 
-// SuggestedRoute returns the route that a chart's annotations suggest. By default it is isolated and admits any
+// Suggested returns the route that a chart's annotations suggest. By default it is isolated and admits any
 // signed-in user. An invalid annotation is ignored, and the others still apply.
-func SuggestedRoute(annotations map[string]string) (*v1alpha1.Route, []InvalidSuggestion) {
+func Suggested(annotations map[string]string) (*v1alpha1.Route, []InvalidSuggestion) {
 	var invalid []InvalidSuggestion
 	// check reports whether an annotation is set and valid.
 	check := func(annotation string, valid bool, reason string) bool {

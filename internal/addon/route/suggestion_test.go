@@ -1,4 +1,4 @@
-package plan_test
+package route_test
 
 import (
 	"os"
@@ -9,10 +9,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 )
 
-func TestSuggestedRoute(t *testing.T) {
+func TestSuggested(t *testing.T) {
 	isolated := func(access v1alpha1.Access, roles, paths []string) v1alpha1.Route {
 		return v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: access, Roles: roles, PublicPaths: paths}
 	}
@@ -44,7 +44,7 @@ func TestSuggestedRoute(t *testing.T) {
 			name, value, _ := strings.Cut(pair, "=")
 			annotations["zaentrum.io/"+name] = value
 		}
-		got, invalid := plan.SuggestedRoute(annotations)
+		got, invalid := route.Suggested(annotations)
 		var ignored []string
 		for _, s := range invalid {
 			ignored = append(ignored, strings.TrimPrefix(s.Annotation, "zaentrum.io/"))
@@ -56,7 +56,7 @@ func TestSuggestedRoute(t *testing.T) {
 }
 
 // The API server would reject a whole status whose suggestion the CRD does not allow.
-func FuzzSuggestedRoute(f *testing.F) {
+func FuzzSuggested(f *testing.F) {
 	crd, err := os.ReadFile("../../../deploy/crds/zaentrum.io_zaentrumaddons.yaml")
 	if err != nil {
 		f.Fatal(err)
@@ -65,7 +65,7 @@ func FuzzSuggestedRoute(f *testing.F) {
 	f.Add("isolated", "roles", "a,b", "/api,/.well-known/x/")
 	f.Add("shared", "public", "", "/..,//")
 	f.Fuzz(func(t *testing.T, mode, access, roles, paths string) {
-		r, _ := plan.SuggestedRoute(map[string]string{
+		r, _ := route.Suggested(map[string]string{
 			v1alpha1.ChartAnnotationMode: mode, v1alpha1.ChartAnnotationAccess: access,
 			v1alpha1.ChartAnnotationRoles: roles, v1alpha1.ChartAnnotationPublicPaths: paths,
 		})
