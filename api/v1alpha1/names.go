@@ -86,6 +86,11 @@ const (
 	ChartAnnotationTitle       = "zaentrum.io/title"
 	ChartAnnotationDescription = "zaentrum.io/description"
 	ChartAnnotationIcon        = "zaentrum.io/icon"
+	ChartAnnotationCategory    = "zaentrum.io/category"
+	// ChartAnnotationAnyUser set to "true" declares that the chart's pods work with any user and group.
+	ChartAnnotationAnyUser = "zaentrum.io/any-user"
+	// ChartAnnotationIncludeFiles lists files, separated by commas, that are packaged although they look private.
+	ChartAnnotationIncludeFiles = "zaentrum.io/include-files"
 )
 
 // FinalizerValues is the finalizer that lets values Secrets outlive their addon.
@@ -114,3 +119,6 @@ func VPNPolicyName(addon string) string { return ValuesObjectPrefix(addon) + "vp
 
 // GeneratedSecretName is the name of the Secret with an addon's generated values.
 func GeneratedSecretName(addon string) string { return ValuesObjectPrefix(addon) + "generated" }
+
+// RestoreFieldManager writes the spec of a restored addon. The history shows it as the revision's author.
+const RestoreFieldManager = "zae-restore"

@@ -15,9 +15,15 @@ type PlanDetail struct {
 	// +optional
 	Object ObjectRef `json:"object,omitzero"`
 
-	// Path is the dotted path of a value.
+	// Path is the dotted path of a value, or of a field in the spec.
 	// +optional
 	Path string `json:"path,omitempty"`
+
+	// From and To describe a setting before and after the change. Each is omitted if the setting is off.
+	// +optional
+	From string `json:"from,omitempty"`
+	// +optional
+	To string `json:"to,omitempty"`
 
 	// Rule is the ID of a guardrail.
 	// +optional
@@ -72,4 +78,10 @@ const (
 	DetailTakenBack   = "object-taken-back"
 	DetailOverwritten = "secret-overwritten"
 	DetailGenerated   = "value-generated"
+
+	DetailAccessWidened  = "access-widened"
+	DetailRouteChanged   = "route-changed" // any other change of the route
+	DetailAddressRemoved = "address-removed"
+	DetailRevision       = "revision-recorded" // the chart or the values change, but no object does
+	DetailHistoryTrimmed = "history-trimmed"
 )

@@ -82,8 +82,8 @@ type Plan struct {
 	// +optional
 	Adopt string `json:"adopt,omitempty"`
 
-	// Effects describe the side effects of applying the plan: Jobs that run again, pods that restart, PVCs that are
-	// deleted with their data, and values that are generated.
+	// Effects describe what applying the plan does besides changing objects. Deleted data and wider access come first,
+	// followed by such effects as addresses that stop working, Jobs that run again and pods that restart.
 	// +optional
 	// +listType=atomic
 	Effects []string `json:"effects,omitempty"`
@@ -108,6 +108,9 @@ type Plan struct {
 func (p *Plan) Blocked() bool {
 	return p != nil && (len(p.Violations) > 0 || len(p.ValuesErrors) > 0)
 }
+
+// ChangesNothing reports whether the plan can be installed, and has no change and no effect.
+func (p *Plan) ChangesNothing() bool { return !p.Blocked() && p.Changes.Empty() && len(p.Effects) == 0 }
 
 // Finding is one guardrail violation or warning.
 type Finding struct {

@@ -5,6 +5,7 @@ package apitype
 
 import (
 	"cmp"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -51,6 +52,21 @@ type Availability struct {
 	Note string `json:"note,omitempty"`
 	// The domain under which isolated addons are served. Omitted if the installation has none.
 	AppsDomain string `json:"appsDomain,omitempty"`
+	// The optional parts of the API that the server supports: shared-route and preview-archive.
+	Features []string `json:"features,omitempty"`
+}
+
+// The features in Availability.
+const (
+	// FeatureSharedRoute means that the server stores a shared route even without a domain for applications.
+	FeatureSharedRoute = "shared-route"
+	// FeaturePreviewArchive means that the server accepts PreviewRequest.Archive.
+	FeaturePreviewArchive = "preview-archive"
+)
+
+// Supports reports whether the server has a feature. The receiver may be nil.
+func (a *Availability) Supports(feature string) bool {
+	return a != nil && slices.Contains(a.Features, feature)
 }
 
 // SecretRef references the Secret key that holds a secret input.

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/values"
 )
@@ -141,7 +142,8 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 	written, _ := about["annotations"].(map[string]any)
 	maps.DeleteFunc(h.Metadata.Annotations, func(k, _ string) bool {
 		_, isString := written[k].(string)
-		return !isString && strings.HasPrefix(k, v1alpha1.GroupVersion.Group+"/")
+		// Without its restriction, a chart would admit more people.
+		return !isString && route.Annotations[k] != route.Restriction && strings.HasPrefix(k, v1alpha1.GroupVersion.Group+"/")
 	})
 	h.Raw = nil // unused, and doubles the memory
 	if requirements != nil {

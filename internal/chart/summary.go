@@ -21,9 +21,6 @@ import (
 // annotationChanges lists what changed in a version, in Artifact Hub's format.
 const annotationChanges = "artifacthub.io/changes"
 
-// AnnotationCategory groups charts in the catalog.
-const AnnotationCategory = "zaentrum.io/category"
-
 // Limits for what a publisher can make the API server decode, hold and return.
 const (
 	maxSummaryFile  = 256 << 10
@@ -57,10 +54,10 @@ func (m Metadata) shortened() Metadata {
 		m.Keywords[i] = shorten(keyword, maxTitle)
 	}
 	m.Annotations = map[string]string{
-		v1alpha1.ChartAnnotationAddon: shorten(m.Annotations[v1alpha1.ChartAnnotationAddon], maxTitle),
-		v1alpha1.ChartAnnotationTitle: shorten(m.Annotations[v1alpha1.ChartAnnotationTitle], maxTitle),
-		v1alpha1.ChartAnnotationIcon:  shorten(m.Annotations[v1alpha1.ChartAnnotationIcon], maxTitle),
-		AnnotationCategory:            shorten(m.Annotations[AnnotationCategory], maxTitle),
+		v1alpha1.ChartAnnotationAddon:    shorten(m.Annotations[v1alpha1.ChartAnnotationAddon], maxTitle),
+		v1alpha1.ChartAnnotationTitle:    shorten(m.Annotations[v1alpha1.ChartAnnotationTitle], maxTitle),
+		v1alpha1.ChartAnnotationIcon:     shorten(m.Annotations[v1alpha1.ChartAnnotationIcon], maxTitle),
+		v1alpha1.ChartAnnotationCategory: shorten(m.Annotations[AnnotationCategory], maxTitle),
 	}
 	return m
 }

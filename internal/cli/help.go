@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -184,7 +184,7 @@ func unknownShell(cmd *cobra.Command, args []string) error {
 		return fault.New(fault.Usage, "SHELL is missing").WithHint("supported shells: %s", strings.Join(shells, ", "))
 	}
 	f := fault.New(fault.Usage, "unsupported shell %q", args[0])
-	if near := ui.Nearest(args[0], shells); near != "" {
+	if near := display.Nearest(args[0], shells); near != "" {
 		return f.WithHint("did you mean %s %s?", cmd.CommandPath(), near)
 	}
 	return f.WithHint("supported shells: %s", strings.Join(shells, ", "))

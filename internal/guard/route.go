@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -17,6 +18,7 @@ import (
 type RouteFacts struct {
 	Spec *v1alpha1.Route // nil if the spec has none
 	URL  string          // the addon's own origin; empty if the installation has no domain for applications
+	New  bool            // the addon has never been deployed
 
 	PortalHost, Issuer string // the platform's
 }
@@ -24,6 +26,14 @@ type RouteFacts struct {
 func sharedOrigin(s *scope) []hit {
 	return failIf(s.Route.Spec != nil && !s.Route.Spec.Isolated(),
 		"the addon can act as its users: it shares the portal's origin and receives their tokens, including an admin's")
+}
+
+func keptRestriction(s *scope) []hit {
+	if !s.Route.New {
+		return nil
+	}
+	problem := route.DroppedRestriction(s.Chart.Annotations, s.Route.Spec)
+	return failIf(problem != "", problem)
 }
 
 func validRoute(s *scope) []hit {

@@ -24,7 +24,7 @@ func Rules() []Rule {
 		{
 			ID: "chart-addon", Title: "chart is annotated as an addon", Level: Refuse, Kinds: chart, chart: chartAddon,
 			Why: "Only charts written for the platform can be expected to follow its conventions.",
-			Fix: `Annotate Chart.yaml with zaentrum.io/addon: "true", in quotes.`,
+			Fix: `Annotate Chart.yaml with zaentrum.io/addon: "true", in quotes. To wrap a public chart, run zae addon init NAME --chart REF.`,
 		},
 		{
 			ID: "chart-primary", Title: "chart names its primary Service", Level: Refuse, Kinds: chart, chart: chartPrimary,
@@ -52,6 +52,11 @@ func Rules() []Rule {
 			ID: "valid-route", Title: "an isolated addon can be served", Level: Refuse, ZaeOnly: true, Kinds: route, chart: validRoute,
 			Why: "An isolated addon needs a host of its own and a NetworkPolicy. It never falls back to the shared mode.",
 			Fix: "Set apps.domain in zae's chart, use a name whose host is not the portal's or the provider's, list valid peers, and give the primary Service a selector.",
+		},
+		{
+			ID: "chart-restriction", Title: "a new addon keeps its chart's restriction", Level: Refuse, ZaeOnly: true, Kinds: route, chart: keptRestriction,
+			Why: "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends.",
+			Fix: "Correct the annotation, or choose the access with --role, --access or spec.route. Without apps.domain, only --mode shared is possible, which opens the addon's pages to anyone.",
 		},
 		{
 			ID: "shared-origin", Title: "the addon cannot act as its users", Level: Warn, ZaeOnly: true, Kinds: route, chart: sharedOrigin,

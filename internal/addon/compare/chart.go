@@ -8,6 +8,7 @@ import (
 	"github.com/Masterminds/semver/v3"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 )
 
 func (c *comparer) compareCharts() {
@@ -65,31 +66,19 @@ func (c *comparer) compareVersionNumbers() {
 	}
 }
 
-var (
-	displayAnnotations = []string{
-		v1alpha1.ChartAnnotationTitle, v1alpha1.ChartAnnotationDescription, v1alpha1.ChartAnnotationIcon, "zaentrum.io/category",
-		v1alpha1.ChartAnnotationClientHelp,
-	}
-	accessAnnotations = []string{
-		v1alpha1.ChartAnnotationMode, v1alpha1.ChartAnnotationAccess, v1alpha1.ChartAnnotationRoles, v1alpha1.ChartAnnotationPublicPaths,
-		v1alpha1.ChartAnnotationOIDCCallbacks, v1alpha1.ChartAnnotationPassThrough,
-		v1alpha1.ChartAnnotationSignInPaths, v1alpha1.ChartAnnotationUserHeader, v1alpha1.ChartAnnotationPasswords,
-	}
-)
-
 // compareAnnotations compares zae's annotations in Chart.yaml. Those of other tools have no effect on an addon.
 func (c *comparer) compareAnnotations() {
 	before, after := c.before.Chart.Annotations, c.after.Chart.Annotations
 	for _, key := range allKeys(before, after) {
 		path := "annotations[" + key + "]"
 		switch from, to := before[key], after[key]; {
-		case !strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"), slices.Contains(displayAnnotations, key):
+		case !strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/"), route.Annotations[key] == route.Display:
 		case slices.Contains(c.before.Truncated, key) || slices.Contains(c.after.Truncated, key):
 			c.add(Finding{ID: FieldChanged, Path: path, Problem: "is too long to compare"})
 		case from == to:
 		case key == v1alpha1.ChartAnnotationPrimary:
 			c.add(changed(PrimaryChanged, Chart, path, from, to))
-		case slices.Contains(accessAnnotations, key):
+		case route.Annotations[key].Suggests():
 			c.add(changed(AccessChanged, Chart, path, from, to))
 		default:
 			c.add(Finding{ID: FieldChanged, Path: path, Problem: "changes"})

@@ -5,15 +5,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// annotationAnyUser set to "true" in Chart.yaml declares that the chart's pods work with any user and group.
-const annotationAnyUser = "zaentrum.io/any-user"
-
 // dropFixedUser removes the user and groups of such a chart's pods if the namespace assigns them, and refuses others.
 func (e *Engine) dropFixedUser(ctx context.Context, namespace string, annotations map[string]string, objects manifest.Set) error {
-	if annotations[annotationAnyUser] != "true" || e.AssignsUsers == nil {
+	if annotations[v1alpha1.ChartAnnotationAnyUser] != "true" || e.AssignsUsers == nil {
 		return nil
 	}
 	if assigns, err := e.AssignsUsers(ctx, namespace); err != nil || !assigns {

@@ -75,7 +75,7 @@ func (e *Engine) prune(ctx context.Context, r Request, owner apply.Owner, out *C
 	defer func() { end(err) }()
 	for _, o := range e.Cluster.Obsolete(owner, desired, out.Observed) {
 		switch id := o.ID(); {
-		case r.reasonToKeep(o) != "":
+		case r.reasonToKeep(out.Plan, o) != "":
 			if err := e.Cluster.Keep(ctx, owner, o); err != nil {
 				return err
 			}

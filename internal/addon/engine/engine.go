@@ -48,6 +48,10 @@ type Request struct {
 	Route     *v1alpha1.Route // spec.route, with what it inherits
 	KeptRoute *v1alpha1.Route // that of the data which a removed addon of this name left, or nil
 	Apps      values.Apps
+	// Established is set for an addon that is deployed, or restored from a backup. Its chart does not limit its route.
+	Established bool
+	// DeployedName is the name of the deployed chart, or "".
+	DeployedName string
 	// Deployed lists the digests of archives that are used even if the trust policy refuses them.
 	Deployed []string
 
@@ -248,7 +252,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	for _, variation := range result.Warnings {
 		out.Warnings = append(out.Warnings, variation.String())
 	}
-	out.Warnings = slices.Concat(out.Warnings, result.Leaks, result.Notes, c.Notes, versionWarnings)
+	out.Warnings = slices.Concat(out.Warnings, result.Leaks, result.Notes, c.Notes, versionWarnings, misspellings(c))
 	if out.Taint != nil && out.Taint.Omitted > 0 {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", out.Taint.Omitted))
 	}
@@ -265,6 +269,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	out.ValuesErrors = out.ValuesErrors.Sorted()
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
 	facts.Route = route
+	facts.Route.New = !r.Established
 	out.setRoutes(route, r.KeptRoute)
 	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)

@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // routeFacts describes the request's route. It needs the platform's own values, before they are set for an isolated addon.
@@ -41,11 +42,24 @@ func (c *Checked) setRoutes(facts guard.RouteFacts, kept *v1alpha1.Route) {
 	if facts.URL == "" {
 		return
 	}
-	suggested, invalid := route.Suggested(c.Chart.Facts.Annotations)
-	c.SuggestedRoute = cmp.Or(kept, suggested)
+	c.SuggestedRoute = cmp.Or(kept, route.ForNewAddon(c.Chart.Facts.Annotations))
+	_, invalid := route.Suggested(c.Chart.Facts.Annotations)
 	for _, suggestion := range invalid {
 		c.Warnings = append(c.Warnings, suggestion.String())
 	}
+}
+
+// misspellings returns a warning for each annotation and schema keyword that seems to be meant for zae, but is unknown.
+func misspellings(c *worker.Chart) (warnings []string) {
+	for _, unknown := range route.UnknownAnnotations(c.Facts.Annotations) {
+		warnings = append(warnings, unknown.String())
+	}
+	for _, w := range c.SchemaWarnings {
+		if w.Kind == inputs.UnknownKeyword {
+			warnings = append(warnings, "values.schema.json: "+w.String())
+		}
+	}
+	return warnings
 }
 
 // PlannedRoute returns the planned route, or nil.

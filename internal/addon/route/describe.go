@@ -10,41 +10,28 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
+// SharedAccess describes who can open an addon that is not isolated.
+const SharedAccess = "anyone can read its pages, without sign-in"
+
 // Describe describes a route, which may be nil, in one line.
 func Describe(r *v1alpha1.Route) string {
 	if !r.Isolated() {
 		return "shared"
 	}
 	text := "isolated, for " + DescribeAccess(r)
-	for _, setting := range Settings(r) {
-		if setting[1] != "" {
-			text += ", " + setting[0] + " " + setting[1]
+	for _, s := range optionalSettings {
+		if value := s.Text(r); value != "" {
+			text += ", " + s.Label + " " + value
 		}
 	}
 	return text
 }
 
-// Settings returns the label and the text, which may be empty, of each optional setting of an isolated route.
-func Settings(r *v1alpha1.Route) [][2]string {
-	passThrough := ""
-	if r.PassThrough {
-		passThrough = "all requests, without sign-in"
-	}
-	return [][2]string{
-		{"public paths", strings.Join(r.PublicPaths, " ")},
-		{"pass-through", passThrough},
-		{"OIDC callbacks", strings.Join(r.OIDCCallbacks, " ")},
-		{"sign-in paths", strings.Join(r.SignInPaths, " ")},
-		{"passwords", map[bool]string{true: "allowed for other clients"}[r.Passwords]},
-		{"user header", r.UserHeader},
-		{"groups", strings.Join(r.Groups, " ")},
-		{"own clients", strings.Join(r.Clients, " ")},
-		{"peers", strings.Join(FormatPeers(r.Peers), " ")},
-	}
-}
-
-// DescribeAccess describes who may use an isolated addon.
+// DescribeAccess describes who may use an addon with a route, which may be nil.
 func DescribeAccess(r *v1alpha1.Route) string {
+	if !r.Isolated() {
+		return SharedAccess
+	}
 	switch r.Access {
 	case v1alpha1.AccessPublic:
 		return "anyone, without sign-in"

@@ -37,6 +37,8 @@ func TestSuggested(t *testing.T) {
 		{"roles=" + strings.Repeat("a,", 65), standard, "roles"},
 		{"access=roles;roles=a;public-paths=/", isolated(v1alpha1.AccessRoles, []string{"a"}, nil), "public-paths"},
 		{"public-paths=/a,/b/../c", standard, "public-paths"},
+		{"public-paths=/.zae/health", standard, "public-paths"},
+		{"user-header=Remote-User", v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, UserHeader: "Remote-User"}, ""},
 		{"public-paths=/api/*", standard, "public-paths"},
 	} {
 		annotations := map[string]string{}
@@ -71,6 +73,9 @@ func FuzzSuggested(f *testing.F) {
 		})
 		if (r.Access == v1alpha1.AccessRoles) != (len(r.Roles) > 0) || !r.Isolated() && (r.Access != "" || r.PublicPaths != nil) {
 			t.Errorf("inconsistent route %+v", r)
+		}
+		if err := route.Validate(r); err != nil {
+			t.Errorf("the API refuses the suggestion: %v", err)
 		}
 		for _, path := range r.PublicPaths {
 			if !allowed.MatchString(path) {

@@ -1,6 +1,9 @@
 package display
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestText(t *testing.T) {
 	for _, c := range []struct{ name, got, want string }{
@@ -25,6 +28,19 @@ func TestDistance(t *testing.T) {
 	for word, want := range map[string]int{"list": 0, "lsit": 1, "lst": 1, "lists": 1, "last": 1, "": 4} {
 		if got := Distance(word, "list"); got != want {
 			t.Errorf("Distance(%q, list) = %d, want %d", word, got, want)
+		}
+	}
+}
+
+func TestNearest(t *testing.T) {
+	t.Parallel()
+	known := []string{"version", "values", "set", "set-secret", "worker.replicas"}
+	for word, want := range map[string]string{
+		"ersion": "version", "vesion": "version", "Version": "version", "set-secrt": "set-secret", "worker.replica": "worker.replicas",
+		"x": "", "colour": "", "": "", strings.Repeat("a", 1000): "",
+	} {
+		if got := Nearest(word, known); got != want {
+			t.Errorf("%q: got %q, want %q", word, got, want)
 		}
 	}
 }

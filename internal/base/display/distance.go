@@ -1,5 +1,7 @@
 package display
 
+import "strings"
+
 // maxCompared limits the cost of Distance.
 const maxCompared = 128
 
@@ -30,4 +32,15 @@ func Distance(a, b string) int {
 		}
 	}
 	return rows[len(a)][len(b)]
+}
+
+// Nearest returns the closest candidate within two edits of word, or "".
+func Nearest(word string, candidates []string) string {
+	best, bestAt := "", 3
+	for _, c := range candidates {
+		if d := Distance(strings.ToLower(word), strings.ToLower(c)); d < bestAt && d < max(len(c), len(word)) {
+			best, bestAt = c, d
+		}
+	}
+	return best
 }

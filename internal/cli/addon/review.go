@@ -157,7 +157,7 @@ func (ch *change) printPlan(v *planview.View) {
 	addonview.PrintReleaseNotes(to, v.Doc.Name+" "+v.Doc.Plan.Chart.Version, v.Doc.ReleaseNotes)
 	v.Rollback = ch.flags.rollback
 	v.Print(to)
-	if planview.ChangesNothing(v.Doc.Plan) && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) && !v.Doc.PlanIncomplete {
+	if v.Doc.Plan.ChangesNothing() && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) && !v.Doc.PlanIncomplete {
 		ch.a.Err.Printf("note: no objects of %s will change\n", ch.name)
 	}
 	for _, note := range ch.values.Notes(v.Schema) {

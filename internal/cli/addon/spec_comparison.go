@@ -12,7 +12,6 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/cli/planview"
 )
 
 // sentWrite is a write and the state it was based on.
@@ -114,7 +113,7 @@ func (ch *change) isNoopPlan(doc *apitype.AddonChart) bool {
 	if previous == nil || previous.Suspended || previous.LastAppliedChart == nil || ch.flags.planOnly || doc.Plan == nil {
 		return false
 	}
-	return planview.ChangesNothing(doc.Plan) && doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
+	return doc.Plan.ChangesNothing() && doc.Chart == previous.Chart && !chartChanged(doc, previous.LastAppliedChart) &&
 		sameTree(doc.Values, previous.Values) && maps.Equal(withDefaultKeys(doc.SecretRefs), withDefaultKeys(previous.SecretRefs)) &&
 		slices.Equal(doc.ValuesFrom, previous.ValuesFrom) && doc.Route.Equal(previous.Route)
 }

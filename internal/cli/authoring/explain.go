@@ -57,7 +57,7 @@ func runExplain(a *cmdutil.App, id string, out cmdutil.Format) error {
 	if !ok {
 		f := fault.New(fault.Usage, "unknown rule %q", display.Printable(id))
 		ids := cmdutil.Names(rules.Catalogue(), func(r rules.Rule) string { return r.ID })
-		if near := ui.Nearest(id, ids); near != "" {
+		if near := display.Nearest(id, ids); near != "" {
 			return f.WithHint("did you mean %s?", near)
 		}
 		return f.WithHint("run zae addon explain to list all rules")

@@ -212,11 +212,14 @@ func (env *offlineEnv) open(ctx context.Context, arg string) (*offlineChart, err
 func (c *offlineChart) setRoute() {
 	annotations := c.facts.Facts.Annotations
 	mode := route.ParseMode(cmp.Or(c.flags.mode, annotations[v1alpha1.ChartAnnotationMode]))
+	if mode == "" && route.Restricts(annotations) {
+		mode = v1alpha1.RouteIsolated
+	}
 	if mode == "" {
 		return
 	}
 	c.request.Apps = values.ExampleApps(c.platform.Spec.Hostname, c.platform.Namespace)
-	if c.request.Route, _ = route.Suggested(annotations); c.request.Route.Mode != mode { // the plan reports invalid suggestions
+	if c.request.Route = route.ForNewAddon(annotations); c.flags.mode != "" && c.request.Route.Mode != mode {
 		c.request.Route = &v1alpha1.Route{Mode: mode}
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -86,7 +86,7 @@ func SuggestCommand(cmd *cobra.Command, name string) string {
 		}
 		names = append(names, c.Name())
 	}
-	return ui.Nearest(name, names)
+	return display.Nearest(name, names)
 }
 
 // SuggestSubcommand is like SuggestCommand one level deeper, and returns the full command path.
@@ -99,7 +99,7 @@ func SuggestSubcommand(cmd *cobra.Command, name string) string {
 			}
 			names = append(append(names, below.Name()), below.Aliases...)
 		}
-		if near := ui.Nearest(name, names); near != "" || slices.Contains(names, name) {
+		if near := display.Nearest(name, names); near != "" || slices.Contains(names, name) {
 			return c.CommandPath() + " " + cmp.Or(near, name)
 		}
 	}

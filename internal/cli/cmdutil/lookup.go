@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -34,7 +35,7 @@ func FindAddon(ctx context.Context, c *client.Client, name string) (*client.Resp
 			names = append(names, item.Name)
 		}
 	}
-	if near := ui.Nearest(name, names); near != "" {
+	if near := display.Nearest(name, names); near != "" {
 		return nil, fault.From(err).WithHint("did you mean %s?", near)
 	}
 	return nil, err

@@ -107,7 +107,7 @@ func (c *Config) UnknownContext(name, format string, args ...any) error {
 	for _, entry := range c.Contexts {
 		names = append(names, entry.Name)
 	}
-	if near := ui.Nearest(name, names); near != "" {
+	if near := display.Nearest(name, names); near != "" {
 		return f.WithHint("did you mean %s?", near)
 	}
 	return f.WithHint("see: zae context list")

@@ -26,6 +26,8 @@ type report struct {
 	Warnings        []string              `json:"warnings,omitempty"`
 	// Errors are the reasons why the plan is refused.
 	Errors []string `json:"errors,omitempty"`
+	// EffectDetails has the IDs and fields of the effects, each with its index.
+	EffectDetails []v1alpha1.PlanDetail `json:"effectDetails,omitempty"`
 }
 
 func newReport(p *apitype.Preview) *report {
@@ -38,8 +40,9 @@ func newReport(p *apitype.Preview) *report {
 		r.Errors = []string{p.Addon.Message}
 		return r
 	}
-	r.Version, r.Changed = plan.Chart.Version, !planview.ChangesNothing(plan)
+	r.Version, r.Changed = plan.Chart.Version, !plan.ChangesNothing()
 	r.Effects, r.Warnings, r.Errors = plan.Effects, (&planview.View{Doc: &p.Addon}).Warnings(), slices.Concat(plan.Violations, plan.ValuesErrors)
+	r.EffectDetails = slices.DeleteFunc(slices.Clone(plan.Details), func(d v1alpha1.PlanDetail) bool { return d.List != v1alpha1.PlanEffects })
 	return r
 }
 
@@ -58,14 +61,28 @@ func (r *report) summary() string {
 	for _, o := range r.Diff {
 		n[o.Action]++
 	}
-	return fmt.Sprintf("%d create, %d update, %d delete", n[v1alpha1.DiffCreate], n[v1alpha1.DiffUpdate], n[v1alpha1.DiffDelete])
+	text := fmt.Sprintf("%d create, %d update, %d delete", n[v1alpha1.DiffCreate], n[v1alpha1.DiffUpdate], n[v1alpha1.DiffDelete])
+	if len(r.Diff) == 0 {
+		text = display.Count(len(r.Effects), "effect") + ", on no object"
+	}
+	if r.has(v1alpha1.DetailAccessWidened) {
+		text = "widens access; " + text
+	}
+	if r.has(v1alpha1.DetailDataDeleted) {
+		text = "deletes data; " + text
+	}
+	return text
+}
+
+func (r *report) has(effect string) bool {
+	return slices.ContainsFunc(r.EffectDetails, func(d v1alpha1.PlanDetail) bool { return d.ID == effect })
 }
 
 // print writes the report without its errors, which the command returns with their fixes.
 func (r *report) print(p *ui.Printer) {
 	p.Printf("%s  %s\n", ui.Style(ui.Strong, "Diff for "+r.Name), r.versions())
-	Print(p, r.Diff)
 	p.Section("Effects", r.Effects)
+	Print(p, r.Diff)
 	p.Section("Warnings", r.Warnings)
 	p.Printf("%s\n", ui.Style(ui.Strong, "diff: "+r.summary()))
 }

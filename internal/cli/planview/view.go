@@ -113,6 +113,7 @@ func (v *View) Print(p *ui.Printer) {
 		return
 	}
 	v.printHead(p)
+	p.Section("Wider access", v.summary().WiderAccess)
 	v.PrintObjects(p)
 	v.printRoute(p)
 	v.printComparison(p)
@@ -144,11 +145,6 @@ func (v *View) Fingerprint() string {
 // Empty reports whether there is no plan because the chart could not be loaded.
 func (v *View) Empty() bool {
 	return v.Doc.Plan == nil || v.Doc.Phase == v1alpha1.PhasePlanFailed && !v.Doc.Plan.Blocked()
-}
-
-// ChangesNothing reports whether plan is installable and leaves every object unchanged.
-func ChangesNothing(plan *v1alpha1.Plan) bool {
-	return !plan.Blocked() && plan.Changes.Empty() && len(plan.Effects) == 0
 }
 
 // refusals counts the problems that block the plan.
@@ -193,6 +189,7 @@ type planEvent struct {
 	Keep       int    `json:"keep"`
 	Refused    int    `json:"refused"`
 	Adopt      int    `json:"adopt,omitempty"`
+	Effects    int    `json:"effects,omitempty"`
 }
 
 // EmitPlan emits a plan event.
@@ -200,5 +197,6 @@ func EmitPlan(e *ui.Emitter, v *View) {
 	c := v.counts()
 	e.Emit(planEvent{
 		e.Head("plan"), e.Printer.Sanitize(v.Doc.Name), v.Doc.Generation, c["add"], c["update"], c["re-run"], c["delete"], c["keep"], v.refusals(), c["adopt"],
+		len(v.Doc.Plan.Effects),
 	})
 }

@@ -10,7 +10,8 @@ import (
 )
 
 func (v *View) printNotices(p *ui.Printer) {
-	p.Section("Effects", v.Doc.Plan.Effects)
+	printedFirst := func(effect string) bool { return slices.Contains(v.summary().WiderAccess, effect) }
+	p.Section("Effects", slices.DeleteFunc(slices.Clone(v.Doc.Plan.Effects), printedFirst))
 	p.Section("Warnings", v.Warnings())
 }
 

@@ -14,19 +14,6 @@ import (
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-func TestNearest(t *testing.T) {
-	t.Parallel()
-	known := []string{"version", "values", "set", "set-secret", "worker.replicas"}
-	for word, want := range map[string]string{
-		"ersion": "version", "vesion": "version", "Version": "version", "set-secrt": "set-secret", "worker.replica": "worker.replicas",
-		"x": "", "colour": "", "": "", strings.Repeat("a", 1000): "",
-	} {
-		if got := Nearest(word, known); got != want {
-			t.Errorf("%q: got %q, want %q", word, got, want)
-		}
-	}
-}
-
 func TestTable_WrapsWithoutTruncating(t *testing.T) {
 	t.Parallel()
 	for width := range 30 {

@@ -242,7 +242,7 @@ func (g *Values) floatForString(schema *inputs.Schema, path []string) bool {
 
 // NearPath returns the known path closest to a mistyped one, or else the only one with a similar last key, or "".
 func NearPath(path string, known []string) string {
-	if near := ui.Nearest(path, known); near != "" {
+	if near := display.Nearest(path, known); near != "" {
 		return near
 	}
 	last := func(p string) string { return p[strings.LastIndexByte(p, '.')+1:] }

@@ -23,8 +23,18 @@ func Rules() []Rule {
 		},
 		{
 			ID: "route-suggestion", Title: "the suggested route is valid", Severity: Error,
-			Why: "An invalid suggestion is ignored, so a new addon may admit more users than the chart intends.",
+			Why: "An invalid suggestion is ignored. If it limits access, the chart cannot be added until an admin chooses the access.",
 			Fix: "Correct the annotation in Chart.yaml, or remove it.",
+		},
+		{
+			ID: "unknown-key", Title: "annotations and schema keywords are spelled correctly", Severity: Warning,
+			Why: "An unknown key has no effect, so a role may be dropped, a secret stored as a plain value, or a generated key left empty.",
+			Fix: "Correct the key, or remove it.",
+		},
+		{
+			ID: "private-file", Title: "the chart holds no private file", Severity: Warning,
+			Why: "Anyone who can read a chart can read its files. zae omits dotenv files, files of secrets and private keys when it packages a directory, but Helm does not.",
+			Fix: "Move the file out of the chart, or list it in .helmignore. If the chart needs it, list it in the annotation zaentrum.io/include-files.",
 		},
 		{
 			ID: "helm-lint", Title: "helm lint passes", Severity: Warning,

@@ -79,6 +79,9 @@ func (s *Checker) Run() bool {
 	for _, suggestion := range invalid {
 		s.Add(report.Finding{Rule: "route-suggestion", Message: suggestion.String()}, s.files.LocateKey(source.ChartFile, "annotations", suggestion.Annotation))
 	}
+	for _, unknown := range route.UnknownAnnotations(s.facts.Facts.Annotations) {
+		s.Add(report.Finding{Rule: "unknown-key", Message: unknown.String()}, s.files.LocateKey(source.ChartFile, "annotations", unknown.Key))
+	}
 	s.checkYAML11Keys()
 	if s.facts.SchemaError != "" {
 		at := source.Position{}
@@ -128,6 +131,8 @@ func (s *Checker) addSchemaWarnings() {
 			rule = "closed-root"
 		case inputs.Unaddressable:
 			rule = "input-name"
+		case inputs.UnknownKeyword:
+			rule = "unknown-key"
 		case inputs.PathTooLong:
 			continue // checkInput reports it
 		}

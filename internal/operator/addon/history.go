@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -176,4 +177,18 @@ func hasPlainSecret(a *v1alpha1.ZaentrumAddon, p *v1alpha1.Plan) bool {
 	schema, err := inputs.Describe([]byte(p.ValuesSchema))
 	tree, valuesErr := plainValues(a)
 	return err != nil || valuesErr != nil || len(schema.PlainSecrets(tree)) > 0
+}
+
+// deployedChartName returns the name of the deployed chart, or "". For a revision that did not record it, another
+// reference is the only evidence of another name.
+func deployedChartName(a *v1alpha1.ZaentrumAddon) string {
+	if len(a.Status.History) == 0 {
+		return ""
+	}
+	deployed := &a.Status.History[0]
+	before, _ := chart.DefaultName(deployed.Chart.Ref)
+	if after, _ := chart.DefaultName(a.Spec.Chart.Ref); deployed.ChartName == "" && before != after {
+		return before
+	}
+	return deployed.ChartName
 }

@@ -93,6 +93,9 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
 	o.plan.Effects = append(o.plan.Effects, policyEffects(a, p)...)
 	o.noteInheritedRoute(a, p.Checked)
+	if history := a.Status.History; !p.Blocked() {
+		plan.AddSpecEffects(o.plan, a, len(history)-len(trimHistory(a, slices.Clone(history), historyLimit(a))))
+	}
 	o.plan.Chart.Requested = chartAt(a, a.Spec.Chart.Digest)
 	o.plan.Adopt = display.Fit(a.Annotations[v1alpha1.AnnotationAdopt], statuslimit.MaxMessage)
 	o.plan.Replan = display.Fit(a.Annotations[v1alpha1.AnnotationReplan], statuslimit.MaxMessage)

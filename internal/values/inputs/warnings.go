@@ -25,6 +25,7 @@ const (
 	ClosedRoot
 	Unaddressable
 	PathTooLong
+	UnknownKeyword
 )
 
 // String returns "place: what".
@@ -54,6 +55,11 @@ func warn(doc *node, g *graph, root view, inputs []Input) []Warning {
 			"declare the property "+v1alpha1.PlatformKey+", or allow additional properties")
 	}
 	for _, s := range g.all {
+		for _, key := range s.doc.Keys {
+			if problem := misspelling(key); problem != "" {
+				add(UnknownKeyword, s.pointer()+"/"+key, problem, "")
+			}
+		}
 		if s.doc.Field("$ref") != nil {
 			for _, keyword := range []string{"writeOnly", GenerateKeyword} {
 				if s.doc.Field(keyword) != nil && (s.target != s || s.src.Field(keyword) == nil) {

@@ -30,6 +30,7 @@ export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: Objec
     <div className="stack wide">
       <Blockers doc={doc} plan={plan} />
       <DeletedData plan={plan} />
+      <WiderAccess effects={doc.planSummary?.widerAccess ?? []} />
       <ChangesToReview plan={plan} />
       <Warnings warnings={doc.planSummary?.warnings ?? []} />
       <ChartCard doc={doc} plan={plan} />
@@ -45,6 +46,19 @@ function DeletedData({ plan }: { plan: Plan }) {
   return (
     <Notice kind="bad" title="This plan deletes data once the new revision is healthy">
       <ObjectList label="data to delete" objects={plan.deletesData} />
+    </Notice>
+  )
+}
+
+function WiderAccess({ effects }: { effects: string[] }) {
+  if (effects.length === 0) return null
+  return (
+    <Notice kind="warn" title="This plan widens access">
+      <ul className="list-plain small" aria-label="wider access">
+        {effects.map((effect) => (
+          <li key={effect}>{sanitize(effect)}</li>
+        ))}
+      </ul>
     </Notice>
   )
 }

@@ -68,7 +68,7 @@ func (s *Service) specMutation(name string, in apitype.ResourceSpec) (mutation, 
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
 			*spec = v1alpha1.ZaentrumAddonSpec{
 				Chart:  v1alpha1.ChartSource(in.Chart),
-				Values: tree, ValuesFrom: in.ValuesFrom, Route: in.Route, Suspend: in.Suspend,
+				Values: tree, ValuesFrom: in.ValuesFrom, Route: in.Route, Suspend: in.Suspend, RevisionHistoryLimit: in.RevisionHistoryLimit,
 			}
 		},
 	}, err

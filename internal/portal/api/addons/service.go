@@ -32,5 +32,6 @@ type Service struct {
 // Availability serves GET /api/portal/addon-charts.
 func (s *Service) Availability(c *httpx.Call, _ httpx.Empty) (apitype.Availability, error) {
 	note, err := s.Cluster.Availability(c.Ctx)
-	return apitype.Availability{Available: note == "", Note: note, AppsDomain: s.Apps.Domain}, err
+	features := []string{apitype.FeatureSharedRoute, apitype.FeaturePreviewArchive}
+	return apitype.Availability{Available: note == "", Note: note, AppsDomain: s.Apps.Domain, Features: features}, err
 }

@@ -146,7 +146,7 @@ func (s *source) apiEntry(m chart.Metadata) apitype.CatalogEntry {
 	e := apitype.CatalogEntry{
 		ID: s.name + "/" + m.Name, Name: m.Name, Source: s.name, Version: m.Version, AppVersion: m.AppVersion,
 		Title: m.Annotations[v1alpha1.ChartAnnotationTitle], Description: m.Description, Keywords: m.Keywords, Deprecated: m.Deprecated,
-		Icon: m.Annotations[v1alpha1.ChartAnnotationIcon], Category: m.Annotations[chart.AnnotationCategory],
+		Icon: m.Annotations[v1alpha1.ChartAnnotationIcon], Category: m.Annotations[v1alpha1.ChartAnnotationCategory],
 	}
 	e.Repo, e.Chart = s.locate(m.Name)
 	return e

@@ -1,0 +1,113 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/base/display"
+)
+
+// AddSpecEffects adds the effects of an addon's spec that its objects do not show, and moves the most serious effects to
+// the top. droppedRevisions is the number of revisions that exceed the spec's limit.
+func AddSpecEffects(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon, droppedRevisions int) {
+	if addon.Status.LastAppliedChart == nil {
+		addFirstRoute(p)
+	} else {
+		addRouteChanges(p, addon)
+	}
+	if parts := revisionChanges(p, addon); len(parts) > 0 && p.Changes.Empty() {
+		addEffect(p, v1alpha1.DetailRevision, "records a revision with a change to the "+strings.Join(parts, " and the ")+", but no object changes")
+	}
+	if droppedRevisions > 0 {
+		addEffect(p, v1alpha1.DetailHistoryTrimmed, "drops "+display.Count(droppedRevisions, "revision")+" from the history")
+	}
+	sortEffects(p)
+}
+
+func addEffect(p *v1alpha1.Plan, id, text string) {
+	Add(p, text, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: id})
+}
+
+func addRouteEffect(p *v1alpha1.Plan, c route.Change, text string) {
+	d := v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailRouteChanged, Path: "route." + c.Field, From: c.From, To: c.To}
+	if c.Widens {
+		d.ID = v1alpha1.DetailAccessWidened
+	}
+	Add(p, c.Label+": "+text, d)
+}
+
+func plannedRoute(p *v1alpha1.Plan) *v1alpha1.RouteStatus {
+	return cmp.Or(p.Route, &v1alpha1.RouteStatus{Route: *route.OrShared(nil)})
+}
+
+// addFirstRoute states who can open a new addon.
+func addFirstRoute(p *v1alpha1.Plan) {
+	planned := &plannedRoute(p).Route
+	text := "the addon is " + route.Describe(planned)
+	if !planned.Isolated() {
+		text += ": " + route.SharedAccess
+	}
+	id := v1alpha1.DetailRouteChanged
+	if planned.Access == v1alpha1.AccessPublic || planned.PassThrough {
+		id = v1alpha1.DetailAccessWidened
+	}
+	addEffect(p, id, text)
+}
+
+func addRouteChanges(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon) {
+	planned, deployed := plannedRoute(p), addon.DeployedRoute()
+	for _, c := range route.Changes(deployed, &planned.Route) {
+		addRouteEffect(p, c, cmp.Or(c.From, "none")+" → "+cmp.Or(c.To, "none"))
+	}
+	switch {
+	case deployed.Isolated() && addon.Status.Route.URL != planned.URL:
+		addEffect(p, v1alpha1.DetailAddressRemoved, addon.Status.Route.URL+" stops working")
+	case !deployed.Isolated() && planned.Isolated():
+		addEffect(p, v1alpha1.DetailAddressRemoved, "the portal's origin stops serving the addon, which moves to "+planned.URL)
+	}
+}
+
+// revisionChanges names the parts of the spec that are known to differ from the deployed revision.
+func revisionChanges(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon) (parts []string) {
+	if len(addon.Status.History) == 0 {
+		return nil
+	}
+	spec, deployed := &addon.Spec, &addon.Status.History[0]
+	if !deployed.Chart.SameArchive(v1alpha1.AppliedChart{Ref: spec.Chart.Ref, Version: spec.Chart.Version, Digest: p.Chart.Digest}) {
+		parts = append(parts, "chart")
+	}
+	if deployed.ValuesKnown() && !deployed.HasValues(spec.Values) {
+		parts = append(parts, "values")
+	}
+	if !slices.Equal(deployed.ValuesFrom, spec.ValuesFrom) {
+		parts = append(parts, "sources of values")
+	}
+	return parts
+}
+
+// seriousness orders the effects that come before all others.
+var seriousness = map[string]int{v1alpha1.DetailDataDeleted: 3, v1alpha1.DetailAccessWidened: 2, v1alpha1.DetailAddressRemoved: 1}
+
+// sortEffects moves the most serious effects to the top, where they also survive the truncation of a status.
+func sortEffects(p *v1alpha1.Plan) {
+	type effect struct {
+		text   string
+		detail v1alpha1.PlanDetail
+	}
+	var all []effect
+	for text, d := range described(p, v1alpha1.PlanEffects, p.Details) {
+		all = append(all, effect{text, d})
+	}
+	slices.SortStableFunc(all, func(a, b effect) int { return seriousness[b.detail.ID] - seriousness[a.detail.ID] })
+	Clear(p, v1alpha1.PlanEffects)
+	for _, e := range all {
+		if e.detail.ID == "" {
+			p.Effects = append(p.Effects, e.text)
+		} else {
+			Add(p, e.text, e.detail)
+		}
+	}
+}

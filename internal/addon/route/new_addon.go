@@ -1,0 +1,60 @@
+package route
+
+import "zaentrum.io/zae/api/v1alpha1"
+
+// ForNewAddon returns the route that a new addon gets unless an admin chooses another. If the chart has a restriction that
+// cannot be read, the route has no access rule, and DroppedRestriction refuses it until an admin adds one.
+func ForNewAddon(annotations map[string]string) *v1alpha1.Route {
+	r, _ := Suggested(annotations)
+	if unreadableRestriction(annotations) != "" {
+		r.Mode, r.Access, r.Roles = v1alpha1.RouteIsolated, "", nil
+		r.PublicPaths, r.PassThrough = nil, false // the restriction may have been an exception to these
+	}
+	return r
+}
+
+// DroppedRestriction explains how a new addon with this route, which may be nil, would admit more people than its chart
+// asks for although no admin has chosen that. Otherwise it returns "".
+func DroppedRestriction(annotations map[string]string, r *v1alpha1.Route) string {
+	if chosen := r != nil && (!r.Isolated() || r.Access != ""); chosen {
+		return ""
+	}
+	if problem := unreadableRestriction(annotations); problem != "" {
+		return "the chart limits access, but " + problem
+	}
+	if r == nil && Restricts(annotations) {
+		return "the chart limits access, which needs the isolated mode; without a route, " + SharedAccess
+	}
+	return ""
+}
+
+// Restricts reports whether a chart asks to limit who can open it.
+func Restricts(annotations map[string]string) bool {
+	for key := range annotations {
+		if isRestriction(annotations, key) {
+			return true
+		}
+	}
+	return false
+}
+
+func isRestriction(annotations map[string]string, key string) bool {
+	opens := key == v1alpha1.ChartAnnotationAccess && accessRules[keyword(annotations[key])] == v1alpha1.AccessPublic
+	return Annotations[key] == Restriction && !opens
+}
+
+// unreadableRestriction describes a restriction that is misspelled or invalid, or returns "".
+func unreadableRestriction(annotations map[string]string) string {
+	for _, unknown := range UnknownAnnotations(annotations) {
+		if Annotations[unknown.Nearest] == Restriction {
+			return unknown.String()
+		}
+	}
+	_, ignored := Suggested(annotations)
+	for _, suggestion := range ignored {
+		if isRestriction(annotations, suggestion.Annotation) {
+			return suggestion.String()
+		}
+	}
+	return ""
+}

@@ -1,0 +1,118 @@
+package diff
+
+import (
+	"encoding/json"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// withoutEffect lists the fields of the spec whose change yields no effect, with the reason.
+var withoutEffect = map[string]string{
+	"Chart.Digest": "it selects no other chart: the plan is refused unless the archive has this digest",
+	"Suspend":      "it decides when the plan is applied, not what the plan does; the diff prints a note",
+}
+
+// otherValues holds the changes that cannot be derived from a field's type.
+var otherValues = map[string]any{
+	"Route.Mode": v1alpha1.RouteShared, "Route.Access": v1alpha1.AccessPublic, "RevisionHistoryLimit": int32(2),
+	"Route.Peers.PodLabels": map[string]string{"app": "other"}, "Values": &runtime.RawExtension{Raw: []byte(`{"a":2}`)},
+}
+
+func deployedAddon() *v1alpha1.ZaentrumAddon {
+	a := &v1alpha1.ZaentrumAddon{Spec: v1alpha1.ZaentrumAddonSpec{
+		Chart:      v1alpha1.ChartSource{Ref: "oci://registry.example/notes", Version: "1.0.0", Digest: "sha256:1"},
+		ValuesFrom: []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: "values"}}, RevisionHistoryLimit: 3,
+		Route: &v1alpha1.Route{
+			Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessRoles, Roles: []string{"staff"}, Peers: []v1alpha1.Peer{{Namespace: "monitoring"}},
+		},
+	}}
+	spec := a.Spec.DeepCopy()
+	a.Status.LastAppliedChart, a.Status.Route = new(v1alpha1.AppliedChart(spec.Chart)), &v1alpha1.RouteStatus{Route: *spec.Route}
+	a.Status.History = []v1alpha1.Installation{{Chart: *a.Status.LastAppliedChart, ValuesFrom: spec.ValuesFrom}, {}, {}}
+	return a
+}
+
+// previewOf plans an addon whose chart ignores the whole spec, so that no object changes.
+func previewOf(a *v1alpha1.ZaentrumAddon) *apitype.Preview {
+	p := &v1alpha1.Plan{Chart: v1alpha1.PlanChart{Digest: "sha256:1"}, Route: &v1alpha1.RouteStatus{Route: *a.DesiredRoute()}}
+	plan.AddSpecEffects(p, a, len(a.Status.History)-int(a.Spec.RevisionHistoryLimit))
+	return &apitype.Preview{Addon: apitype.AddonChart{Name: "notes", Plan: p, LastAppliedChart: a.Status.LastAppliedChart}}
+}
+
+// changeEach changes one field after the other, calls check, and restores the field.
+func changeEach(t *testing.T, name string, v reflect.Value, check func(field string)) {
+	other, listed := otherValues[name]
+	switch {
+	case listed:
+	case v.Kind() == reflect.String:
+		other = v.String() + "x"
+	case v.Kind() == reflect.Bool:
+		other = !v.Bool()
+	case v.Type() == reflect.TypeFor[[]string]():
+		other = []string{"/other"}
+	case v.Kind() == reflect.Pointer && !v.IsNil():
+		changeEach(t, name, v.Elem(), check)
+	case v.Kind() == reflect.Slice && v.Len() > 0:
+		changeEach(t, name, v.Index(0), check)
+	case v.Kind() == reflect.Struct:
+		for field, value := range v.Fields() {
+			changeEach(t, strings.TrimPrefix(name+"."+field.Name, "."), value, check)
+		}
+	default:
+		t.Errorf("%s: add it to deployedAddon or otherValues", name)
+	}
+	if other != nil {
+		before := v.Interface()
+		v.Set(reflect.ValueOf(other).Convert(v.Type()))
+		check(name)
+		v.Set(reflect.ValueOf(before))
+	}
+}
+
+func TestEffects_EveryFieldOfTheSpec(t *testing.T) {
+	a := deployedAddon()
+	if r := newReport(previewOf(a)); r.Changed {
+		t.Fatalf("the deployed spec has the effects %q", r.Effects)
+	}
+	changeEach(t, "", reflect.ValueOf(&a.Spec).Elem(), func(field string) {
+		preview := previewOf(a)
+		r := newReport(preview)
+		if r.Changed == (withoutEffect[field] != "") {
+			t.Errorf("%s has the effects %q; give it one in plan.AddSpecEffects, or list it in withoutEffect", field, r.Effects)
+		}
+		var table, review strings.Builder
+		r.print(&ui.Printer{Writer: &table, Redactor: new(ui.Redactor)})
+		planview.New(&preview.Addon, nil, nil).Print(&ui.Printer{Writer: &review, Redactor: new(ui.Redactor)})
+		document, _ := json.Marshal(r)
+		for format, text := range map[string]string{
+			"table": table.String(), "plan": review.String(), "JSON": string(document), "Markdown": r.markdown(strings.TrimSpace),
+			"page": strings.Join(preview.Addon.Summary().Effects, "\n"),
+		} {
+			for _, effect := range r.Effects {
+				if !strings.Contains(text, effect) || strings.Contains(text, "no changes") {
+					t.Errorf("%s: the %s hides %q:\n%s", field, format, effect, text)
+				}
+			}
+		}
+	})
+}
+
+func TestEffects_WiderAccessComesFirst(t *testing.T) {
+	a := deployedAddon()
+	a.Spec.Route.SignInPaths, a.Spec.Route.Passwords = []string{"/admin"}, true
+	r := newReport(previewOf(a))
+	want := []string{"passwords: none → allowed for other clients", "sign-in paths: none → /admin"}
+	if first := r.EffectDetails[0]; !slices.Equal(r.Effects, want) || first.ID != v1alpha1.DetailAccessWidened || first.Path != "route.passwords" {
+		t.Errorf("got %q with %+v, want %q", r.Effects, r.EffectDetails, want)
+	}
+}
