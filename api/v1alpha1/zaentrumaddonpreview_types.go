@@ -11,6 +11,8 @@ const (
 	PreviewTTLSeconds = 120
 	// MaxPreviews limits the number of previews in a namespace.
 	MaxPreviews = 20
+	// PreviewArchiveKey is the key of a local chart's archive in a preview's Secret. It cannot be the path of an input.
+	PreviewArchiveKey = ".chart.tgz"
 )
 
 // PreviewSecretPrefix returns the name prefix of the Secrets that hold the secret inputs of an addon's previews.

@@ -21,6 +21,8 @@ type PreviewRequest struct {
 	Patch *PatchRequest `json:"patch,omitempty"`
 	// The whole spec, as in a ZaentrumAddon file. The addon need not exist.
 	Spec *ResourceSpec `json:"spec,omitempty"`
+	// The archive of a local chart that is not stored. It is deleted with the preview.
+	Archive []byte `json:"archive,omitempty"`
 	// Annotations to plan with, in addition to those of the addon.
 	Annotations map[string]string `json:"annotations,omitempty"`
 }

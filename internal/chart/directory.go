@@ -3,15 +3,18 @@ package chart
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"helm.sh/helm/v3/pkg/ignore"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
 )
 
 // LoadDir loads a local chart directory within the limits of Load. Like Helm, it honors .helmignore and follows symlinks.
@@ -24,12 +27,15 @@ func LoadDir(dir string) (*Chart, error) {
 	return load(w.files, b)
 }
 
+const gitDir = ".git"
+
 type dirWalker struct {
-	root   string
-	rules  *ignore.Rules
-	budget *budget
-	files  []File
-	links  []string
+	root    string
+	rules   *ignore.Rules
+	budget  *budget
+	files   []File
+	links   []string
+	ignored []string // by .helmignore
 }
 
 func walk(dir string, b *budget) (*dirWalker, error) {
@@ -53,7 +59,11 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 		}
 		return w.readError(name, err)
 	}
+	if path.Base(name) == gitDir {
+		return nil
+	}
 	if w.rules.Ignore(name, info) {
+		w.ignored = append(w.ignored, name)
 		return nil
 	}
 	if err := w.budget.entry(); err != nil {
@@ -84,6 +94,54 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 		}
 	}
 	return w.readError(name, err)
+}
+
+// omitPrivate removes the private files that the chart does not need, and those that the user passes secrets in.
+func (w *dirWalker) omitPrivate(secretFiles []string) (omitted []PrivateFile, _ error) {
+	for _, f := range w.files {
+		if !slices.ContainsFunc(secretFiles, func(secret string) bool { return sameFile(secret, filepath.Join(w.root, f.Name)) }) {
+			continue
+		}
+		if isStructural(f.Name) {
+			return nil, w.fail(f.Name, "is part of the chart, so it cannot hold secrets; move them to another file")
+		}
+		omitted = append(omitted, PrivateFile{Name: f.Name, Kind: "this command reads secrets from it"})
+	}
+	isOmitted := func(f File) bool {
+		return slices.ContainsFunc(omitted, func(p PrivateFile) bool { return p.Name == f.Name })
+	}
+	w.files = slices.DeleteFunc(w.files, isOmitted)
+	omitted = append(omitted, slices.DeleteFunc(PrivateFiles(w.files), func(f PrivateFile) bool { return f.Needed })...)
+	w.files = slices.DeleteFunc(w.files, isOmitted)
+	return omitted, nil
+}
+
+func sameFile(a, b string) bool {
+	first, err := os.Stat(a)
+	second, secondErr := os.Stat(b)
+	return err == nil && secondErr == nil && os.SameFile(first, second)
+}
+
+// checkIgnored fails if .helmignore hides Chart.yaml or a dependency. Otherwise they would be reported as missing.
+func (w *dirWalker) checkIgnored() error {
+	required := []string{"Chart.yaml"}
+	if i := slices.IndexFunc(w.files, func(f File) bool { return f.Name == "Chart.yaml" }); i >= 0 {
+		tree, _ := values.Decode(w.files[i].Data) // Load reports an invalid file
+		for key, name := range values.All(tree["dependencies"]) {
+			if key == "name" {
+				required = append(required, fmt.Sprint("charts/", name))
+			}
+		}
+	}
+	for _, prefix := range required {
+		packaged := slices.ContainsFunc(w.files, func(f File) bool { return strings.HasPrefix(f.Name, prefix) })
+		hidden := slices.IndexFunc(w.ignored, func(name string) bool { return strings.HasPrefix(name, prefix) || name == path.Dir(prefix) })
+		if !packaged && hidden >= 0 {
+			return fault.From(w.fail(w.ignored[hidden], "is required, but .helmignore hides it")).
+				WithHint("a pattern such as *.tgz matches in every directory, unlike /*.tgz; one that starts with ! hides everything else")
+		}
+	}
+	return nil
 }
 
 func (w *dirWalker) readError(name string, err error) error {

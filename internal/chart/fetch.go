@@ -126,6 +126,8 @@ type Archive struct {
 	Uncovered bool
 	// Symlinks lists the links that Pack followed, as "name -> target".
 	Symlinks []string
+	// Omitted lists the private files that Pack left out.
+	Omitted []PrivateFile
 
 	parsed     *lru[*Chart] // the fetcher's cache of loaded charts, or nil
 	superseded bool         // see FetchMaintained

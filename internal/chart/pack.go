@@ -19,12 +19,20 @@ import (
 )
 
 // Pack packages a chart directory, honoring .helmignore. The archive is reproducible: entries are sorted and have no
-// timestamps or owners. Names and sizes are checked here, and the content is checked by Load.
-func Pack(dir string) (*Archive, error) {
+// timestamps or owners. Names and sizes are checked here, and the content is checked by Load. It omits .git, the
+// private files that the chart does not need, and secretFiles.
+func Pack(dir string, secretFiles ...string) (*Archive, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", printable(dir)).WithCause(err)
 	}
 	w, err := walk(dir, newBudget())
+	if err != nil {
+		return nil, err
+	}
+	if err := w.checkIgnored(); err != nil {
+		return nil, err
+	}
+	omitted, err := w.omitPrivate(secretFiles)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +58,7 @@ func Pack(dir string) (*Archive, error) {
 	}
 	archive, err := NewArchive(data)
 	if err == nil {
-		archive.Symlinks = w.links
+		archive.Symlinks, archive.Omitted = w.links, omitted
 	}
 	return archive, err
 }
@@ -115,7 +123,7 @@ func NewArchive(data []byte) (*Archive, error) {
 
 // ReadLocal reads a local archive, or packages a local directory. A missing path returns fs.ErrNotExist, and other
 // errors have the code Chart.
-func ReadLocal(name string) (*Archive, error) {
+func ReadLocal(name string, secretFiles ...string) (*Archive, error) {
 	info, err := os.Stat(name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -123,7 +131,7 @@ func ReadLocal(name string) (*Archive, error) {
 	case err != nil:
 		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).WithCause(err)
 	case info.IsDir():
-		return Pack(name)
+		return Pack(name, secretFiles...)
 	case !info.Mode().IsRegular():
 		return nil, fault.New(fault.Chart, "chart %s is not a regular file or directory", printable(name))
 	case info.Size() > maxArchive:

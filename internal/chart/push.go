@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,6 +22,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 	helmchart "helm.sh/helm/v3/pkg/chart"
+
+	"zaentrum.io/zae/internal/fault"
 )
 
 // pushTimeout allows for 10 MiB over a slow connection.
@@ -32,6 +35,8 @@ type PushOptions struct {
 	AllowLoopback []string
 	// Keychain provides credentials. It defaults to the user's Helm login, then their Docker login.
 	Keychain authn.Keychain
+	// NoOverwrite refuses to replace another archive under the same tag. Registries cannot make that atomic.
+	NoOverwrite bool
 
 	// Test overrides.
 	roots *x509.CertPool
@@ -48,7 +53,7 @@ type Pushed struct {
 }
 
 // Push uploads an archive to <to>/<name>:<version>, like helm push. The destination has the form oci://registry[/path].
-// Error codes are Invalid (bad destination), Chart and Registry.
+// Error codes are Invalid (bad destination), Chart, Conflict and Registry.
 func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, error) {
 	if digestOf(a.Bytes) != a.Digest {
 		return nil, errors.New("the archive does not match its digest")
@@ -69,7 +74,17 @@ func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, e
 	}
 	defer target.close()
 	out := &Pushed{Reference: ref.String() + ":" + ref.Tag, Manifest: digestOf(image.manifest), Archive: a.Digest}
-	if before, err := remote.Head(target.tag, target.options...); err == nil && before.Digest.String() != out.Manifest {
+	switch before, err := remote.Get(target.tag, target.options...); {
+	case err != nil && o.NoOverwrite && statusOf(err) != http.StatusNotFound:
+		return nil, explainPush(ref, err)
+	case err != nil, before.Digest.String() == out.Manifest:
+	case o.NoOverwrite && hasLayer(before.Manifest, a.Digest): // another tool pushed the same archive
+		out.Manifest = before.Digest.String()
+		return out, nil
+	case o.NoOverwrite:
+		return nil, fault.New(fault.Conflict, "%s is already published with other content; nothing was pushed", out.Reference).
+			WithHint("increase the version in Chart.yaml")
+	default:
 		out.Replaced = before.Digest.String()
 	}
 	pushed, err := partial.CompressedToImage(image)
@@ -80,6 +95,11 @@ func Push(ctx context.Context, a *Archive, to string, o PushOptions) (*Pushed, e
 		return nil, explainPush(ref, err)
 	}
 	return out, nil
+}
+
+func hasLayer(manifest []byte, digest string) bool {
+	parsed, err := v1.ParseManifest(bytes.NewReader(manifest))
+	return err == nil && slices.ContainsFunc(parsed.Layers, func(layer v1.Descriptor) bool { return layer.Digest.String() == digest })
 }
 
 // pushReference appends the chart's name and version to the destination.

@@ -211,7 +211,7 @@ func fixes() map[string][]step {
 		"undeclared-value":       {one(settings, "worker.lev"+"le |", "worker.level |")},
 		"under_scored":           {one("Chart.yaml", "name: under_scored", "name: under-scored"), one("Chart.yaml", "1.29 or newer", `">=1.29.0-0"`)},
 		"unencoded":              {one(secret, "| quote", "| b64enc | quote")},
-		"ignored-suggestions":    {one("Chart.yaml", "/api/*", "/api"), one(schema, `"minLength": 1`, `"minLength": 1, "writeOnly": true`)},
+		"ignored-suggestions":    {one("Chart.yaml", "/api/*", "/api"), one("Chart.yaml", "/role:", "/roles:"), one(schema, `"minLength": 1`, `"minLength": 1, "writeOnly": true`)},
 		"no-sample-value":        {one("ci/given-values.yaml", "", "number: ABC123\n")},
 		"unknown-platform-value": {one(settings, ".Values.zaentrum.region", ".Values.zaentrum.partOf")},
 		"unpinned":               {one(primary, ":latest", ":{{ .Chart.AppVersion }}")},

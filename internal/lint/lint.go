@@ -135,6 +135,7 @@ func (l *linter) run(ctx context.Context) error {
 		return cmp.Or(ctx.Err(), l.addLoadError(err))
 	}
 	l.chooseModes()
+	l.checkPrivateFiles()
 	if l.checker, err = static.NewChecker(l.chart, loaded, l.Files, func(f report.Finding) { l.findings.add(f, explore.Always) }); err != nil {
 		return err
 	}

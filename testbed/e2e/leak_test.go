@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -10,6 +11,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 )
 
@@ -28,6 +30,19 @@ func encodings(secret string) [][]byte {
 		}
 	}
 	return out
+}
+
+var base64Gzip = regexp.MustCompile(`H4sI[A-Za-z0-9+/]+=*`)
+
+// unpackArchives returns the content of the compressed data in a text, such as stored charts.
+func unpackArchives(text []byte) (content []byte) {
+	for _, encoded := range base64Gzip.FindAll(text, -1) {
+		if unzipped, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(encoded))); err == nil {
+			data, _ := io.ReadAll(unzipped) // also search the start of a truncated one
+			content = append(content, data...)
+		}
+	}
+	return content
 }
 
 // checkNoLeak searches logs, events, objects, metrics and recorded output for the canary.
@@ -77,6 +92,7 @@ func (h *harness) checkNoLeak() {
 		texts["operator metrics"] = text
 	}
 	for where, text := range texts {
+		text = append(text, unpackArchives(text)...)
 		for _, form := range encodings(h.canary) {
 			if at := bytes.Index(text, form); at >= 0 {
 				from, to := max(0, at-80), min(len(text), at+len(form)+40)

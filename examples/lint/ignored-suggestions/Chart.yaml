@@ -7,4 +7,5 @@ appVersion: "1.0.0"
 annotations:
   zaentrum.io/addon: "true"
   zaentrum.io/primary: ignored-suggestions
+  zaentrum.io/role: staff
   zaentrum.io/public-paths: /api/*

@@ -16,17 +16,23 @@ func ForNewAddon(annotations map[string]string) *v1alpha1.Route {
 // DroppedRestriction explains how a new addon with this route, which may be nil, would admit more people than its chart
 // asks for although no admin has chosen that. Otherwise it returns "".
 func DroppedRestriction(annotations map[string]string, r *v1alpha1.Route) string {
-	if chosen := r != nil && (!r.Isolated() || r.Access != ""); chosen {
+	if Chosen(r) {
 		return ""
 	}
 	if problem := unreadableRestriction(annotations); problem != "" {
 		return "the chart limits access, but " + problem
+	}
+	if suggested, _ := Suggested(annotations); r != nil && len(suggested.Roles) > 0 {
+		return "the chart admits only " + DescribeAccess(suggested) + ", but the route has no access rule"
 	}
 	if r == nil && Restricts(annotations) {
 		return "the chart limits access, which needs the isolated mode; without a route, " + SharedAccess
 	}
 	return ""
 }
+
+// Chosen reports whether a route, which may be nil, states who has access.
+func Chosen(r *v1alpha1.Route) bool { return r != nil && (!r.Isolated() || r.Access != "") }
 
 // Restricts reports whether a chart asks to limit who can open it.
 func Restricts(annotations map[string]string) bool {

@@ -64,6 +64,12 @@ func TestDroppedRestriction(t *testing.T) {
 	}
 }
 
+func TestDroppedRestriction_RouteWithoutAccessRule(t *testing.T) {
+	if DroppedRestriction(map[string]string{v1alpha1.ChartAnnotationRoles: "staff"}, parse(t, "")) == "" {
+		t.Error("the default access replaces the chart's role")
+	}
+}
+
 func read(t *testing.T, name string) string {
 	t.Helper()
 	data, err := os.ReadFile("../../../" + name)

@@ -103,7 +103,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if o.createServices && o.planOnly {
 		return fault.New(fault.Usage, "--create-services and --plan-only are mutually exclusive").WithHint("pass --dry-run to see the plan")
 	}
-	if err := o.chart.readLocal(a); err != nil {
+	if err := o.chart.readLocal(a, &o.values); err != nil {
 		return err
 	}
 	if o.chart.repo == "" && cmdutil.IsCatalogName(o.chart.ref) {

@@ -40,6 +40,9 @@ type change struct {
 	services         []*ownService
 	confirmedPreview string
 
+	// previewArchive is the local chart of a dry run.
+	previewArchive []byte
+
 	certificate watch.CertificateTimer
 
 	planned  *apitype.AddonChart // the latest plan; nil until there is one

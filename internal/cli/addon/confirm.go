@@ -21,6 +21,20 @@ func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
 	return ch.a.ConfirmWithDefault(ctx, "Install this plan?", lowRisk(doc))
 }
 
+// checkDataDeletion implements --no-delete-data.
+func (ch *change) checkDataDeletion(doc *apitype.AddonChart) error {
+	if !ch.flags.refuseDeletion || doc.Plan == nil {
+		return nil
+	}
+	for _, row := range doc.Summary().Rows {
+		if row.DeletesData {
+			return fault.New(fault.PlanBlocked, "the plan deletes %s, and --no-delete-data is set", row.Object).
+				WithHint("keep the PVC's name in the chart, or omit the flag to confirm the deletion")
+		}
+	}
+	return nil
+}
+
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
 // installs nothing and returns true.
 func (ch *change) install(ctx context.Context, tag string, confirmed bool) (replanned bool, _ error) {

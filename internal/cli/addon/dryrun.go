@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -28,7 +29,7 @@ func (ch *change) dryRun(ctx context.Context, req apitype.PreviewRequest) error 
 		return err
 	}
 	ch.a.Err.Printf("dry run: nothing was changed\n")
-	return v.Refusal()
+	return cmp.Or(v.Refusal(), ch.checkDataDeletion(v.Doc))
 }
 
 func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *planview.View {
@@ -44,6 +45,7 @@ func (ch *change) previewView(ctx context.Context, doc apitype.AddonChart) *plan
 func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*client.Response[apitype.Preview], error) {
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
+	req.Archive = ch.previewArchive
 	got, err := ch.c.Preview(ctx, req)
 	if err != nil {
 		return nil, err
@@ -100,7 +102,7 @@ func (p *proposal) Preview(ctx context.Context, a *cmdutil.App, name string, tim
 	if p.revisionFlag.Changed && (p.revision < 1 || !p.empty()) {
 		return nil, fault.New(fault.Usage, "--revision must be at least 1 and cannot be combined with flags that change the chart or values")
 	}
-	if err := p.chart.readLocal(a); err != nil {
+	if err := p.chart.readLocal(a, &p.values); err != nil {
 		return nil, err
 	}
 	ch, err := newChangeToExisting(ctx, a, name, &changeFlags{dryRun: true, timeout: timeout}, &p.values)

@@ -8,8 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -27,11 +29,11 @@ func isPath(arg string) bool {
 }
 
 // readLocal packages the chart if the flags name a path, and replaces the path with the source that upload creates.
-func (f *chartFlags) readLocal(a *cmdutil.App) error {
+func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	if f.repo != "" || !isPath(f.ref) {
 		return nil
 	}
-	archive, err := chart.ReadLocal(f.ref)
+	archive, err := chart.ReadLocal(f.ref, inputs.SecretFiles()...)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fault.New(fault.Usage, "chart %s not found: no such file or directory", f.ref)
 	}
@@ -47,6 +49,11 @@ func (f *chartFlags) readLocal(a *cmdutil.App) error {
 	case f.digest != "" && f.digest != src.Digest:
 		return fault.New(fault.Digest, "chart %s: digest mismatch: expected %s, got %s", f.ref, f.digest, src.Digest)
 	}
+	if err := cmdutil.CheckUpload(archive); err != nil {
+		return err
+	}
+	cmdutil.NoteOmittedFiles(a.Err, archive)
+	cmdutil.WarnPrivateFiles(a.Err, archive)
 	for _, link := range archive.Symlinks {
 		a.Err.Printf("note: following the symlink %s\n", link)
 	}
@@ -54,10 +61,18 @@ func (f *chartFlags) readLocal(a *cmdutil.App) error {
 	return nil
 }
 
-// upload stores a local chart in the cluster. That does not change the addon.
+// upload stores a local chart in the cluster. That does not change the addon. A dry run sends it with each preview instead.
 func (f *chartFlags) upload(ctx context.Context, ch *change) error {
 	if f.local == nil {
 		return nil
+	}
+	if ch.flags.dryRun {
+		server, err := ch.availability(ctx)
+		if err != nil || server.Supports(apitype.FeaturePreviewArchive) {
+			ch.previewArchive = f.local.Bytes
+			return err
+		}
+		ch.a.Err.Printf("note: this server stores the chart even for a dry run\n")
 	}
 	return ch.c.UploadChart(ctx, ch.name, f.local.Bytes)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/fault"
@@ -16,7 +17,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if err != nil {
 		return err
 	}
-	suggest := server != nil && server.AppsDomain != "" && (ch.before == nil || ch.before.Route == nil)
+	suggest := server != nil && server.AppsDomain != "" && !hasChosenRoute(ch.before)
 	offer := server != nil && ch.a.Interactive() && !o.yes && !o.dryRun && !o.planOnly
 	if suggest {
 		body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
@@ -48,10 +49,15 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	return ch.bindOwnServices(ctx, v, o.createServices)
 }
 
+// hasChosenRoute reports whether an earlier attempt to add an addon stored a route. One without an access rule does not
+// count: it is what remains of a restriction that could not be read.
+func hasChosenRoute(doc *apitype.AddonChart) bool { return doc != nil && route.Chosen(doc.Route) }
+
 // previewChart previews a request to learn about its chart, and interprets the --set flags for it.
 func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) (*planview.View, error) {
 	ctx, cancel := ch.withPreviewTimeout(ctx)
 	defer cancel()
+	req.Archive = ch.previewArchive
 	got, err := ch.c.Preview(ctx, req)
 	if err != nil {
 		return nil, err

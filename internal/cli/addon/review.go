@@ -61,6 +61,9 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 			return ch.blockedIfCreated(err)
 		}
 		refusal := v.Refusal()
+		if err := ch.checkDataDeletion(&got.Doc); err != nil && refusal == nil {
+			return err
+		}
 		switch {
 		case refusal == nil && ch.flags.planOnly:
 			return nil

@@ -97,7 +97,7 @@ func (o *upgradeOptions) empty() bool {
 }
 
 func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOptions) (err error) {
-	if err := o.chart.readLocal(a); err != nil {
+	if err := o.chart.readLocal(a, &o.values); err != nil {
 		return err
 	}
 	if o.chart.ref != "" { // validate before sending anything

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -78,7 +79,7 @@ type export struct {
 	resource    map[string]any
 	secret      map[string]any // nil without secret inputs
 	chart       map[string]any // nil unless the chart is stored in the cluster
-	largeChart  bool
+	archive     *chart.Archive // that chart
 	keys        []string
 	moved       []string // secret inputs moved out of the plain values
 	omitted     []string // plain values dropped because they contain a secret that targetPath cannot address
@@ -262,7 +263,10 @@ func (x *export) printNotes(p *ui.Printer) {
 	list("note: the services bound to these inputs are not exported", x.bound)
 	list("note: a fresh install generates new values for", x.generated)
 	list("warning: use kubectl apply --server-side; client-side apply drops these null values, which restores the chart's defaults", x.nulls)
-	if x.largeChart {
+	if x.archive != nil {
+		cmdutil.WarnPrivateFiles(p, x.archive)
+	}
+	if x.archive != nil && len(x.archive.Bytes) > maxClientSideArchive {
 		p.Printf("warning: use kubectl apply --server-side; the chart is too large for client-side apply\n")
 	}
 	if x.hiddenQuery {

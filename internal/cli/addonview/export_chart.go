@@ -40,7 +40,7 @@ func (x *export) addChart(ctx context.Context, c *client.Client, r *apitype.Reso
 	if err != nil {
 		return err
 	}
-	x.largeChart = len(archive.Bytes) > maxClientSideArchive
+	x.archive = archive
 	x.chart, err = runtime.DefaultUnstructuredConverter.ToUnstructured(object)
 	return err
 }

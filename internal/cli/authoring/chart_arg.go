@@ -1,6 +1,7 @@
 package authoring
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -40,7 +41,7 @@ func (c *chartFlags) register(flags *pflag.FlagSet) {
 func isReference(arg string) bool { return strings.Contains(arg, "://") }
 
 // loadArchive resolves a CHART argument: it packages a directory, reads an archive or pulls a reference.
-func loadArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archive, error) {
+func loadArchive(ctx context.Context, arg string, c *chartFlags, secretFiles ...string) (*chart.Archive, error) {
 	if isReference(arg) {
 		return fetchArchive(ctx, arg, c)
 	}
@@ -50,7 +51,7 @@ func loadArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archive
 	if _, err := chart.Source("oci://registry/chart:1", "", c.digest); err != nil {
 		return nil, cmdutil.UsageError(err)
 	}
-	found, err := chart.ReadLocal(arg)
+	found, err := chart.ReadLocal(arg, secretFiles...)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, chartNotFound(arg)
@@ -62,16 +63,45 @@ func loadArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archive
 	return found, nil
 }
 
+func (c *chartFlags) newFetcher() (*chart.Fetcher, error) {
+	return cmdutil.NewFetcher(chart.FetcherOptions{AllowLoopback: c.loopback, RegistryConfig: c.registryConfig, Builtin: catalog.Charts})
+}
+
 func fetchArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archive, error) {
 	src, err := chart.Source(arg, c.version, c.digest)
 	if err != nil {
 		return nil, cmdutil.UsageError(err)
 	}
-	f, err := cmdutil.NewFetcher(chart.FetcherOptions{AllowLoopback: c.loopback, RegistryConfig: c.registryConfig, Builtin: catalog.Charts})
+	f, err := c.newFetcher()
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = f.Close() }()
+	return f.Fetch(ctx, src)
+}
+
+// isUntagged reports whether an argument is an oci:// reference without a tag.
+func isUntagged(arg string) bool {
+	_, err := chart.Source(arg, "", "")
+	return errors.Is(err, chart.ErrNoVersion)
+}
+
+// fetchNewest pulls the newest version of a chart that the flags allow. Without a repository, name is an oci:// reference.
+func fetchNewest(ctx context.Context, repository, name string, c *chartFlags) (*chart.Archive, error) {
+	f, err := c.newFetcher()
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = f.Close() }()
+	published, err := f.Catalog(ctx, repository, name)
+	if err != nil {
+		return nil, err
+	}
+	src, err := published.Select(cmp.Or(c.version, published.Latest()))
+	if err != nil {
+		return nil, err
+	}
+	src.Digest = cmp.Or(c.digest, src.Digest)
 	return f.Fetch(ctx, src)
 }
 

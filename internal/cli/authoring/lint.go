@@ -52,7 +52,7 @@ vary.
 
 Exit status: 0 no errors; 1 errors, or warnings with --strict; 2 invalid usage. If a chart cannot be
 pulled, the others are still checked and the status is that of the failed pull.`,
-		Example: `  zae addon lint ./charts/example --against oci://ghcr.io/example/charts/example:1.2.0
+		Example: `  zae addon lint ./charts/example --against oci://ghcr.io/example/charts/example
   zae addon lint ./charts/* --strict -o github`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -78,7 +78,7 @@ pulled, the others are still checked and the status is that of the failed pull.`
 		}
 	})
 	flags.BoolVar(&o.exhaustive, "exhaustive", false, "try every input value and pair of values; slow on large charts")
-	flags.StringVar(&o.against, "against", "", "check the upgrade from a previous version, `CHART`")
+	flags.StringVar(&o.against, "against", "", "check the upgrade from a previous version, `CHART`; without a tag, from the newest published one")
 	flags.BoolVar(&o.strict, "strict", false, "fail on warnings too")
 	flags.IntVar(&o.maxRenders, "max-renders", 0, "render each chart at most `N` times (default: depends on the chart's size)")
 	o.output.Register(flags, "json", "yaml", "table", "sarif", "junit", "github")
@@ -94,11 +94,9 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		return err
 	}
 	defer env.close()
-	var against *chart.Archive
-	if o.against != "" {
-		if against, err = loadArchive(ctx, o.against, &chartFlags{loopback: o.chart.loopback, registryConfig: o.chart.registryConfig}); err != nil {
-			return cmdutil.BareRefError(err)
-		}
+	against, err := o.loadPrevious(ctx, a)
+	if err != nil {
+		return cmdutil.BareRefError(err)
 	}
 	for _, arg := range args { // report usage errors before doing any work
 		if err := checkChartArg(arg, &offlineFlags{chart: o.chart, name: "any"}); err != nil {
@@ -146,6 +144,23 @@ func runLint(ctx context.Context, a *cmdutil.App, args []string, o *lintOptions)
 		return pullErr
 	}
 	return lintResult(reports, fails)
+}
+
+// loadPrevious returns the chart that --against names, or nil if there is none.
+func (o *lintOptions) loadPrevious(ctx context.Context, a *cmdutil.App) (*chart.Archive, error) {
+	flags := &chartFlags{loopback: o.chart.loopback, registryConfig: o.chart.registryConfig}
+	switch {
+	case o.against == "":
+		return nil, nil
+	case !isUntagged(o.against):
+		return loadArchive(ctx, o.against, flags)
+	}
+	previous, err := fetchNewest(ctx, "", o.against, flags)
+	if fault.CodeOf(err) == fault.ChartMissing {
+		a.Err.Printf("note: no upgrade is checked: %s\n", err)
+		return nil, nil
+	}
+	return previous, err
 }
 
 // resolveLintValues checks the flag values against one chart and converts them to its types. It rejects secrets, since

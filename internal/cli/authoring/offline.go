@@ -238,10 +238,11 @@ func (env *offlineEnv) resolveValues(facts *worker.Chart) (schema *inputs.Schema
 
 // inspect loads a chart's metadata and schema without rendering it.
 func (env *offlineEnv) inspect(ctx context.Context, arg string) (*chart.Archive, *worker.Chart, error) {
-	found, err := loadArchive(ctx, arg, &env.flags.chart)
+	found, err := loadArchive(ctx, arg, &env.flags.chart, env.flags.values.SecretFiles()...)
 	if err != nil {
 		return nil, nil, err
 	}
+	cmdutil.NoteOmittedFiles(env.a.Err, found)
 	facts, err := env.pool.Inspect(ctx, found)
 	var over *worker.Overrun
 	if errors.As(err, &over) {

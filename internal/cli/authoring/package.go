@@ -26,7 +26,9 @@ func NewPackage(a *cmdutil.App) *cobra.Command {
 		Short: "package a chart directory into an archive",
 		Long: `Package a chart directory into <name>-<version>.tgz, honoring .helmignore and replacing an existing
 archive. The result is reproducible: it records no timestamps, owners or permissions. The size
-limits for pulled charts apply.`,
+limits for pulled charts apply.
+
+It omits .git, and the dotenv files, files of secrets and private keys that no template reads.`,
 		Example: `  zae addon package ./example
   zae addon package ./example -d dist`,
 		Args: cmdutil.ExactArgs("CHART_DIR"),
@@ -71,6 +73,7 @@ func loadForPublishing(ctx context.Context, a *cmdutil.App, arg string) (*chart.
 	if err != nil {
 		return nil, err
 	}
+	cmdutil.WarnPrivateFiles(a.Err, found)
 	for _, link := range found.Symlinks {
 		a.Err.Printf("warning: the archive includes the target of the symlink %s\n", link)
 	}

@@ -11,8 +11,9 @@ import (
 )
 
 type pushOptions struct {
-	loopback []string
-	output   cmdutil.Format
+	loopback    []string
+	noOverwrite bool
+	output      cmdutil.Format
 }
 
 // NewPush returns the zae addon push command.
@@ -25,13 +26,14 @@ func NewPush(a *cmdutil.App) *cobra.Command {
 		Long: `Push a chart to REGISTRY/PATH/<name>:<version> over HTTPS, as helm push does. CHART is an archive or
 a chart directory. Credentials come from helm registry login, else from docker login.
 
-Servers pull charts anonymously unless they run with --registry-config. Do not overwrite a published
-version: increase the version in Chart.yaml with every change.`,
+Servers pull charts anonymously unless they run with --registry-config. Increase the version in
+Chart.yaml with every change; --no-overwrite enforces that.`,
 		Example: `  zae addon push example-1.2.0.tgz oci://ghcr.io/example/charts`,
 		Args:    cmdutil.ExactArgs("CHART", "oci://REGISTRY/PATH"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runPush(ctx, a, args[0], args[1], &o) }),
 	}
 	cmdutil.RegisterLoopback(cmd.Flags(), &o.loopback)
+	cmd.Flags().BoolVar(&o.noOverwrite, "no-overwrite", false, "fail if the version is already published with other content")
 	o.output.Register(cmd.Flags())
 	return cmd
 }
@@ -49,7 +51,10 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	if err != nil {
 		return err
 	}
-	pushed, err := chart.Push(ctx, found, to, chart.PushOptions{AllowLoopback: o.loopback})
+	if err := cmdutil.CheckUpload(found); err != nil {
+		return err
+	}
+	pushed, err := chart.Push(ctx, found, to, chart.PushOptions{AllowLoopback: o.loopback, NoOverwrite: o.noOverwrite})
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return context.Cause(ctx)
@@ -58,8 +63,10 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	case err != nil:
 		return err
 	}
+	fields := []field{{"reference", pushed.Reference}, {"manifest", pushed.Manifest}, {"digest", pushed.Archive}}
 	if pushed.Replaced != "" {
+		fields = append(fields, field{"replaced", pushed.Replaced})
 		a.Err.Printf("note: overwrote a published version (manifest %s); servers that use it will report that the tag moved\n", pushed.Replaced)
 	}
-	return printFields(a, o.output, []field{{"reference", pushed.Reference}, {"manifest", pushed.Manifest}, {"digest", pushed.Archive}})
+	return printFields(a, o.output, fields)
 }

@@ -45,6 +45,7 @@ func (f *rendererFlags) withRenderer(ctx context.Context, run func(template.Rend
 		if err != nil {
 			return err
 		}
+		cmdutil.NoteOmittedFiles(a.Err, archive)
 		info, err := pool.Inspect(ctx, archive)
 		if err != nil {
 			return err

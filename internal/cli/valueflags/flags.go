@@ -95,6 +95,21 @@ func (a *Parsed) Empty() bool {
 	return len(a.files)+len(a.Set)+len(a.unset)+len(a.secretFiles)+len(a.owner) == 0
 }
 
+// SecretFiles returns the files that the flags read secrets from. Parse reports invalid flags.
+func (g *Flags) SecretFiles() []string {
+	parsed, err := g.Parse()
+	if err != nil {
+		return nil
+	}
+	files := slices.Clone(parsed.secretFiles)
+	for _, s := range parsed.secrets {
+		if s.kind == "file" {
+			files = append(files, s.name)
+		}
+	}
+	return files
+}
+
 // Parse checks the flags for syntax errors and conflicts, without reading any file.
 func (g *Flags) Parse() (*Parsed, error) {
 	g.values = splitFileLists(g.values)

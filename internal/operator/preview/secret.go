@@ -15,6 +15,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/chart"
 )
 
 var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
@@ -41,24 +42,39 @@ func (r *reconciler) clientFor(ctx context.Context, p *v1alpha1.ZaentrumAddonPre
 	case err != nil:
 		return nil, err
 	}
-	return withSecret(c, p, secret), nil
+	return withSecret(withArchive(c, p, secret), p, secret), nil
 }
 
+// withSecret presents a preview's Secret as a kept values Secret. The stored one has no addon label, so the addon itself
+// never reads, lists or keeps it.
 func withSecret(c client.Client, p *v1alpha1.ZaentrumAddonPreview, secret *unstructured.Unstructured) client.Client {
 	secret.SetLabels(map[string]string{v1alpha1.LabelAddon: p.Spec.Addon, v1alpha1.LabelKeep: "true"})
-	return secretOverlay{c, secret}
+	return overlay{c, secret}
 }
 
-// secretOverlay presents a preview's Secret as a kept values Secret. The stored one has no addon label, so the addon
-// itself never reads, lists or keeps it.
-type secretOverlay struct {
+// withArchive takes the archive, if any, out of a preview's Secret, and presents it as the stored chart of the proposal.
+func withArchive(c client.Client, p *v1alpha1.ZaentrumAddonPreview, secret *unstructured.Unstructured) client.Client {
+	encoded, found, _ := unstructured.NestedString(secret.Object, "data", v1alpha1.PreviewArchiveKey)
+	unstructured.RemoveNestedField(secret.Object, "data", v1alpha1.PreviewArchiveKey)
+	if !found || !chart.IsLocal(p.Spec.Proposed.Chart.Ref) {
+		return c
+	}
+	stored := &unstructured.Unstructured{Object: map[string]any{"binaryData": map[string]any{chart.StoredKey: encoded}}}
+	stored.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("ConfigMap"))
+	stored.SetNamespace(p.Namespace)
+	stored.SetName(chart.StoredName(p.Spec.Addon, p.Spec.Proposed.Chart))
+	return overlay{c, stored}
+}
+
+// overlay adds one object to those that a client can get.
+type overlay struct {
 	client.Client
-	secret *unstructured.Unstructured
+	object *unstructured.Unstructured
 }
 
-func (c secretOverlay) Get(ctx context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
-	if u, ok := into.(*unstructured.Unstructured); ok && u.GroupVersionKind() == secretKind && key == client.ObjectKeyFromObject(c.secret) {
-		c.secret.DeepCopyInto(u)
+func (c overlay) Get(ctx context.Context, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
+	if u, ok := into.(*unstructured.Unstructured); ok && u.GroupVersionKind() == c.object.GroupVersionKind() && key == client.ObjectKeyFromObject(c.object) {
+		c.object.DeepCopyInto(u)
 		return nil
 	}
 	return c.Client.Get(ctx, key, into, opts...)

@@ -111,8 +111,12 @@ func (s Stored) read(ctx context.Context, addon types.NamespacedName, src v1alph
 	object := resources.New(StoredKind)
 	if i := slices.IndexFunc(all, func(u unstructured.Unstructured) bool { return strings.HasPrefix(u.GetName(), name) }); i >= 0 {
 		object = &all[i]
-	} else if src.Digest != "" && chart.IsInternal(src.Ref) { // the cache may not have a new archive yet
-		err := s.Live.Get(ctx, client.ObjectKey{Namespace: addon.Namespace, Name: name}, object)
+	} else if src.Digest != "" && chart.IsInternal(src.Ref) {
+		key := client.ObjectKey{Namespace: addon.Namespace, Name: name}
+		err := s.Client.Get(ctx, key, object) // a preview's archive is not listed
+		if apierrors.IsNotFound(err) {        // the cache may not have a new archive yet
+			err = s.Live.Get(ctx, key, object)
+		}
 		if err != nil && !apierrors.IsNotFound(err) {
 			return "", err
 		}

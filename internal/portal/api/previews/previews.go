@@ -67,7 +67,7 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 			},
 		},
 	}
-	if len(secrets) > 0 {
+	if len(secrets)+len(in.Archive) > 0 {
 		p.Spec.Secret = v1alpha1.PreviewSecretPrefix(addon.Name) + suffix
 	}
 	if err := h.Cluster.API.Create(writeCtx, p, cluster.FieldManager); err != nil {
@@ -76,8 +76,8 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 	defer h.delete(ctx, p)
 	h.Cluster.Log.InfoContext(ctx, "preview requested",
 		telemetry.KeyAddon, addon.Name, "chart", cluster.RedactRef(addon.Spec.Chart.Ref), "caller", strings.ReplaceAll(caller, "\n", " "))
-	if len(secrets) > 0 {
-		if err := h.Cluster.API.Create(writeCtx, newSecret(p, secrets), cluster.FieldManager); err != nil {
+	if p.Spec.Secret != "" {
+		if err := h.Cluster.API.Create(writeCtx, newSecret(p, secrets, in.Archive), cluster.FieldManager); err != nil {
 			return zero, cluster.Fault(err, "create the preview's Secret")
 		}
 	}
@@ -128,14 +128,18 @@ func (h *Handlers) checkLimit(ctx context.Context) error {
 		WithHint("retry later; abandoned previews expire after %d seconds", v1alpha1.PreviewTTLSeconds), time.Second)
 }
 
-// newSecret returns the Secret for a preview's secret inputs. It has an owner from the start, so a crash cannot leak it.
-func newSecret(p *v1alpha1.ZaentrumAddonPreview, data map[string]string) *corev1.Secret {
-	return &corev1.Secret{
+// newSecret returns the Secret for a preview's secret inputs and local chart. It has an owner from the start, so a crash cannot leak it.
+func newSecret(p *v1alpha1.ZaentrumAddonPreview, data map[string]string, archive []byte) *corev1.Secret {
+	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Spec.Secret, OwnerReferences: []metav1.OwnerReference{{
 			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddonPreview, Name: p.Name, UID: p.UID,
 		}}},
 		Type: corev1.SecretTypeOpaque, StringData: data,
 	}
+	if len(archive) > 0 {
+		secret.Data = map[string][]byte{v1alpha1.PreviewArchiveKey: archive}
+	}
+	return secret
 }
 
 // wait returns the preview's status once it is complete.
