@@ -168,10 +168,11 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 		Name: o.name, Chart: src.Ref, Version: src.Version, Digest: src.Digest, Repo: o.chart.repo, Adopt: o.adopt,
 		Values: ch.values.Merged, SecretValues: ch.values.Secrets, SecretRefs: ch.values.Refs,
 	}
-	ch.replaces = before != nil && before.LastAppliedChart != nil
-	if ch.adding = !ch.replaces; ch.adding {
+	if before == nil || before.LastAppliedChart == nil {
+		ch.kind = kindAdd
 		err = o.completeNew(ctx, ch, &body)
 	} else {
+		ch.kind = kindReplace
 		body.Route, err = ch.routeChange(ctx, &o.route)
 	}
 	if err != nil {
@@ -182,7 +183,9 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	}
 	// The user will want to open it next.
 	isolated := body.Route.Isolated() || (body.Route == nil && before != nil && before.Route.Isolated())
-	if (ch.adding || lacksCertificate(before)) && (isolated || len(ch.services) > 0) && a.Interactive() && !o.planOnly && !o.waitFlag.Changed {
+	neverOpened := ch.kind == kindAdd || lacksCertificate(before)
+	mayWait := a.Interactive() && !o.planOnly && !o.waitFlag.Changed
+	if neverOpened && mayWait && (isolated || len(ch.services) > 0) {
 		ch.flags.wait = true
 	}
 	if len(ch.services) > 0 {

@@ -84,7 +84,7 @@ func (ch *change) rollBackFailed(ctx context.Context) error {
 		patch.Route, patch.ClearRoute = route, route == nil
 	}
 	if err := back.installRevision(ctx, patch, ch.deployed.Chart.Digest, ch.before.Chart.Digest != ""); err != nil {
-		if back.wrote {
+		if back.reached(stageWritten) {
 			back.abort(ctx) // do not leave the addon suspended
 		}
 		return err

@@ -21,7 +21,10 @@ func certificateError(doc *apitype.AddonChart) error {
 
 // waitCertificate waits until a Ready addon has its certificate, if it gets one.
 func (ch *change) waitCertificate(ctx context.Context, doc *apitype.AddonChart) error {
-	if ch.healthy = true; doc == nil || doc.Certificate == nil {
+	if ch.stage == stageInstalled {
+		ch.stage = stageHealthy
+	}
+	if doc == nil || doc.Certificate == nil {
 		return nil
 	}
 	if doc.Certificate.Ready {

@@ -22,17 +22,11 @@ type change struct {
 	// before is the addon before the first write, or nil if it is new.
 	before *apitype.AddonChart
 
-	generation  int64     // produced by our last write; 0 if unknown
-	sent        sentWrite // our last write
-	wrote       bool      // a write succeeded or may have
-	installed   bool      // the install was accepted
-	installSent bool
-	pinned      bool // the digest was set only to fetch a republished or deleted version
-	replaces    bool // zae addon add targets an installed addon
-	adding      bool // zae addon add targets an addon that has never been installed
-	cancelled   bool // by the user, rather than refused
-	noop        bool // the change turned out to change nothing
-	healthy     bool // the addon became Ready, so --atomic has nothing to undo
+	kind kind
+	progress
+	pinned    bool // the digest was set only to fetch a republished or deleted version
+	cancelled bool // by the user, rather than refused
+	noop      bool // the change turned out to change nothing
 	// serverRestores is set with --atomic if the server can restore the deployed revision.
 	serverRestores bool
 

@@ -15,7 +15,7 @@ func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
 	if ch.flags.yes {
 		return nil
 	}
-	if ch.replaces { // the first warning may have scrolled out of view
+	if ch.kind == kindReplace { // the first warning may have scrolled out of view
 		ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
 	}
 	return ch.a.ConfirmWithDefault(ctx, "Install this plan?", lowRisk(doc))
@@ -55,8 +55,8 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 	if replanned, err := ch.planChanged(ctx, tag); replanned || err != nil {
 		return replanned, err
 	}
-	planned := ch.generation
-	ch.installSent = true
+	planned, previous := ch.generation, ch.stage
+	ch.stage = stageInstallSent
 	err := ch.write(ctx, func(ctx context.Context) (*client.Response[apitype.WriteAnswer], error) {
 		return ch.sendInstall(ctx, tag)
 	})
@@ -65,7 +65,7 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 		ch.generation = planned
 		return false, err
 	case err != nil && ch.generation == planned: // rejected
-		ch.installSent = false
+		ch.stage = previous
 		if fault.CodeOf(err) == fault.Conflict {
 			if replanned, cause := ch.planChanged(ctx, tag); replanned || fault.CodeOf(cause) == fault.Conflict {
 				return replanned, cause
@@ -73,7 +73,7 @@ func (ch *change) install(ctx context.Context, tag string, confirmed bool) (repl
 		}
 		return false, err
 	}
-	ch.installed = true // even if interrupted; the caller reports both
+	ch.stage = stageInstalled // even if interrupted; the caller reports both
 	return false, nil
 }
 

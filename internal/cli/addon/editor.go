@@ -96,7 +96,7 @@ func (e *edit) loop(ctx context.Context) error {
 			err = &ui.DetailedError{Fault: fault.New(fault.Invalid, "invalid values (%d)", len(problems)), Details: problems}
 		case tree == nil:
 			return fault.New(fault.Declined, "edit cancelled: the file is empty")
-		case reflect.DeepEqual(tree, e.before) && !e.ch.wrote:
+		case reflect.DeepEqual(tree, e.before) && !e.ch.reached(stageWritten):
 			a.Err.Printf("no changes; nothing was sent\n")
 			return nil
 		default:
@@ -266,16 +266,16 @@ func editValues(ctx context.Context, a *cmdutil.App, name string, o *valuesOptio
 		e.keep()
 		return err
 	}
-	if err == nil && !ch.wrote {
+	if err == nil && !ch.reached(stageWritten) {
 		return e.cleanup()
 	}
-	if !ch.wrote {
+	if !ch.reached(stageWritten) {
 		a.Err.Printf("nothing was sent; %s is unchanged\n", name)
 		e.keep()
 		return err
 	}
 	err = ch.finish(ctx, err)
-	if err == nil || ch.installed && !o.atomic {
+	if err == nil || ch.reached(stageInstalled) && !o.atomic {
 		return errors.Join(err, e.cleanup())
 	}
 	e.keep()

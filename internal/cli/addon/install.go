@@ -37,14 +37,13 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 	ch.generation = ch.before.Generation
 	if !ch.before.Suspended {
 		a.Err.Printf("%s is already installed and has no pending plan\n", name)
-		ch.noop = true
-		return ch.afterInstall(ctx)
+		return ch.afterNoop(ctx)
 	}
 	err = ch.reviewPlan(ctx)
 	switch {
 	case err == nil:
 		return ch.afterInstall(ctx)
-	case ch.installSent:
+	case ch.reached(stageInstallSent):
 		ch.leave(ui.EndLeft, "", "the install may have been accepted")
 	case isCancelled(err), fault.CodeOf(err) == fault.PlanBlocked, fault.CodeOf(err) == fault.NotReady:
 		if ch.planned == nil {

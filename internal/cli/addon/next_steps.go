@@ -62,7 +62,7 @@ func (ch *change) fixHint(doc *apitype.AddonChart, g *valueflags.Values) string 
 func (ch *change) discardHint(doc *apitype.AddonChart) string {
 	deployed, back := doc.LastAppliedChart, ch.rollbackCommand(doc)
 	if ch.before != nil && !ch.before.Suspended { // the previous spec is the deployed one
-		back = ch.reverseUpgradeCommand(doc)
+		back = reverseUpgradeCommand(ch.before, doc)
 	}
 	switch {
 	case deployed == nil:

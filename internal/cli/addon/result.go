@@ -17,7 +17,7 @@ func (ch *change) finish(ctx context.Context, err error) error {
 		return ch.leavePlanned(ctx)
 	case err == nil:
 		return ch.afterInstall(ctx)
-	case !ch.wrote:
+	case !ch.reached(stageWritten):
 		return ch.noteCancelled(err)
 	default:
 		ch.cancelled = isCancelled(err)
@@ -27,13 +27,10 @@ func (ch *change) finish(ctx context.Context, err error) error {
 }
 
 // afterInstall waits if --wait is set, and prints the result.
-func (ch *change) afterInstall(ctx context.Context) (err error) {
-	result, undo, installed := ui.EndUnchanged, "", ch.generation
-	if !ch.noop {
-		result, undo = ui.EndInstalled, ch.undo()
-		err = ch.clearTemporary(ctx)
-	}
-	if !ch.noop && ch.atomicOnServer() {
+func (ch *change) afterInstall(ctx context.Context) error {
+	undo, installed := ch.undo(), ch.generation
+	err := ch.clearTemporary(ctx)
+	if ch.atomicOnServer() {
 		if fault.CodeOf(err) == fault.NotReady {
 			err = nil // the server decides that
 		}
@@ -43,30 +40,44 @@ func (ch *change) afterInstall(ctx context.Context) (err error) {
 	} else if err == nil && ch.flags.wait {
 		err = ch.waitReady(ctx)
 	}
-	if ch.flags.atomic && !ch.noop && !ch.healthy && fault.CodeOf(err) == fault.NotReady {
+	if ch.flags.atomic && !ch.reached(stageHealthy) && fault.CodeOf(err) == fault.NotReady {
 		return ch.undoFailed(ctx, err)
 	}
-	if ch.flags.wait && !ch.noop {
-		if err == nil {
-			result = ui.EndReady
-		}
-		if ch.flags.output == cmdutil.FormatTable { // the plan was installed even if the wait failed
-			ch.printUndo()
-		}
+	result := ui.EndInstalled
+	if ch.flags.wait && err == nil {
+		result = ui.EndReady
 	}
 	defer ch.emitEnd(result, undo)
 	switch {
-	case err != nil:
-		return err
-	case ch.flags.output != "":
-		return ch.withContinueHint(ctx, ch.printAddon(ctx))
-	case ch.flags.wait:
-	case ch.noop:
-		ch.printStatusHint()
-	default:
+	case ch.flags.output != cmdutil.FormatTable:
+	case ch.flags.wait: // the plan was installed even if the wait failed
+		ch.printUndo()
+	case err == nil:
 		ch.a.Out.Printf("%s\n", ch.inProgress())
 		ch.a.Err.Printf("to check progress: zae addon status %s\n", ch.name)
 		ch.printUndo()
+	}
+	return ch.printResult(ctx, err)
+}
+
+// afterNoop is afterInstall for an addon that needed no change.
+func (ch *change) afterNoop(ctx context.Context) (err error) {
+	defer ch.emitEnd(ui.EndUnchanged, "")
+	if ch.flags.wait {
+		err = ch.waitReady(ctx)
+	} else if ch.flags.output == cmdutil.FormatTable {
+		ch.printStatusHint()
+	}
+	return ch.printResult(ctx, err)
+}
+
+// printResult prints the addon in the -o format unless err is set, and returns the command's error.
+func (ch *change) printResult(ctx context.Context, err error) error {
+	switch {
+	case err != nil:
+		return err
+	case ch.flags.output != cmdutil.FormatTable:
+		return ch.withContinueHint(ctx, ch.printAddon(ctx))
 	}
 	return context.Cause(ctx)
 }
@@ -96,7 +107,7 @@ func (ch *change) finishNoop(ctx context.Context) error {
 		to = ch.a.Err
 	}
 	to.Printf("%s is up to date (%s)\n", ch.name, beforeText(ch.before))
-	return ch.afterInstall(ctx)
+	return ch.afterNoop(ctx)
 }
 
 // leavePlanned finishes a --plan-only change.

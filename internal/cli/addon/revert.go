@@ -57,7 +57,7 @@ func (ch *change) abort(ctx context.Context) {
 			ch.a.Err.Printf("%s is left suspended with desired version %s; %s\n", ch.name, ui.OrDash(left.Chart.Version), deployed)
 		}
 		ch.printStatusHint()
-		if undo = ch.reverseUpgradeCommand(left); undo != "" {
+		if undo = reverseUpgradeCommand(ch.before, left); undo != "" {
 			ch.a.Err.Printf("to revert it manually: %s\n", undo)
 		}
 	case done:
@@ -104,20 +104,17 @@ func (ch *change) printStatusHint() {
 // revert restores the spec from before the first write, unless another client has changed it. It reports whether it
 // wrote.
 func (ch *change) revert(ctx context.Context, now *apitype.AddonChart) (bool, error) {
-	switch {
-	case now.Generation == ch.before.Generation && now.Suspended == ch.before.Suspended && now.Adopt == ch.before.Adopt:
-		// Our write did not happen, or changed nothing.
+	switch ch.recovery(ch.before, now) {
+	case recoverUnchanged:
 		ch.a.Err.Printf("%s is unchanged (%s); nothing was installed\n", ch.name, beforeText(ch.before))
 		ch.printUnchanged()
 		ch.emitEnd(ui.EndReverted, "")
 		return false, nil
-	case ch.installSent && !now.Suspended:
-		ch.installed = true
+	case recoverInstalled:
+		ch.stage = stageInstalled
 		ch.leave(ui.EndInstalled, ch.undo(), "the install was accepted: %s", ch.inProgress())
 		return false, nil
-	case ch.generation == 0 && ch.sent.couldHaveProduced(now):
-		// The response was lost, but the state matches our write.
-	case now.Generation != ch.generation:
+	case recoverConflict:
 		ch.reportConflict()
 		return false, nil
 	}

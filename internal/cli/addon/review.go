@@ -34,7 +34,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		if ran := v.LoadDeployed(ctx, ch.c); ran != nil {
 			ch.deployed = ran
 		}
-		v.Adding = ch.adding
+		v.Adding = ch.kind == kindAdd
 		v.LoadKeptSecrets(ctx, ch.c)
 		ch.planned = &got.Doc
 		if changed := ch.values.Retype(v.Schema); len(changed) > 0 {
@@ -135,7 +135,7 @@ func (ch *change) resendRetyped(ctx context.Context, doc *apitype.AddonChart, ch
 // planChangedError reports that the plan changed under --yes, which covers only the plan that was printed.
 func (ch *change) planChangedError() error {
 	f := fault.New(fault.Conflict, "the plan for addon %s changed after it was shown and was not installed", ch.name)
-	if ch.wrote && ch.before != nil {
+	if ch.reached(stageWritten) && ch.before != nil {
 		return f.WithHint("review the new plan and run the command again")
 	}
 	return f.WithHint("review the new plan, then run: zae addon install %s", ch.name)

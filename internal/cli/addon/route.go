@@ -198,7 +198,7 @@ func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Rou
 	case route.Isolated():
 		return nil, fault.New(fault.Invalid, "the isolated mode needs a domain for applications, and this server has none; %s", valueflags.NothingSent).
 			WithHint("set apps.domain in zae's chart")
-	case ch.adding && server.Supports(apitype.FeatureSharedRoute): // the choice overrides a restriction of the chart
+	case ch.kind == kindAdd && server.Supports(apitype.FeatureSharedRoute): // the choice overrides a restriction of the chart
 		return route, nil
 	}
 	return nil, nil

@@ -23,17 +23,17 @@ func (ch *change) undo() string {
 	case ch.planned != nil && (ch.planned.Adopt != "" || ch.planned.Plan != nil && len(ch.planned.Plan.Changes.Adopted) > 0):
 		// Removal would delete the adopted objects.
 		return ""
-	case ch.installed && ch.planned != nil && ch.planned.Plan != nil && len(ch.planned.Plan.DeletesData) > 0:
+	case ch.reached(stageInstalled) && ch.planned != nil && ch.planned.Plan != nil && len(ch.planned.Plan.DeletesData) > 0:
 		// No command brings that data back, and the reverse change would delete what replaces it.
 		return ""
 	case ch.before == nil || ch.before.LastAppliedChart == nil:
 		return "zae addon remove " + ch.name
 	}
 	rollback := ch.rollbackCommand(ch.planned)
-	if ch.before.Suspended || (ch.installed && rollback != "") { // a suspended spec was never deployed
+	if ch.before.Suspended || (ch.reached(stageInstalled) && rollback != "") { // a suspended spec was never deployed
 		return rollback
 	}
-	return ch.reverseUpgradeCommand(ch.planned)
+	return reverseUpgradeCommand(ch.before, ch.planned)
 }
 
 // rollbackCommand returns the command that rolls back to the revision that was deployed at planning time, or "".
@@ -43,7 +43,7 @@ func (ch *change) rollbackCommand(now *apitype.AddonChart) string {
 		return ""
 	case ch.deployed == nil || ch.deployed.ValuesLeftOut || now == nil || !differsFrom(now, ch.deployed):
 		return ""
-	case !ch.installed: // the deployed revision is still the latest one
+	case !ch.reached(stageInstalled): // the deployed revision is still the latest one
 		return "zae addon rollback " + ch.name + " --to 1"
 	case ch.flags.rollback && ch.deployed.Revision != 0: // repeating the command would read as going back further
 		return fmt.Sprintf("zae addon rollback %s --revision %d", ch.name, ch.deployed.Revision)
@@ -92,13 +92,13 @@ func (ch *change) printUndo() {
 }
 
 // reverseUpgradeCommand returns the upgrade that restores the previous spec, or "" if flags cannot express it.
-func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
-	if now == nil || !slices.Equal(otherSources(now), otherSources(ch.before)) {
+func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
+	if now == nil || !slices.Equal(otherSources(now), otherSources(before)) {
 		return ""
 	}
-	args := []string{ch.name}
-	previous := ch.before.LastAppliedChart
-	if parsed := ch.before.Chart; previous == nil || ch.before.Suspended { // the previous spec was never deployed
+	args := []string{before.Name}
+	previous := before.LastAppliedChart
+	if parsed := before.Chart; previous == nil || before.Suspended { // the previous spec was never deployed
 		previous = &v1alpha1.AppliedChart{Ref: parsed.Ref, Version: parsed.Version, Digest: parsed.Digest}
 	}
 	if chartChanged(now, previous) {
@@ -107,31 +107,31 @@ func (ch *change) reverseUpgradeCommand(now *apitype.AddonChart) string {
 		}
 		args = append(args, pinChartFlags(now.Chart.Ref, previous)...)
 	}
-	if len(valueflags.PlainSecrets(ch.before)) > 0 {
+	if len(valueflags.PlainSecrets(before)) > 0 {
 		return ""
 	}
-	plain, ok := valueflags.Diff(now.Values, ch.before.Values, nil)
+	plain, ok := valueflags.Diff(now.Values, before.Values, nil)
 	if !ok {
 		return ""
 	}
-	args = slices.Concat(args, plain, routeArgs(now.Route, ch.before.Route))
+	args = slices.Concat(args, plain, routeArgs(now.Route, before.Route))
 	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
-		if _, had := ch.before.SecretRefs[path]; !had {
+		if _, had := before.SecretRefs[path]; !had {
 			args = append(args, "--clear-secret", path)
 		}
 	}
-	for _, path := range slices.Sorted(maps.Keys(ch.before.SecretRefs)) {
-		if previous := ch.before.SecretRefs[path]; now.SecretRefs[path] != previous {
-			args = append(args, valueflags.RefArgs(ch.name, path, previous)...)
+	for _, path := range slices.Sorted(maps.Keys(before.SecretRefs)) {
+		if previous := before.SecretRefs[path]; now.SecretRefs[path] != previous {
+			args = append(args, valueflags.RefArgs(before.Name, path, previous)...)
 		}
 	}
-	if len(args) == 1 || valueflags.AnyUnknown(ch.before, args[1:]) {
+	if len(args) == 1 || valueflags.AnyUnknown(before, args[1:]) {
 		return ""
 	}
-	if ch.before.Suspended {
+	if before.Suspended {
 		args = append(args, "--plan-only")
 	}
-	if ch.before.Pending != nil {
+	if before.Pending != nil {
 		args = append(args, "--include-pending")
 	}
 	if text := ui.CommandLine("zae addon upgrade", args...); len(text) <= maxCommand {

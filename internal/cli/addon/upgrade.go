@@ -124,8 +124,7 @@ func runUpgrade(ctx context.Context, a *cmdutil.App, name string, o *upgradeOpti
 	case o.dryRun:
 		return ch.dryRun(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	case o.chart.empty() && o.adopt == "" && ch.isNoopPatch(patch):
-		ch.noop = true
-		return ch.finish(ctx, nil)
+		return ch.finishNoop(ctx)
 	case !o.chart.empty():
 		ch.resolveGuesses(ctx, apitype.PreviewRequest{Name: name, Patch: &patch})
 	}

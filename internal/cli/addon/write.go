@@ -22,7 +22,7 @@ func (ch *change) latest() *apitype.AddonChart {
 func (ch *change) patch(ctx context.Context, patch apitype.PatchRequest) error {
 	over := ch.latest()
 	generation := over.Generation
-	if ch.wrote && ch.generation != 0 {
+	if ch.reached(stageWritten) && ch.generation != 0 {
 		generation = ch.generation
 	}
 	patch.Generation = &generation
@@ -80,10 +80,10 @@ func (ch *change) write(ctx context.Context, send func(context.Context) (*client
 	got, err := send(writeCtx)
 	if err != nil {
 		if cmdutil.MayHaveApplied(err) {
-			ch.wrote, ch.generation = true, 0
+			ch.stage, ch.generation = max(ch.stage, stageWritten), 0
 		}
 		return err
 	}
-	ch.wrote, ch.generation = true, got.Doc.Generation
+	ch.stage, ch.generation = max(ch.stage, stageWritten), got.Doc.Generation
 	return context.Cause(ctx)
 }
