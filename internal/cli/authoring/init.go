@@ -1,6 +1,7 @@
 package authoring
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"math"
@@ -24,6 +25,7 @@ import (
 func NewInit(a *cmdutil.App) *cobra.Command {
 	var dir string
 	var app scaffold.Application
+	var wrapper wrapOptions
 	var out cmdutil.Format
 	cmd := &cobra.Command{
 		Use:        "init NAME",
@@ -33,15 +35,29 @@ func NewInit(a *cmdutil.App) *cobra.Command {
 the addon name. Existing files are never overwritten.
 
 With --image, the chart runs that image's default command on its own host. The image must work as
-a non-root user. Without --image, the chart is a sample with one input of each kind.`,
+a non-root user.
+
+With --chart, it wraps a public chart: zae copies that into charts/, tries its switches to find the
+values that avoid refusals, and lists what is left to decide. If the plan is still refused, the
+status is 1. Later, --update replaces the copy with another version and edits Chart.yaml.
+
+With neither, the chart is a sample with one input of each kind.`,
 		Example: `  zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 3000 --data /data
   zae addon init wiki --image ghcr.io/example/wiki:1.0.0 --postgres --oidc-callback /callback
+  zae addon init podinfo --chart oci://ghcr.io/stefanprodan/charts/podinfo
   zae addon init example --dir chart`,
 		Args: cmdutil.ExactArgs("NAME"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			app.Name = args[0]
-			if err := checkApplication(cmd, app); err != nil {
+			if err := cmp.Or(wrapper.check(cmd), checkApplication(cmd, app), checkChartName(app.Name)); err != nil {
 				return err
+			}
+			dir = cmp.Or(dir, app.Name)
+			if err := checkEmpty(dir); err != nil && !wrapper.update {
+				return err
+			}
+			if wrapper.ref != "" {
+				return runWrap(cmd.Context(), a, app.Name, dir, &wrapper, out)
 			}
 			return runInit(a, app, dir, out)
 		},
@@ -54,6 +70,7 @@ a non-root user. Without --image, the chart is a sample with one input of each k
 	cmd.Flags().BoolVar(&app.Postgres, "postgres", false, "ask for a PostgreSQL database, and pass it in DATABASE_URL")
 	cmd.Flags().StringVar(&app.Callback, "oidc-callback", "",
 		"sign in through OpenID Connect with the redirect `PATH`, and pass the client in OIDC_* variables")
+	wrapper.register(cmd.Flags())
 	out.Register(cmd.Flags())
 	return cmd
 }
@@ -85,8 +102,7 @@ func checkApplication(cmd *cobra.Command, app scaffold.Application) error {
 	return nil
 }
 
-func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.Format) error {
-	name := app.Name
+func checkChartName(name string) error {
 	if err := cmdutil.CheckNewName(name); err != nil {
 		return err
 	}
@@ -99,9 +115,10 @@ func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.F
 	if name[0] >= '0' && name[0] <= '9' {
 		return fault.New(fault.Usage, "invalid name %s: a Service name must start with a letter", name)
 	}
-	if dir == "" {
-		dir = name
-	}
+	return nil
+}
+
+func checkEmpty(dir string) error {
 	switch found, err := os.ReadDir(dir); {
 	case err == nil && len(found) > 0:
 		return fault.New(fault.Usage, "%s already exists and is not empty; nothing was written", dir).WithHint("pass --dir or choose another name")
@@ -109,7 +126,11 @@ func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.F
 		return fault.New(fault.Usage, "%s already exists and is not a readable directory; nothing was written", dir).
 			WithHint("pass --dir or choose another name").WithCause(err)
 	}
-	files, err := scaffold.Files(name)
+	return nil
+}
+
+func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.Format) error {
+	files, err := scaffold.Files(app.Name)
 	if app.Image != "" {
 		files, err = app.Files()
 	}
@@ -117,20 +138,31 @@ func runInit(a *cmdutil.App, app scaffold.Application, dir string, out cmdutil.F
 		return err
 	}
 	for _, f := range files {
-		if err := writeNew(filepath.Join(dir, filepath.FromSlash(f.Name)), f.Text); err != nil {
-			return fault.New(fault.Usage, "cannot write %s; the chart is incomplete", filepath.Join(dir, f.Name)).WithCause(err)
+		if err := writeChartFile(dir, f.Name, f.Text); err != nil {
+			return err
 		}
 	}
-	a.Err.Printf("to see what it would install: %s\n", ui.CommandLine("zae addon plan", dir))
-	if app.Image != "" {
-		ref := dir
-		if cmdutil.IsCatalogName(dir) {
-			ref = "./" + dir
-		}
-		a.Err.Printf("to install it: %s\n", ui.CommandLine("zae addon add", ref))
-	}
-	doc := map[string]string{"name": name, "directory": dir}
+	printNextSteps(a, dir, app.Image != "")
+	doc := map[string]string{"name": app.Name, "directory": dir}
 	return a.Print(out, doc, []string{dir}, func() { a.Out.Printf("%s\n", dir) })
+}
+
+func printNextSteps(a *cmdutil.App, dir string, installable bool) {
+	a.Err.Printf("to see what it would install: %s\n", ui.CommandLine("zae addon plan", dir))
+	if cmdutil.IsCatalogName(dir) {
+		dir = "./" + dir
+	}
+	if installable {
+		a.Err.Printf("to install it: %s\n", ui.CommandLine("zae addon add", dir))
+	}
+}
+
+func writeChartFile(dir, name, text string) error {
+	name = filepath.Join(dir, filepath.FromSlash(name))
+	if err := writeNew(name, text); err != nil {
+		return fault.New(fault.Usage, "cannot write %s; the chart is incomplete", name).WithCause(err)
+	}
+	return nil
 }
 
 // writeNew writes a file, and fails if it already exists.

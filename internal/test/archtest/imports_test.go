@@ -22,7 +22,7 @@ const module = "zaentrum.io/zae"
 var layers = [][]string{
 	{"cmd/zae", "hack", "hack/gendocs", "hack/gendeploy", "hack/crosscheck", "hack/image", "hack/verifyrelease"},
 	{"internal/cli"},
-	{"internal/operator", "internal/portal", "internal/lint"},
+	{"internal/operator", "internal/portal", "internal/lint", "internal/addon/wrap"},
 	{"internal/telemetry"},
 	{"internal/addon/engine", "internal/service/capability", "internal/template", "internal/service/connection"},
 	{"internal/render/worker", "internal/kube/helmrelease", "extensions", "deploy"},
