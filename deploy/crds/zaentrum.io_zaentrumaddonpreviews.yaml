@@ -439,6 +439,10 @@ spec:
                       Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait until it
                       matches the annotation, because changing an annotation does not change the generation.
                     type: string
+                  appImage:
+                    description: AppImage is the rendered image that the chart's inputs
+                      image.repository and image.tag select, if it has them.
+                    type: string
                   changes:
                     description: Changes are the differences from the deployed objects.
                     properties:
@@ -664,6 +668,10 @@ spec:
                         digest:
                           description: Digest is the digest of a chart archive.
                           type: string
+                        from:
+                          description: From and To describe a setting before and after
+                            the change. Each is omitted if the setting is off.
+                          type: string
                         id:
                           description: ID is the stable identifier of the kind of
                             message, such as value-required. More may be added.
@@ -688,7 +696,8 @@ spec:
                           - name
                           type: object
                         path:
-                          description: Path is the dotted path of a value.
+                          description: Path is the dotted path of a value, or of a
+                            field in the spec.
                           type: string
                         rule:
                           description: Rule is the ID of a guardrail.
@@ -696,6 +705,8 @@ spec:
                         text:
                           description: Text is the message without its object and
                             path. It is omitted if the message has neither.
+                          type: string
+                        to:
                           type: string
                       required:
                       - id
@@ -706,8 +717,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   effects:
                     description: |-
-                      Effects describe the side effects of applying the plan: Jobs that run again, pods that restart, PVCs that are
-                      deleted with their data, and values that are generated.
+                      Effects describe what applying the plan does besides changing objects. Deleted data and wider access come first,
+                      followed by such effects as addresses that stop working, Jobs that run again and pods that restart.
                     items:
                       type: string
                     type: array

@@ -852,6 +852,12 @@ spec:
                 items:
                   description: Installation is one deployed revision of an addon.
                   properties:
+                    appImage:
+                      description: AppImage is that of the revision's plan.
+                      type: string
+                    appVersion:
+                      description: AppVersion is the appVersion in Chart.yaml.
+                      type: string
                     changedBy:
                       description: ChangedBy is the user who installed the revision
                         through the API, or else the field manager that wrote the
@@ -869,6 +875,9 @@ spec:
                       required:
                       - ref
                       type: object
+                    chartName:
+                      description: ChartName is the name in Chart.yaml.
+                      type: string
                     chartVersion:
                       description: ChartVersion is the version in Chart.yaml. Unlike
                         chart.version, it is also set for an https archive.
@@ -1115,6 +1124,10 @@ spec:
                       Adopt is the value of the zaentrum.io/adopt annotation that this plan was computed with. Clients wait until it
                       matches the annotation, because changing an annotation does not change the generation.
                     type: string
+                  appImage:
+                    description: AppImage is the rendered image that the chart's inputs
+                      image.repository and image.tag select, if it has them.
+                    type: string
                   changes:
                     description: Changes are the differences from the deployed objects.
                     properties:
@@ -1340,6 +1353,10 @@ spec:
                         digest:
                           description: Digest is the digest of a chart archive.
                           type: string
+                        from:
+                          description: From and To describe a setting before and after
+                            the change. Each is omitted if the setting is off.
+                          type: string
                         id:
                           description: ID is the stable identifier of the kind of
                             message, such as value-required. More may be added.
@@ -1364,7 +1381,8 @@ spec:
                           - name
                           type: object
                         path:
-                          description: Path is the dotted path of a value.
+                          description: Path is the dotted path of a value, or of a
+                            field in the spec.
                           type: string
                         rule:
                           description: Rule is the ID of a guardrail.
@@ -1372,6 +1390,8 @@ spec:
                         text:
                           description: Text is the message without its object and
                             path. It is omitted if the message has neither.
+                          type: string
+                        to:
                           type: string
                       required:
                       - id
@@ -1382,8 +1402,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   effects:
                     description: |-
-                      Effects describe the side effects of applying the plan: Jobs that run again, pods that restart, PVCs that are
-                      deleted with their data, and values that are generated.
+                      Effects describe what applying the plan does besides changing objects. Deleted data and wider access come first,
+                      followed by such effects as addresses that stop working, Jobs that run again and pods that restart.
                     items:
                       type: string
                     type: array

@@ -57,7 +57,7 @@ func (m Metadata) shortened() Metadata {
 		v1alpha1.ChartAnnotationAddon:    shorten(m.Annotations[v1alpha1.ChartAnnotationAddon], maxTitle),
 		v1alpha1.ChartAnnotationTitle:    shorten(m.Annotations[v1alpha1.ChartAnnotationTitle], maxTitle),
 		v1alpha1.ChartAnnotationIcon:     shorten(m.Annotations[v1alpha1.ChartAnnotationIcon], maxTitle),
-		v1alpha1.ChartAnnotationCategory: shorten(m.Annotations[AnnotationCategory], maxTitle),
+		v1alpha1.ChartAnnotationCategory: shorten(m.Annotations[v1alpha1.ChartAnnotationCategory], maxTitle),
 	}
 	return m
 }

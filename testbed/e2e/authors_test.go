@@ -75,7 +75,7 @@ func TestAuthors_SlipsLoseNoData(t *testing.T) {
 	t.Log("the chart loses its PVC")
 	withoutData := []string{"addon", "upgrade", "notes", "--chart", h.initChart("notes", "--image", "registry.invalid/notes:1"), "--no-delete-data"}
 	for _, flag := range []string{"--dry-run", "--yes"} {
-		h.checkOutput(h.zae(1, append(withoutData, flag)...), "the plan deletes PersistentVolumeClaim/")
+		h.checkOutput(h.zae(1, append(withoutData, flag)...), "refuses the plan: PersistentVolumeClaim/")
 	}
 	h.waitPhase("notes", "Ready")
 	h.waitField(claim, ".metadata.uid}{.metadata.deletionTimestamp", uid)

@@ -14,8 +14,8 @@ type Summary struct {
 	AppVersion string `json:"appVersion,omitempty"`
 	// One row per object that changes. Deleted data comes first, and other deletions last.
 	Rows []Row `json:"rows,omitempty"`
-	// The effects that may admit more people or requests. They are also in effects.
-	WiderAccess []string `json:"widerAccess,omitempty"`
+	// Those of the following effects that delete data or widen access. Clients show them first.
+	Serious []string `json:"serious,omitempty"`
 	// The effects that belong to no row.
 	Effects []string `json:"effects,omitempty"`
 	// The plan's values errors, in the same order.
@@ -82,13 +82,13 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 		s.Warnings = append(s.Warnings, notice)
 	}
 	for text, d := range described(p, v1alpha1.PlanEffects, known) {
-		if d.ID == v1alpha1.DetailAccessWidened {
-			s.WiderAccess = append(s.WiderAccess, text)
-		}
 		if i := slices.IndexFunc(s.Rows, func(r Row) bool { return r.Object == d.Object }); i >= 0 {
 			s.Rows[i].addEffect(d)
-		} else {
-			s.Effects = append(s.Effects, text)
+			continue
+		}
+		s.Effects = append(s.Effects, text)
+		if d.ID == v1alpha1.DetailDataDeleted || d.ID == v1alpha1.DetailAccessWidened {
+			s.Serious = append(s.Serious, text)
 		}
 	}
 	return s

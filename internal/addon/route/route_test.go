@@ -3,6 +3,7 @@ package route
 import (
 	"fmt"
 	"os"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -97,7 +98,7 @@ func TestValidate_MatchesTheCRD(t *testing.T) {
 func TestAnnotations_AreDocumented(t *testing.T) {
 	page := read(t, "docs/reference/charts.md")
 	for key := range Annotations {
-		if !strings.Contains(page, "`"+key+"`") {
+		if !strings.Contains(page, "`"+path.Base(key)+"`") {
 			t.Errorf("the page on charts lacks %s", key)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -89,11 +90,12 @@ func (r *Review) reviewPod(o manifest.Object) {
 	}
 }
 
+var passwordPath = lazy.Regexp(`(?i)(password|token)(\.value)?$`)
+
 // passwordDefaults returns the paths of the passwords that have a value, in the parts of a chart that are turned on.
 func passwordDefaults(defaults map[string]any) (paths []string) {
 	for _, path := range values.LeafPaths(defaults) {
-		isPassword := strings.HasSuffix(strings.ToLower(path[len(path)-1]), "password")
-		if isPassword && at[string](defaults, path...) != "" && !isDisabled(defaults, path) {
+		if passwordPath().MatchString(values.JoinPath(path)) && at[string](defaults, path...) != "" && !isDisabled(defaults, path) {
 			paths = append(paths, values.JoinPath(path))
 		}
 	}

@@ -55,7 +55,7 @@ func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {
 	if wait {
 		flags.Lookup("yes").Usage += "; a refused plan is never installed"
 		flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
-		flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes a PVC, which --yes would confirm")
+		flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes a PVC or a database, which --yes would confirm")
 		g.waitFlag = flags.Lookup("wait")
 	}
 	flags.DurationVar(&g.timeout, "timeout", defaultTimeout, "maximum `DURATION` of each wait, such as 90s")

@@ -3,6 +3,7 @@ package addon
 import (
 	"context"
 
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -23,16 +24,11 @@ func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
 
 // checkDataDeletion implements --no-delete-data.
 func (ch *change) checkDataDeletion(doc *apitype.AddonChart) error {
-	if !ch.flags.refuseDeletion || doc.Plan == nil {
+	loss := plan.DataLoss(doc.Plan)
+	if !ch.flags.refuseDeletion || loss == "" {
 		return nil
 	}
-	for _, row := range doc.Summary().Rows {
-		if row.DeletesData {
-			return fault.New(fault.PlanBlocked, "the plan deletes %s, and --no-delete-data is set", row.Object).
-				WithHint("keep the PVC's name in the chart, or omit the flag to confirm the deletion")
-		}
-	}
-	return nil
+	return fault.New(fault.PlanBlocked, "--no-delete-data refuses the plan: %s", loss).WithHint("omit the flag to confirm the deletion")
 }
 
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it

@@ -113,7 +113,7 @@ func (v *View) Print(p *ui.Printer) {
 		return
 	}
 	v.printHead(p)
-	p.Section("Wider access", v.summary().WiderAccess)
+	p.Section("Deleted data or wider access", v.summary().Serious)
 	v.PrintObjects(p)
 	v.printRoute(p)
 	v.printComparison(p)

@@ -10,7 +10,7 @@ import (
 )
 
 func (v *View) printNotices(p *ui.Printer) {
-	printedFirst := func(effect string) bool { return slices.Contains(v.summary().WiderAccess, effect) }
+	printedFirst := func(effect string) bool { return slices.Contains(v.summary().Serious, effect) }
 	p.Section("Effects", slices.DeleteFunc(slices.Clone(v.Doc.Plan.Effects), printedFirst))
 	p.Section("Warnings", v.Warnings())
 }

@@ -32,7 +32,7 @@ func benchmarkRender(b *testing.B, templatesFile, objects string) {
 	o := renderOptions{offlineFlags: offlineFlags{files: fileFlags{templatesFile, input}, namespace: "default"}, recursive: true}
 	start, peak := cpuSeconds(b), 0.0
 	for b.Loop() {
-		check(b, o.withRenderer(b.Context(), func(r template.Renderer) error {
+		check(b, o.withRenderer(b.Context(), &cmdutil.App{}, func(r template.Renderer) error {
 			err := runRender(b.Context(), a, r, &o)
 			peak = max(peak, peakMiB(b))
 			if stats := r.Workers.Stats(); stats.Started != stats.Processes {

@@ -39,7 +39,7 @@ never values. The exit status is 1 if the edit would make an instance fail.`,
 			if o.files = append(o.files, args...); len(o.files) == 0 {
 				return errNoFiles
 			}
-			return o.renderer.withRenderer(ctx, func(r template.Renderer) error { return runDiff(ctx, a, r, &o) })
+			return o.renderer.withRenderer(ctx, a, func(r template.Renderer) error { return runDiff(ctx, a, r, &o) })
 		}),
 	}
 	o.cluster.register(cmd.Flags())

@@ -57,7 +57,7 @@ edit, add the role with kubectl auth reconcile, and replace it only once the ins
 			if o.files = append(o.files, args...); len(o.files) == 0 {
 				return errNoFiles
 			}
-			return o.withRenderer(ctx, func(r template.Renderer) error { return runRender(ctx, a, r, &o) })
+			return o.withRenderer(ctx, a, func(r template.Renderer) error { return runRender(ctx, a, r, &o) })
 		}),
 	}
 	o.register(cmd.Flags(), "json", "yaml", "name")

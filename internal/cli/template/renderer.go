@@ -28,7 +28,7 @@ func (f *rendererFlags) register(flags *pflag.FlagSet) {
 }
 
 // withRenderer calls run with a renderer and then stops its workers.
-func (f *rendererFlags) withRenderer(ctx context.Context, run func(template.Renderer) error) error {
+func (f *rendererFlags) withRenderer(ctx context.Context, a *cmdutil.App, run func(template.Renderer) error) error {
 	fetcher, err := cmdutil.NewFetcher(f.fetcher)
 	if err != nil {
 		return err

@@ -40,7 +40,7 @@ added to the fixtures in their directory and below.`,
   zae template test tests -f templates.yaml --update`,
 		Args: cmdutil.ExactArgs("DIR"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
-			return o.withRenderer(ctx, func(r template.Renderer) error { return runTest(ctx, a, r, args[0], &o) })
+			return o.withRenderer(ctx, a, func(r template.Renderer) error { return runTest(ctx, a, r, args[0], &o) })
 		}),
 	}
 	o.register(cmd.Flags(), "json", "yaml", "table")

@@ -13,6 +13,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -73,12 +74,12 @@ func (r *reconciler) waitForBindings(ctx context.Context, a *v1alpha1.ZaentrumAd
 	return nil
 }
 
-// bindingWarnings reports the newly bound services that are missing, not ready or already in use, and the unbound ones.
-func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input) (warnings []string) {
+// reviewBindings adds to a plan the newly bound services that are missing, not ready or already in use, and the unbound ones.
+func (r *reconciler) reviewBindings(ctx context.Context, a *v1alpha1.ZaentrumAddon, declared []inputs.Input, p *v1alpha1.Plan) {
 	added, dropped := bindingChanges(a)
 	for _, ref := range added {
 		warn := func(format string, args ...any) {
-			warnings = append(warnings, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
+			p.Warnings = append(p.Warnings, "service "+ref.String()+" "+fmt.Sprintf(format, args...))
 		}
 		service, err := r.getService(ctx, a.Namespace, ref)
 		if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
@@ -107,11 +108,12 @@ func (r *reconciler) bindingWarnings(ctx context.Context, a *v1alpha1.ZaentrumAd
 		case err != nil:
 			text += fmt.Sprintf("; it cannot be read (%s), so it is unknown whether it is being deleted", reasonOf(err))
 		case serviceplan.LosesDataOnceUnused(service):
-			text += "; it " + serviceplan.PendingLoss
+			plan.AddDataLoss(p, text+"; it "+serviceplan.PendingLoss)
+			continue
 		}
-		warnings = append(warnings, text)
+		p.Warnings = append(p.Warnings, text)
 	}
-	return append(warnings, r.databaseWarnings(ctx, a, declared)...)
+	p.Warnings = append(p.Warnings, r.databaseWarnings(ctx, a, declared)...)
 }
 
 // databaseWarnings reports what the chart asks of a bound database that the service is not known to have.

@@ -114,7 +114,7 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if err != nil {
 		return nil, nil, err
 	}
-	o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
+	r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
 	r.listGenerated(a, o, known.Generated)
 
 	var proposed, deployed manifest.Set

@@ -313,7 +313,7 @@ func (r *reconciler) preview(ctx context.Context, a *v1alpha1.ZaentrumAddon, req
 		o.addComparison(r.checkDeployed(ctx, a, request, r.engine.Worker, known), previewed)
 	}
 	if !previewed.Blocked() {
-		o.plan.Warnings = append(o.plan.Warnings, r.bindingWarnings(ctx, a, previewed.Chart.Inputs)...)
+		r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
 	}
 	return o, nil
 }

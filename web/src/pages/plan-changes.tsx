@@ -16,7 +16,7 @@ const maxExpandedFields = 6
 /** Lists each changed object once, with its effects and fields. Deleted data and wider access have their own notices above. */
 export function ChangesCard({ plan, summary, diff }: { plan: Plan; summary: PlanSummary; diff: ObjectDiff[] }) {
   const rows = summary.rows ?? []
-  const effects = (summary.effects ?? []).filter((effect) => !summary.widerAccess?.includes(effect))
+  const effects = (summary.effects ?? []).filter((effect) => !summary.serious?.includes(effect))
   const changed = new Set(rows.map((r) => nameOf(r.object)))
   const kept = sortObjects(plan.objects ?? [], (o) => o).filter((o) => !changed.has(nameOf(o)))
   const hasObjects = rows.length + kept.length > 0

@@ -30,7 +30,7 @@ export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: Objec
     <div className="stack wide">
       <Blockers doc={doc} plan={plan} />
       <DeletedData plan={plan} />
-      <WiderAccess effects={doc.planSummary?.widerAccess ?? []} />
+      <SeriousEffects effects={doc.planSummary?.serious ?? []} />
       <ChangesToReview plan={plan} />
       <Warnings warnings={doc.planSummary?.warnings ?? []} />
       <ChartCard doc={doc} plan={plan} />
@@ -50,11 +50,11 @@ function DeletedData({ plan }: { plan: Plan }) {
   )
 }
 
-function WiderAccess({ effects }: { effects: string[] }) {
+function SeriousEffects({ effects }: { effects: string[] }) {
   if (effects.length === 0) return null
   return (
-    <Notice kind="warn" title="This plan widens access">
-      <ul className="list-plain small" aria-label="wider access">
+    <Notice kind="bad" title="Deleted data or wider access">
+      <ul className="list-plain small" aria-label="serious effects">
         {effects.map((effect) => (
           <li key={effect}>{sanitize(effect)}</li>
         ))}
