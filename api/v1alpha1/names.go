@@ -89,6 +89,8 @@ const (
 	ChartAnnotationCategory    = "zaentrum.io/category"
 	// ChartAnnotationAnyUser set to "true" declares that the chart's pods work with any user and group.
 	ChartAnnotationAnyUser = "zaentrum.io/any-user"
+	// ChartAnnotationSignOutPath is the path of the application's own sign-out, which then also ends zae's session.
+	ChartAnnotationSignOutPath = "zaentrum.io/sign-out-path"
 	// ChartAnnotationIncludeFiles lists files, separated by commas, that are packaged although they look private.
 	ChartAnnotationIncludeFiles = "zaentrum.io/include-files"
 )

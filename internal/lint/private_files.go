@@ -10,7 +10,7 @@ import (
 // checkPrivateFiles names the files that probably hold secrets. Only one that is packaged without need is a warning.
 func (l *linter) checkPrivateFiles() {
 	add := func(f chart.PrivateFile, severity rules.Severity, outcome string) {
-		l.findings.add(report.Finding{Rule: "private-file", Severity: severity, File: f.Name, Message: f.String() + outcome}, explore.Always)
+		l.findings.add(report.Finding{Rule: "private-file", Severity: severity, File: f.Name, Line: 1, Column: 1, Message: f.String() + outcome}, explore.Always)
 	}
 	for _, f := range l.src.Archive.Omitted {
 		add(f, rules.Info, " is omitted from the archive")

@@ -35,6 +35,7 @@ var Annotations = map[string]Purpose{
 	v1alpha1.ChartAnnotationAnyUser:         Behavior,
 	v1alpha1.ChartAnnotationIncludeFiles:    Behavior,
 	v1alpha1.ChartAnnotationRedirectFetches: Behavior,
+	v1alpha1.ChartAnnotationSignOutPath:     Behavior,
 	v1alpha1.ChartAnnotationTitle:           Display,
 	v1alpha1.ChartAnnotationDescription:     Display,
 	v1alpha1.ChartAnnotationIcon:            Display,

@@ -62,7 +62,9 @@ func TestInit_NeverOverwrites(t *testing.T) {
 	if err := writeNew(name, "theirs"); err == nil {
 		t.Error("a file was overwritten")
 	}
-	err = runInit(offlineApp(t), scaffold.Application{Name: "example"}, filepath.Dir(name), cmdutil.FormatTable)
+	cmd := NewInit(offlineApp(t))
+	cmd.SetArgs([]string{"example", "--dir", filepath.Dir(name)})
+	err = cmd.ExecuteContext(t.Context())
 	if fault.CodeOf(err) != fault.Usage || !strings.Contains(err.Error(), "nothing was written") {
 		t.Errorf("got %v", err)
 	}

@@ -82,7 +82,7 @@ func ownAnnotations(all map[string]string) map[string]string {
 	for _, name := range []string{
 		v1alpha1.ChartAnnotationAddon, v1alpha1.ChartAnnotationPrimary, v1alpha1.ChartAnnotationTitle,
 		v1alpha1.ChartAnnotationDescription, v1alpha1.ChartAnnotationIcon, v1alpha1.ChartAnnotationManifest, v1alpha1.ChartAnnotationClientHelp,
-		v1alpha1.ChartAnnotationRedirectFetches,
+		v1alpha1.ChartAnnotationRedirectFetches, v1alpha1.ChartAnnotationSignOutPath,
 	} {
 		if v, ok := all[name]; ok {
 			kept[name] = v
