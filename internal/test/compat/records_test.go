@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/portal/api/addons"
@@ -91,4 +92,26 @@ func TestStoredRecords_OwnedFields(t *testing.T) {
 			t.Errorf("the instance left the labels %v", labels)
 		}
 	})
+}
+
+func TestStoredRecords_Chart(t *testing.T) {
+	var addon *v1alpha1.ZaentrumAddon
+	archives := map[string]string{}
+	for _, o := range readObjects(t, "testdata/2146646c/backup-objects.yaml") {
+		archives[o.GetName()], _, _ = unstructured.NestedString(o.Object, "binaryData", chart.StoredKey)
+		if o.GetName() == "webdav" {
+			addon = decodeAddon(t, o)
+		}
+	}
+	src := addon.Spec.Chart
+	src.Digest = addon.Status.Plan.Chart.Digest
+	data, err := base64.StdEncoding.DecodeString(archives[chart.StoredName(addon.Name, src)])
+	must(t, err)
+	archive, err := chart.NewArchive(data)
+	must(t, err)
+	loaded, err := chart.Load(archive)
+	must(t, err)
+	if loaded.Version != src.Version || archive.Digest != src.Digest {
+		t.Errorf("found version %s with the digest %s, want %+v", loaded.Version, archive.Digest, src)
+	}
 }
