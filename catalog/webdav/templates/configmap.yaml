@@ -11,7 +11,7 @@ data:
     touch /tmp/started
     find /data -type f -name '.davfs.tmp??????' ! -newer /tmp/started ! -path '/data/.zae-restore-*' -exec rm -f {} + &
     rm -f /tmp/httpd.pid
-    exec httpd -DFOREGROUND -f /zae/httpd.conf
+    exec /usr/local/apache2/bin/httpd -DFOREGROUND -f /zae/httpd.conf
   httpd.conf: |
     {{- range splitList " " "mpm_event unixd alias auth_basic authn_core authn_file authz_core authz_user autoindex dav dav_fs dir headers mime setenvif" }}
     <IfModule !{{ . }}_module>
