@@ -58,6 +58,10 @@ components:
         address:
           description: Set for addons registered by address.
           type: string
+        appVersion:
+          description: 'The deployed application''s version: the tag of its image
+            if the chart has the input image.tag, or else the chart''s appVersion.'
+          type: string
         autoUpdate:
           $ref: '#/components/schemas/AutoUpdate'
           description: Omitted unless automatic updates are on.
@@ -226,6 +230,10 @@ components:
       properties:
         adopt:
           description: The zaentrum.io/adopt annotation.
+          type: string
+        appVersion:
+          description: 'The deployed application''s version: the tag of its image
+            if the chart has the input image.tag, or else the chart''s appVersion.'
           type: string
         atomic:
           $ref: '#/components/schemas/AtomicStatus'
@@ -837,6 +845,12 @@ components:
           type: string
         available:
           type: boolean
+        features:
+          description: 'The optional parts of the API that the server supports: shared-route
+            and preview-archive.'
+          items:
+            type: string
+          type: array
         note:
           description: Why chart addons are unavailable. Omitted if they are available.
           type: string
@@ -2005,6 +2019,35 @@ components:
       - from
       - to
       type: object
+    ImageUpdate:
+      description: ImageUpdate is an addon whose image either has newer tags or could
+        not be checked.
+      properties:
+        error:
+          description: Why the tags cannot be listed.
+          type: string
+        image:
+          description: The deployed image, which the inputs image.repository and image.tag
+            select.
+          type: string
+        managedBy:
+          description: The tool that manages the addon's spec, if any. The tag must
+            be changed there.
+          type: string
+        name:
+          type: string
+        newer:
+          description: The tags of the same form with a higher version, newest first.
+          items:
+            type: string
+          type: array
+        skip:
+          description: Why no tag can be compared, for a tag such as latest.
+          type: string
+      required:
+      - name
+      - image
+      type: object
     Input:
       description: Input is a configurable value of the planned chart.
       properties:
@@ -2833,6 +2876,10 @@ components:
             this plan was computed with. Clients wait until it matches the annotation,
             because changing an annotation does not change the generation.
           type: string
+        appImage:
+          description: AppImage is the rendered image that the chart's inputs image.repository
+            and image.tag select, if it has them.
+          type: string
         changes:
           $ref: '#/components/schemas/Changes'
           description: Changes are the differences from the deployed objects.
@@ -2856,9 +2903,9 @@ components:
             $ref: '#/components/schemas/PlanDetail'
           type: array
         effects:
-          description: 'Effects describe the side effects of applying the plan: Jobs
-            that run again, pods that restart, PVCs that are deleted with their data,
-            and values that are generated.'
+          description: Effects describe what applying the plan does besides changing
+            objects. Deleted data and wider access come first, followed by such effects
+            as addresses that stop working, Jobs that run again and pods that restart.
           items:
             type: string
           type: array
@@ -2962,6 +3009,10 @@ components:
         digest:
           description: Digest is the digest of a chart archive.
           type: string
+        from:
+          description: From and To describe a setting before and after the change.
+            Each is omitted if the setting is off.
+          type: string
         id:
           description: ID is the stable identifier of the kind of message, such as
             value-required. More may be added.
@@ -2976,7 +3027,7 @@ components:
           $ref: '#/components/schemas/ObjectRef'
           description: Object is the object that the message is about.
         path:
-          description: Path is the dotted path of a value.
+          description: Path is the dotted path of a value, or of a field in the spec.
           type: string
         rule:
           description: Rule is the ID of a guardrail.
@@ -2984,6 +3035,8 @@ components:
         text:
           description: Text is the message without its object and path. It is omitted
             if the message has neither.
+          type: string
+        to:
           type: string
       required:
       - list
@@ -3056,6 +3109,9 @@ components:
     PlanSummary:
       description: Summary is a plan as clients display it.
       properties:
+        appVersion:
+          description: The version of the application that the plan installs.
+          type: string
         effects:
           description: The effects that belong to no row.
           items:
@@ -3066,6 +3122,12 @@ components:
             and other deletions last.
           items:
             $ref: '#/components/schemas/PlanRow'
+          type: array
+        serious:
+          description: Those of the following effects that delete data or widen access.
+            Clients show them first.
+          items:
+            type: string
           type: array
         valuesErrors:
           description: The plan's values errors, in the same order.
@@ -3171,6 +3233,11 @@ components:
             type: string
           description: Annotations to plan with, in addition to those of the addon.
           type: object
+        archive:
+          contentEncoding: base64
+          description: The archive of a local chart that is not stored. It is deleted
+            with the preview.
+          type: string
         create:
           $ref: '#/components/schemas/CreateRequest'
           description: A request that would create or replace the addon.
@@ -4923,6 +4990,11 @@ components:
             by name.
           items:
             $ref: '#/components/schemas/OutdatedAddon'
+          type: array
+        images:
+          description: Set only with images=true, and sorted by name.
+          items:
+            $ref: '#/components/schemas/ImageUpdate'
           type: array
       required:
       - addons
@@ -12812,6 +12884,13 @@ paths:
       description: listAddons reports the result of the last check without contacting
         a registry.
       operationId: listUpdates
+      parameters:
+      - description: If true, also list newer tags for the addons whose charts have
+          the input image.tag.
+        in: query
+        name: images
+        schema:
+          type: string
       responses:
         "200":
           content:
@@ -12819,6 +12898,19 @@ paths:
               schema:
                 $ref: '#/components/schemas/Updates'
           description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
         "401":
           content:
             application/problem+json:

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -625,6 +626,8 @@ func (p *fakePortal) plan(addon *fakeAddon) {
 	}
 	if addon.Route != nil {
 		plan.Route = &v1alpha1.RouteStatus{Route: *addon.Route, URL: "https://" + addon.Name + ".apps.example.org"}
+		deployed := v1alpha1.ZaentrumAddonStatus{LastAppliedChart: addon.LastAppliedChart, Route: addon.DeployedRoute}
+		addonplan.AddSpecEffects(&plan, &v1alpha1.ZaentrumAddon{Status: deployed}, 0)
 		addon.PlanDigest = apitype.PlanDigest(&plan)
 	}
 	addon.Plan, addon.Phase, addon.Message = &plan, v1alpha1.PhasePlanned, fp.Message

@@ -26,7 +26,7 @@ func TestRecordRelease_Backups(t *testing.T) {
 	b.runTask("action: List", "")
 	b.runTask("action: Restore, addon: ledger, confirmed: true", "")
 	b.awaitTask(b.startTask("action: Restore, addon: ledger"), "Planned")
-	b.run(0, "addon add webdav --plan-only --yes")
+	b.run(0, "addon add builtin/webdav --plan-only --yes")
 	storedCharts := b.kubectl("get", "configmaps", "-l", "zaentrum.io/stored-chart", "-o", "name")
 	var objects string
 	for name := range strings.FieldsSeq(b.kubectl("get", "zaddon,zaentrumbackuptasks", "-o", "name") + " " + storedCharts) {

@@ -23,22 +23,24 @@ import (
 // bindingGrace is how long a new spec waits for the services controller to create its binding Secrets.
 const bindingGrace = 30 * time.Second
 
-// bindingChanges returns the services that only the spec binds, and those that only the deployed revision binds.
+// bindingChanges returns the services that the spec binds but the deployed revision does not, and those that the addon
+// stops using once the spec is healthy.
 func bindingChanges(a *v1alpha1.ZaentrumAddon) (added, dropped []services.Ref) {
-	difference := func(sources, others []v1alpha1.ValuesSource) (refs []services.Ref) {
-		for _, src := range sources {
-			inBoth := slices.ContainsFunc(others, func(other v1alpha1.ValuesSource) bool { return other.Name == src.Name })
-			if b, ok := services.BindingOf(a.Name, src); ok && !inBoth && !slices.Contains(refs, b.Service) {
-				refs = append(refs, b.Service)
-			}
-		}
-		return refs
-	}
 	var deployed []v1alpha1.ValuesSource
 	if len(a.Status.History) > 0 {
 		deployed = a.Status.History[0].ValuesFrom
 	}
-	return difference(a.Spec.ValuesFrom, deployed), difference(deployed, a.Spec.ValuesFrom)
+	for _, b := range services.Bindings(a) {
+		binds := func(src v1alpha1.ValuesSource) bool { return src.Name == b.Service.BindingSecretName(a.Name) }
+		switch {
+		case slices.Contains(added, b.Service), slices.Contains(dropped, b.Service):
+		case !slices.ContainsFunc(a.Spec.ValuesFrom, binds):
+			dropped = append(dropped, b.Service)
+		case !slices.ContainsFunc(deployed, binds):
+			added = append(added, b.Service)
+		}
+	}
+	return added, dropped
 }
 
 func (r *reconciler) getService(ctx context.Context, namespace string, ref services.Ref) (*services.Service, error) {

@@ -11,6 +11,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 )
 
 func (h *fixture) mainService() *unstructured.Unstructured {
@@ -81,15 +82,15 @@ func TestBinding_PlanReportsUnboundService(t *testing.T) {
 	h.waitPhase("example", v1alpha1.PhaseInstalling)
 	a.Spec.ValuesFrom[0].Name = v1alpha1.ValuesObjectPrefix("example") + "own"
 	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
-	expectWarning := func(want string) {
-		t.Helper()
-		if got := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan.Warnings; !slices.Contains(got, want) {
-			t.Errorf("warnings: %q, want %q", got, want)
-		}
+	const unbound = "service postgres/main is no longer bound"
+	if p := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan; !slices.Contains(p.Warnings, unbound) || plan.DataLoss(p) != "" {
+		t.Errorf("warnings: %q; effects: %q", p.Warnings, p.Effects)
 	}
-	expectWarning("service postgres/main is no longer bound")
 	h.must(h.Delete(t.Context(), h.mainService()))
-	expectWarning("service postgres/main is no longer bound; it is being deleted, and loses its data with its last consumer")
+	const lost = unbound + "; it is being deleted, and loses its data with its last consumer"
+	if p := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanned).Plan; plan.DataLoss(p) != lost || p.Effects[0] != lost {
+		t.Errorf("effects: %q, want %q first", p.Effects, lost)
+	}
 }
 
 func TestBinding_OwnServiceNeedNotExistInAPreview(t *testing.T) {

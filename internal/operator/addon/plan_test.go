@@ -15,13 +15,15 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
+const sharedEffect = "the addon is shared: anyone can read its pages, without sign-in"
+
 func TestPlan_ListsUpgradeChanges(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	a := h.example()
 	a.Spec.Suspend = true
 	a = h.create(a, v1alpha1.PhasePlanned)
-	if d := cmp.Diff([]string{"generates config.key"}, a.Status.Plan.Effects); d != "" || len(a.Status.Plan.Changes.Modified) > 0 {
+	if d := cmp.Diff([]string{sharedEffect, "generates config.key"}, a.Status.Plan.Effects); d != "" || len(a.Status.Plan.Changes.Modified) > 0 {
 		t.Errorf("before the install: %s, modified %v", d, a.Status.Plan.Changes.Modified)
 	}
 
@@ -38,7 +40,7 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 	})
 	a = h.waitPhase("example", v1alpha1.PhasePlanned)
 	for _, effects := range [][]string{again, a.Status.Plan.Effects} {
-		if d := cmp.Diff([]string{"generates config.key"}, effects); d != "" {
+		if d := cmp.Diff([]string{sharedEffect, "generates config.key"}, effects); d != "" {
 			t.Error(d)
 		}
 	}
