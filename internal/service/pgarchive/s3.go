@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/hmac"
 	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
@@ -17,6 +16,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	sigv4 "github.com/aws/aws-sdk-go-v2/aws/signer/v4"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
@@ -81,14 +83,16 @@ func (s *Store) do(ctx context.Context, method, key string, query url.Values, bo
 		if s.endpoint == "" && !regionName().MatchString(s.region) {
 			return nil, errors.New("invalid region")
 		}
-		path := "/" + s.bucket + "/" + strings.ReplaceAll(escape(url.QueryEscape(key)), "%2F", "/")
+		path := "/" + s.bucket + "/" + strings.NewReplacer("+", "%20", "%2F", "/").Replace(url.QueryEscape(key))
 		address := cmp.Or(s.endpoint, "https://s3."+s.region+".amazonaws.com") + path
 		request, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(body))
 		if err != nil {
 			return nil, errors.New("invalid endpoint")
 		}
-		request.URL.RawQuery = escape(query.Encode())
-		s.sign(request, body, time.Now())
+		request.URL.RawQuery = query.Encode()
+		if err := s.sign(request, body); err != nil {
+			return nil, errors.New("cannot sign the request")
+		}
 		response, err := s.client.Do(request)
 		if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
 			return nil, errors.New("the endpoint's certificate is not trusted")
@@ -115,29 +119,14 @@ func (s *Store) do(ctx context.Context, method, key string, query url.Values, bo
 	}
 }
 
-// escape converts query escaping to the form that is signed.
-func escape(encoded string) string { return strings.ReplaceAll(encoded, "+", "%20") }
-
 // sign adds an AWS Signature Version 4.
-func (s *Store) sign(r *http.Request, body []byte, now time.Time) {
-	stamp, payload := now.UTC().Format("20060102T150405Z"), fmt.Sprintf("%x", sha256.Sum256(body))
-	names, headers := "host", "host:"+r.URL.Host+"\n"
-	for _, h := range [][2]string{{"x-amz-content-sha256", payload}, {"x-amz-date", stamp}, {"x-amz-security-token", s.secret(KeySessionToken)}} {
-		if h[1] != "" {
-			r.Header.Set(h[0], h[1])
-			names, headers = names+";"+h[0], headers+h[0]+":"+h[1]+"\n"
-		}
-	}
-	canonical := strings.Join([]string{r.Method, r.URL.EscapedPath(), r.URL.RawQuery, headers, names, payload}, "\n")
-	parts := []string{stamp[:8], s.region, "s3", "aws4_request"}
-	credential := strings.Join(parts, "/")
-	signature := []byte("AWS4" + s.secret(KeySecretAccessKey))
-	for _, part := range append(parts, fmt.Sprintf("AWS4-HMAC-SHA256\n%s\n%s\n%x", stamp, credential, sha256.Sum256([]byte(canonical)))) {
-		mac := hmac.New(sha256.New, signature)
-		mac.Write([]byte(part))
-		signature = mac.Sum(nil)
-	}
-	r.Header.Set("Authorization", fmt.Sprintf("AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%x", s.secret(KeyAccessKeyID), credential, names, signature))
+func (s *Store) sign(r *http.Request, body []byte) error {
+	payload := fmt.Sprintf("%x", sha256.Sum256(body))
+	r.Header.Set("X-Amz-Content-Sha256", payload)
+	credentials := aws.Credentials{AccessKeyID: s.secret(KeyAccessKeyID), SecretAccessKey: s.secret(KeySecretAccessKey), SessionToken: s.secret(KeySessionToken)}
+	// Unlike other services, S3 signs the path as it is sent.
+	signer := sigv4.NewSigner(func(o *sigv4.SignerOptions) { o.DisableURIPathEscaping = true })
+	return signer.SignHTTP(r.Context(), credentials, r, payload, "s3", s.region, time.Now())
 }
 
 // readDocument reads a small response.
