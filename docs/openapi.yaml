@@ -25,6 +25,10 @@ components:
         action:
           description: One of add, remove, set-roles and reset-password.
           type: string
+        linkHash:
+          description: Instead of passwordHash. The SHA-256 hash, in hex, of a random
+            secret with which the user can choose a password once, within seven days.
+          type: string
         name:
           description: For add. Defaults to the part of the email address before the
             @.
@@ -2380,6 +2384,20 @@ components:
       required:
       - keys
       type: object
+    LinkPasswordRequest:
+      additionalProperties: false
+      description: LinkPasswordRequest is the body of POST /api/portal/link-password.
+      properties:
+        password:
+          description: At least 12 characters, and at most 72 bytes.
+          type: string
+        secret:
+          description: The fragment of the link.
+          type: string
+      required:
+      - secret
+      - password
+      type: object
     LogLine:
       description: LogLine is a line that a container printed.
       properties:
@@ -2462,6 +2480,9 @@ components:
         expiresAt:
           format: date-time
           type: string
+        hasPassword:
+          description: Whether the caller has a password at the bundled provider.
+          type: boolean
         isAdmin:
           description: Whether the token grants admin access, which depends on both
             its roles and its client.
@@ -2474,6 +2495,9 @@ components:
           items:
             type: string
           type: array
+        signIn:
+          description: The ID of the caller's sign-in, if zae has recorded one.
+          type: string
         subject:
           type: string
         username:
@@ -2527,6 +2551,19 @@ components:
       - id
       - username
       - password
+      type: object
+    NewSignIn:
+      description: NewSignIn is the response to POST /api/portal/sign-ins.
+      properties:
+        expiresAt:
+          format: date-time
+          type: string
+        token:
+          description: The bearer token for later requests.
+          type: string
+      required:
+      - token
+      - expiresAt
       type: object
     ObjectDiff:
       description: ObjectDiff is the change to one object.
@@ -2613,6 +2650,16 @@ components:
       required:
       - name
       - deployedVersion
+      type: object
+    OwnPasswordRequest:
+      additionalProperties: false
+      description: OwnPasswordRequest is the body of PUT /api/portal/me/password.
+      properties:
+        password:
+          description: At least 12 characters, and at most 72 bytes.
+          type: string
+      required:
+      - password
       type: object
     PartCheck:
       description: PartCheck is the result of checking one component.
@@ -2831,6 +2878,10 @@ components:
           description: Allows a name that another user has or had. This user then
             gets that user's accounts.
           type: boolean
+        takeEmail:
+          description: The user's email address, to pass it on to them from the account
+            that had it first.
+          type: string
       type: object
     Peer:
       additionalProperties: false
@@ -4663,6 +4714,14 @@ components:
         ended:
           description: The number of sessions that were ended.
           type: integer
+        remaining:
+          description: Describes the access that survives an admin's sign-out.
+          items:
+            type: string
+          type: array
+        signIns:
+          description: The number of sign-ins that were ended.
+          type: integer
       required:
       - ended
       type: object
@@ -4727,6 +4786,54 @@ components:
           type: array
       required:
       - databases
+      type: object
+    SignIn:
+      description: SignIn is the sign-in of one browser or CLI.
+      properties:
+        current:
+          description: Whether it sent this request.
+          type: boolean
+        device:
+          description: The program and operating system, as the device reported them.
+          type: string
+        expiresAt:
+          description: Absent if the provider decides how long the sign-in lasts.
+          format: date-time
+          type: string
+        id:
+          description: Identifies the sign-in. It is not a credential.
+          type: string
+        startedAt:
+          format: date-time
+          type: string
+        usedAt:
+          description: The last request, to within an hour.
+          format: date-time
+          type: string
+      required:
+      - id
+      - device
+      - startedAt
+      - usedAt
+      type: object
+    SignInRequest:
+      additionalProperties: false
+      description: SignInRequest is the body of POST /api/portal/sign-ins.
+      properties:
+        cookie:
+          description: Sets the secret as an HttpOnly cookie. The returned token then
+            works only together with it.
+          type: boolean
+      type: object
+    SignIns:
+      description: SignIns is the response to GET /api/portal/sign-ins.
+      properties:
+        signIns:
+          items:
+            $ref: '#/components/schemas/SignIn'
+          type: array
+      required:
+      - signIns
       type: object
     Slot:
       description: Slot is an entry that an app adds to an extension point in another
@@ -4960,6 +5067,83 @@ components:
       required:
       - tiles
       type: object
+    Token:
+      description: Token describes an API token.
+      properties:
+        addons:
+          description: If set, the token is an admin's only for these addons, and
+            a viewer's otherwise.
+          items:
+            type: string
+          type: array
+        createdAt:
+          format: date-time
+          type: string
+        expiresAt:
+          format: date-time
+          type: string
+        id:
+          description: Identifies the token. It is not a credential.
+          type: string
+        name:
+          type: string
+        owner:
+          description: The name of the person whose rights it uses.
+          type: string
+        problem:
+          description: Why the token does not work now, if that is so.
+          type: string
+        role:
+          description: One of admin and viewer.
+          type: string
+        token:
+          description: The secret. Only the response to the token's creation has it.
+          type: string
+        usedAt:
+          description: When a client last sent it, to within an hour.
+          format: date-time
+          type: string
+      required:
+      - id
+      - name
+      - owner
+      - role
+      - createdAt
+      - expiresAt
+      type: object
+    TokenRequest:
+      additionalProperties: false
+      description: TokenRequest is the body of POST /api/portal/tokens.
+      properties:
+        addons:
+          description: The only addons that an admin token may change. They need not
+            exist yet.
+          items:
+            type: string
+          type: array
+        days:
+          description: The lifetime, from 1 to 366 days. Defaults to 90.
+          type: integer
+        name:
+          description: Names the token in lists and in the audit log.
+          type: string
+        role:
+          description: One of admin and viewer.
+          type: string
+      required:
+      - name
+      - role
+      type: object
+    Tokens:
+      description: Tokens is the response to GET /api/portal/tokens.
+      properties:
+        tokens:
+          items:
+            $ref: '#/components/schemas/Token'
+          type: array
+      required:
+      - tokens
+      type: object
     Update:
       description: Update is a chart version that is newer than the deployed one.
       properties:
@@ -5000,12 +5184,19 @@ components:
       - addons
       type: object
     User:
-      description: User is one subject of one identity provider.
+      description: User is a person's account, with their latest identity.
       properties:
         email:
           type: string
+        emailWithheld:
+          description: Set if applications do not receive the email address, because
+            it belongs to another account.
+          type: boolean
         fullName:
           type: string
+        hasPassword:
+          description: Whether the person has a password at the bundled provider.
+          type: boolean
         id:
           type: string
         issuer:
@@ -5029,8 +5220,13 @@ components:
           items:
             $ref: '#/components/schemas/UserSession'
           type: array
+        signIns:
+          items:
+            $ref: '#/components/schemas/SignIn'
+          type: array
         status:
-          description: One of active, new, needs-name, blocked, removed and former-provider.
+          description: One of active, new, needs-name, needs-password, blocked, removed
+            and former-provider.
           type: string
         subject:
           type: string
@@ -5096,6 +5292,10 @@ components:
     Users:
       description: Users is the response to GET /api/portal/users.
       properties:
+        bundled:
+          description: Whether the installation uses the bundled provider, to which
+            admins can add people.
+          type: boolean
         next:
           description: The offset of the next page, if there is one.
           type: integer
@@ -14790,6 +14990,178 @@ paths:
                 type: string
       security: []
       summary: Get the public keys of an isolated addon's tokens.
+  /api/portal/link-password:
+    post:
+      operationId: redeemLink
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/LinkPasswordRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Account'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - conflict
+                  status:
+                    const: 409
+          description: 'conflict: modified concurrently'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'refused-by-cluster: refused by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security: []
+      summary: Choose a password at the bundled provider with a link from an admin.
   /api/portal/me:
     get:
       operationId: getMe
@@ -14872,6 +15244,200 @@ paths:
       security:
       - bearer: []
       summary: Get the caller's identity and roles.
+      x-access: any valid token
+  /api/portal/me/password:
+    put:
+      description: The caller must have signed in within five minutes.
+      operationId: changeOwnPassword
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OwnPasswordRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Account'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - conflict
+                  status:
+                    const: 409
+          description: 'conflict: modified concurrently'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'refused-by-cluster: refused by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Change the caller's password at the bundled provider, and end their
+        other sign-ins.
       x-access: any valid token
   /api/portal/openapi.json:
     get:
@@ -16470,6 +17036,13 @@ paths:
   /api/portal/sessions:
     delete:
       operationId: endSessions
+      parameters:
+      - description: Instead, end the caller's sign-in and the sessions of the browser
+          with this ID.
+        in: query
+        name: browser
+        schema:
+          type: string
       responses:
         "200":
           content:
@@ -16557,6 +17130,19 @@ paths:
                   status:
                     const: 500
           description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
         "503":
           content:
             application/problem+json:
@@ -16887,6 +17473,461 @@ paths:
       security:
       - bearer: []
       summary: End the sessions that other users left in the caller's browser.
+      x-access: any valid token
+  /api/portal/sign-ins:
+    get:
+      operationId: listSignIns
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SignIns'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the caller's sign-ins.
+      x-access: any valid token
+    post:
+      description: This works once for each entry of the password, within five minutes.
+      operationId: startSignIn
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignInRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/NewSignIn'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - conflict
+                  status:
+                    const: 409
+          description: 'conflict: modified concurrently'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'refused-by-cluster: refused by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Exchange a new ID token of the bundled provider for a lasting sign-in.
+      x-access: any valid token
+  /api/portal/sign-ins/{id}:
+    delete:
+      description: The ID current stands for the sign-in that sends the request.
+      operationId: endSignIn
+      parameters:
+      - description: The resource's id.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SessionsEnded'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - conflict
+                  status:
+                    const: 409
+          description: 'conflict: modified concurrently'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'refused-by-cluster: refused by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: End one of the caller's sign-ins, and its sessions on addons.
       x-access: any valid token
   /api/portal/slots:
     get:
@@ -17366,6 +18407,409 @@ paths:
       - bearer: []
       summary: List the launchpad tiles that the caller may open, in display order.
       x-access: any valid token
+  /api/portal/tokens:
+    get:
+      operationId: listTokens
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Tokens'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the API tokens of all admins.
+      x-access: an admin's token
+    post:
+      operationId: createToken
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/TokenRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Token'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Create an API token that has at most the caller's rights.
+      x-access: an admin's token
+  /api/portal/tokens/{token}:
+    delete:
+      operationId: revokeToken
+      parameters:
+      - description: The resource's token.
+        in: path
+        name: token
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Token'
+          description: OK.
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Revoke an API token, by name or ID.
+      x-access: an admin's token
   /api/portal/user-migrations:
     post:
       operationId: migrateUsers
@@ -17581,8 +19025,8 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: Let the users of the current provider inherit the names and blocks
-        of former providers' users.
+      summary: Let the users of the current provider continue the accounts of former
+        providers' users.
       x-access: an admin's token
   /api/portal/users:
     get:
@@ -18074,7 +19518,8 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: Block or unblock a user, or set the name that applications see.
+      summary: Block or unblock a user, or set the name or address that applications
+        see.
       x-access: an admin's token
   /api/portal/users/{user}/passwords:
     delete:
@@ -18239,7 +19684,7 @@ paths:
         required: true
         schema:
           type: string
-      - description: Only end the session with this id.
+      - description: Only end the session or sign-in with this id.
         in: query
         name: session
         schema:
@@ -18380,7 +19825,7 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: End a user's sessions on isolated addons.
+      summary: End a user's sign-ins and their sessions on isolated addons.
       x-access: an admin's token
   /healthz:
     get:

@@ -25,6 +25,9 @@ type AccountChange struct {
 	Roles []string `json:"roles,omitempty"`
 	// For add and reset-password. The bcrypt hash of a random password, with a cost of 10.
 	PasswordHash string `json:"passwordHash,omitempty"`
+	// Instead of passwordHash. The SHA-256 hash, in hex, of a random secret with which the user can choose a password once,
+	// within seven days.
+	LinkHash string `json:"linkHash,omitempty"`
 }
 
 // Account is a user of the bundled provider.

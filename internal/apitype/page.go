@@ -12,4 +12,6 @@ type PageConfig struct {
 	ClaimsFrom string `json:"claimsFrom,omitempty"`
 	// The origins of isolated addons, such as https://*.apps.example.org, if there is a domain for them.
 	AppOrigins string `json:"appOrigins,omitempty"`
+	// Whether the issuer is the bundled provider.
+	Bundled bool `json:"bundled,omitempty"`
 }

@@ -36,6 +36,10 @@ type SessionLink struct {
 type SessionsEnded struct {
 	// The number of sessions that were ended.
 	Ended int `json:"ended"`
+	// The number of sign-ins that were ended.
+	SignIns int `json:"signIns,omitempty"`
+	// Describes the access that survives an admin's sign-out.
+	Remaining []string `json:"remaining,omitempty"`
 }
 
 // IssuerConfiguration is the OpenID configuration of an isolated addon's issuer. It only serves to verify tokens.

@@ -15,6 +15,7 @@ const (
 	UserActive         = "active"
 	UserNew            = "new"
 	UserNeedsName      = "needs-name"
+	UserNeedsPassword  = "needs-password"
 	UserBlocked        = "blocked"
 	UserRemoved        = "removed"
 	UserFormerProvider = "former-provider"
@@ -26,14 +27,14 @@ const (
 	MatchSubject = "subject"
 )
 
-// User is one subject of one identity provider.
+// User is a person's account, with their latest identity.
 type User struct {
 	ID      string `json:"id"`
 	Issuer  string `json:"issuer"`
 	Subject string `json:"subject"`
 	// The name that applications see. It is absent until the user first opens one.
 	Name string `json:"name,omitempty"`
-	// One of active, new, needs-name, blocked, removed and former-provider.
+	// One of active, new, needs-name, needs-password, blocked, removed and former-provider.
 	Status string `json:"status"`
 	// The user name in the newest token.
 	ProviderName string   `json:"providerName,omitempty"`
@@ -44,6 +45,11 @@ type User struct {
 	VerifiedAt *metav1.Time  `json:"verifiedAt,omitempty"`
 	Sessions   []UserSession `json:"sessions"`
 	Passwords  []Password    `json:"passwords,omitempty"`
+	SignIns    []SignIn      `json:"signIns,omitempty"`
+	// Set if applications do not receive the email address, because it belongs to another account.
+	EmailWithheld bool `json:"emailWithheld,omitempty"`
+	// Whether the person has a password at the bundled provider.
+	HasPassword bool `json:"hasPassword,omitempty"`
 }
 
 // UserSession is the sign-in of one browser to one isolated addon.
@@ -63,6 +69,8 @@ type Users struct {
 	Next int64 `json:"next,omitempty"`
 	// Set if the latest names and blocks cannot be saved for backups.
 	Warning string `json:"warning,omitempty"`
+	// Whether the installation uses the bundled provider, to which admins can add people.
+	Bundled bool `json:"bundled,omitempty"`
 }
 
 // PatchUserRequest is the body of PATCH /api/portal/users/{user}. A block or a new name ends the user's sessions.
@@ -72,6 +80,8 @@ type PatchUserRequest struct {
 	Name *string `json:"name,omitempty"`
 	// Allows a name that another user has or had. This user then gets that user's accounts.
 	Take bool `json:"take,omitempty"`
+	// The user's email address, to pass it on to them from the account that had it first.
+	TakeEmail string `json:"takeEmail,omitempty"`
 }
 
 // UserMigrationRequest is the body of POST /api/portal/user-migrations.

@@ -37,6 +37,8 @@ var (
 	validName      = lazy.Regexp(`^[a-z0-9][a-z0-9._-]{0,39}$`)
 	nameSeparators = lazy.Regexp(`[^a-z0-9._-]+`)
 	validRole      = lazy.Regexp(`^[^\s,\pC]([^,\pC]{0,126}[^\s,\pC])?$`)
+	validLinkHash  = lazy.Regexp(`^[0-9a-f]{64}$`)
+	ownSubject     = lazy.Regexp(`^\n [0-9a-f]{32}` + localConnector + `$`)
 	validHash      = lazy.Regexp(`^\$2[aby]\$10\$[./A-Za-z0-9]{53}$`)
 )
 
@@ -55,12 +57,27 @@ type Account struct {
 	Stamp int64 `json:"zaeStamp,omitempty"`
 	// Changed is the time of an admin's last change in Unix milliseconds, or 0 for a first admin as installed.
 	Changed int64 `json:"zaeChanged,omitempty"`
+	// Chosen is set if the user chose the password. ChosenBy is the sign-in with which they did, which stays valid.
+	Chosen   bool   `json:"zaeChosen,omitempty"`
+	ChosenBy string `json:"zaeChosenBy,omitempty"`
+	// LinkHash is the hash of the secret with which the user can choose a password, for LinkLifetime after Stamp.
+	LinkHash string `json:"zaeLinkHash,omitempty"`
 }
 
 // Subject returns the claim sub of the account's tokens.
-func (a Account) Subject() string {
-	message := binary.AppendUvarint([]byte{0x0a}, uint64(len(a.UserID)))
-	return base64.RawURLEncoding.EncodeToString(append(message, a.UserID+localConnector...))
+func (a Account) Subject() string { return subjectOf(a.UserID, "local") }
+
+// subjectOf encodes the two fields of Dex's protobuf message.
+func subjectOf(userID, connector string) string {
+	message := append(binary.AppendUvarint([]byte{0x0a}, uint64(len(userID))), userID...)
+	message = append(binary.AppendUvarint(append(message, 0x12), uint64(len(connector))), connector...)
+	return base64.RawURLEncoding.EncodeToString(message)
+}
+
+// IsOwn reports whether a subject has the form that NewAccount gives it, as opposed to that of another Dex's user.
+func IsOwn(subject string) bool {
+	message, _ := base64.RawURLEncoding.DecodeString(subject)
+	return ownSubject().Match(message)
 }
 
 // IsLocal reports whether a subject belongs to an Account, as opposed to a user of a connector.
@@ -109,7 +126,7 @@ func NewAccount(email, name string) (Account, error) {
 	return Account{Email: email, Name: name, UserID: fmt.Sprintf("%.16x", sha256.Sum256([]byte(email)))}, nil
 }
 
-// SetsPassword reports whether an action needs AccountChange.PasswordHash.
+// SetsPassword reports whether an action needs AccountChange.PasswordHash or LinkHash.
 func SetsPassword(action string) bool {
 	return action == apitype.AccountAdd || action == apitype.AccountResetPassword
 }
@@ -121,9 +138,11 @@ func validate(c apitype.AccountChange) error {
 	switch {
 	case !setsRoles && !setsPassword && c.Action != apitype.AccountRemove:
 		return fault.New(fault.Invalid, "action must be add, remove, set-roles or reset-password")
-	case !adds && (c.Name != "" || c.Returning), !setsRoles && len(c.Roles) > 0, !setsPassword && c.PasswordHash != "":
+	case !adds && (c.Name != "" || c.Returning), !setsRoles && len(c.Roles) > 0, !setsPassword && c.PasswordHash+c.LinkHash != "":
 		return fault.New(fault.Invalid, "the request has a field that %s does not use", c.Action)
-	case setsPassword && !validHash().MatchString(c.PasswordHash):
+	case c.LinkHash != "" && (c.PasswordHash != "" || !validLinkHash().MatchString(c.LinkHash)):
+		return fault.New(fault.Invalid, "linkHash must be a SHA-256 hash in hex, and excludes passwordHash")
+	case setsPassword && c.LinkHash == "" && !validHash().MatchString(c.PasswordHash):
 		return fault.New(fault.Invalid, "passwordHash must be a bcrypt hash with a cost of 10")
 	case slices.ContainsFunc(c.Roles, func(role string) bool { return isStamp(role) || !validRole().MatchString(role) }):
 		return fault.New(fault.Invalid, "a role must have 1 to 128 characters, no commas or surrounding spaces, and no prefix %s", stampPrefix)
@@ -149,6 +168,7 @@ func changed(all []Account, c apitype.AccountChange, now time.Time) (Account, er
 	if c.Action != apitype.AccountSetRoles {
 		account.Hash = []byte(cmp.Or(c.PasswordHash, unusableHash))
 		account.Stamp = account.Changed
+		account.Chosen, account.ChosenBy, account.LinkHash = false, "", c.LinkHash
 	}
 	if c.Action == apitype.AccountResetPassword {
 		c.Roles = account.Roles()

@@ -1,6 +1,7 @@
 package dex
 
 import (
+	"cmp"
 	"context"
 	"encoding/base32"
 	"hash/fnv"
@@ -48,12 +49,12 @@ type Storage struct {
 func (s Storage) Change(ctx context.Context, c apitype.AccountChange, now time.Time) (account Account, _ error) {
 	err := s.update(ctx, func(all []Account) (_ []Account, err error) {
 		if account, err = changed(all, c, now); err == nil && c.Action != apitype.AccountSetRoles {
-			err = s.revoke(ctx, account) // first, because a refresh would obtain the new stamp
+			err = s.Revoke(ctx, account.Subject(), "") // first, because a refresh would obtain the new stamp
 		}
 		return []Account{account}, err
 	})
 	if err == nil && c.Action == apitype.AccountResetPassword {
-		err = s.revoke(ctx, account) // the old password was still valid during the first call
+		err = s.Revoke(ctx, account.Subject(), "") // the old password was still valid during the first call
 	}
 	return account, err
 }
@@ -120,15 +121,19 @@ func (s Storage) write(ctx context.Context, account Account, version string) err
 	return s.Client.Update(ctx, &unstructured.Unstructured{Object: fields})
 }
 
-// revoke deletes everything that Dex would exchange for a user's tokens, in the order of a sign-in.
-func (s Storage) revoke(ctx context.Context, account Account) error {
+// Revoke deletes everything that Dex would exchange for a user's tokens, in the order of a sign-in. It covers one client or, with
+// "", all.
+func (s Storage) Revoke(ctx context.Context, subject, clientID string) error {
 	for _, kind := range []string{"AuthRequest", "AuthCode", "RefreshToken"} {
 		list := NewList(kind)
 		if err := s.Client.List(ctx, list, client.InNamespace(s.Namespace)); err != nil {
 			return s.Fault(err)
 		}
 		for _, object := range list.Items {
-			if id, _, _ := unstructured.NestedString(object.Object, "claims", "userID"); id != account.UserID {
+			userID, _, _ := unstructured.NestedString(object.Object, "claims", "userID")
+			connector, _, _ := unstructured.NestedString(object.Object, "connectorID")
+			otherClient := clientID != "" && object.Object["clientID"] != clientID
+			if otherClient || subjectOf(userID, cmp.Or(connector, "local")) != subject {
 				continue
 			}
 			if err := s.Client.Delete(ctx, &object); client.IgnoreNotFound(err) != nil {

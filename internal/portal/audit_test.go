@@ -48,8 +48,8 @@ func TestAudit_CoversEveryWrite(t *testing.T) {
 	writes := 0
 	for _, c := range b.portal.Calls() {
 		method, path, id := c[0], strings.ReplaceAll(c[1], "{name}", "missing"), c[2]
-		changesNoAddon := id == "listAddonBackups" || id == "planAddonRestore" || id == "deleteBackupTask" || path == apitype.PathPasswords
-		if method == http.MethodGet || path == apitype.PathPreviews || strings.HasPrefix(path, apitype.PathSessions) || changesNoAddon {
+		changesNoAddon := id == "listAddonBackups" || id == "planAddonRestore" || id == "deleteBackupTask"
+		if method == http.MethodGet || path == apitype.PathPreviews || isPersonal(path) || changesNoAddon {
 			continue
 		}
 		writes++

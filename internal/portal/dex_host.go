@@ -26,6 +26,7 @@ type dexHost struct {
 	hostname        string
 	pageCallback    string
 	perAddress, all *rateLimiter
+	attempts        *passwordAttempts
 }
 
 func newDexHost(o Options) (*dexHost, error) {
@@ -68,7 +69,7 @@ func (d *dexHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		response := url.Values{"error": {"login_required"}, "state": {query.Get("state")}}
 		http.Redirect(w, r, d.pageCallback+"?"+response.Encode(), http.StatusFound)
 	case !signsIn:
-		d.forward(w, r)
+		d.forward(w, r, nil)
 	case len(r.URL.RawQuery) > maxSignInBytes || r.ContentLength > maxSignInBytes:
 		http.Error(w, "The sign-in request is too large.", http.StatusRequestEntityTooLarge)
 	case !d.allows(r):
@@ -76,19 +77,41 @@ func (d *dexHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "There are too many sign-in attempts. Try again in a minute.", http.StatusTooManyRequests)
 	default:
 		r.Body = http.MaxBytesReader(w, r.Body, maxSignInBytes)
-		d.forward(w, r)
+		d.forwardSignIn(w, r)
 	}
 }
 
-// allows trusts the address that the last proxy added. A forged one is still subject to the overall limit.
-func (d *dexHost) allows(r *http.Request) bool {
+// clientAddress trusts the address that the last proxy added. A forged one is still subject to the overall limits.
+func clientAddress(r *http.Request) string {
 	forwarded := strings.Join(r.Header.Values("X-Forwarded-For"), ",")
-	address := forwarded[max(strings.LastIndex(forwarded, ",")+1, len(forwarded)-64):]
-	return d.perAddress.allow(auth.Caller{Client: address}) == nil && d.all.allow(auth.Caller{}) == nil
+	return forwarded[max(strings.LastIndex(forwarded, ",")+1, len(forwarded)-64):]
 }
 
-func (d *dexHost) forward(w http.ResponseWriter, r *http.Request) {
-	proxy := httputil.ReverseProxy{Transport: d, Rewrite: (*httputil.ProxyRequest).SetXForwarded}
+func (d *dexHost) allows(r *http.Request) bool {
+	return d.perAddress.allow(auth.Caller{Client: clientAddress(r)}) == nil && d.all.allow(auth.Caller{}) == nil
+}
+
+func (d *dexHost) forwardSignIn(w http.ResponseWriter, r *http.Request) {
+	if r.Method != http.MethodPost || r.URL.Path == "/device/code" {
+		d.forward(w, r, nil)
+		return
+	}
+	login, err := submittedLogin(r)
+	if err != nil {
+		http.Error(w, "The sign-in request is too large or incomplete.", http.StatusBadRequest)
+		return
+	}
+	finish := d.attempts.begin(r, login)
+	if finish == nil {
+		w.Header().Set("Retry-After", "60")
+		http.Error(w, "There were too many wrong passwords for this account. Try again in a minute.", http.StatusTooManyRequests)
+		return
+	}
+	d.forward(w, r, finish)
+}
+
+func (d *dexHost) forward(w http.ResponseWriter, r *http.Request, observe func(*http.Response) error) {
+	proxy := httputil.ReverseProxy{Transport: d, Rewrite: (*httputil.ProxyRequest).SetXForwarded, ModifyResponse: observe}
 	proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) {
 		http.Error(w, "Signing in is unavailable. Try again in a minute.", http.StatusServiceUnavailable)
 	}

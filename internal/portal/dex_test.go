@@ -30,9 +30,9 @@ func (b *fixture) withDex(o *portal.Options) {
 	o.Apps = values.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
 }
 
-// newDexFixture has the chart's CRDs and Role. Its admin is the user of a connector.
-func newDexFixture(t *testing.T) *hostFixture {
-	h := newHostFixture(t)
+// installDex creates the chart's CRDs and Role.
+func (h *hostFixture) installDex() {
+	t := h.t
 	archive, err := zaechart.Archive("dev")
 	h.must(err)
 	release := client.ObjectKey{Namespace: h.namespace, Name: "zae"}
@@ -51,6 +51,15 @@ func newDexFixture(t *testing.T) *hostFixture {
 	}
 	for _, kind := range []string{"Password", "RefreshToken"} {
 		h.eventually(kind, func() error { return h.limited.List(t.Context(), dex.NewList(kind), client.InNamespace(h.namespace)) })
+	}
+}
+
+// newDexFixture has a fake bundled provider. Its admin is the user of a connector.
+func newDexFixture(t *testing.T) *hostFixture {
+	h := newHostFixture(t)
+	h.installDex()
+	for _, stop := range h.stops {
+		stop()
 	}
 	h.issuer = newTestIssuer(t)
 	h.issuer.overrides = map[string]any{"issuer": dexIssuer, "jwks_uri": dexIssuer + "/keys"}

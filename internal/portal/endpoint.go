@@ -63,6 +63,8 @@ func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Re
 			httpx.WriteProblem(s.log, w, req, err)
 			return
 		}
+		req, stop := s.whileAuthorized(r, req, from)
+		defer stop()
 		s.events.Serve(w, req, from, sub)
 	}
 	return r
@@ -84,6 +86,8 @@ func feedEndpoint(s *Server, r route, open handlerFunc[httpx.Empty, sse.Feed]) r
 			httpx.WriteProblem(s.log, w, req, err)
 			return
 		}
+		req, stop := s.whileAuthorized(r, req, from)
+		defer stop()
 		s.events.ServeFeed(w, req, from, feed)
 	}
 	return r
@@ -115,19 +119,22 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 		err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics
 		defer func() { s.audit.End(r, entry, rt.status, w.Header().Get(apitype.HeaderReplayed) != "", err) }()
 	}
-	out, err = decodeAndHandle(s, rt, c, w, do)
+	out, err = decodeAndHandle(s, rt, from, c, w, do)
 	if from.Viewer && err == nil {
 		out = viewer.Redact(out).(Out)
 	}
 	return out, c.Status, err
 }
 
-func decodeAndHandle[In, Out any](s *Server, rt route, c *httpx.Call, w http.ResponseWriter, do handlerFunc[In, Out]) (out Out, _ error) {
+func decodeAndHandle[In, Out any](s *Server, rt route, from auth.Caller, c *httpx.Call, w http.ResponseWriter, do handlerFunc[In, Out]) (out Out, _ error) {
 	if err := rt.rejectUnsupported(c.Request); err != nil {
 		return out, err
 	}
 	var in In
 	if err := httpx.DecodeBody(w, c.Request, &in); err != nil {
+		return out, err
+	}
+	if err := checkBodyScope(from, in); err != nil {
 		return out, err
 	}
 	if c.Name != "" && !httpx.ValidName(c.Name) {
@@ -177,20 +184,13 @@ func (rt route) rejectUnsupported(r *http.Request) error {
 
 // authorize checks the token, the write rate limit and, if required, that chart addons are available.
 func (s *Server) authorize(ctx context.Context, rt route, r *http.Request) (from auth.Caller, err error) {
-	switch rt.access {
-	case public:
+	if rt.access == public {
 		return from, nil
-	case signedIn:
-		if from, err = s.auth.Authenticate(ctx, r); err == nil && rt.personal {
-			err = s.rates.allow(from)
-		}
+	}
+	if from, err = s.checkAccess(ctx, rt, r); err != nil {
 		return from, err
 	}
-	from, err = s.auth.RequireAdmin(ctx, r)
-	if viewable := from.Viewer && viewer.MayCall(rt.id); err != nil && !viewable {
-		return from, err
-	}
-	if rt.audited() {
+	if rt.audited() || rt.personal {
 		if err := s.rates.allow(from); err != nil {
 			return from, err
 		}

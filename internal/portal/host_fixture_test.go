@@ -30,6 +30,7 @@ type hostFixture struct {
 	second *fixture
 	app    *backend
 	adjust []func(*portal.Options)
+	stops  []func() // stop the replicas
 }
 
 func newHostFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture {
@@ -44,8 +45,7 @@ func newHostFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture 
 	}}, adjust...)
 	h.fixture = newFixture(t, h.adjust...)
 	h.second = h.replica(h.adjust...)
-	h.run()
-	h.second.run()
+	h.stops = []func(){h.run(), h.second.run()}
 	for _, name := range []string{"notes", "wiki"} {
 		h.install(name, map[string]string{v1alpha1.ChartAnnotationManifest: "{}"})
 	}

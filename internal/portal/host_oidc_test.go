@@ -167,7 +167,8 @@ func TestOIDC_AuthorizationRequests(t *testing.T) {
 		"invalid_request": {
 			"code_challenge=plain", "code_challenge_method=S256", "prompt=none+login", "response_mode=fragment", "nonce=" + strings.Repeat("n", 5000),
 		},
-		"login_required":            {"prompt=login", "max_age=60", "id_token_hint=" + h.idToken(h.staffSession("2", nil))},
+		"sign-in":                   {"prompt=login", "max_age=60"},
+		"login_required":            {"prompt=none&max_age=60", "id_token_hint=" + h.idToken(h.staffSession("2", nil))},
 		"unsupported_response_type": {"response_type=id_token", "response_type=code+token"},
 		"request_not_supported":     {"request=a.b.c"},
 		"request_uri_not_supported": {"request_uri=urn:example"},
@@ -303,10 +304,10 @@ func TestOIDC_ClaimsAndKey(t *testing.T) {
 		scope, want string
 	}{
 		{nil, "openid", "<nil> <nil> [staff] [user]"},
-		{map[string]any{"email": "a@example.org", "email_verified": true}, "openid+zae_email_alias", "@users.invalid false [staff] [user]"},
+		{map[string]any{"email": "b@example.org", "email_verified": true}, "openid+zae_email_alias", "@users.invalid false [staff] [user]"},
 		{nil, "openid+zae_email_fallback", "@users.invalid false [staff] [user]"},
-		{map[string]any{"email": "a@example.org"}, "openid+zae_email_fallback", "a@example.org false [staff] [user]"},
-		{map[string]any{"email": "a@example.org", "email_verified": true}, "openid", "a@example.org true [staff] [user]"},
+		{map[string]any{"email": "a@example.org"}, "openid+zae_email_fallback", "a@example.org <nil> [staff] [user]"},
+		{map[string]any{"email": "c@example.org", "email_verified": true}, "openid", "c@example.org true [staff] [user]"},
 		{map[string]any{"groups": []string{"zaentrum-admin"}}, "openid", "[staff zaentrum-admin] [user]"},
 		{map[string]any{"realm_access": map[string]any{"roles": []string{"staff", "zaentrum-admin"}}}, "openid", "[admin user]"},
 	} {

@@ -150,6 +150,11 @@ func TestHost_DatabaseOutageSignsNoOneOut(t *testing.T) {
 	h.app.with(holdOpen)
 	socket := h.hold("notes", "/", handshake(ada)...)
 	h.app.with(nil)
+	blocked := h.personToken("kim", "kim", withRoles("zaentrum-admin"))
+	h.expectName(blocked, "kim")
+	h.patchUser("kim", `{"blocked": true}`)
+	h.expireCaches()
+	h.expectName(blocked, "")
 	database.Stop(t)
 	h.skew.Add(int64(2 * time.Minute))
 	h.must(h.visit("notes", "GET", "/", ada).wantStatus(http.StatusOK))
@@ -162,6 +167,8 @@ func TestHost_DatabaseOutageSignsNoOneOut(t *testing.T) {
 	if user := h.app.last().Header.Get("Remote-User"); user != "" {
 		t.Errorf("an unverified session arrived as %s", user)
 	}
+	h.expectMe(bearer(h.token), http.StatusOK)
+	h.expectMe(bearer(blocked), http.StatusForbidden)
 	h.must(socket.echoes())
 	database.Resume(t)
 	h.eventually("the recovery", func() error { return h.visit("notes", "GET", "/", ada).wantStatus(http.StatusOK) })

@@ -64,6 +64,8 @@ type Options struct {
 	SessionLifetime time.Duration
 	// PasswordLifetime is how long passwords for other clients work after their user's last sign-in. Default 90 days.
 	PasswordLifetime time.Duration
+	// SignInLifetime is how long a sign-in with a password of the bundled provider lasts. Default 30 days.
+	SignInLifetime time.Duration
 	// TrustedProxies are the networks whose X-Forwarded-For header is extended instead of replaced.
 	TrustedProxies []netip.Prefix
 	// PlatformServices are Service names that no addon may use.
@@ -168,6 +170,7 @@ func (o *Options) setDefaults() {
 	o.Heartbeat = cmp.Or(max(o.Heartbeat, 0), 15*time.Second)
 	o.SessionLifetime = cmp.Or(max(o.SessionLifetime, 0), 8*time.Hour)
 	o.PasswordLifetime = cmp.Or(max(o.PasswordLifetime, 0), 90*24*time.Hour)
+	o.SignInLifetime = cmp.Or(max(o.SignInLifetime, 0), 30*24*time.Hour)
 	o.WebClient = cmp.Or(o.WebClient, "zaentrum-web")
 	o.Log = cmp.Or(o.Log, slog.New(slog.DiscardHandler))
 	o.Auth.Log, o.Auth.WebClient = o.Log, o.WebClient

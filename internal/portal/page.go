@@ -57,7 +57,7 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 	}
 	config, err := json.Marshal(apitype.PageConfig{
 		Issuer: s.auth.Config.Issuer, ClientID: s.o.WebClient, Scope: strings.Join(s.auth.Config.Scopes, " "), ClaimsFrom: s.auth.Config.ClaimsFrom,
-		AppOrigins: p.appOrigins,
+		AppOrigins: p.appOrigins, Bundled: s.o.Dex != "",
 	})
 	if err != nil {
 		return nil, fmt.Errorf("portal: the settings page: %w", err)

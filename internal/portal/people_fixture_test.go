@@ -2,6 +2,7 @@ package portal_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"net/http"
 	"net/http/cookiejar"
@@ -34,7 +35,7 @@ func withRoles(roles ...string) map[string]any {
 }
 
 func (b *fixture) userPath(subject string) string {
-	return apitype.PathUsers + "/" + store.Account{Issuer: b.issuer.url, Subject: subject}.ID()
+	return apitype.PathUsers + "/" + store.Identity{Issuer: b.issuer.url, Subject: subject}.ID()
 }
 
 func (b *fixture) patchUser(subject, body string) {
@@ -112,4 +113,12 @@ func keepsOwnSession(w http.ResponseWriter, r *http.Request) {
 		http.SetCookie(w, &http.Cookie{Name: "account", Value: account})
 	}
 	_, _ = w.Write([]byte(account))
+}
+
+// deviceToken returns the token of a new sign-in at a provider that states its session and time, as Keycloak does.
+func (b *fixture) deviceToken(subject, name string, roles ...string) string {
+	now := time.Now().Add(time.Duration(b.skew.Add(int64(2 * time.Second)))).Unix()
+	claims := withRoles(roles...)
+	claims["iat"], claims["auth_time"], claims["sid"] = now, now, fmt.Sprint(tokenSerial.Add(1))
+	return b.personToken(subject, name, claims)
 }

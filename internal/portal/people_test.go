@@ -33,7 +33,7 @@ func (h *hostFixture) restarted(adjust func(*portal.Options)) *hostFixture {
 	h.t.Helper()
 	other := *h
 	other.fixture = h.replica(append(h.adjust[:len(h.adjust):len(h.adjust)], adjust)...)
-	other.run()
+	other.stops = []func(){other.run()}
 	h.eventually("the new replica", func() error { return other.visit("notes", "GET", "/v1").wantStatus(http.StatusOK) })
 	return &other
 }
@@ -142,6 +142,7 @@ func TestPeople_AdminEndsAccess(t *testing.T) {
 		h.must(h.visit(addon, "GET", "/", sessions[addon]).wantStatus(http.StatusUnauthorized))
 	}
 
+	token = h.deviceToken("1", "alice", "zaentrum-admin")
 	h.app.with(holdOpen)
 	socket, download := h.second.hold("notes", "/", handshake(h.signIn("notes", token))...), h.second.hold("notes", "/", "Authorization: Bearer "+token)
 	h.app.with(nil)

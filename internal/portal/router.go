@@ -26,6 +26,10 @@ type route struct {
 	// personal marks a write that any user may make for themselves. It is rate limited but not audited, so that it cannot
 	// displace the entries of admins.
 	personal bool
+	// peopleOnly refuses API tokens.
+	peopleOnly bool
+	// returnsSecret marks a write whose response must not be stored for an Idempotency-Key.
+	returnsSecret bool
 	// sensitive marks a read that is audited and rate limited like a write.
 	sensitive bool
 	status    int // on success
@@ -76,7 +80,9 @@ func (r route) problems() []fault.Code {
 }
 
 // idempotent reports whether the endpoint accepts an Idempotency-Key.
-func (r route) idempotent() bool { return r.writes() && r.method != http.MethodDelete }
+func (r route) idempotent() bool {
+	return r.writes() && r.method != http.MethodDelete && !r.returnsSecret
+}
 
 func (r route) writes() bool { return isWriteMethod(r.method) && !r.readOnly && !r.personal }
 

@@ -128,13 +128,13 @@ func New(o Options) (*Server, error) {
 	}
 	s.people = people.New(people.Options{
 		Store: db, Auth: s.auth.Config, Cluster: s.cluster, Audit: s.audit, SessionLifetime: o.SessionLifetime, Log: o.Log, Now: o.Now,
+		ServesAddons: o.Apps.Enabled(), SignInLifetime: o.SignInLifetime, VouchLifetime: o.PasswordLifetime,
 	})
-	if o.Apps.Enabled() {
-		s.auth.Observe = s.people.Observe
-	}
+	s.auth.Resolve = s.people.ForAPI
 	if s.dex != nil {
 		s.watchDex = s.people.UseDex()
 		s.auth.CurrentGroups = s.people.CurrentGroups
+		s.dex.attempts = s.newPasswordAttempts()
 	}
 	s.sessions = sessions.New(sessions.Options{
 		People: s.people, Audit: s.audit,

@@ -19,7 +19,8 @@ func (s *Server) sessionRoutes() []route {
 		endpoint(s, route{
 			method: "DELETE", path: apitype.PathSessions, id: "endSessions", access: signedIn, personal: true, status: http.StatusOK,
 			summary: "End the caller's sessions on all isolated addons, in every browser.",
-			codes:   []fault.Code{fault.Forbidden},
+			query:   []parameter{{"browser", "Instead, end the caller's sign-in and the sessions of the browser with this ID."}},
+			codes:   []fault.Code{fault.Forbidden, fault.Cluster},
 		}, s.sessions.End),
 		endpoint(s, route{
 			method: "PUT", path: apitype.PathSessions + "/browser", id: "claimBrowser", access: signedIn, personal: true, status: http.StatusOK,

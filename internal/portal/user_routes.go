@@ -11,7 +11,7 @@ import (
 // userRoutes let admins see and end anyone's access.
 func (s *Server) userRoutes() []route {
 	const user = apitype.PathUsers + "/{user}"
-	return []route{
+	return append(s.credentialRoutes(),
 		userEndpoint(s, route{
 			method: "GET", path: apitype.PathUsers, id: "listUsers", summary: "List the users who have signed in, with their sessions.",
 			query: []parameter{
@@ -23,28 +23,29 @@ func (s *Server) userRoutes() []route {
 		}, s.people.List),
 		userEndpoint(s, route{method: "GET", path: user, id: "getUser", summary: "Get a user and their sessions."}, s.people.Get),
 		userEndpoint(s, route{
-			method: "PATCH", path: user, id: "patchUser", summary: "Block or unblock a user, or set the name that applications see.",
+			method: "PATCH", path: user, id: "patchUser", summary: "Block or unblock a user, or set the name or address that applications see.",
 			codes: []fault.Code{fault.NameTaken},
 		}, s.people.Patch),
 		userEndpoint(s, route{
-			method: "DELETE", path: user + "/sessions", id: "endUserSessions", summary: "End a user's sessions on isolated addons.",
-			query: []parameter{{"session", "Only end the session with this id."}},
+			method: "DELETE", path: user + "/sessions", id: "endUserSessions", summary: "End a user's sign-ins and their sessions on isolated addons.",
+			query: []parameter{{"session", "Only end the session or sign-in with this id."}},
 		}, s.sessions.EndOfUser),
 		userEndpoint(s, route{
 			method: "POST", path: apitype.PathUserMigrations, id: "migrateUsers",
-			summary: "Let the users of the current provider inherit the names and blocks of former providers' users.",
+			summary: "Let the users of the current provider continue the accounts of former providers' users.",
 		}, s.people.Migrate),
 		userEndpoint(s, route{
 			method: "POST", path: apitype.PathAccountChanges, id: "changeAccount",
 			summary: "Add or remove a user of the bundled provider, or replace their roles or password.",
 			codes:   []fault.Code{fault.NameTaken, fault.Conflict, fault.Refused, fault.Unavailable},
 		}, s.people.ChangeAccount),
-	}
+	)
 }
 
 // userEndpoint is an endpoint for admins that needs a domain for applications.
 func userEndpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
 	r.access, r.status = admin, http.StatusOK
+	r.peopleOnly = r.writes()
 	r.codes = append(r.codes, fault.NotFound, fault.Invalid)
 	return endpoint(s, r, func(c *httpx.Call, in In) (none Out, _ error) {
 		if !s.o.Apps.Enabled() {

@@ -59,7 +59,7 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 	t.Parallel()
 	sensitiveReads := []string{
 		"getAddonLogs", "followAddonLogs", "getAddonResource", "getRollback", "listValuesSecrets", "listKeptObjects", "getSetup",
-		"getStoredChart", "listUsers", "getUser",
+		"getStoredChart", "listTokens", "listUsers", "getUser",
 	}
 	for _, compat := range []bool{false, true} {
 		b := newFixture(t, withViewerRole, func(o *portal.Options) { o.PlatformCompat = compat })
@@ -67,8 +67,7 @@ func TestViewer_IsDeniedEveryWrite(t *testing.T) {
 		token, before, denied := b.tokenWithRoles("zae", "reader"), b.state(), 0
 		for _, call := range b.portal.Calls() {
 			method, path, id := call[0], examplePath(call[1]), call[2]
-			ownSession := strings.HasPrefix(path, apitype.PathSessions) || path == apitype.PathPasswords // every user has these
-			if ownSession || (method == http.MethodGet && !slices.Contains(sensitiveReads, id)) {
+			if isPersonal(path) || (method == http.MethodGet && !slices.Contains(sensitiveReads, id)) {
 				continue
 			}
 			denied++

@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/login"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -98,9 +99,8 @@ var ErrRevoked = invalidToken("the user's password was reset, or the user was re
 // Authenticator identifies and authorizes callers.
 type Authenticator struct {
 	Config Config
-	// Observe optionally sees the user of each valid token on the portal's origin, and can refuse them. trusted is set
-	// for the tokens that Identify accepts.
-	Observe func(ctx context.Context, user *User, trusted bool) error
+	// Resolve returns the present rights of a credential's account, or refuses it.
+	Resolve func(context.Context, Credential) (*User, error)
 	// CurrentGroups optionally replaces the claim groups of each token, or refuses the token.
 	CurrentGroups func(subject string, groups []string) ([]string, error)
 	issuer        *issuer
@@ -152,6 +152,8 @@ type Caller struct {
 	Expires time.Time
 	// Viewer is true for a caller who has the viewer role and is not an admin.
 	Viewer bool
+	// APIToken is set if the caller sent one.
+	APIToken *store.Credential
 }
 
 // Key identifies one user of one client, or one service account.
@@ -160,38 +162,65 @@ func (c Caller) Key() string { return c.Client + "\n" + c.Subject }
 // RequireAdmin is like Authenticate, but also requires admin access. For a caller without it, it returns both the
 // caller and fault.Forbidden.
 func (a *Authenticator) RequireAdmin(ctx context.Context, r *http.Request) (Caller, error) {
-	who, claims, err := a.verify(ctx, r)
+	who, err := a.verify(ctx, r)
 	if err != nil {
 		return Caller{}, err
 	}
 	if who.Viewer {
-		return who, forbidden("the viewer role cannot make changes or read values, previews or logs", "sign in as an admin")
+		return who.Caller, forbidden("the viewer role cannot make changes or read values, previews or logs", "sign in as an admin")
 	}
-	return who, a.checkRole(claims, a.Config.AdminRole)
+	return who.Caller, a.checkAdmin(who)
 }
 
 // Authenticate returns the caller. It fails with fault.Unauthenticated if the token is missing or invalid, and with
 // fault.SignIn if the issuer is unavailable.
 func (a *Authenticator) Authenticate(ctx context.Context, r *http.Request) (Caller, error) {
-	who, _, err := a.verify(ctx, r)
-	return who, err
+	who, err := a.verify(ctx, r)
+	return who.Caller, err
 }
 
-func (a *Authenticator) verify(ctx context.Context, r *http.Request) (Caller, map[string]any, error) {
-	who, claims, err := a.verifyToken(ctx, r)
-	if err == nil && a.Observe != nil && exact(who.Subject) != "" {
-		err = a.Observe(ctx, a.userOf(who, claims), a.checkClient(claims) == nil)
-	}
-	return who, claims, err
+// verified is a credential together with its account.
+type verified struct {
+	Caller
+	presented
+	user *User
 }
 
-func (a *Authenticator) verifyToken(ctx context.Context, r *http.Request) (Caller, map[string]any, error) {
-	raw, err := BearerToken(r)
+func (v verified) has(role string) bool {
+	return role != "" && !v.Untrusted && slices.Contains(v.user.Roles, role)
+}
+
+func (v verified) isAdmin(c Config) bool { return v.has(c.AdminRole) && !v.Viewer }
+
+func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, error) {
+	p, err := a.read(ctx, r)
 	if err != nil {
-		return Caller{}, nil, err
+		return verified{}, err
 	}
+	user := p.Token
+	if user == nil || exact(user.Subject) != "" {
+		if user, err = a.Resolve(ctx, p.Credential); err != nil {
+			return verified{}, err
+		}
+	}
+	v := verified{presented: p, user: user, Caller: Caller{
+		Subject: user.Subject, Client: user.Client, Name: user.Username, Expires: user.Expires, APIToken: user.APIToken,
+	}}
+	admin := v.has(a.Config.AdminRole)
+	v.Viewer = !admin && v.has(a.Config.ViewerRole)
+	switch {
+	case p.claims != nil:
+		v.Name = displayName(p.claims)
+	case v.APIToken != nil:
+		v.Name += " (token " + v.APIToken.Name + ")"
+		v.Viewer = v.Viewer || (admin && v.APIToken.Role != apitype.TokenAdmin)
+	}
+	return v, nil
+}
+
+func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented, error) {
 	if a.Config.Issuer == "" {
-		return Caller{}, nil, issuerUnavailable("sign-in is unavailable: no issuer is configured")
+		return presented{}, issuerUnavailable("sign-in is unavailable: no issuer is configured")
 	}
 	var accessToken string
 	if a.Config.ClaimsFrom == apitype.ClaimsFromUserInfo {
@@ -199,25 +228,26 @@ func (a *Authenticator) verifyToken(ctx context.Context, r *http.Request) (Calle
 	}
 	token, claims, err := a.issuer.verify(ctx, raw)
 	if err != nil {
-		return Caller{}, nil, err
+		return presented{}, err
 	}
 	if err := a.checkPurpose(claims); err != nil {
-		return Caller{}, nil, err
+		return presented{}, err
 	}
 	if accessToken != "" {
 		if err := a.issuer.addUserInfo(ctx, claims, accessToken); err != nil {
-			return Caller{}, nil, err
+			return presented{}, err
 		}
 	}
 	if a.CurrentGroups != nil {
 		if claims["groups"], err = a.CurrentGroups(token.Subject, stringsAt(claims, "groups")); err != nil {
-			return Caller{}, nil, err
+			return presented{}, err
 		}
 	}
-	return Caller{
-		Subject: token.Subject, Client: a.issuedTo(claims), Name: displayName(claims), Expires: token.Expiry,
-		Viewer: a.isViewer(claims),
-	}, claims, nil
+	user := a.userOf(token.Subject, token.Expiry, claims)
+	return presented{claims: claims, Credential: Credential{
+		Token: user, Untrusted: a.checkClient(claims) != nil, Machine: a.isServiceAccount(claims, user.Client),
+		ProviderSession: stringClaim(claims, "sid"), CodeHash: stringClaim(claims, "c_hash"),
+	}}, nil
 }
 
 func displayName(claims map[string]any) string {
@@ -265,19 +295,20 @@ func BearerToken(r *http.Request) (string, error) {
 	return raw, nil
 }
 
-func (a *Authenticator) isViewer(claims map[string]any) bool {
-	return a.Config.ViewerRole != "" && a.checkRole(claims, a.Config.ViewerRole) == nil && a.checkRole(claims, a.Config.AdminRole) != nil
-}
-
-// checkRole requires a role in a token of a trusted client. Its errors explain why the caller is not an admin.
-func (a *Authenticator) checkRole(claims map[string]any, role string) error {
-	if err := a.checkClient(claims); err != nil {
-		return err
+// checkAdmin explains why a caller is not an admin.
+func (a *Authenticator) checkAdmin(v verified) error {
+	role := a.Config.AdminRole
+	switch {
+	case v.isAdmin(a.Config):
+		return nil
+	case v.Untrusted:
+		return a.Config.clientError(v.Client)
+	case v.Token == nil:
+		return forbidden(v.user.Username+" does not have the role "+role, "ask an admin")
+	case slices.Contains(v.Token.Roles, role):
+		return forbidden("the role "+role+" was withdrawn after this token was issued", "if you have it again, run zae login")
 	}
-	if !slices.Contains(stringsAt(claims, a.Config.RoleClaim), role) {
-		return a.Config.roleError(claims, role)
-	}
-	return nil
+	return a.Config.roleError(v.claims, role)
 }
 
 // checkClient requires a token of a trusted client or service account.

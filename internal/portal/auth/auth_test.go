@@ -62,7 +62,7 @@ func TestCheckAdmin_AudienceAsClient(t *testing.T) {
 		{true, "other", nil, false},
 	} {
 		a := Authenticator{Config: Config{AudienceAsClient: tc.enabled, RoleClaim: "groups"}.withDefaults()}
-		if err := a.checkRole(map[string]any{"aud": tc.aud, "azp": tc.azp, "groups": []any{"zaentrum-admin"}}, a.Config.AdminRole); (err == nil) != tc.admin {
+		if err := a.checkClient(map[string]any{"aud": tc.aud, "azp": tc.azp}); (err == nil) != tc.admin {
 			t.Errorf("%+v: %v", tc, err)
 		}
 	}

@@ -9,14 +9,15 @@ import (
 
 // Me serves GET /api/portal/me.
 func (a *Authenticator) Me(c *httpx.Call, _ httpx.Empty) (apitype.Me, error) {
-	who, claims, err := a.verify(c.Ctx, c.Request)
+	who, err := a.verify(c.Ctx, c.Request)
 	if err != nil {
 		return apitype.Me{}, err
 	}
 	return apitype.Me{
 		Username: who.Name, Subject: who.Subject, Client: who.Client, ExpiresAt: metav1.NewTime(who.Expires),
-		Roles:   append([]string{}, stringsAt(claims, a.Config.RoleClaim)...),
-		IsAdmin: a.checkRole(claims, a.Config.AdminRole) == nil, AdminRole: a.Config.AdminRole,
+		Roles:   append([]string{}, who.user.Roles...),
+		IsAdmin: who.isAdmin(a.Config), AdminRole: a.Config.AdminRole,
 		IsViewer: who.Viewer, ViewerRole: a.Config.ViewerRole,
+		SignIn: who.user.SignIn, HasPassword: who.user.HasPassword,
 	}, nil
 }

@@ -20,40 +20,46 @@ const MaxName = 256
 // User is a person, either as one token describes them or as package people does. Only the latter may reach an addon.
 type User struct {
 	store.Claims
-	// ID is the key of the user's record, and Revision changes with that record.
+	// ID is the key of the account, and Revision changes with anything that applications learn about it.
 	ID       string
 	Revision int64
-	Subject  string
+	// Subject is the provider's. Applications get OpenIDSubject and RequestSubject, which last as long as the account.
+	Subject, OpenIDSubject, RequestSubject string
+	// HasPassword is set for an account of the bundled provider, other than a connector's.
+	HasPassword bool
+	// Record is the stored account, or nil. It must not be modified.
+	Record *store.User
+
 	// Client is the provider's client, if the user sent a token.
 	Client string
 	// Expires is when the user's token or session expires.
 	Expires time.Time
+	// SignIn is the ID of the credential's sign-in, or "".
+	SignIn string
+	// AuthTime is when the provider authenticated the user, in Unix seconds, or 0 if that is unknown.
+	AuthTime int64
+	// APIToken is set if that is the credential.
+	APIToken *store.Credential
 }
 
-// Identify is like Authenticate, but accepts only the tokens of zae's own clients. An application that has a client of
-// its own at the provider therefore cannot use its users' tokens on other addons. It does not call Observe.
+// Identify is like Authenticate, but accepts only sign-ins and the tokens of zae's own clients. An application that has a
+// client of its own at the provider therefore cannot use its users' tokens on other addons.
 func (a *Authenticator) Identify(ctx context.Context, r *http.Request) (*User, error) {
-	who, claims, err := a.verifyToken(ctx, r)
+	credential, err := a.Credential(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.checkClient(claims); err != nil {
-		return nil, err
-	}
-	if exact(who.Subject) == "" {
-		return nil, invalidToken("the token has no usable sub claim")
-	}
-	return a.userOf(who, claims), nil
+	return a.Resolve(ctx, *credential)
 }
 
-func (a *Authenticator) userOf(who Caller, claims map[string]any) *User {
+func (a *Authenticator) userOf(subject string, expires time.Time, claims map[string]any) *User {
 	name := func(path string) string {
 		if value, _ := claimAt(claims, path).(string); ValidName(value) {
 			return value
 		}
 		return ""
 	}
-	user := &User{ID: store.Account{Issuer: a.Config.Issuer, Subject: who.Subject}.ID(), Subject: who.Subject, Client: who.Client, Expires: who.Expires}
+	user := &User{ID: store.Identity{Issuer: a.Config.Issuer, Subject: subject}.ID(), Subject: subject, Client: a.issuedTo(claims), Expires: expires}
 	user.Name = name("name")
 	if verified := claims["email_verified"]; verified != false && verified != "false" {
 		user.Email = name("email")
@@ -71,9 +77,12 @@ func (a *Authenticator) userOf(who Caller, claims map[string]any) *User {
 	user.RolesKnown = claimAt(claims, a.Config.RoleClaim) != nil
 	user.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(user.Roles, stringsAt(claims, "groups")))))
 	// Without iat, the expiry orders a client's tokens.
-	user.Issued = time.Unix(min(who.Expires.Add(-24*time.Hour).Unix(), a.issuer.now().Unix()), 0)
+	user.Issued = time.Unix(min(expires.Add(-24*time.Hour).Unix(), a.issuer.now().Unix()), 0)
 	if issued, ok := claims["iat"].(float64); ok {
 		user.Issued = time.Unix(int64(issued), 0)
+	}
+	if authenticated, ok := claims["auth_time"].(float64); ok {
+		user.AuthTime = max(int64(authenticated), 0)
 	}
 	return user
 }
@@ -82,7 +91,7 @@ func (a *Authenticator) userOf(who Caller, claims map[string]any) *User {
 func ValidName(name string) bool { return exact(name) != "" && len(name) <= MaxName }
 
 // EmailAlias returns an undeliverable address that belongs to the user alone.
-func (u *User) EmailAlias() string { return u.AccountID() + "@users.invalid" }
+func (u *User) EmailAlias() string { return u.OpenIDSubject + "@users.invalid" }
 
 // HeaderGroups returns the groups that a comma-separated list can hold without ambiguity.
 func (u *User) HeaderGroups() string {

@@ -100,11 +100,3 @@ func (c *Fallback[V]) Forget(keys ...string) {
 		delete(c.entries, key)
 	}
 }
-
-// Clear drops all values.
-func (c *Fallback[V]) Clear() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.generation++
-	clear(c.entries)
-}

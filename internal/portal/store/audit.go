@@ -32,9 +32,10 @@ const (
 
 	VerbCreatePassword = "createPassword"
 	VerbRevokePassword = "revokePassword"
+	VerbChoosePassword = "choosePassword"
 
 	isUserEvent = "verb IN ('" + VerbSignIn + "', '" + VerbSignOut + "', '" + VerbOmitGroups + "', '" +
-		VerbCreatePassword + "', '" + VerbRevokePassword + "')"
+		VerbCreatePassword + "', '" + VerbRevokePassword + "', '" + VerbChoosePassword + "')"
 )
 
 // AuditEntry records one write request.

@@ -11,18 +11,18 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// tables lists the tables to copy, in foreign key order. Sessions, their keys and passwords are left out, so that restoring
+// tables lists the tables to copy, in foreign key order. Credentials and the keys of sessions are left out, so that restoring
 // a backup cannot undo a sign-out or a revocation.
 var tables = []string{
 	"addons", "apps", "tiles", "slots", "components", "registration_errors", "registration_attempts", "requests", "audit", "users", "role_clients",
-	"oidc_keys",
+	"oidc_keys", "identities", "addresses",
 }
 
 // oldestCopySchema is the oldest schema that Copy reads, so that backups from earlier releases can be restored.
 const oldestCopySchema = 11
 
 // tableSince is the schema version that added each table after oldestCopySchema.
-var tableSince = map[string]int64{"registration_attempts": 12, "users": 14, "role_clients": 14, "oidc_keys": 15}
+var tableSince = map[string]int64{"registration_attempts": 12, "users": 14, "role_clients": 14, "oidc_keys": 15, "identities": 17, "addresses": 17}
 
 // Copy copies a snapshot of one database into another and returns the number of rows. The source may be in use and is
 // not migrated. The target is created if needed and must be empty. On error no rows are copied.

@@ -164,7 +164,7 @@ func TestCopy_CoversAllTables(t *testing.T) {
 	defer func() { _ = s.Close() }()
 	rows, err := s.(*sqlStore).db.QueryContext(t.Context(), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'zae_schema_version'")
 	there := rowTexts(t, "", rows, err)
-	want := slices.Concat(tables, []string{"sessions", "public_keys", "oidc_grants", "passwords"}) // these must not be restored
+	want := slices.Concat(tables, []string{"sessions", "public_keys", "oidc_grants", "passwords", "credentials", "changes", "change_counter"}) // these must not be restored
 	slices.Sort(there)
 	slices.Sort(want)
 	if !slices.Equal(there, want) {

@@ -115,6 +115,7 @@ func provider(db *sql.DB, d dialect) (*goose.Provider, error) {
 		goose.WithDisableGlobalRegistry(true), goose.WithLogger(goose.NopLogger()), goose.WithTableName(versionTable),
 		// An earlier release may have skipped the first migration if another application used goose in this database.
 		goose.WithAllowOutofOrder(true),
+		goose.WithGoMigrations(changeTriggers(d.goose)),
 	}
 	if d.lock != nil {
 		options = append(options, goose.WithSessionLocker(d.lock))

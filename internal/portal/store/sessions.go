@@ -21,6 +21,10 @@ type Session struct {
 	Subject string
 	// Browser is a hash of the ID by which the portal's page knows the browser, or "".
 	Browser string
+	// SignIn is the ID of the sign-in that the session ends with, or "".
+	SignIn string
+	// AuthTime is when the provider authenticated the user, in Unix seconds, or 0 if it did not state that.
+	AuthTime int64
 	// Challenge is set until the browser completes the sign-in. ReturnTo is the path that it asked for.
 	Challenge string
 	ReturnTo  string
@@ -68,21 +72,22 @@ func (s *sqlStore) BeginSession(ctx context.Context, n Session, now time.Time) e
 		(SELECT id FROM sessions WHERE subject = $1 AND (challenge = '') = $2 ORDER BY expires DESC LIMIT $3)`
 	return s.updateUnserialized(ctx, func(ctx context.Context, tx querier) error {
 		return execAll(ctx, tx,
-			stmt("DELETE FROM sessions WHERE expires <= $1", now.UnixMilli()),
+			stmt("DELETE FROM sessions WHERE id IN (SELECT id FROM sessions WHERE expires <= $1 LIMIT 100)", now.UnixMilli()),
 			stmt(trim, n.Subject, true, maxSessions-1),
 			stmt(trim, n.Subject, false, maxSessions-1),
-			stmt("INSERT INTO sessions ("+sessionColumns+", claims) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, '')",
-				n.ID, n.AddonUID, n.UserID, n.Subject, n.Browser, n.Challenge, n.ReturnTo, now.UnixMilli(), n.Expires.UnixMilli()))
+			stmt("INSERT INTO sessions ("+sessionColumns+", claims) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, '')",
+				n.ID, n.AddonUID, n.UserID, n.Subject, n.Browser, n.Challenge, n.ReturnTo, now.UnixMilli(), n.Expires.UnixMilli(), n.SignIn, n.AuthTime))
 	})
 }
 
 const (
-	sessionColumns = "id, addon_uid, user_id, subject, browser, challenge, return_to, started, expires"
+	sessionColumns = "id, addon_uid, user_id, subject, browser, challenge, return_to, started, expires, sign_in, auth_time"
 	selectSessions = "SELECT " + sessionColumns + " FROM sessions WHERE "
 )
 
 func scanSession(r *sql.Rows) (n Session, err error) {
-	err = r.Scan(&n.ID, &n.AddonUID, &n.UserID, &n.Subject, &n.Browser, &n.Challenge, &n.ReturnTo, (*millis)(&n.Started), (*millis)(&n.Expires))
+	err = r.Scan(&n.ID, &n.AddonUID, &n.UserID, &n.Subject, &n.Browser, &n.Challenge, &n.ReturnTo, (*millis)(&n.Started), (*millis)(&n.Expires),
+		&n.SignIn, &n.AuthTime)
 	return n, err
 }
 
@@ -103,13 +108,15 @@ func (s *sqlStore) CompleteSession(ctx context.Context, c Completion) (done *Ses
 		}
 		done = begun
 		done.ID = c.ID
-		const complete = "UPDATE sessions SET id = $1, challenge = '', return_to = '', browser = $2, expires = $3 WHERE id = $4"
+		const complete = "UPDATE sessions SET id = $1, challenge = '', return_to = '', browser = $2, expires = $3, sign_in = $5, auth_time = $6 WHERE id = $4"
 		kept, deleted := c.Code, c.Previous
 		if previous != nil && previous.Challenge == "" && previous.UserID == begun.UserID && previous.Subject == begun.Subject {
 			done.ID = c.Previous
 			kept, deleted = c.Previous, c.Code
 		}
-		return execAll(ctx, tx, stmt(complete, done.ID, done.Browser, c.Expires.UnixMilli(), kept), stmt("DELETE FROM sessions WHERE id = $1", deleted))
+		return execAll(ctx, tx,
+			stmt(complete, done.ID, done.Browser, c.Expires.UnixMilli(), kept, done.SignIn, done.AuthTime),
+			stmt("DELETE FROM sessions WHERE id = $1", deleted))
 	})
 	return done, err
 }

@@ -83,6 +83,7 @@ const (
 
 // Store is the database. It is safe for concurrent use.
 type Store interface {
+	Credentials
 	OpenID
 	Passwords
 	Sessions

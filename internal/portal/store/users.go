@@ -2,73 +2,26 @@ package store
 
 import (
 	"context"
-	"crypto/sha256"
 	"database/sql"
-	"encoding/hex"
 	"encoding/json"
 	"strings"
-	"time"
-
-	"golang.org/x/text/unicode/norm"
 )
 
-// Account is the part of a user's record that the provider cannot supply again. Backups hold it as JSON. Its times are
-// Unix milliseconds, or 0.
-type Account struct {
-	Issuer  string `json:"iss"`
-	Subject string `json:"sub"`
-	// Name is what applications see, or "". Named is when it last changed, and Assigned is set once an admin has changed it.
-	Name     string `json:"name,omitempty"`
-	Named    int64  `json:"named,omitempty"`
-	Assigned bool   `json:"assigned,omitempty"`
-
-	Blocked      bool  `json:"blocked,omitempty"`
-	BlockChanged int64 `json:"blockChanged,omitempty"`
-}
-
-// ID returns the key of the user's record. It is the same in every database.
-func (a Account) ID() string {
-	sum := sha256.Sum256([]byte(a.Issuer + "\n" + a.Subject))
-	return hex.EncodeToString(sum[:10])
-}
-
-// Claims is what a token of the provider states about a user.
-type Claims struct {
-	Username string `json:"username"`
-	// Email is empty if the provider marks it as unverified. EmailVerified is set only if it marks it as verified.
-	Email         string   `json:"email,omitempty"`
-	EmailVerified bool     `json:"emailVerified,omitempty"`
-	Name          string   `json:"name,omitempty"`
-	Roles         []string `json:"roles,omitempty"`
-	// RolesKnown is false if the token's client is not given the role claim.
-	RolesKnown bool `json:"rolesKnown,omitempty"`
-	// Groups holds the roles and the claim groups.
-	Groups []string `json:"groups,omitempty"`
-	// Issued is when the provider vouched for these claims.
-	Issued time.Time `json:"issued,omitzero"`
-	// Stamp identifies the password at the bundled provider with which the user's sessions were started.
-	Stamp int64 `json:"stamp,omitempty"`
-}
-
-// User is the record of one subject of one issuer. A record without an issuer only reserves a name.
-type User struct {
-	Account
-	Claims Claims
-	// Successor describes the user of a new provider who inherits the account, or is "".
-	Successor string
-	// Revision increases with each write. It is 0 for a record that is not stored.
-	Revision int64
-}
-
-// Users is the part of the Store that holds the users' records.
+// Users is the part of the Store that holds the accounts.
 type Users interface {
-	// User and UserByName return nil if there is no such user.
+	// User finds an account by the ID of any of its identities. It and UserByName return nil if there is none.
 	User(ctx context.Context, id string) (*User, error)
 	UserByName(ctx context.Context, name string) (*User, error)
 	// SearchUsers returns the users whose names, email address or subject contain text, sorted by name.
 	SearchUsers(ctx context.Context, text string, offset, limit int) ([]User, error)
-	// Accounts returns the accounts that have ever had a name or a block, in a stable order.
-	Accounts(ctx context.Context) ([]Account, error)
+	// AllUsers includes reserved names. It is sorted by the time of naming.
+	AllUsers(ctx context.Context) ([]User, error)
+	BlockedUsers(ctx context.Context) ([]User, error)
+	// Address returns nil if an email address has no owner.
+	Address(ctx context.Context, email string) (*Address, error)
+	Addresses(ctx context.Context) ([]Address, error)
+	// Changes returns those after the one with this number.
+	Changes(ctx context.Context, after int64) (Changes, error)
 	// UpdateUsers runs change in a serializable transaction, again after a conflict.
 	UpdateUsers(ctx context.Context, change func(context.Context, UserTx) error) error
 	// RoleClients returns the clients that AddRoleClient has recorded as receiving the role claim.
@@ -76,26 +29,42 @@ type Users interface {
 	AddRoleClient(ctx context.Context, client string) error
 }
 
-// FoldName returns the same string for names that differ only in case or in Unicode normalization.
-func FoldName(name string) string { return strings.ToLower(strings.ToUpper(norm.NFKC.String(name))) }
-
 const (
 	accountColumns = "issuer, subject, name, named, assigned, blocked, block_changed"
-	selectUsers    = "SELECT " + accountColumns + ", successor, revision, claims FROM users WHERE "
+	selectUsers    = "SELECT " + accountColumns + ", successor, revision, claims, state FROM users WHERE "
+	byIdentity     = "id = COALESCE((SELECT user_id FROM identities WHERE id = $1), $1)"
 )
 
-func (a *Account) fields() []any {
-	return []any{&a.Issuer, &a.Subject, &a.Name, &a.Named, &a.Assigned, &a.Blocked, &a.BlockChanged}
-}
-
 func scanUser(r *sql.Rows) (u User, _ error) {
-	var claims []byte
-	if err := r.Scan(append(u.fields(), &u.Successor, &u.Revision, &claims)...); err != nil {
+	var row User
+	var claims, state []byte
+	err := r.Scan(&row.Issuer, &row.Subject, &row.Name, &row.Named, &row.Assigned, &row.Blocked, &row.BlockChanged,
+		&row.Successor, &u.Revision, &claims, &state)
+	if err != nil {
 		return u, err
 	}
-	err := json.Unmarshal(claims, &u.Claims)
+	if err := json.Unmarshal(state, &u); err != nil {
+		return u, err
+	}
+	if FoldName(u.Name) != FoldName(row.Name) { // an earlier release changed the name, and the subjects with it
+		u.Profile = Profile{}
+	}
+	u.Identity, u.Successor = row.Identity, row.Successor
+	u.Name, u.Named, u.Assigned = row.Name, row.Named, row.Assigned
+	u.Blocked, u.BlockChanged = row.Blocked, row.BlockChanged
+	err = json.Unmarshal(claims, &u.Claims)
 	return u, err
 }
+
+// number stores a boolean. Copy needs the same column types in both databases.
+func number(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+func nullIfEmpty(s string) sql.NullString { return sql.NullString{String: s, Valid: s != ""} }
 
 func scanString(r *sql.Rows) (value string, err error) {
 	err = r.Scan(&value)
@@ -111,7 +80,7 @@ func only[T any](rows []T, err error) (*T, error) {
 }
 
 func (s *sqlStore) User(ctx context.Context, id string) (*User, error) {
-	return only(rowsOf(ctx, s, selectUsers+"id = $1", scanUser, id))
+	return only(rowsOf(ctx, s, selectUsers+byIdentity, scanUser, id))
 }
 
 func (s *sqlStore) UserByName(ctx context.Context, name string) (*User, error) {
@@ -124,12 +93,12 @@ func (s *sqlStore) SearchUsers(ctx context.Context, text string, offset, limit i
 	return rowsOf(ctx, s, selectUsers+where, scanUser, pattern, limit, offset)
 }
 
-func (s *sqlStore) Accounts(ctx context.Context) ([]Account, error) {
-	const query = "SELECT " + accountColumns + " FROM users WHERE named > 0 OR block_changed > 0 ORDER BY named, id"
-	return rowsOf(ctx, s, query, func(r *sql.Rows) (a Account, err error) {
-		err = r.Scan(a.fields()...)
-		return a, err
-	})
+func (s *sqlStore) AllUsers(ctx context.Context) ([]User, error) {
+	return rowsOf(ctx, s, selectUsers+"TRUE ORDER BY named, id", scanUser)
+}
+
+func (s *sqlStore) BlockedUsers(ctx context.Context) ([]User, error) {
+	return rowsOf(ctx, s, selectUsers+"blocked = 1", scanUser)
 }
 
 func (s *sqlStore) RoleClients(ctx context.Context) ([]string, error) {
@@ -144,7 +113,7 @@ func (s *sqlStore) UpdateUsers(ctx context.Context, change func(context.Context,
 	return s.update(ctx, func(ctx context.Context, tx querier) error { return change(ctx, UserTx{tx}) })
 }
 
-// UserTx is a transaction on the users' records.
+// UserTx is a transaction on the accounts.
 type UserTx struct{ tx querier }
 
 func (t UserTx) find(ctx context.Context, where string, args ...any) ([]User, error) {
@@ -152,14 +121,32 @@ func (t UserTx) find(ctx context.Context, where string, args ...any) ([]User, er
 	return collect(rows, err, scanUser)
 }
 
-// Get returns a user's record, or a new one that is not stored yet.
-func (t UserTx) Get(ctx context.Context, issuer, subject string) (*User, error) {
-	account := Account{Issuer: issuer, Subject: subject}
-	user, err := only(t.find(ctx, "id = $1", account.ID()))
+// Get returns the account that an identity points to, or a new one that is not stored yet.
+func (t UserTx) Get(ctx context.Context, identity Identity) (*User, error) {
+	user, err := only(t.find(ctx, byIdentity, identity.ID()))
 	if user == nil {
-		user = &User{Account: account}
+		user = &User{Account: Account{Identity: identity}}
 	}
 	return user, err
+}
+
+// WithSubject returns the accounts that have an identity with this subject, at any provider.
+func (t UserTx) WithSubject(ctx context.Context, subject string) ([]User, error) {
+	const ids = "SELECT id FROM users WHERE subject = $1 UNION SELECT user_id FROM identities WHERE subject = $1"
+	return t.find(ctx, "issuer <> '' AND id IN ("+ids+") ORDER BY named, id", subject)
+}
+
+// WithSuccessor returns the accounts whose Successor is a or b.
+func (t UserTx) WithSuccessor(ctx context.Context, a, b string) ([]User, error) {
+	return t.find(ctx, "successor IN ($1, $2)", a, b)
+}
+
+// WithOpenIDSubject returns the accounts that have this subject.
+func (t UserTx) WithOpenIDSubject(ctx context.Context, subject string) ([]User, error) {
+	if subject == "" {
+		return nil, nil
+	}
+	return t.find(ctx, "app_subject = $1", subject)
 }
 
 // Holder returns the user who has a name, or nil.
@@ -167,29 +154,45 @@ func (t UserTx) Holder(ctx context.Context, name string) (*User, error) {
 	return only(t.find(ctx, "name_key = $1", FoldName(name)))
 }
 
-// Predecessor returns the user whose Successor is a or b, or nil unless there is exactly one.
-func (t UserTx) Predecessor(ctx context.Context, a, b string) (*User, error) {
-	return only(t.find(ctx, "successor IN ($1, $2)", a, b))
-}
-
-// Put stores a record. It also ends the sessions of a user who is blocked or whose name changes. A block revokes their passwords.
+// Put stores an account. A change of name ends its sessions, and a block deletes all of its secrets.
 func (t UserTx) Put(ctx context.Context, u *User) error {
 	claims, err := json.Marshal(u.Claims)
 	if err != nil {
 		return err
 	}
+	state, err := json.Marshal(u)
+	if err != nil {
+		return err
+	}
 	u.Revision++
-	key := sql.NullString{String: FoldName(u.Name), Valid: u.Name != ""}
-	search := FoldName(strings.TrimSpace(strings.Join([]string{u.Name, u.Claims.Username, u.Claims.Email, u.Claims.Name, u.Subject}, " ")))
-	number := map[bool]int{true: 1} // Copy needs the same column types in both databases
+	terms := []string{u.Name, u.Claims.Username, u.Claims.Email, u.Claims.Name, u.Subject, u.Login}
+	var writes []statement
+	for _, link := range u.Links {
+		terms = append(terms, link.Subject)
+		const put = "INSERT INTO identities (id, subject, user_id) VALUES ($1, $2, $3) ON CONFLICT (id) DO UPDATE SET user_id = $3"
+		writes = append(writes, stmt(put, link.ID(), link.Subject, u.ID()))
+	}
+	writes = append(writes,
+		stmt("DELETE FROM sessions WHERE user_id = $1 AND $2 <> (SELECT name FROM users WHERE id = $1)", u.ID(), u.Name),
+		stmt(`INSERT INTO users (id, `+accountColumns+`, successor, revision, claims, name_key, search, app_subject, state)
+			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15) ON CONFLICT (id) DO UPDATE SET name = $4, named = $5,
+			assigned = $6, blocked = $7, block_changed = $8, successor = $9, revision = $10, claims = $11, name_key = $12, search = $13,
+			app_subject = $14, state = $15`,
+			u.ID(), u.Issuer, u.Subject, u.Name, u.Named, number(u.Assigned), number(u.Blocked), u.BlockChanged, u.Successor, u.Revision,
+			string(claims), nullIfEmpty(FoldName(u.Name)), FoldName(strings.TrimSpace(strings.Join(terms, " "))), u.OpenIDSubject(), string(state)))
+	if err := execAll(ctx, t.tx, writes...); err != nil || !u.Blocked {
+		return err
+	}
+	return t.DeleteSecrets(ctx, u.ID())
+}
+
+// Replace deletes an account and its sessions. Its other credentials pass to heir.
+func (t UserTx) Replace(ctx context.Context, u, heir *User) error {
 	return execAll(ctx, t.tx,
-		stmt("DELETE FROM sessions WHERE user_id = $1 AND ($2 OR $3 <> (SELECT name FROM users WHERE id = $1))", u.ID(), u.Blocked, u.Name),
-		stmt("DELETE FROM passwords WHERE user_id = $1 AND $2", u.ID(), u.Blocked),
-		stmt(`INSERT INTO users (id, `+accountColumns+`, successor, revision, claims, name_key, search)
-			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13) ON CONFLICT (id) DO UPDATE SET name = $4, named = $5,
-			assigned = $6, blocked = $7, block_changed = $8, successor = $9, revision = $10, claims = $11, name_key = $12, search = $13`,
-			u.ID(), u.Issuer, u.Subject, u.Name, u.Named, number[u.Assigned], number[u.Blocked], u.BlockChanged,
-			u.Successor, u.Revision, string(claims), key, search))
+		stmt("UPDATE credentials SET user_id = $2 WHERE user_id = $1", u.ID(), heir.ID()),
+		stmt("UPDATE passwords SET user_id = $2 WHERE user_id = $1", u.ID(), heir.ID()),
+		stmt("DELETE FROM sessions WHERE user_id = $1", u.ID()),
+		stmt("DELETE FROM users WHERE id = $1", u.ID()))
 }
 
 // unlinked selects a subject's sessions from an earlier release. The concatenation selects the index of subjects.

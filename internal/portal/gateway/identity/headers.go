@@ -29,10 +29,7 @@ const (
 func (i *Issuer) Groups(route *v1alpha1.Route, user *auth.User) (groups []string, required int) {
 	var named, admin, others []string
 	for _, group := range user.Groups {
-		selected := len(route.Groups) == 0 || slices.ContainsFunc(route.Groups, func(pattern string) bool {
-			prefix, wildcard := strings.CutSuffix(pattern, "*")
-			return group == pattern || (wildcard && strings.HasPrefix(group, prefix))
-		})
+		selected := selects(route, group)
 		switch {
 		case slices.Contains(route.Roles, group):
 			named = append(named, group)
@@ -43,6 +40,23 @@ func (i *Issuer) Groups(route *v1alpha1.Route, user *auth.User) (groups []string
 		}
 	}
 	return slices.Concat(named, admin, others), len(named)
+}
+
+func selects(route *v1alpha1.Route, group string) bool {
+	return len(route.Groups) == 0 || slices.ContainsFunc(route.Groups, func(pattern string) bool {
+		prefix, wildcard := strings.CutSuffix(pattern, "*")
+		return group == pattern || (wildcard && strings.HasPrefix(group, prefix))
+	})
+}
+
+// LastLoss returns when a user last lost a role or group that an addon can have learned, in Unix milliseconds, or 0.
+func (i *Issuer) LastLoss(route *v1alpha1.Route, user *auth.User) (last int64) {
+	for group, at := range user.Record.Lost {
+		if group == i.AdminRole || slices.Contains(route.Roles, group) || selects(route, group) {
+			last = max(last, at)
+		}
+	}
+	return last
 }
 
 // Headers returns the headers that name a user to an isolated addon, with as many groups as fit. bearer is set if the
@@ -70,7 +84,7 @@ func (i *Issuer) Headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, use
 func (i *Issuer) headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.User, omitted int) (http.Header, error) {
 	token, err := i.Token(ctx, addon.Name, user)
 	h := http.Header{
-		HeaderToken: {token}, "Remote-User": {user.Username}, "Remote-Subject": {user.Subject},
+		HeaderToken: {token}, "Remote-User": {user.Username}, "Remote-Subject": {user.RequestSubject},
 		"Remote-Email": {user.Email}, "Remote-Name": {user.Name}, "Remote-Groups": {user.HeaderGroups()},
 	}
 	if omitted > 0 {

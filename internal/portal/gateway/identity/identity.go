@@ -25,8 +25,8 @@ import (
 )
 
 const (
-	// tokenLifetime is the longest time for which a token is valid.
-	tokenLifetime = 5 * time.Minute
+	// TokenLifetime is the longest time for which a token is valid.
+	TokenLifetime = 5 * time.Minute
 	// A key signs for keyLifetime, and stays published for keyOverlap longer.
 	keyLifetime = 24 * time.Hour
 	keyOverlap  = time.Hour
@@ -55,7 +55,7 @@ func (i *Issuer) Token(ctx context.Context, addon string, user *auth.User) (stri
 		return "", err
 	}
 	now := i.Now()
-	expires := now.Add(tokenLifetime)
+	expires := now.Add(TokenLifetime)
 	if user.Expires.Before(expires) {
 		expires = user.Expires
 	}
@@ -66,7 +66,7 @@ func (i *Issuer) Token(ctx context.Context, addon string, user *auth.User) (stri
 		}
 	}
 	return jwt.Signed(signer).Claims(profile).Claims(i.roleClaims(user.Roles)).Claims(jwt.Claims{
-		Issuer: i.Apps.IssuerOf(addon), Audience: jwt.Audience{addon}, Subject: user.Subject,
+		Issuer: i.Apps.IssuerOf(addon), Audience: jwt.Audience{addon}, Subject: user.RequestSubject,
 		IssuedAt: jwt.NewNumericDate(now), Expiry: jwt.NewNumericDate(expires),
 	}).Serialize()
 }
@@ -107,13 +107,13 @@ func (i *Issuer) currentSigner(ctx context.Context) (jose.Signer, error) {
 	}
 	if err := i.Store.PublishKey(ctx, key.KeyID, string(public), now, now.Add(keyLifetime+keyOverlap)); err != nil {
 		if now.Before(i.usableUntil) {
-			i.rotateAt = now.Add(tokenLifetime)
+			i.rotateAt = now.Add(TokenLifetime)
 			return i.signer, nil
 		}
 		return nil, err
 	}
 	i.signer, i.rotateAt = signer, now.Add(keyLifetime)
-	i.usableUntil = i.rotateAt.Add(keyOverlap - 2*tokenLifetime)
+	i.usableUntil = i.rotateAt.Add(keyOverlap - 2*TokenLifetime)
 	return signer, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -30,42 +31,74 @@ const (
 
 var errNeedsSignIn = oidc.ErrLoginRequired().WithDescription("no admitted user is signed in")
 
-// Authorize answers an authorization request for the session with this secret. It returns the callback with a code or an
-// error, or "" if the browser must sign in first. It fails if the browser cannot be sent back to the application.
-func (p *Provider) Authorize(r *http.Request, addon *v1alpha1.ZaentrumAddon, secret string) (string, error) {
-	const hint = "ask an admin to check the application's sign-in settings"
-	request, err := op.ParseAuthorizeRequest(r, p.decoder)
-	switch {
-	case !access.HasOIDC(addon):
-		return "", errOff
-	case err != nil, repeatsParameter(r):
-		return "", httpx.Invalid("the application sent a malformed sign-in request").WithHint(hint)
-	case request.ClientID != addon.Name:
-		return "", httpx.Invalid("the application sent an unknown client ID").WithHint(hint)
-	case !p.isCallback(addon, request.RedirectURI):
-		return "", httpx.Invalid("the application's redirect URI, %q, is not registered", httpx.Sanitize(request.RedirectURI)).WithHint(hint)
+// Answer is the outcome of an authorization request.
+type Answer struct {
+	// Callback is where the browser takes a code or an error: in Form, if that is set, and otherwise in its query.
+	Callback string
+	Form     url.Values
+	// Without a Callback, the browser must sign in with this prompt, and then repeat the request with this query.
+	Prompt sessions.Prompt
+	Query  string
+}
+
+// Authorize answers an authorization request for the session with this secret. It fails if the browser cannot be sent back
+// to the application.
+func (p *Provider) Authorize(r *http.Request, addon *v1alpha1.ZaentrumAddon, secret string) (Answer, error) {
+	request, err := p.parseRequest(r, addon)
+	if err != nil {
+		return Answer{}, err
 	}
 	response := url.Values{"iss": {p.sessions.Apps.OIDCIssuer(addon.Name)}}
 	if request.State != "" {
 		response.Set("state", request.State)
 	}
 	code, err := p.issueCode(r, request, addon, sessions.ID(secret))
-	switch refusal, refused := errors.AsType[*oidc.Error](err); {
-	case refusal == errNeedsSignIn && !slices.Contains(request.Prompt, oidc.PromptNone):
-		return "", nil
+	refusal, refused := errors.AsType[*oidc.Error](err)
+	interactive := !slices.Contains(request.Prompt, oidc.PromptNone)
+	needsLogin := refusal == errNotRecent || (refusal == errNeedsSignIn && forcesLogin(request))
+	switch {
+	case needsLogin && interactive && !r.Form.Has(askedParameter):
+		return Answer{Prompt: sessions.PromptLogin, Query: fmt.Sprintf("%s&%s=%d", r.URL.RawQuery, askedParameter, p.sessions.Now().Unix())}, nil
+	case refusal == errNeedsSignIn && interactive:
+		return Answer{Query: r.URL.RawQuery}, nil
 	case refused:
 		p.logRefusal(r.Context(), addon.Name, refusal)
 		response.Set("error", string(refusal.ErrorType))
 		response.Set("error_description", refusal.Description)
 	case err != nil:
-		return "", err
+		return Answer{}, err
 	default:
 		response.Set("code", code)
 	}
-	if strings.Contains(request.RedirectURI, "?") {
-		return request.RedirectURI + "&" + response.Encode(), nil
+	return answerWith(request, response), nil
+}
+
+func answerWith(request *oidc.AuthRequest, response url.Values) Answer {
+	switch {
+	case request.ResponseMode == oidc.ResponseModeFormPost:
+		return Answer{Callback: request.RedirectURI, Form: response}
+	case strings.Contains(request.RedirectURI, "?"):
+		return Answer{Callback: request.RedirectURI + "&" + response.Encode()}
 	}
-	return request.RedirectURI + "?" + response.Encode(), nil
+	return Answer{Callback: request.RedirectURI + "?" + response.Encode()}
+}
+
+func (p *Provider) parseRequest(r *http.Request, addon *v1alpha1.ZaentrumAddon) (*oidc.AuthRequest, error) {
+	const hint = "ask an admin to check the application's sign-in settings"
+	request, err := op.ParseAuthorizeRequest(r, p.decoder)
+	switch {
+	case !access.HasOIDC(addon):
+		return nil, errOff
+	case err != nil, repeatsParameter(r):
+		return nil, httpx.Invalid("the application sent a malformed sign-in request").WithHint(hint)
+	case request.ClientID != addon.Name:
+		return nil, httpx.Invalid("the application sent an unknown client ID").WithHint(hint)
+	case !p.isCallback(addon, request.RedirectURI):
+		return nil, httpx.Invalid("the application's redirect URI, %q, is not registered", httpx.Sanitize(request.RedirectURI)).WithHint(hint)
+	case request.ResponseMode == oidc.ResponseModeFormPost && !strings.HasPrefix(request.RedirectURI, p.sessions.Apps.URL(addon.Name)):
+		return nil, httpx.Invalid("form_post needs a redirect URI on the application's host").WithHint(hint)
+	}
+	return request, nil
 }
 
 // isCallback compares a redirect URI exactly. A path counts only after the addon's origin, and a native URI only without it.
@@ -75,7 +108,7 @@ func (p *Provider) isCallback(addon *v1alpha1.ZaentrumAddon, uri string) bool {
 }
 
 func checkRequest(request *oidc.AuthRequest, form url.Values) error {
-	maxAge, err := op.ValidateAuthReqPrompt(request.Prompt, request.MaxAge)
+	_, err := op.ValidateAuthReqPrompt(request.Prompt, request.MaxAge)
 	usesPKCE := request.CodeChallenge != "" || request.CodeChallengeMethod != ""
 	switch {
 	case err != nil:
@@ -86,12 +119,10 @@ func checkRequest(request *oidc.AuthRequest, form url.Values) error {
 		return &oidc.Error{ErrorType: "request_uri_not_supported", Description: "request objects are not supported"}
 	case request.ResponseType != oidc.ResponseTypeCode:
 		return &oidc.Error{ErrorType: "unsupported_response_type", Description: "response_type must be code"}
-	case request.ResponseMode != "" && request.ResponseMode != oidc.ResponseModeQuery:
-		return oidc.ErrInvalidRequest().WithDescription("response_mode must be query")
+	case !slices.Contains([]oidc.ResponseMode{"", oidc.ResponseModeQuery, oidc.ResponseModeFormPost}, request.ResponseMode):
+		return oidc.ErrInvalidRequest().WithDescription("response_mode must be query or form_post")
 	case usesPKCE && (request.CodeChallenge == "" || request.CodeChallengeMethod != oidc.CodeChallengeMethodS256):
 		return oidc.ErrInvalidRequest().WithDescription("PKCE needs a code_challenge and the method S256")
-	case maxAge != nil:
-		return oidc.ErrLoginRequired().WithDescription("max_age and prompt=login are not supported, because only the identity provider authenticates")
 	}
 	return nil
 }
@@ -106,13 +137,19 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 	if len(kept) > maxRequestBytes {
 		return "", oidc.ErrInvalidRequest().WithDescription("the nonce, scope or code_challenge is too long")
 	}
+	if r.Form.Has(askedParameter) { // another replica may just have renewed the session
+		p.sessions.People.Cache.Sync(r.Context())
+	}
 	user, err := p.admitted(r.Context(), addon, session, errNeedsSignIn)
 	if err != nil {
 		return "", err
 	}
+	if !isRecent(request, r.Form, user.AuthTime, p.sessions.Now()) {
+		return "", errNotRecent
+	}
 	if request.IDTokenHint != "" { // it can only cause a refusal, so its signature does not matter
 		var hint oidc.TokenClaims
-		if _, err := oidc.ParseToken(request.IDTokenHint, &hint); err != nil || hint.Subject != user.AccountID() {
+		if _, err := oidc.ParseToken(request.IDTokenHint, &hint); err != nil || hint.Subject != user.OpenIDSubject {
 			return "", oidc.ErrLoginRequired().WithDescription("the user of id_token_hint is not signed in")
 		}
 	}

@@ -63,10 +63,13 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	if err != nil {
 		return nil, err
 	}
+	if err := p.sessions.People.MarkReported(r.Context(), user, addon.Name, p.identity.LastLoss(addon.DeployedRoute(), user)); err != nil {
+		return nil, err
+	}
 	lifetime := max(user.Expires.Sub(now), time.Second)
 	claims := &oidc.IDTokenClaims{Claims: p.claims(addon, user, authorized), TokenClaims: oidc.TokenClaims{
 		Issuer: p.sessions.Apps.OIDCIssuer(addon.Name), Audience: oidc.Audience{addon.Name}, Nonce: authorized.Get("nonce"),
-		IssuedAt: oidc.FromTime(now), Expiration: oidc.FromTime(now.Add(min(lifetime, idTokenLifetime))),
+		AuthTime: oidc.Time(user.AuthTime), IssuedAt: oidc.FromTime(now), Expiration: oidc.FromTime(now.Add(min(lifetime, idTokenLifetime))),
 	}}
 	signer, err := jose.NewSigner(jose.SigningKey{Algorithm: jose.RS256, Key: key}, new(jose.SignerOptions).WithType("JWT"))
 	if err != nil {
@@ -115,7 +118,7 @@ func (p *Provider) userInfo(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any
 func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.User, authorized url.Values) map[string]any {
 	groups, _ := p.identity.Groups(addon.DeployedRoute(), user)
 	claims := map[string]any{
-		"sub": user.AccountID(), "preferred_username": user.Username, "name": cmp.Or(user.Name, user.Username),
+		"sub": user.OpenIDSubject, "preferred_username": user.Username, "name": cmp.Or(user.Name, user.Username),
 		"groups": append([]string{}, groups...), claimRoles: []string{"user"},
 	}
 	if slices.Contains(user.Roles, p.identity.AdminRole) {
@@ -124,8 +127,10 @@ func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.User, author
 	switch {
 	case slices.Contains(authorized["scope"], scopeEmailAlias):
 		claims["email"], claims["email_verified"] = user.EmailAlias(), false
-	case user.Email != "":
-		claims["email"], claims["email_verified"] = user.Email, user.EmailVerified
+	case user.EmailVerified:
+		claims["email"], claims["email_verified"] = user.Email, true
+	case user.Email != "": // the provider did not mark it
+		claims["email"] = user.Email
 	case slices.Contains(authorized["scope"], scopeEmailFallback):
 		claims["email"], claims["email_verified"] = user.EmailAlias(), false
 	}

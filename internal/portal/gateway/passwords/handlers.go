@@ -2,7 +2,6 @@ package passwords
 
 import (
 	"cmp"
-	"crypto/rand"
 	"fmt"
 	"slices"
 	"strings"
@@ -48,8 +47,7 @@ func (s *Service) Create(c *httpx.Call, in apitype.PasswordRequest) (none apityp
 	if err != nil {
 		return none, err
 	}
-	// Lowercase letters are easier to type on a phone.
-	out := apitype.NewPassword{ID: strings.ToLower(rand.Text()[:10]), Username: user.Username, Password: prefix + strings.ToLower(rand.Text())}
+	out := apitype.NewPassword{ID: auth.NewID(), Username: user.Username, Password: auth.NewSecret(prefix)}
 	row := store.Password{
 		Hash: values.SecretHash(out.Password), ID: out.ID, UserID: user.ID, Addon: addon.Name, AddonUID: string(addon.UID),
 		Name: name, Created: s.sessions.Now(),
@@ -70,11 +68,8 @@ func (s *Service) admit(c *httpx.Call, name string) (*v1alpha1.ZaentrumAddon, *a
 	if err != nil {
 		return nil, nil, err
 	}
-	token, err := s.sessions.Auth.Identify(c.Ctx, c.Request)
-	if err != nil {
-		return nil, nil, err
-	}
-	user, err := s.sessions.People.Resolve(c.Ctx, addon, token)
+	s.sessions.People.Cache.Sync(c.Ctx) // a credential that has just ended must not create one that lasts
+	user, err := s.sessions.Caller(c, addon)
 	switch {
 	case err != nil:
 	case !access.Admits(addon, user.Roles):
@@ -120,8 +115,6 @@ func (s *Service) revoke(c *httpx.Call, userID string) ([]store.Password, error)
 	if err != nil || (id != "" && len(revoked) == 0) {
 		return nil, cmp.Or[error](err, notFound)
 	}
-	for _, p := range revoked {
-		s.cache.Forget(p.Hash)
-	}
+	s.sessions.People.Cache.Sync(c.WriteCtx)
 	return revoked, nil
 }

@@ -4,6 +4,7 @@ package passwords
 import (
 	"context"
 	"encoding/base64"
+	"errors"
 	"net/http"
 	"strings"
 	"time"
@@ -28,6 +29,8 @@ const (
 	prefix = "zaepw_"
 
 	failuresPerSecond, failureBurst = 1, 60
+	// passwordBytes estimates the memory of a cached password.
+	passwordBytes = 350
 )
 
 // ErrInvalid is the error for a password that the addon does not have.
@@ -40,7 +43,6 @@ type Service struct {
 	sessions *sessions.Service
 	lifetime time.Duration
 	failures *rate.Limiter
-	cache    memo.Fallback[store.Password]
 	hashes   memo.Fallback[sets.Set[string]]
 }
 
@@ -48,7 +50,6 @@ type Service struct {
 func New(db store.Passwords, s *sessions.Service, lifetime time.Duration) *Service {
 	return &Service{
 		store: db, sessions: s, lifetime: lifetime, failures: rate.NewLimiter(failuresPerSecond, failureBurst),
-		cache:  memo.Fallback[store.Password]{Grace: people.OutageGrace, Now: s.Now},
 		hashes: memo.Fallback[sets.Set[string]]{Grace: people.OutageGrace, Now: s.Now},
 	}
 }
@@ -100,18 +101,19 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 		return nil, notAccepted(addon)
 	}
 	key := values.SecretHash(password)
-	found, err := s.cache.Get(ctx, key, func(ctx context.Context) (*store.Password, error) { return s.load(ctx, key) })
+	found, err := s.find(ctx, key)
 	if found == nil || found.AddonUID != string(addon.UID) {
 		return nil, err
 	}
-	user, err := s.sessions.People.User(ctx, addon, found.UserID)
-	if err != nil {
+	s.sessions.People.RecordUse(ctx, key, found.Used, func(ctx context.Context, now time.Time) error { return s.store.SetPasswordUsed(ctx, key, now) })
+	user, err := s.sessions.People.ForAddon(ctx, addon, auth.Credential{Account: found.UserID})
+	if errors.Is(err, people.ErrNoAccount) {
+		return nil, nil
+	} else if err != nil {
 		return nil, err
 	}
 	user.Expires = user.Issued.Add(s.lifetime)
 	switch {
-	case user.ID != store.Account{Issuer: s.sessions.Auth.Config.Issuer, Subject: user.Subject}.ID():
-		return nil, nil // a former provider can no longer withdraw its user's roles
 	case !s.sessions.Now().Before(user.Expires):
 		stale := fault.New(fault.Forbidden, "the password is suspended, because your last sign-in was too long ago").
 			WithHint("sign in at %s", s.sessions.Portal)
@@ -123,12 +125,14 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 	return user, nil
 }
 
-func (s *Service) load(ctx context.Context, key string) (*store.Password, error) {
-	found, err := s.store.Password(ctx, key)
-	if now := s.sessions.Now(); found != nil && now.Sub(found.Used) > time.Hour {
-		_ = s.store.SetPasswordUsed(ctx, key, now) // the next load tries again
-	}
-	return found, err
+func (s *Service) find(ctx context.Context, hash string) (*store.Password, error) {
+	return people.Cached(ctx, s.sessions.People.Cache, hash, func(ctx context.Context) (none memo.Loaded[store.Password], _ error) {
+		found, err := s.store.Password(ctx, hash)
+		if found == nil {
+			return none, err
+		}
+		return memo.Loaded[store.Password]{Value: found, Owner: found.UserID, Bytes: passwordBytes}, nil
+	})
 }
 
 func notAccepted(addon *v1alpha1.ZaentrumAddon) error {

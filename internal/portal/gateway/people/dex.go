@@ -42,14 +42,15 @@ func (s *Service) UseDex() (watch func(context.Context)) {
 	s.dex = &bundledDex{Storage: dex.Storage{
 		Client: s.Cluster.API, Namespace: s.Cluster.Namespace, Fault: func(err error) error { return cluster.Fault(err, "access Dex's storage") },
 	}}
+	s.provider.bundled = true
 	source := lenient.ListWatch(s.Cluster.API, s.Cluster.Namespace, dex.NewList("Password"))
 	s.dex.cache = informer.New(source, informer.Options[*unstructured.Unstructured]{
 		Name: "passwords",
 		Indexers: cache.Indexers{bySubject: func(object any) ([]string, error) {
 			return []string{dex.Decode(object.(*unstructured.Unstructured)).Subject()}, nil
 		}},
-		OnChange: func(before, after *unstructured.Unstructured) {
-			s.records.Forget(s.keyOf(dex.Decode(cmp.Or(after, before))).ID())
+		OnChange: func(_, _ *unstructured.Unstructured) {
+			s.Cache.values.Clear()
 			s.dex.recorded.Store(false)
 			s.mirror.current.Store(false)
 		},
@@ -57,13 +58,13 @@ func (s *Service) UseDex() (watch func(context.Context)) {
 	return s.dex.cache.Run
 }
 
-func (s *Service) keyOf(account dex.Account) store.Account {
-	return store.Account{Issuer: s.Auth.Issuer, Subject: account.Subject()}
+func (s *Service) keyOf(account dex.Account) store.Identity {
+	return store.Identity{Issuer: s.Auth.Issuer, Subject: account.Subject()}
 }
 
 // dexAccount returns nil for the user of a connector or another provider. An account that was deleted counts as removed.
-func (s *Service) dexAccount(issuer, subject string) (*dex.Account, error) {
-	if s.dex == nil || issuer != s.Auth.Issuer || !dex.IsLocal(subject) {
+func (s *Service) dexAccount(subject string) (*dex.Account, error) {
+	if s.dex == nil || !dex.IsLocal(subject) {
 		return nil, nil
 	}
 	if !s.dex.cache.HasSynced() {
@@ -91,7 +92,7 @@ func (s *Service) dexAccounts() (all []dex.Account, _ error) {
 
 // CurrentGroups implements Authenticator.CurrentGroups.
 func (s *Service) CurrentGroups(subject string, groups []string) ([]string, error) {
-	switch account, err := s.dexAccount(s.Auth.Issuer, subject); {
+	switch account, err := s.dexAccount(subject); {
 	case account == nil:
 		return groups, err
 	case account.Accepts(groups):
@@ -100,39 +101,70 @@ func (s *Service) CurrentGroups(subject string, groups []string) ([]string, erro
 	return nil, auth.ErrRevoked
 }
 
-// overlayAccount applies a user's account to a copy of their record, which must not be stored afterwards.
-func (s *Service) overlayAccount(user *store.User) (removed bool, _ error) {
-	account, err := s.dexAccount(user.Issuer, user.Subject)
+// overlayAccount applies a user's account at Dex, if any, to a copy of their record, which must not be stored afterwards.
+func (s *Service) overlayAccount(user *store.User) (*dex.Account, error) {
+	identity, current := s.provider.identityOf(&user.Account)
+	if !current {
+		return nil, nil
+	}
+	account, err := s.dexAccount(identity.Subject)
 	if account == nil {
-		return false, err
+		return nil, err
 	}
 	user.Blocked = user.Blocked || account.Removed
-	user.Claims.Roles, user.Claims.Groups = account.Roles(), account.Roles()
-	user.Revision += account.Changed
-	return account.Removed, nil
+	applyRoles(user, account)
+	return account, nil
 }
 
-// recordAccount creates the record of a new account, and ends the user's credentials once after each change of password.
+func applyRoles(user *store.User, account *dex.Account) {
+	roles := account.Roles()
+	recordLosses(user, store.Claims{Roles: roles, Groups: roles}, account.Changed)
+	user.Claims.Roles, user.Claims.Groups = roles, roles
+}
+
+func isRecorded(user *store.User, account *dex.Account) bool {
+	return user.Claims.Stamp >= account.Stamp && user.DexChanged >= account.Changed
+}
+
+// recordAccount stores each change of an account at Dex once.
 func (s *Service) recordAccount(ctx context.Context, subject string) error {
-	account, err := s.dexAccount(s.Auth.Issuer, subject)
-	if account == nil {
+	account, err := s.dexAccount(subject)
+	if account == nil || account.Email == "" {
 		return err
 	}
 	key := s.keyOf(*account)
-	if found, err := s.record(ctx, key.ID()); err != nil || (found != nil && found.Claims.Stamp >= account.Stamp) {
+	if found, err := s.record(ctx, key.ID()); err != nil || (found != nil && isRecorded(found.user.Record, account)) {
 		return err
 	}
-	return s.updateEach(ctx, []store.Account{key}, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
-		tx.stale = append(tx.stale, key.ID())
-		if user.Claims.Stamp >= account.Stamp {
-			return nil
+	return s.updateUser(ctx, key, func(ctx context.Context, tx *transaction, user *store.User) error {
+		user.Claims.Username = account.Name
+		user, err := tx.link(ctx, user)
+		if err != nil || isRecorded(user, account) {
+			return err
 		}
-		blocked := *user // storing a block ends all credentials
-		blocked.Blocked = true
-		user.Claims.Stamp = account.Stamp
-		user.Claims.Username, user.Claims.Email = account.Name, account.Email
-		return tx.putAccounts(ctx, &blocked, user)
+		if err := tx.recordPassword(ctx, user, account); err != nil {
+			return err
+		}
+		applyRoles(user, account)
+		user.Claims.Username, user.Claims.Email, user.DexChanged = account.Name, account.Email, account.Changed
+		return tx.putAccounts(ctx, user)
 	})
+}
+
+// recordPassword ends the other sign-ins of a user who has changed their password, and everything after a reset.
+func (tx *transaction) recordPassword(ctx context.Context, user *store.User, account *dex.Account) error {
+	previous := user.Claims.Stamp
+	if previous >= account.Stamp {
+		return nil
+	}
+	user.Claims.Stamp = account.Stamp
+	if account.ChosenBy != "" {
+		return tx.EndSignIns(ctx, user.ID(), account.ChosenBy)
+	}
+	if previous != 0 {
+		user.CookiesEnded = max(user.CookiesEnded, account.Stamp)
+	}
+	return tx.DeleteSecrets(ctx, user.ID())
 }
 
 // recordAccounts calls recordAccount for all accounts after one has changed, and again after a failure.
@@ -177,7 +209,11 @@ func (s *Service) ChangeAccount(c *httpx.Call, in apitype.AccountChange) (none a
 	if err != nil {
 		return none, err
 	}
-	entry.SetUser(s.keyOf(account).ID(), note)
+	id := s.keyOf(account).ID()
+	if found, _ := s.record(c.WriteCtx, id); found != nil {
+		id = found.user.ID
+	}
+	entry.SetUser(id, note)
 	return account.Public(), nil
 }
 
@@ -190,5 +226,6 @@ func (s *Service) subjectOf(ctx context.Context, ref string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return user.Subject, nil
+	identity, _ := s.provider.identityOf(&user.Account)
+	return identity.Subject, nil
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
@@ -25,7 +26,7 @@ const defaultPageSize, maxPageSize = 50, 500
 
 // List serves GET /api/portal/users.
 func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
-	out := apitype.Users{Users: []apitype.User{}, Warning: ptr.Deref(s.mirror.warning.Load(), "")}
+	out := apitype.Users{Users: []apitype.User{}, Warning: ptr.Deref(s.mirror.warning.Load(), ""), Bundled: s.Bundled()}
 	if err := httpx.CheckQuery(c.Request, "search", "offset", "limit"); err != nil {
 		return out, err
 	}
@@ -58,23 +59,30 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
 
 // Get serves GET /api/portal/users/{user}.
 func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.User, error) {
-	user, err := s.Target(c)
+	user, err := s.find(c.Ctx, httpx.Sanitize(c.Request.PathValue("user")))
 	if err != nil {
 		return apitype.User{}, err
 	}
 	return s.describe(c.Ctx, user)
 }
 
-// Target returns the user in a request's path, and records them in its audit entry.
+// Target returns the user whom a request changes, and records them in its audit entry. It refuses an account that nobody can
+// sign in to, because the person may have access through another.
 func (s *Service) Target(c *httpx.Call) (*store.User, error) {
 	user, err := s.find(c.Ctx, httpx.Sanitize(c.Request.PathValue("user")))
-	if err == nil {
-		audit.From(c.WriteCtx).SetUser(user.ID(), label(user))
+	if err != nil {
+		return nil, err
 	}
-	return user, err
+	audit.From(c.WriteCtx).SetUser(user.ID(), Label(user))
+	if s.provider.isFormer(&user.Account) && !s.provider.awaits(&user.Account) {
+		return nil, httpx.Invalid("the account of %s belongs to a former identity provider, and is not in use", Label(user)).
+			WithHint("run zae user migrate first, or use the ID of their new account from zae user list")
+	}
+	return user, nil
 }
 
-func label(u *store.User) string { return httpx.Sanitize(cmp.Or(u.Name, u.Claims.Username, u.Subject)) }
+// Label names a user in a message.
+func Label(u *store.User) string { return httpx.Sanitize(cmp.Or(u.Name, loginOf(u), u.Subject)) }
 
 // find returns the user with this ID or name, or else the only one with this subject, email address or name at the provider.
 func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
@@ -90,8 +98,12 @@ func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
 	}
 	truncated := len(users) == maxPageSize
 	users = slices.DeleteFunc(users, func(u store.User) bool {
-		return u.Subject != ref && !strings.EqualFold(u.Claims.Username, ref) && !strings.EqualFold(u.Claims.Email, ref)
+		identity, _ := s.provider.identityOf(&u.Account)
+		return identity.Subject != ref && !strings.EqualFold(loginOf(&u), ref) && !strings.EqualFold(u.Claims.Email, ref)
 	})
+	if current := slices.DeleteFunc(slices.Clone(users), func(u store.User) bool { return s.provider.isFormer(&u.Account) }); len(current) > 0 {
+		users = current
+	}
 	switch {
 	case truncated || len(users) > 1:
 		return nil, httpx.Invalid("%s matches several users", ref).WithHint("use the ID from zae user list")
@@ -102,13 +114,15 @@ func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
 }
 
 func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, error) {
-	removed, err := s.overlayAccount(u)
+	account, err := s.overlayAccount(u)
 	if err != nil {
 		return apitype.User{}, err
 	}
+	identity, _ := s.provider.identityOf(&u.Account)
 	out := apitype.User{
-		ID: u.ID(), Issuer: u.Issuer, Subject: u.Subject, Name: u.Name, ProviderName: u.Claims.Username, FullName: u.Claims.Name,
-		Email: u.Claims.Email, Roles: u.Claims.Roles, VerifiedAt: optionalTime(u.Claims.Issued), Sessions: []apitype.UserSession{},
+		ID: u.ID(), Issuer: identity.Issuer, Subject: identity.Subject, Name: u.Name, ProviderName: u.Claims.Username, FullName: u.Claims.Name,
+		Email: u.Claims.Email, Roles: u.Claims.Roles, VerifiedAt: OptionalTime(u.Claims.Issued), Sessions: []apitype.UserSession{},
+		HasPassword: account != nil,
 	}
 	sessions, err := s.Store.SessionsOf(ctx, out.ID, s.Now())
 	if err != nil {
@@ -117,38 +131,49 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	for _, session := range sessions {
 		if addon := s.imports.known()[types.UID(session.AddonUID)]; addon != nil {
 			out.Sessions = append(out.Sessions, apitype.UserSession{
-				ID: session.PublicID(), Addon: addon.Name, StartedAt: optionalTime(session.Started), ExpiresAt: metav1.NewTime(session.Expires),
+				ID: session.PublicID(), Addon: addon.Name, StartedAt: OptionalTime(session.Started), ExpiresAt: metav1.NewTime(session.Expires),
 			})
 		}
 	}
 	if out.Passwords, err = s.Passwords(ctx, out.ID); err != nil {
 		return out, err
 	}
-	if out.Status, err = s.status(ctx, u); removed {
-		out.Status = apitype.UserRemoved
+	if out.SignIns, err = s.SignIns(ctx, out.ID); err != nil {
+		return out, err
 	}
+	if out.EmailWithheld, err = s.emailWithheld(ctx, u); err != nil {
+		return out, err
+	}
+	out.Status, err = s.status(ctx, u, account)
 	return out, err
 }
 
-func optionalTime(t time.Time) *metav1.Time {
+// OptionalTime returns nil for a time that is not set.
+func OptionalTime(t time.Time) *metav1.Time {
 	if t.Unix() <= 0 {
 		return nil
 	}
 	return &metav1.Time{Time: t}
 }
 
-func (s *Service) status(ctx context.Context, u *store.User) (string, error) {
-	switch {
-	case u.Blocked:
-		return apitype.UserBlocked, nil
-	case u.Issuer != s.Auth.Issuer:
+// status describes a user, whose account at the bundled provider may be nil.
+func (s *Service) status(ctx context.Context, u *store.User, account *dex.Account) (string, error) {
+	switch blocked, err := s.isBlocked(ctx, u); {
+	case err != nil:
+		return "", err
+	case account != nil && account.Removed:
+		return apitype.UserRemoved, nil
+	case !u.Blocked && s.provider.isFormer(&u.Account):
 		return apitype.UserFormerProvider, nil
+	case blocked:
+		return apitype.UserBlocked, nil
+	case account != nil && account.NeedsPassword():
+		return apitype.UserNeedsPassword, nil
 	case u.Name != "":
 		return apitype.UserActive, nil
 	}
 	holder, err := s.Store.UserByName(ctx, u.Claims.Username)
-	taken := holder != nil && !slices.Contains(successorKeys(u.Subject, u.Claims.Username), holder.Successor)
-	if taken || u.Claims.Username == "" {
+	if holder != nil || u.Claims.Username == "" {
 		return apitype.UserNeedsName, err
 	}
 	return apitype.UserNew, err
@@ -162,28 +187,38 @@ func (s *Service) Patch(c *httpx.Call, in apitype.PatchUserRequest) (none apityp
 	}
 	entry := audit.From(c.WriteCtx)
 	_, caller, _ := strings.Cut(c.Caller, "\n")
+	identity, current := s.provider.identityOf(&target.Account)
 	switch {
-	case (in.Blocked == nil) == (in.Name == nil):
-		return none, httpx.Invalid("set either blocked or name")
+	case in.TakeEmail != "" && in.Blocked == nil && in.Name == nil:
+		entry.SetNote(fmt.Sprintf("address %s passed to %s", httpx.Sanitize(in.TakeEmail), Label(target)))
+	case in.TakeEmail != "", (in.Blocked == nil) == (in.Name == nil):
+		return none, httpx.Invalid("set one of blocked, name and takeEmail")
 	case in.Name != nil && !auth.ValidName(*in.Name):
 		return none, httpx.Invalid("a name must have 1 to %d bytes, without control characters or surrounding spaces", auth.MaxName)
 	case in.Name != nil:
-		entry.SetNote(fmt.Sprintf("name of %s set to %s", label(target), httpx.Sanitize(*in.Name)))
+		entry.SetNote(fmt.Sprintf("name of %s set to %s", Label(target), httpx.Sanitize(*in.Name)))
 	case !*in.Blocked:
-		entry.SetNote("unblock " + label(target))
-	case target.Issuer == s.Auth.Issuer && target.Subject == caller:
+		entry.SetNote("unblock " + Label(target))
+	case current && identity.Subject == caller:
 		return none, httpx.Invalid("you cannot block yourself").WithHint("ask another admin")
 	default:
-		entry.SetNote("block " + label(target))
+		entry.SetNote("block " + Label(target))
 	}
-	err = s.updateEach(c.WriteCtx, []store.Account{target.Account}, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
+	err = s.updateUser(c.WriteCtx, target.Identity, func(ctx context.Context, tx *transaction, user *store.User) error {
 		target = user
+		if in.TakeEmail != "" {
+			return tx.takeAddress(ctx, user, in.TakeEmail)
+		}
 		if in.Name != nil {
 			return tx.assignName(ctx, user, *in.Name, in.Take)
 		}
 		tx.setBlocked(user, *in.Blocked)
 		return tx.putAccounts(ctx, user)
 	})
+	if err == nil && !current { // a user of the provider may inherit the block
+		s.formerBlocks.Forget("")
+		err = s.linkAll(c.WriteCtx)
+	}
 	if err != nil {
 		return none, err
 	}
@@ -197,17 +232,17 @@ func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apity
 	if match < 0 {
 		return out, httpx.Invalid("match must be name or subject")
 	}
-	accounts, err := s.Store.Accounts(c.Ctx)
+	accounts, err := s.Store.AllUsers(c.Ctx)
 	if err != nil {
 		return out, err
 	}
-	accounts = slices.DeleteFunc(accounts, func(a store.Account) bool {
+	accounts = slices.DeleteFunc(accounts, func(a store.User) bool {
 		nothingToPass := a.Name == "" && (!a.Blocked || a.Assigned)
-		return a.Issuer == "" || a.Issuer == s.Auth.Issuer || nothingToPass
+		return !s.provider.isFormer(&a.Account) || nothingToPass
 	})
 	for _, account := range accounts {
-		if !slices.Contains(out.Issuers, account.Issuer) {
-			out.Issuers = append(out.Issuers, account.Issuer)
+		if identity, _ := s.provider.identityOf(&account.Account); !slices.Contains(out.Issuers, identity.Issuer) {
+			out.Issuers = append(out.Issuers, identity.Issuer)
 		}
 	}
 	out.Users = len(accounts)
@@ -217,8 +252,12 @@ func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apity
 		entry.SetDryRun()
 		return out, nil
 	}
-	return out, s.updateEach(c.WriteCtx, accounts, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
-		user.Successor = successorKeys(user.Subject, cmp.Or(user.Claims.Username, user.Name, user.Subject))[match]
-		return tx.Put(ctx, user)
+	err = s.updateUsers(c.WriteCtx, accounts, func(ctx context.Context, tx *transaction, user *store.User) error {
+		user.Successor, user.SuccessorIssuer = s.provider.successorKeys(user)[match], s.provider.issuer
+		return tx.putAccounts(ctx, user)
 	})
+	if err != nil {
+		return out, err
+	}
+	return out, s.linkAll(c.WriteCtx)
 }

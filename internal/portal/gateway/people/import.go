@@ -1,14 +1,17 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/dex"
@@ -47,13 +50,29 @@ var errNotImported = fault.New(fault.AddonDown, "the users' names and blocks hav
 // awaitImport returns once the names and blocks that a restore of addon brought are in the database. While imports fail,
 // addons that were already served continue.
 func (s *Service) awaitImport(ctx context.Context, addon *v1alpha1.ZaentrumAddon) error {
-	if s.imports.misses(addon) && !s.imports.failing.Load() {
+	if err := s.Cache.refresh(ctx); err != nil { // notices a database that was replaced
+		return err
+	}
+	if due := s.imports.misses(addon) || !s.imports.started.Load(); due && !s.imports.failing.Load() {
 		s.importAll(context.WithoutCancel(ctx), false)
 	}
 	if s.imports.known()[addon.UID] == nil {
 		return errNotImported
 	}
 	return nil
+}
+
+// awaitStart keeps the API from serving a database that lacks the mirror's blocks. If the import fails, admins can still use it.
+func (s *Service) awaitStart(ctx context.Context) {
+	if !s.ServesAddons || s.Cluster.API == nil {
+		return
+	}
+	ctx = context.WithoutCancel(ctx)
+	poll, cancel := context.WithTimeout(ctx, apiTimeout)
+	defer cancel()
+	if s.Cache.refresh(poll) == nil && !s.imports.started.Load() && !s.imports.failing.Load() {
+		s.importAll(ctx, false)
+	}
 }
 
 // importAll imports names and blocks if an isolated addon has changed. After a failure, it does nothing unless retry is set.
@@ -88,13 +107,21 @@ func (s *Service) importSources(ctx context.Context) error {
 		if _, err := s.importConfigMap(ctx, MirrorName, ""); err != nil {
 			return err
 		}
-		if err := s.linkSessions(ctx); err != nil {
-			return err
+		for _, adopt := range []func(context.Context) error{s.linkSessions, s.linkAll, s.adoptAddresses} {
+			if err := adopt(ctx); err != nil {
+				return err
+			}
+		}
+		if s.dex != nil {
+			s.dex.recorded.Store(false)
 		}
 		s.imports.started.Store(true)
 	}
 	version, err := s.importConfigMap(ctx, restoredName, s.imports.version)
 	if err == nil {
+		if version != s.imports.version {
+			s.formerBlocks.Forget("")
+		}
 		s.imports.version = version
 	}
 	return err
@@ -110,42 +137,73 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 		s.Log.WarnContext(ctx, "ignoring a ConfigMap of names and blocks that has an owner", "name", name)
 		return source.ResourceVersion, nil
 	}
-	stored, err := s.Store.Accounts(ctx)
-	if err != nil {
-		return "", err
-	}
-	seen := map[store.Account]bool{}
-	for _, account := range stored {
-		seen[account] = true
-	}
-	byAssigned := map[bool][]store.Account{}
-	var bundled []dex.Account
+	var saved []mirrorEntry
 	for _, data := range source.BinaryData {
 		entries, err := decodeAccounts(data)
 		if err != nil {
 			return "", fmt.Errorf("ConfigMap %s is damaged; delete it to continue without it: %w", name, err)
 		}
-		for _, entry := range entries {
-			if entry.Dex != nil {
-				bundled = append(bundled, *entry.Dex)
-			} else if account := entry.Account; !seen[account] {
-				seen[account] = true
-				byAssigned[account.Assigned] = append(byAssigned[account.Assigned], account)
-			}
-		}
+		saved = append(saved, entries...)
 	}
-	// Admins' decisions come first, because they can free a name.
-	err = s.updateEach(ctx, slices.Concat(byAssigned[true], byAssigned[false]), mergeAccount)
-	if err == nil { // another replica may have merged them, which leaves this one's cache outdated
-		s.records.Clear()
-	}
+	err = s.mergeEntries(ctx, saved)
 	// Accounts follow their blocks. The mirror is only a copy of Dex's storage, so it restores none.
 	if err == nil && s.dex != nil && name == restoredName {
 		ctx, cancel := context.WithTimeout(ctx, clusterTimeout) // the next attempt continues with the rest
 		defer cancel()
+		var bundled []dex.Account
+		for _, entry := range saved {
+			if entry.Dex != nil {
+				bundled = append(bundled, *entry.Dex)
+			}
+		}
 		err = s.dex.Restore(ctx, bundled)
 	}
 	return source.ResourceVersion, err
+}
+
+// mergeEntries merges the saved accounts and addresses that differ from the stored ones.
+func (s *Service) mergeEntries(ctx context.Context, saved []mirrorEntry) error {
+	stored, err := s.storedEntries(ctx)
+	if err != nil {
+		return err
+	}
+	accounts, addresses := differences(saved, stored)
+	// Admins' decisions come first, the latest first, because they can free a name.
+	assignedAt := func(a store.Account) int64 {
+		if a.Assigned {
+			return a.Named
+		}
+		return 0
+	}
+	slices.SortStableFunc(accounts, func(a, b store.Account) int { return cmp.Compare(assignedAt(b), assignedAt(a)) })
+	if err := updateEach(ctx, s, accounts, mergeAccount); err != nil {
+		return err
+	}
+	if err := updateEach(ctx, s, addresses, mergeAddress); err != nil {
+		return err
+	}
+	s.Cache.Sync(ctx) // another replica may have merged them
+	return s.linkAll(ctx)
+}
+
+func differences(saved, stored []mirrorEntry) (accounts []store.Account, addresses []store.Address) {
+	storedAccounts, storedAddresses := map[store.Identity]*store.Account{}, sets.New[store.Address]()
+	for _, entry := range stored {
+		if entry.Address != nil {
+			storedAddresses.Insert(*entry.Address)
+		} else {
+			storedAccounts[entry.Identity] = entry.Account
+		}
+	}
+	for _, entry := range saved {
+		switch {
+		case entry.Address != nil && !storedAddresses.Has(*entry.Address):
+			addresses = append(addresses, *entry.Address)
+		case entry.Dex == nil && entry.Account != nil && !reflect.DeepEqual(entry.Account, storedAccounts[entry.Identity]):
+			accounts = append(accounts, *entry.Account)
+		}
+	}
+	return accounts, addresses
 }
 
 // LinkSessions creates the records for sessions that an earlier release stored, with the names that those sessions had.
@@ -165,25 +223,21 @@ func (s *Service) linkSessions(ctx context.Context) error {
 	if _, err := s.receivesRoles(ctx, s.Auth.WebClient, true); err != nil { // their roles came from its tokens
 		return err
 	}
-	var accounts []store.Account
-	started := map[string]time.Time{}
-	for _, session := range sessions {
-		accounts = append(accounts, store.Account{Issuer: s.Auth.Issuer, Subject: session.Subject})
-		started[session.Subject] = time.Unix(min(session.Expires.Add(-s.SessionLifetime).Unix(), s.Now().Unix()), 0)
-	}
-	return s.updateEach(ctx, accounts, func(ctx context.Context, tx *transaction, user *store.User, _ store.Account) error {
+	return updateEach(ctx, s, sessions, func(ctx context.Context, tx *transaction, session store.Session) error {
+		user, err := tx.Get(ctx, store.Identity{Issuer: s.Auth.Issuer, Subject: session.Subject})
+		if err != nil {
+			return err
+		}
 		claims, err := tx.UnlinkedClaims(ctx, user.Subject)
 		if claims == nil {
 			return err
 		}
-		claims.RolesKnown, claims.Issued = true, started[user.Subject]
+		claims.RolesKnown, claims.Issued = true, time.Unix(min(session.Expires.Add(-s.SessionLifetime).Unix(), s.Now().Unix()), 0)
 		if !user.Claims.RolesKnown {
 			user.Claims = *claims
 		}
-		if user.Name == "" {
-			if err := tx.claimName(ctx, user, claims.Username); err != nil {
-				return err
-			}
+		if err := tx.claimName(ctx, user, claims.Username); err != nil {
+			return err
 		}
 		if err := tx.LinkSessions(ctx, user); err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"sync/atomic"
 	"time"
 
@@ -43,10 +44,11 @@ type mirrorState struct {
 
 // Run imports restored names and blocks, and mirrors the current ones into a ConfigMap for backups, until ctx is done.
 func (s *Service) Run(ctx context.Context) {
+	defer s.flushMirror(context.WithoutCancel(ctx))
 	var due time.Time
 	for running := true; running; running = async.Sleep(ctx, syncInterval) {
-		s.recordAccounts(ctx)
 		s.importAll(ctx, true)
+		s.recordAccounts(ctx)
 		if !s.imports.started.Load() { // the mirror may hold more than the database
 			continue
 		}
@@ -54,7 +56,9 @@ func (s *Service) Run(ctx context.Context) {
 			continue
 		}
 		due = s.Now().Add(resyncInterval)
-		if err := s.writeMirror(ctx); err == nil || ctx.Err() != nil {
+		if err := s.writeMirror(ctx); ctx.Err() != nil {
+			s.mirror.current.Store(false)
+		} else if err == nil {
 			s.mirror.warning.Store(nil)
 		} else {
 			due = s.Now().Add(retryInterval)
@@ -63,6 +67,18 @@ func (s *Service) Run(ctx context.Context) {
 				s.Log.WarnContext(ctx, warning)
 			}
 		}
+	}
+}
+
+// flushMirror saves the last changes of a replica that stops.
+func (s *Service) flushMirror(ctx context.Context) {
+	if !s.imports.started.Load() || s.mirror.current.Load() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
+	defer cancel()
+	if err := s.writeMirror(ctx); err != nil {
+		s.Log.WarnContext(ctx, "backups lack the latest names and blocks until another replica saves them", "error", err)
 	}
 }
 
@@ -82,12 +98,22 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// The database may have been replaced with an older copy, so nothing is overwritten before it is merged.
+	saved, damage := decodeAccounts(mirror.BinaryData[mirrorKey])
+	if damage == nil && len(mirror.OwnerReferences) == 0 && !reflect.DeepEqual(saved, accounts) {
+		if err := s.mergeEntries(ctx, saved); err != nil {
+			return err
+		}
+		if accounts, err = s.mirrorEntries(ctx); err != nil {
+			return err
+		}
+	}
 	data, err := encodeAccounts(accounts)
 	switch {
 	case err != nil, bytes.Equal(data, mirror.BinaryData[mirrorKey]):
 		return err
 	case len(data) > corev1.MaxSecretSize:
-		return fmt.Errorf("%d users do not fit into ConfigMap %s", len(accounts), MirrorName)
+		return fmt.Errorf("%d accounts and addresses do not fit into ConfigMap %s", len(accounts), MirrorName)
 	}
 	ctx, cancel := context.WithTimeout(ctx, clusterTimeout)
 	defer cancel()
@@ -99,10 +125,11 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	return nil
 }
 
-// mirrorEntry is either a user's name and block, or their account at the bundled provider.
+// mirrorEntry is an account, an address, or an account at the bundled provider.
 type mirrorEntry struct {
-	store.Account
-	Dex *dex.Account `json:"dex,omitempty"`
+	*store.Account
+	Address *store.Address `json:"address,omitempty"`
+	Dex     *dex.Account   `json:"dex,omitempty"`
 }
 
 func (s *Service) mirrorEntries(ctx context.Context) (entries []mirrorEntry, _ error) {
@@ -111,11 +138,28 @@ func (s *Service) mirrorEntries(ctx context.Context) (entries []mirrorEntry, _ e
 		return nil, err
 	}
 	for _, account := range bundled {
-		entries = append(entries, mirrorEntry{Dex: &account})
+		entries = append(entries, mirrorEntry{Dex: new(account.ForBackup())})
 	}
-	accounts, err := s.Store.Accounts(ctx)
-	for _, account := range accounts {
-		entries = append(entries, mirrorEntry{Account: account})
+	stored, err := s.storedEntries(ctx)
+	return append(entries, stored...), err
+}
+
+// storedEntries leaves out the accounts that the provider's next token would recreate.
+func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ error) {
+	users, err := s.Store.AllUsers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for i := range users {
+		a := &users[i].Account
+		if decided := max(a.Named, a.BlockChanged, a.SignedOut) > 0; decided || len(a.Lost) > 0 {
+			updateLogin(&users[i])
+			entries = append(entries, mirrorEntry{Account: a})
+		}
+	}
+	addresses, err := s.Store.Addresses(ctx)
+	for i := range addresses {
+		entries = append(entries, mirrorEntry{Address: &addresses[i]})
 	}
 	return entries, err
 }

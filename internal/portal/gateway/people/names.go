@@ -1,115 +1,142 @@
 package people
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
+	"slices"
 
-	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/values"
 )
 
-// matches lists the ways to recognize a user at a new provider.
-var matches = []string{apitype.MatchSubject, apitype.MatchName}
+func randomSubject() string { return values.SecretHash(rand.Text())[:32] }
 
-// successorKeys describes a user for each of matches.
-func successorKeys(subject, name string) []string {
-	return []string{"subject:" + subject, "name:" + store.FoldName(name)}
+// explicitProfile returns a profile whose subjects no longer depend on its name or its account.
+func explicitProfile(a *store.Account) store.Profile {
+	p := a.Profile
+	if p.AppSubject = p.OpenIDSubject(); a.Issuer != "" {
+		p.RequestSubject = cmp.Or(p.RequestSubject, a.Subject)
+	}
+	return p
 }
 
-// claimName gives a user the account that they inherit from a former provider, or else the wanted name if it is free.
-func (tx *transaction) claimName(ctx context.Context, user *store.User, wanted string) error {
-	keys := successorKeys(user.Subject, wanted)
-	former, err := tx.Predecessor(ctx, keys[0], keys[1])
-	if err != nil {
-		return err
+// name gives a user their name at the provider, if it is free. token may be nil.
+func (s *Service) name(ctx context.Context, user *store.User, token *auth.User) error {
+	wanted := user.Claims.Username
+	if token != nil {
+		wanted = token.Username
 	}
-	if former != nil {
-		if former.Blocked {
-			tx.setBlocked(user, true)
+	return s.updateUser(ctx, user.Identity, func(ctx context.Context, tx *transaction, user *store.User) error {
+		user, err := tx.link(ctx, user)
+		if err != nil {
+			return err
 		}
-		tx.setName(user, former.Name)
-		tx.setName(former, "")
-		return tx.putAccounts(ctx, former, user)
+		return tx.claimName(ctx, user, wanted)
+	})
+}
+
+func (tx *transaction) claimName(ctx context.Context, user *store.User, wanted string) error {
+	if user.Name != "" || wanted == "" {
+		return nil
 	}
-	if holder, err := tx.Holder(ctx, wanted); err != nil || holder != nil || wanted == "" {
+	holder, err := tx.Holder(ctx, wanted)
+	if err != nil || holder != nil {
 		return err
 	}
-	user.Name, user.Named = wanted, max(tx.now, user.Named+1)
+	if user.Profile, err = tx.firstProfile(ctx, user, wanted); err != nil {
+		return err
+	}
+	user.Named = max(tx.now, user.Named+1)
 	return tx.putAccounts(ctx, user)
 }
 
-// setName and setBlocked record an admin's decision as later than the previous one, even if the replicas' clocks differ.
-func (tx *transaction) setName(user *store.User, name string) {
-	user.Name, user.Named = name, max(tx.now, user.Named+1)
+// firstProfile uses the default subjects, on which earlier releases agree, unless applications know another person by them.
+func (tx *transaction) firstProfile(ctx context.Context, user *store.User, name string) (store.Profile, error) {
+	p := store.Profile{Name: name, RequestSubject: user.RequestSubject}
+	owners, err := tx.WithOpenIDSubject(ctx, p.OpenIDSubject())
+	if err != nil {
+		return p, err
+	}
+	if len(owners) > 0 {
+		p.AppSubject = randomSubject()
+	}
+	owners, err = tx.WithSubject(ctx, user.Subject) // two providers can use the same subject
+	if slices.ContainsFunc(owners, func(u store.User) bool { return u.ID() != user.ID() && u.Named > 0 }) {
+		p.RequestSubject = randomSubject()
+	}
+	return p, err
+}
+
+// setProfile and setBlocked record an admin's decision as later than the previous one, even if the replicas' clocks differ.
+func (tx *transaction) setProfile(user *store.User, p store.Profile) {
+	user.Login = loginOf(user)
+	user.Profile, user.Named = p, max(tx.now, user.Named+1)
 	user.Assigned = true
-	user.Successor = ""
 }
 
 func (tx *transaction) setBlocked(user *store.User, blocked bool) {
 	user.Blocked, user.BlockChanged = blocked, max(tx.now, user.BlockChanged+1)
+	if blocked {
+		user.CookiesEnded = user.BlockChanged
+	}
 }
 
-// assignName changes a user's name. The previous one stays reserved, because applications still have its accounts.
-func (tx *transaction) assignName(ctx context.Context, user *store.User, name string, take bool) error {
-	holder, err := tx.Holder(ctx, name)
+// reserve keeps a profile that is no longer in use, because applications still have its accounts.
+func (tx *transaction) reserve(ctx context.Context, p store.Profile) error {
+	if p.Name == "" {
+		return nil
+	}
+	reservation, err := tx.Get(ctx, store.Identity{Subject: store.FoldName(p.Name)})
 	if err != nil {
 		return err
 	}
-	changed := []*store.User{user}
-	if holder != nil && holder.ID() != user.ID() {
-		if !take {
-			return fault.New(fault.NameTaken, "the name %s is or was in use", name).
-				WithHint("choose another name, or take this one over together with its accounts in all applications")
-		}
-		tx.setName(holder, "")
-		changed = []*store.User{holder, user}
+	tx.setProfile(reservation, p)
+	return tx.putAccounts(ctx, reservation)
+}
+
+// assignName changes a user's name. Their subjects change only if they take over another account's present name.
+func (tx *transaction) assignName(ctx context.Context, user *store.User, name string, take bool) error {
+	taken, err := tx.releaseName(ctx, user, name, take)
+	if err != nil {
+		return err
 	}
-	if previous := store.FoldName(user.Name); previous != "" && previous != store.FoldName(name) {
-		reservation, err := tx.Get(ctx, "", previous)
-		if err != nil {
+	previous := explicitProfile(&user.Account)
+	next, reserved := previous, store.Profile{Name: previous.Name, FormerNameOf: previous.AppSubject}
+	switch {
+	case taken.AppSubject != "":
+		next, reserved = taken, previous
+		if next.RequestSubject == "" { // an earlier release reserved the name without it
+			next.RequestSubject, reserved.RequestSubject = previous.RequestSubject, ""
+		}
+	case previous.Name == "":
+		if next, err = tx.firstProfile(ctx, user, name); err != nil {
 			return err
 		}
-		tx.setName(reservation, user.Name)
-		changed = append(changed, reservation)
 	}
-	tx.setName(user, name)
-	return tx.putAccounts(ctx, changed...)
-}
-
-// outranks reports whether a's name takes precedence over b's: an admin's latest decision wins, and otherwise the first
-// use. Merging by this order is idempotent.
-func outranks(a, b store.Account) bool {
-	switch {
-	case a.Named == 0 || b.Named == 0:
-		return a.Named != 0
-	case a.Assigned != b.Assigned:
-		return a.Assigned
-	case a.Assigned:
-		return a.Named > b.Named
-	}
-	return a.Named < b.Named
-}
-
-// mergeAccount merges a saved account into its user's record.
-func mergeAccount(ctx context.Context, tx *transaction, user *store.User, saved store.Account) error {
-	if saved.BlockChanged > user.BlockChanged {
-		user.Blocked, user.BlockChanged = saved.Blocked, saved.BlockChanged
-	}
-	if !outranks(saved, user.Account) {
-		return tx.putAccounts(ctx, user)
-	}
-	holder, err := tx.Holder(ctx, saved.Name)
-	if err != nil {
+	next.Name = name
+	tx.setProfile(user, next)
+	if err := tx.putAccounts(ctx, user); err != nil || store.FoldName(previous.Name) == store.FoldName(name) {
 		return err
 	}
-	changed := []*store.User{user}
-	if holder != nil && holder.ID() != user.ID() {
-		if !outranks(saved, holder.Account) {
-			return tx.putAccounts(ctx, user)
-		}
-		holder.Name, holder.Named, holder.Assigned = "", 0, false
-		changed = []*store.User{holder, user}
+	return tx.reserve(ctx, reserved)
+}
+
+// releaseName frees a name for user, and returns the profile that another account had under it, if any.
+func (tx *transaction) releaseName(ctx context.Context, user *store.User, name string, take bool) (none store.Profile, _ error) {
+	holder, err := tx.Holder(ctx, name)
+	if holder == nil || holder.ID() == user.ID() {
+		return none, err
 	}
-	user.Name, user.Named, user.Assigned = saved.Name, saved.Named, saved.Assigned
-	return tx.putAccounts(ctx, changed...)
+	ownFormerName := holder.FormerNameOf != "" && holder.FormerNameOf == user.OpenIDSubject()
+	if !take && !ownFormerName {
+		return none, fault.New(fault.NameTaken, "the name %s is or was in use", name).
+			WithHint("choose another name, or take this one over together with its accounts in all applications")
+	}
+	taken := explicitProfile(&holder.Account)
+	tx.setProfile(holder, store.Profile{RequestSubject: randomSubject()})
+	holder.Successor = ""
+	return taken, tx.putAccounts(ctx, holder)
 }

@@ -15,7 +15,7 @@ func (s *Service) Passwords(ctx context.Context, userID string) ([]apitype.Passw
 	for _, p := range stored {
 		if addon, known := s.Cluster.Cached(p.Addon); !known || (addon != nil && string(addon.UID) == p.AddonUID) {
 			out = append(out, apitype.Password{
-				ID: p.ID, Addon: p.Addon, Name: p.Name, CreatedAt: metav1.NewTime(p.Created), UsedAt: optionalTime(p.Used),
+				ID: p.ID, Addon: p.Addon, Name: p.Name, CreatedAt: metav1.NewTime(p.Created), UsedAt: OptionalTime(p.Used),
 			})
 		}
 	}

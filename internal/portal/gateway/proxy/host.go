@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/gateway/access"
+	"zaentrum.io/zae/internal/portal/gateway/openid"
 	"zaentrum.io/zae/internal/portal/gateway/passwords"
 	"zaentrum.io/zae/internal/portal/gateway/proxy/apppath"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
@@ -43,7 +44,7 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	if name == relayHost {
 		return p.serveRelay(w, r)
 	}
-	if path := rawPath(r); strings.HasPrefix(path, values.OIDCPath+"/") && path != authorizePath {
+	if path := rawPath(r); strings.HasPrefix(path, values.OIDCPath+"/") && path != authorizePath && path != openid.LogoutPath {
 		httpx.SetSecurityHeaders(w.Header(), p.Origin)
 		return p.OpenID.Serve(w, r, name)
 	}
@@ -75,13 +76,16 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		}
 	case who.user == nil && !ex.foreign && isFormOfEndedSession(r): // on a public path too, where its input would be lost
 		return cmp.Or[error](err, errNoSession)
+	case who.user == nil && hasJustSignedOut(r):
+		p.writeSignedOut(w, name)
+		return nil
 	case public:
 		who = caller{}
 	case ex.foreign && !who.explicit():
 		return fault.New(fault.Forbidden, "other sites may link to %s, but not send requests to it or embed it", name)
 	case isNavigation(r) && !who.explicit():
 		// This includes a user who is no longer admitted, since their roles may have changed too.
-		p.beginSignIn(w, r, name, ex.rest+rawQuery(r), false)
+		p.beginSignIn(w, r, name, ex.rest+rawQuery(r), sessions.PromptIfNeeded)
 		return nil
 	case who.user != nil:
 		return p.Sessions.Refuse(r.Context(), who.user, name)
@@ -92,7 +96,10 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	default:
 		return errNoSession
 	}
-	ex.cookies = cookiePolicyFor(r, who, err == nil && !ex.foreign)
+	ex.cookies = p.cookiePolicyFor(r, addon, who, err == nil && !ex.foreign)
+	if err := p.followSignOut(r, addon, ex, who); err != nil {
+		return err
+	}
 	if err := p.isolate(r.Context(), ex, addon, who); err != nil {
 		return err
 	}
@@ -131,11 +138,11 @@ var errNoSession = &httpx.Error{
 	Header: http.Header{"Www-Authenticate": {`Bearer realm="zaentrum"`}},
 }
 
-// hostCaller removes the provider's token or a password from a request and returns its user, or else the user of the session.
+// hostCaller removes a token or a password from a request and returns its user, or else the user of the session.
 func (p *Proxy) hostCaller(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex *exchange, public bool) (who caller, err error) {
 	password := passwords.Take(r.Header)
-	if token := p.takeProviderToken(r.Header, addon.DeployedRoute().Clients); token != "" {
-		return p.tokenCaller(r.Context(), addon, token)
+	if token := p.takeToken(r.Header, addon.DeployedRoute().Clients); token != "" {
+		return p.tokenCaller(r.Context(), addon, token, r.Header)
 	}
 	if password != "" {
 		return p.passwordCaller(r, addon, ex, password)

@@ -42,14 +42,20 @@ func (p *Proxy) authorize(w http.ResponseWriter, r *http.Request, addon *v1alpha
 	if !foreign {
 		secret = cookieValue(r, sessionCookie)
 	}
-	next, err := p.OpenID.Authorize(r, addon, secret)
-	switch {
+	if p.isSignInFetch(r) && r.URL.Query().Get("response_mode") == "form_post" { // only the addon's own origin may post to it
+		p.continueAt(w, r, p.Apps.URL(addon.Name)+authorizePath+rawQuery(r))
+		return nil
+	}
+	answer, err := p.OpenID.Authorize(r, addon, secret)
+	switch next := answer.Callback; {
 	case err != nil:
 		return err
 	case next == "" && foreign:
 		return fault.New(fault.Forbidden, "a sign-in to %s cannot be embedded in a page", addon.Name)
 	case next == "":
-		p.beginSignIn(w, r, addon.Name, authorizePath+rawQuery(r), false)
+		p.beginSignIn(w, r, addon.Name, authorizePath+"?"+answer.Query, answer.Prompt)
+	case answer.Form != nil:
+		p.writePage(w, http.StatusOK, hostPage{Title: "Signing in", Submit: "Continue", URL: next, Fields: answer.Form, Script: "post"})
 	case strings.HasPrefix(next, p.Apps.URL(addon.Name)):
 		p.continueAt(w, r, next)
 	default: // zae's scripts never open a scheme that a chart has chosen

@@ -4,9 +4,12 @@ import (
 	"encoding/base64"
 	"net/http"
 	"path"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/values"
 )
@@ -53,7 +56,20 @@ func cookieNames(r *http.Request) (names []string) {
 	return names
 }
 
-func markOf(user *auth.User) string { return values.SecretHash(user.ID + "\n" + user.Username) }
+// cookiesEnded changes whenever the cookies that an application has set for a user become invalid. It is 0 until then.
+func (p *Proxy) cookiesEnded(addon *v1alpha1.ZaentrumAddon, user *auth.User) int64 {
+	// A sum changes with either part, although they come from different clocks.
+	return user.Record.CookiesEnded + p.Identity.LastLoss(addon.DeployedRoute(), user)
+}
+
+// markOf returns the value of userCookie. Until the user loses a right, it is that of earlier releases.
+func (p *Proxy) markOf(addon *v1alpha1.ZaentrumAddon, user *auth.User) string {
+	owner := user.ID + "\n" + user.Username
+	if ended := p.cookiesEnded(addon, user); ended != 0 {
+		owner += "\n" + strconv.FormatInt(ended, 10)
+	}
+	return values.SecretHash(owner)
+}
 
 // expiredCookies returns the Set-Cookie headers that delete the application's cookies and the session.
 func expiredCookies(r *http.Request) (lines []string) {
@@ -74,39 +90,52 @@ func expiredCookies(r *http.Request) (lines []string) {
 
 // cookiePolicy is what happens to the application's cookies in one exchange.
 type cookiePolicy struct {
-	// withheld is set if they belong to a user who is not the caller.
+	// withheld is set if they belong to a user who is not the caller, or who has lost a right since.
 	withheld bool
-	// expired holds the Set-Cookie headers that delete them.
-	expired []string
+	// set holds zae's own Set-Cookie headers, such as those that delete them.
+	set []string
 	// request is set if the caller has a session.
 	request *http.Request
 }
 
 // cookiePolicyFor withholds a previous user's cookies. Only a navigation deletes them, so that a background request does
 // not invalidate a form that the same user submits after signing in again. certain is false if the session is unchecked.
-func cookiePolicyFor(r *http.Request, who caller, certain bool) cookiePolicy {
+func (p *Proxy) cookiePolicyFor(r *http.Request, addon *v1alpha1.ZaentrumAddon, who caller, certain bool) cookiePolicy {
 	if who.user != nil && !who.explicit() {
-		return cookiePolicy{request: r}
+		return p.sessionCookiePolicy(r, addon, who.user)
 	}
 	mark := cookieValue(r, userCookie)
 	switch {
-	case mark == "", who.user != nil && mark == markOf(who.user):
+	case mark == "", who.user != nil && mark == p.markOf(addon, who.user):
 		return cookiePolicy{}
 	case certain && isNavigation(r):
-		return cookiePolicy{withheld: true, expired: expiredCookies(r)}
+		return cookiePolicy{withheld: true, set: expiredCookies(r)}
 	}
 	return cookiePolicy{withheld: true}
 }
 
+// sessionCookiePolicy makes the application sign a user in again after they have lost a right. Their session continues.
+func (p *Proxy) sessionCookiePolicy(r *http.Request, addon *v1alpha1.ZaentrumAddon, user *auth.User) cookiePolicy {
+	if p.cookiesEnded(addon, user) == 0 || cookieValue(r, userCookie) == p.markOf(addon, user) {
+		return cookiePolicy{request: r}
+	}
+	if !isNavigation(r) {
+		return cookiePolicy{withheld: true}
+	}
+	expired := slices.DeleteFunc(expiredCookies(r), func(line string) bool { return strings.HasPrefix(line, sessionCookie+"=") })
+	return cookiePolicy{withheld: true, request: r, set: append(expired, newCookie(userCookie, p.markOf(addon, user), userLifetime).String())}
+}
+
 func (c cookiePolicy) applyToResponse(h http.Header) {
+	if c.request != nil && len(h["Set-Cookie"]) > 0 {
+		trackPathCookies(c.request, h)
+	}
 	switch {
-	case c.expired != nil:
-		h["Set-Cookie"] = append(c.expired, h["Set-Cookie"]...)
+	case c.set != nil:
+		h["Set-Cookie"] = append(c.set, h["Set-Cookie"]...)
 		h.Set("Cache-Control", "no-store")
 	case c.withheld:
 		delete(h, "Set-Cookie")
-	case c.request != nil && len(h["Set-Cookie"]) > 0:
-		trackPathCookies(c.request, h)
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"zaentrum.io/zae/internal/portal/auth"
 )
 
 // rewriteForHost changes as little as possible: it replaces the headers that only a proxy may set, and removes zae's
@@ -32,20 +34,33 @@ func (p *Proxy) rewriteForHost(ex *exchange, in, out *http.Request) {
 	ex.setIdentity(h)
 }
 
-// takeProviderToken removes the provider's tokens from a request, valid or not, and returns one of them.
-func (p *Proxy) takeProviderToken(h http.Header, ownClients []string) (token string) {
+// takeToken removes zae's and the provider's tokens from a request, valid or not, and returns one of them.
+func (p *Proxy) takeToken(h http.Header, ownClients []string) (token string) {
 	take := func(candidate string) bool {
-		found := p.Auth.IsProviderToken(candidate, ownClients)
+		found := auth.IsOwnToken(candidate) || p.Auth.IsProviderToken(candidate, ownClients)
 		if found {
 			token = candidate
 		}
 		return found
 	}
 	removeItems(h, "Sec-Websocket-Protocol", ",", func(protocol string) bool { return take(strings.TrimPrefix(protocol, bearerProtocol)) })
-	if slices.ContainsFunc(h["Authorization"], func(value string) bool { return slices.ContainsFunc(strings.Fields(value), take) }) {
+	if slices.ContainsFunc(h["Authorization"], func(value string) bool { return slices.ContainsFunc(authorizationParts(value), take) }) {
 		delete(h, "Authorization")
 	}
 	return token
+}
+
+// authorizationParts returns the words of an Authorization header and, for Basic authentication, the name and password if
+// they are API tokens. Git sends a token that way.
+func authorizationParts(value string) []string {
+	parts := strings.Fields(value)
+	name, password, _ := (&http.Request{Header: http.Header{"Authorization": {value}}}).BasicAuth()
+	for _, part := range []string{name, password} {
+		if strings.HasPrefix(part, auth.PrefixAPIToken) {
+			parts = append(parts, part)
+		}
+	}
+	return parts
 }
 
 // confineResponse removes what would reach beyond the addon's own host.

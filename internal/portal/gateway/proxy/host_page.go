@@ -26,9 +26,12 @@ type hostPage struct {
 	Text  []string
 	// Link labels a link to URL, and Submit a button that posts to the page's address.
 	Link, URL, Submit string
+	// With Fields, the button posts them to URL instead.
+	Fields url.Values
 	// Retry adds a button that repeats the request.
 	Retry bool
-	// Script is follow to go to URL, relay to fetch it, or resubmit to repeat the request once SessionURL succeeds.
+	// Script is follow to go to URL, relay to fetch it, post to submit the form, or resubmit to repeat
+	// the request once SessionURL succeeds.
 	Script, SessionURL string
 
 	Home, Nonce string // set by writePage

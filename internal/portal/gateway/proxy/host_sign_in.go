@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/gateway/openid"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/values"
@@ -32,7 +33,7 @@ func (p *Proxy) serveReserved(w http.ResponseWriter, r *http.Request, addon *v1a
 	case "GET " + values.SignInPath:
 		if !p.relayIfCrossSite(w, r, addon.Name) {
 			to := strings.TrimPrefix(r.URL.Query().Get("to"), p.Apps.URL(addon.Name))
-			p.beginSignIn(w, r, addon.Name, cmp.Or(to, "/"), false)
+			p.beginSignIn(w, r, addon.Name, cmp.Or(to, "/"), sessions.PromptIfNeeded)
 		}
 	case "GET " + sessions.CallbackPath:
 		if !p.relayIfCrossSite(w, r, addon.Name) {
@@ -42,7 +43,7 @@ func (p *Proxy) serveReserved(w http.ResponseWriter, r *http.Request, addon *v1a
 		if !p.relayIfCrossSite(w, r, addon.Name) {
 			return p.authorize(w, r, addon)
 		}
-	case "GET " + values.SignOutPath, "POST " + values.SignOutPath:
+	case "GET " + values.SignOutPath, "POST " + values.SignOutPath, "GET " + openid.LogoutPath, "POST " + openid.LogoutPath:
 		return p.signOut(w, r, addon)
 	case "GET " + sessionPath:
 		return p.checkSession(w, r, addon)
@@ -59,13 +60,13 @@ func nonces(r *http.Request) []*http.Cookie {
 }
 
 // beginSignIn sends the browser to the portal, which returns it to the path and query to.
-func (p *Proxy) beginSignIn(w http.ResponseWriter, r *http.Request, addon, to string, renewal bool) {
+func (p *Proxy) beginSignIn(w http.ResponseWriter, r *http.Request, addon, to string, prompt sessions.Prompt) {
 	nonce := newCookie(nonceCookies+"-"+rand.Text()[:6], rand.Text(), signInLifetime)
 	if existing := nonces(r); len(existing) > 0 {
 		nonce.Name, nonce.Value = existing[0].Name, existing[0].Value
 	}
 	http.SetCookie(w, nonce)
-	p.continueAt(w, r, p.Sessions.SignInURL(addon, nonce.Value, to, renewal))
+	p.continueAt(w, r, p.Sessions.SignInURL(addon, nonce.Value, to, prompt))
 }
 
 // renewIfDue starts to renew an ageing session if r loads a page, and reports whether it did. The session stays valid.
@@ -80,7 +81,7 @@ func (p *Proxy) renewIfDue(w http.ResponseWriter, r *http.Request, addon string,
 		return false
 	}
 	http.SetCookie(w, newCookie(renewalCookie, "1", max(half/renewalAttempts, time.Minute)))
-	p.beginSignIn(w, r, addon, rawPath(r)+rawQuery(r), true)
+	p.beginSignIn(w, r, addon, rawPath(r)+rawQuery(r), sessions.PromptNever)
 	return true
 }
 
@@ -95,14 +96,14 @@ func (p *Proxy) completeSignIn(w http.ResponseWriter, r *http.Request, addon *v1
 	if err != nil {
 		return err
 	}
-	mark := markOf(done.User)
+	mark := p.markOf(addon, done.User)
 	query, authorizing := strings.CutPrefix(done.ReturnURL, p.Apps.URL(addon.Name)+authorizePath+"?")
 	if authorizing && p.isSignInFetch(r) {
 		done.ReturnURL = p.OpenID.EntryURL(addon.Name) + "?" + query
 	}
 	// Cookies that belong to no user yet hold the state of the sign-in that the application has started.
-	holdsState := authorizing && cookieValue(r, userCookie) == ""
-	if renewed := done.Secret == browser.Secret; !renewed && !holdsState && cookieValue(r, userCookie) != mark {
+	previous, renewed := cookieValue(r, userCookie), done.Secret == browser.Secret
+	if adopted := previous == "" && (authorizing || renewed); !adopted && previous != mark {
 		w.Header()["Set-Cookie"] = expiredCookies(r)
 	}
 	if cookieValue(r, renewalCookie) != "" { // the next renewal is due after half the lifetime
@@ -120,28 +121,10 @@ func (p *Proxy) checkSession(w http.ResponseWriter, r *http.Request, addon *v1al
 	if err != nil {
 		return err
 	}
-	if user == nil || !slices.Contains([]string{"", markOf(user)}, r.URL.Query().Get("user")) {
+	if user == nil || !slices.Contains([]string{"", p.markOf(addon, user)}, r.URL.Query().Get("user")) {
 		return errNoSession
 	}
 	httpx.SetSecurityHeaders(w.Header(), p.Origin)
 	w.WriteHeader(http.StatusNoContent)
-	return nil
-}
-
-// signOut accepts GET, because applications redirect to it. It asks first if another site sent the browser.
-func (p *Proxy) signOut(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
-	if !isSameOrigin(r) || isPrefetch(r) {
-		p.writePage(w, http.StatusOK, hostPage{Title: "Sign out of " + addon.Name + "?", Submit: "Sign out"})
-		return nil
-	}
-	if err := p.Sessions.SignOut(r.Context(), addon, cookieValue(r, sessionCookie)); err != nil {
-		return err
-	}
-	w.Header()["Set-Cookie"] = expiredCookies(r)
-	p.writePage(w, http.StatusOK, hostPage{
-		Title: "Signed out of " + addon.Name,
-		Text:  []string{"On a shared computer, also sign out on the home page. Until then, this browser can sign in again without a password"},
-		Link:  "Sign in again", URL: p.Sessions.OpenURL(addon.Name),
-	})
 	return nil
 }

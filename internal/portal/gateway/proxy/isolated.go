@@ -1,8 +1,10 @@
 package proxy
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"maps"
 	"net/http"
 	"net/url"
@@ -16,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/gateway/identity"
+	"zaentrum.io/zae/internal/portal/gateway/people"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
 )
@@ -25,6 +28,8 @@ const (
 	lookupAge = time.Second
 	// identityAge is how long an addon's token is reused. It is a fraction of the token's lifetime.
 	identityAge = time.Minute
+	// maxIdentityBytes is enough for the headers of 20,000 pairs of a user and an addon.
+	maxIdentityBytes = 32 << 20
 	// preloadInterval is how soon the registration of a new addon is cached.
 	preloadInterval = 2 * time.Second
 )
@@ -32,13 +37,14 @@ const (
 // caller is who sends a request to an isolated addon. The zero value is anonymous.
 type caller struct {
 	user *auth.User
-	// credential is the session's secret, unless it is marked as the provider's token or as a password.
-	credential      string
-	token, password bool
+	// credential is the session's secret, a bearer token if token is set, or a password.
+	credential string
+	token      *auth.Credential
+	password   bool
 }
 
 // explicit reports whether the caller sent a credential other than a browser's session.
-func (c caller) explicit() bool { return c.token || c.password }
+func (c caller) explicit() bool { return c.token != nil || c.password }
 
 func (c caller) key() string {
 	if c.user == nil {
@@ -56,11 +62,30 @@ type upstream struct {
 	knowsZae bool
 }
 
-// identityKey holds everything that the identity headers depend on.
+// identityKey holds everything that the identity headers depend on, so a user's sessions on one addon share them.
 type identityKey struct {
-	addon, addonVersion, credential string
-	userRevision, expires           int64
-	bearer                          bool
+	addon, addonVersion string
+	// token is set if the groups come from the provider's token.
+	token string
+	// userRevision is unique among all users. expires is set if the credential ends before an addon's token would.
+	userRevision, expires int64
+	bearer, explicit      bool
+}
+
+func (p *Proxy) identityKeyOf(addon *v1alpha1.ZaentrumAddon, who caller, bearer bool) identityKey {
+	key := identityKey{addon: addon.Name, addonVersion: addon.ResourceVersion, userRevision: who.user.Revision, bearer: bearer, explicit: who.explicit()}
+	if who.token != nil && !who.user.RolesKnown {
+		key.token = who.credential
+	}
+	if who.user.Expires.Sub(p.Now()) < identity.TokenLifetime {
+		key.expires = who.user.Expires.Unix()
+	}
+	return key
+}
+
+// identityBytes estimates the memory of cached headers and their key.
+func identityBytes(h *http.Header) int {
+	return 700 + len(h.Get(identity.HeaderToken)) + len(h.Get("Remote-Groups"))
 }
 
 // isolatedAddon returns the addon if an app is isolated, and nil if it is shared. It fails if that is uncertain, so that
@@ -85,10 +110,13 @@ func notRegistered(addon string) error {
 
 // replaceToken makes an exchange on the portal's origin carry the addon's token instead of the provider's, if the app
 // is isolated. admits decides whether the caller may use it.
-func (p *Proxy) replaceToken(ctx context.Context, ex *exchange, admits func(*v1alpha1.ZaentrumAddon, []string) bool) error {
+func (p *Proxy) replaceToken(ctx context.Context, ex *exchange, h http.Header, admits func(*v1alpha1.ZaentrumAddon, []string) bool) error {
 	addon, err := p.isolatedAddon(ex.app)
-	if err != nil || addon == nil {
+	if err != nil {
 		return err
+	}
+	if addon == nil {
+		return checkShared(ex.token)
 	}
 	if ex.mount == mountConsole { // only redirects
 		return p.isolate(ctx, ex, addon, caller{})
@@ -96,7 +124,7 @@ func (p *Proxy) replaceToken(ctx context.Context, ex *exchange, admits func(*v1a
 	if ex.token == "" {
 		return errNoSession
 	}
-	who, err := p.tokenCaller(ctx, addon, ex.token)
+	who, err := p.tokenCaller(ctx, addon, ex.token, h)
 	if err != nil {
 		return err
 	}
@@ -106,23 +134,52 @@ func (p *Proxy) replaceToken(ctx context.Context, ex *exchange, admits func(*v1a
 	return p.isolate(ctx, ex, addon, who)
 }
 
-// tokenCaller verifies the provider's token, and finds its user's record.
-func (p *Proxy) tokenCaller(ctx context.Context, addon *v1alpha1.ZaentrumAddon, token string) (caller, error) {
-	user, err := p.users.Get(token, func() (*auth.User, error) {
+// tokenCaller verifies a bearer token, and finds its user's account.
+func (p *Proxy) tokenCaller(ctx context.Context, addon *v1alpha1.ZaentrumAddon, token string, h http.Header) (caller, error) {
+	verify := func() (*auth.Credential, error) {
 		ctx, cancel := context.WithTimeout(ctx, p.RequestTimeout)
 		defer cancel()
-		return p.Auth.Identify(ctx, &http.Request{Header: http.Header{"Authorization": {"Bearer " + token}}})
-	})
+		r := &http.Request{Header: h.Clone()}
+		r.Header.Set("Authorization", "Bearer "+token)
+		return p.Auth.Credential(ctx, r)
+	}
+	var credential *auth.Credential
+	var err error
+	if auth.IsOwnToken(token) { // it may depend on a cookie, and has no signature to check
+		credential, err = verify()
+	} else {
+		credential, err = p.tokens.Get(token, verify)
+	}
+	who := caller{credential: token, token: cmp.Or(credential, &auth.Credential{})}
 	switch { // the API's own errors advise admins
 	case err == nil:
-		user, err = p.Sessions.People.Resolve(ctx, addon, user)
+		who.user, err = p.Sessions.People.ForAddon(ctx, addon, *credential)
+	case errors.Is(err, auth.ErrNotAPerson):
 	case fault.CodeOf(err) == fault.Forbidden:
 		err = fault.New(fault.Forbidden, "%s does not accept the tokens of this client", addon.Name).
 			WithHint("if it is the application's own client, ask an admin to add it to the addon's route")
 	case fault.CodeOf(err) == fault.Unauthenticated:
 		err = httpx.WithHint(err, "sign in again")
 	}
-	return caller{user: user, credential: token, token: true}, err
+	return who, err
+}
+
+// awaitsReport reports whether an application may still grant a role that the user has lost. It learns of that only when
+// they sign in through OpenID Connect, which tokens and passwords bypass.
+func (p *Proxy) awaitsReport(addon *v1alpha1.ZaentrumAddon, who caller) bool {
+	route, machine := addon.DeployedRoute(), who.token != nil && who.token.Machine
+	return who.explicit() && !machine && route.HasOIDC() && p.Identity.LastLoss(route, who.user) > who.user.Record.Reported[addon.Name]
+}
+
+// checkShared refuses to forward a token that zae has issued to a shared addon, which would receive it.
+func checkShared(token string) error {
+	switch {
+	case strings.HasPrefix(token, auth.PrefixAPIToken):
+		return auth.ErrNotAPerson
+	case auth.IsOwnToken(token):
+		return fault.New(fault.Forbidden, "a shared addon needs a current token of the identity provider").WithHint("sign in again")
+	}
+	return nil
 }
 
 // isolate addresses an exchange to an isolated addon, and gives it the addon's identity for the caller in place of the
@@ -139,9 +196,12 @@ func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.Zaent
 	if who.user == nil {
 		return nil
 	}
-	bearer := who.token || to.knowsZae
-	key := identityKey{addon.Name, addon.ResourceVersion, who.credential, who.user.Revision, who.user.Expires.Unix(), bearer}
-	headers, err := p.identities.Get(key, func() (*http.Header, error) {
+	if p.awaitsReport(addon, who) {
+		return fault.New(fault.Forbidden, "your roles have changed, and %s has not learned of that yet", addon.Name).
+			WithHint("open it once from %s; your passwords and tokens then work again", p.Sessions.Portal)
+	}
+	bearer := who.token != nil || to.knowsZae
+	headers, err := p.identities.Get(p.identityKeyOf(addon, who, bearer), func() (*http.Header, error) {
 		h, err := p.Identity.Headers(ctx, addon, who.user, bearer)
 		if omitted := h.Get(identity.HeaderOmitted); omitted != "" {
 			note := omitted + " of the user's groups do not fit into the identity headers; select groups with zae addon upgrade --group"
@@ -159,7 +219,7 @@ func (p *Proxy) isolate(ctx context.Context, ex *exchange, addon *v1alpha1.Zaent
 	if bearer {
 		ex.token = headers.Get(identity.HeaderToken)
 	}
-	if who.token {
+	if who.token != nil {
 		ex.expires = who.user.Expires
 	}
 	return nil
@@ -237,17 +297,17 @@ func (p *Proxy) stillAllowed(ctx context.Context, was *v1alpha1.ZaentrumAddon, w
 	}
 	var user *auth.User
 	switch {
-	case who.token:
-		user, err = p.Sessions.People.User(ctx, addon, who.user.ID)
+	case who.token != nil:
+		user, err = p.Sessions.People.ForAddon(ctx, addon, *who.token)
 	case who.password:
 		user, err = p.Passwords.User(ctx, addon, who.credential)
 	default:
 		user, err = p.Sessions.User(ctx, addon, who.credential)
 	}
-	if err != nil && fault.CodeOf(err) != fault.Forbidden && p.Now().Before(who.user.Expires) {
+	if err != nil && !people.IsRefusal(err) && p.Now().Before(who.user.Expires) {
 		user = who.user
 	}
-	return user != nil && user.Username == who.user.Username && access.Admits(addon, user.Roles)
+	return user != nil && p.markOf(addon, user) == p.markOf(addon, who.user) && access.Admits(addon, user.Roles)
 }
 
 // cancelWhenRevoked ends a long request once it is no longer allowed. Short requests cost only a timer.

@@ -64,7 +64,7 @@ type Proxy struct {
 	reverse, hostReverse     *httputil.ReverseProxy
 	open                     httpx.ConcurrencyLimiter
 	upstreams                memo.Fallback[upstream]
-	users                    memo.Cache[string, auth.User]
+	tokens                   memo.Cache[string, auth.Credential]
 	identities               memo.Cache[identityKey, http.Header]
 	// closed is done after Close.
 	closed context.Context
@@ -77,8 +77,8 @@ func New(d *Dialer, o Options) *Proxy {
 	p := &Proxy{
 		Options:    o,
 		upstreams:  memo.Fallback[upstream]{Grace: math.MaxInt64, Now: o.Now},
-		users:      memo.Cache[string, auth.User]{MaxAge: lookupAge, Now: o.Now},
-		identities: memo.Cache[identityKey, http.Header]{MaxAge: identityAge, Now: o.Now},
+		tokens:     memo.Cache[string, auth.Credential]{MaxAge: lookupAge, Now: o.Now},
+		identities: memo.Cache[identityKey, http.Header]{MaxAge: identityAge, Now: o.Now, Size: identityBytes, MaxBytes: maxIdentityBytes},
 	}
 	p.closed, p.close = context.WithCancel(context.Background())
 	transport := &http.Transport{
@@ -260,7 +260,7 @@ func (p *Proxy) admit(r *http.Request, w mount, key, rest string) (*exchange, fu
 	if ex.target, err = targetOf(ex.app); err != nil {
 		return nil, nil, err
 	}
-	if err := p.replaceToken(ctx, ex, access.Admits); err != nil {
+	if err := p.replaceToken(ctx, ex, r.Header, access.Admits); err != nil {
 		return nil, nil, err
 	}
 	release, err := p.acquire(ex, from)

@@ -82,7 +82,7 @@ func (p *Proxy) fetchSetup(ctx context.Context, r *http.Request, from string, ap
 		return status, err
 	}
 	// An admin sees the checklist even without a role that the addon admits.
-	if err := p.replaceToken(ctx, ex, func(*v1alpha1.ZaentrumAddon, []string) bool { return true }); err != nil {
+	if err := p.replaceToken(ctx, ex, r.Header, func(*v1alpha1.ZaentrumAddon, []string) bool { return true }); err != nil {
 		return status, err
 	}
 	release, err := p.acquire(ex, from)

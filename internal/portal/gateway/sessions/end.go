@@ -12,20 +12,30 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 )
 
-// forget drops the sessions that the store has ended from the cache.
-func (s *Service) forget(ids []string, err error) (apitype.SessionsEnded, error) {
-	s.cache.Forget(ids...)
-	return apitype.SessionsEnded{Ended: len(ids)}, err
+// ended drops the sessions that the store has ended from the cache.
+func (s *Service) ended(ctx context.Context, ids []string) apitype.SessionsEnded {
+	if len(ids) > 0 {
+		s.People.Cache.Sync(ctx)
+	}
+	return apitype.SessionsEnded{Ended: len(ids)}
 }
 
 // End serves DELETE /api/portal/sessions.
-func (s *Service) End(c *httpx.Call, _ httpx.Empty) (none apitype.SessionsEnded, _ error) {
+func (s *Service) End(c *httpx.Call, _ httpx.Empty) (out apitype.SessionsEnded, _ error) {
 	user, err := s.Auth.Identify(c.Ctx, c.Request)
 	if err != nil {
-		return none, err
+		return out, err
 	}
-	out, err := s.forget(s.Store.EndSessions(c.WriteCtx, user.ID, user.Subject))
-	if out.Ended > 0 {
+	var ids []string
+	if browser := c.Request.URL.Query().Get("browser"); browser == "" {
+		ids, err = s.Store.EndSessions(c.WriteCtx, user.ID, user.Subject)
+	} else if ids, err = s.Store.EndOtherUsersSessions(c.WriteCtx, hash(browser), ""); err == nil {
+		out, err = s.endSignIn(c.WriteCtx, user.ID, user.SignIn)
+	}
+	if out.SignIns > 0 && user.HasPassword {
+		setCookie(c, "", -1)
+	}
+	if out.Ended += s.ended(c.WriteCtx, ids).Ended; out.Ended+out.SignIns > 0 {
 		s.Audit.UserEvent(c.WriteCtx, store.VerbSignOut, user, "")
 	}
 	return out, err
@@ -47,7 +57,8 @@ func (s *Service) claimBrowser(ctx context.Context, browser string, user *auth.U
 	if browser == "" {
 		return apitype.SessionsEnded{}, nil
 	}
-	return s.forget(s.Store.EndOtherUsersSessions(ctx, hash(browser), user.ID))
+	ids, err := s.Store.EndOtherUsersSessions(ctx, hash(browser), user.ID)
+	return s.ended(ctx, ids), err
 }
 
 // EndOfUser serves DELETE /api/portal/users/{user}/sessions.
@@ -58,17 +69,22 @@ func (s *Service) EndOfUser(c *httpx.Call, _ httpx.Empty) (none apitype.Sessions
 	}
 	query := c.Request.URL.Query()
 	if !query.Has("session") {
-		return s.forget(s.Store.EndSessions(c.WriteCtx, user.ID(), user.Subject))
+		return s.People.SignOut(c.WriteCtx, user)
 	}
 	all, err := s.Store.SessionsOf(c.Ctx, user.ID(), s.Now())
 	if err != nil {
 		return none, err
 	}
-	i := slices.IndexFunc(all, func(session store.Session) bool { return session.PublicID() == query.Get("session") })
-	if i < 0 {
-		return none, fault.New(fault.NotFound, "the user has no session %q", httpx.Sanitize(query.Get("session")))
+	id := httpx.Sanitize(query.Get("session"))
+	if i := slices.IndexFunc(all, func(session store.Session) bool { return session.PublicID() == id }); i >= 0 {
+		ids, err := s.Store.EndSession(c.WriteCtx, all[i].ID)
+		return s.ended(c.WriteCtx, ids), err
 	}
-	return s.forget(s.Store.EndSession(c.WriteCtx, all[i].ID))
+	out, err := s.endSignIn(c.WriteCtx, user.ID(), id)
+	if err == nil && out.SignIns == 0 {
+		return none, fault.New(fault.NotFound, "the user has no session or sign-in %q", id)
+	}
+	return out, err
 }
 
 // SignOut ends the session with this secret, if there is one.
@@ -77,9 +93,10 @@ func (s *Service) SignOut(ctx context.Context, addon *v1alpha1.ZaentrumAddon, se
 	if user == nil {
 		return err
 	}
-	if _, err := s.forget(s.Store.EndSession(ctx, hash(secret))); err != nil {
+	if _, err := s.Store.EndSession(ctx, hash(secret)); err != nil {
 		return err
 	}
+	s.People.Cache.Sync(ctx)
 	s.Audit.UserEvent(ctx, store.VerbSignOut, user, addon.Name)
 	return nil
 }

@@ -1,7 +1,7 @@
 // Package sessions carries a user's sign-in from the portal to the host of an isolated addon.
 //
 // The host gives the browser a random cookie, and sends it to the portal with the cookie's hash, the challenge. The
-// portal's page, which holds the provider's token, exchanges the challenge for a one-time code. The host accepts the
+// portal's page, which is signed in, exchanges the challenge for a one-time code. The host accepts the
 // code only together with that cookie. The database holds only hashes.
 package sessions
 
@@ -34,6 +34,9 @@ const (
 	// CallbackPath completes a sign-in there.
 	CallbackPath = ReservedPrefix + "callback"
 
+	// sessionBytes estimates the memory of a cached session.
+	sessionBytes = 350
+
 	codeLifetime = time.Minute
 	// maxReturn is the server's limit on a request's headers.
 	maxReturn = 64 << 10
@@ -43,7 +46,7 @@ const (
 
 // Options configures a Service.
 type Options struct {
-	Store    store.Sessions
+	Store    store.Store
 	Auth     *auth.Authenticator
 	People   *people.Service
 	Audit    *audit.Logger
@@ -57,12 +60,11 @@ type Options struct {
 // Service starts, finds and ends sessions.
 type Service struct {
 	Options
-	cache memo.Fallback[store.Session]
 }
 
 // New returns a Service.
 func New(o Options) *Service {
-	return &Service{Options: o, cache: memo.Fallback[store.Session]{Grace: people.OutageGrace, Now: o.Now}}
+	return &Service{Options: o}
 }
 
 func hash(secret string) string {
@@ -89,12 +91,23 @@ func (s *Service) OpenURL(addon string) string {
 	return s.Portal + apitype.PathSettingsPage + "/open/" + addon
 }
 
+// Prompt is how the portal's page treats the provider during a sign-in.
+type Prompt string
+
+// The prompts, as parameters of that page.
+const (
+	PromptIfNeeded Prompt = ""
+	// PromptNever renews a session. It asks the user nothing, and also returns if it fails.
+	PromptNever Prompt = "renew"
+	// PromptLogin makes the provider authenticate the user again.
+	PromptLogin Prompt = "login"
+)
+
 // SignInURL returns the portal's page that signs in the browser that holds nonce, and then returns to a path and query.
-// A renewal asks the user nothing, and also returns if it fails.
-func (s *Service) SignInURL(addon, nonce, to string, renewal bool) string {
+func (s *Service) SignInURL(addon, nonce, to string, prompt Prompt) string {
 	page := s.OpenURL(addon) + "?challenge=" + hash(nonce)
-	if renewal {
-		page += "&renew=1"
+	if prompt != PromptIfNeeded {
+		page += "&" + string(prompt) + "=1"
 	}
 	if to = url.QueryEscape(to); len(to) > maxReturnInQuery {
 		return page + "#to=" + to
@@ -123,7 +136,7 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if _, err := s.claimBrowser(c.WriteCtx, in.Browser, token); err != nil {
 		return zero, err
 	}
-	user, err := s.People.Resolve(c.Ctx, addon, token)
+	user, err := s.Caller(c, addon)
 	if err != nil {
 		return zero, err
 	}
@@ -132,7 +145,7 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	}
 	code, now := rand.Text(), s.Now()
 	begun := store.Session{
-		ID: hash(code), AddonUID: string(addon.UID), UserID: user.ID, Subject: user.Subject,
+		ID: hash(code), AddonUID: string(addon.UID), UserID: user.ID, Subject: user.Subject, SignIn: user.SignIn, AuthTime: user.AuthTime,
 		Challenge: in.Challenge, ReturnTo: to, Expires: now.Add(codeLifetime),
 	}
 	if in.Browser != "" {
@@ -141,7 +154,21 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if err := s.Store.BeginSession(c.Ctx, begun, now); err != nil {
 		return zero, err
 	}
+	// A sign-out before the session was stored could not end it.
+	s.People.Cache.Sync(c.Ctx)
+	if _, err := s.Caller(c, addon); err != nil {
+		return zero, err
+	}
 	return apitype.SessionLink{URL: s.Apps.URL(addon.Name) + CallbackPath + "?code=" + code}, nil
+}
+
+// Caller returns the caller of the API as an addon would see them.
+func (s *Service) Caller(c *httpx.Call, addon *v1alpha1.ZaentrumAddon) (*auth.User, error) {
+	credential, err := s.Auth.Credential(c.Ctx, c.Request)
+	if err != nil {
+		return nil, err
+	}
+	return s.People.ForAddon(c.Ctx, addon, *credential)
 }
 
 // Refuse audits and returns the error for a user whom an addon's access rule does not admit.
@@ -183,7 +210,7 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 	if err != nil || session == nil {
 		return nil, cmp.Or[error](err, errInvalidCode)
 	}
-	s.cache.Forget(completion.Previous)
+	s.People.Cache.Sync(ctx)
 	renewed := session.ID == completion.Previous
 	if renewed {
 		secret = browser.Secret
@@ -208,15 +235,21 @@ func ID(secret string) string { return hash(secret) }
 
 // UserByID is like User, for a credential that refers to a session.
 func (s *Service) UserByID(ctx context.Context, addon *v1alpha1.ZaentrumAddon, id string) (*auth.User, error) {
-	session, err := s.cache.Get(ctx, id, func(ctx context.Context) (*store.Session, error) { return s.load(ctx, addon, id) })
+	session, err := people.Cached(ctx, s.People.Cache, id, func(ctx context.Context) (none memo.Loaded[store.Session], _ error) {
+		session, err := s.load(ctx, addon, id)
+		if session == nil {
+			return none, err
+		}
+		return memo.Loaded[store.Session]{Value: session, Owner: session.UserID, Bytes: sessionBytes}, nil
+	})
 	if session == nil || session.AddonUID != string(addon.UID) || !s.Now().Before(session.Expires) {
 		return nil, err
 	}
-	user, err := s.People.User(ctx, addon, session.UserID)
+	user, err := s.People.ForAddon(ctx, addon, auth.Credential{Account: session.UserID})
 	switch {
 	case err == nil:
-		user.Expires = session.Expires
-	case fault.CodeOf(err) == fault.Forbidden: // the next sign-in gives the reason, and offers another account
+		user.Expires, user.AuthTime = session.Expires, session.AuthTime
+	case people.IsRefusal(err): // the next sign-in gives the reason, and offers another account
 		return nil, nil
 	}
 	return user, err

@@ -1,0 +1,143 @@
+package auth
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+	"strings"
+
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
+)
+
+// The prefixes of the bearer tokens that zae issues.
+const (
+	PrefixAPIToken = "zaetk_"
+	PrefixSignIn   = "zaesi_"
+	// prefixCookie starts a token that is valid only together with SignInCookie.
+	prefixCookie = "zaeck_"
+)
+
+// SignInCookie holds the secret of a browser's sign-in, on the portal's host.
+const SignInCookie = "__Host-zae-portal"
+
+// ErrSignedOut refuses every credential of a sign-in that has ended.
+var ErrSignedOut = challenge(fault.Unauthenticated, "invalid_token", "this sign-in has ended",
+	hintSignIn+"; if that fails too, first sign out at the identity provider")
+
+// Unauthenticated returns a 401 error for a token that zae issued.
+func Unauthenticated(message, hint string) error {
+	return challenge(fault.Unauthenticated, "invalid_token", message, hint)
+}
+
+// NewSecret returns a secret with 130 random bits, in lowercase letters, which are easier to type on a phone.
+func NewSecret(prefix string) string { return prefix + strings.ToLower(rand.Text()) }
+
+// NewID returns the public ID of a new credential.
+func NewID() string { return NewSecret("")[:10] }
+
+// IsOwnToken reports whether a bearer token claims to come from zae. No addon may receive it.
+func IsOwnToken(token string) bool {
+	return strings.HasPrefix(token, PrefixAPIToken) || strings.HasPrefix(token, PrefixSignIn) || strings.HasPrefix(token, prefixCookie)
+}
+
+// CookieToken returns the bearer token that must accompany a cookie with this secret. Another origin can neither read it
+// nor set the header, and it binds a tab to one sign-in.
+func CookieToken(secret string) string {
+	return prefixCookie + values.SecretHash(prefixCookie + secret)[:32]
+}
+
+// Credential is what a request has proved, before its account is consulted. One of Token, Secret and Account is set.
+type Credential struct {
+	// Token is the user as a verified token of the provider describes them.
+	Token *User
+	// Untrusted is set if the token's client is not one of zae's, and Machine if it is a service account.
+	Untrusted, Machine bool
+	// ProviderSession and CodeHash are the token's claims sid and c_hash.
+	ProviderSession, CodeHash string
+	// Device describes the program that sent the token.
+	Device string
+	// Secret is that of an API token or a sign-in.
+	Secret string
+	// Account is the ID of the owner of a session or a password.
+	Account string
+}
+
+// presented is a request's credential. claims is nil unless it is the provider's token.
+type presented struct {
+	Credential
+	claims map[string]any
+}
+
+func (a *Authenticator) read(ctx context.Context, r *http.Request) (p presented, _ error) {
+	raw, err := BearerToken(r)
+	switch {
+	case err != nil:
+	case strings.HasPrefix(raw, prefixCookie):
+		p.Secret, err = cookieSecret(r, raw)
+	case IsOwnToken(raw):
+		p.Secret = raw
+	default:
+		p, err = a.verifyToken(ctx, raw)
+		p.Device = deviceOf(r.UserAgent())
+	}
+	return p, err
+}
+
+func cookieSecret(r *http.Request, token string) (string, error) {
+	if site := r.Header.Get("Sec-Fetch-Site"); site != "" && site != "same-origin" {
+		return "", invalidToken("only the portal's own pages can use its sign-in")
+	}
+	cookie, err := r.Cookie(SignInCookie)
+	if err != nil || CookieToken(cookie.Value) != token {
+		return "", ErrSignedOut
+	}
+	return cookie.Value, nil
+}
+
+// Credential returns a request's credential for an addon, without consulting its account. It accepts what Identify does.
+func (a *Authenticator) Credential(ctx context.Context, r *http.Request) (*Credential, error) {
+	p, err := a.read(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	return new(p.Credential), a.checkPersonal(p)
+}
+
+func (a *Authenticator) checkPersonal(p presented) error {
+	switch {
+	case strings.HasPrefix(p.Secret, PrefixAPIToken):
+		return ErrNotAPerson
+	case p.Untrusted:
+		return a.Config.clientError(p.Token.Client)
+	case p.Token != nil && exact(p.Token.Subject) == "":
+		return invalidToken("the token has no usable sub claim")
+	}
+	return nil
+}
+
+// ErrNotAPerson refuses an API token where only its owner may act.
+var ErrNotAPerson = forbidden("an API token cannot use applications, manage credentials or change people", "unset ZAE_TOKEN, and run zae login")
+
+// deviceOf describes a User-Agent header in fixed words, such as "Firefox on Linux".
+func deviceOf(agent string) string {
+	agent = strings.ToLower(agent)
+	first := func(fallback string, names ...[2]string) string {
+		for _, name := range names {
+			if strings.Contains(agent, name[0]) {
+				return name[1]
+			}
+		}
+		return fallback
+	}
+	return first("Unknown program", programs...) + first("", systems...)
+}
+
+// A header names several of these, so the order matters.
+var (
+	programs = [][2]string{{"zae/", "zae CLI"}, {"firefox/", "Firefox"}, {"edg/", "Edge"}, {"chrome/", "Chrome"}, {"safari/", "Safari"}}
+	systems  = [][2]string{
+		{"android", " on Android"}, {"iphone", " on iOS"}, {"ipad", " on iOS"}, {"mac os", " on macOS"}, {"darwin", " on macOS"},
+		{"windows", " on Windows"}, {"linux", " on Linux"},
+	}
+)

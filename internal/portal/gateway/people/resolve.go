@@ -1,0 +1,184 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/httpx"
+)
+
+// apiTimeout keeps a hung database from delaying the API for long.
+const apiTimeout = 2 * time.Second
+
+var (
+	errBlocked = fault.New(fault.Forbidden, "your access has been blocked").WithHint("ask an admin if you think that this is a mistake")
+	// ErrNoAccount refuses the credentials of a former provider's user, whose roles it can no longer withdraw.
+	ErrNoAccount = auth.Unauthenticated("the user has no account at the current identity provider", "sign in again: zae login")
+)
+
+// resolve returns the account of any credential, with its present rights. addon is for the audit log.
+func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) (*auth.User, error) {
+	id := c.Account
+	issued, err := s.issuedCredential(ctx, c.Secret)
+	switch {
+	case err != nil:
+		return nil, err
+	case issued != nil:
+		id = issued.UserID
+	case c.Token != nil:
+		id = c.Token.ID
+	}
+	found, err := s.record(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if found == nil || !found.current {
+		return nil, ErrNoAccount
+	}
+	user := found.user
+	if blocked, err := s.isBlocked(ctx, user.Record); err != nil {
+		return nil, err
+	} else if blocked {
+		return nil, s.refuse(ctx, user, addon, errBlocked)
+	}
+	switch {
+	case issued != nil:
+		err = s.admitIssued(ctx, &user, issued)
+	case c.Token != nil:
+		err = s.admitToken(ctx, &user, c)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &user, nil
+}
+
+func (s *Service) refuse(ctx context.Context, user auth.User, addon string, reason error) error {
+	user.Username = Label(user.Record)
+	s.Audit.Refusal(ctx, &user, addon, reason)
+	return reason
+}
+
+// ForAddon returns what an addon may learn about a credential's user, and names one who opens their first application. The
+// caller applies the access rule.
+func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c auth.Credential) (*auth.User, error) {
+	if err := s.awaitImport(ctx, addon); err != nil {
+		return nil, err
+	}
+	if c.Token != nil {
+		if err := s.RecordToken(ctx, c.Token); err != nil {
+			return nil, err
+		}
+	}
+	user, err := s.resolve(ctx, c, addon.Name)
+	if err == nil && user.Username == "" {
+		if err := s.name(ctx, user.Record, c.Token); err != nil {
+			return nil, err
+		}
+		user, err = s.resolve(ctx, c, addon.Name)
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case user.Username == "":
+		return nil, s.refuse(ctx, *user, addon.Name, namelessError(user.Record.Claims.Username))
+	case c.Token != nil && !c.Token.RolesKnown: // a client that is not given the roles cannot use them either
+		user.Roles, user.Groups, user.RolesKnown = nil, c.Token.Groups, false
+	}
+	return user, nil
+}
+
+func namelessError(wanted string) error {
+	const hint = "ask an admin to assign you a name on the People page"
+	if wanted == "" {
+		return fault.New(fault.Forbidden, "your sign-in provider did not send a user name").WithHint(hint)
+	}
+	return fault.New(fault.Forbidden, "the user name %s belongs to another person", httpx.Sanitize(wanted)).WithHint(hint)
+}
+
+// ForAPI implements Authenticator.Resolve.
+func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.User, err error) {
+	s.awaitStart(ctx)
+	if c.Token == nil {
+		user, err = s.resolve(ctx, c, "")
+	} else {
+		user, err = s.tokenForAPI(context.WithoutCancel(ctx), c)
+	}
+	if user != nil && user.Record != nil {
+		user.Username = cmp.Or(user.Username, user.Record.Claims.Username)
+	}
+	return user, err
+}
+
+// tokenForAPI falls back on the provider's token alone, so that a database outage does not lock admins out.
+func (s *Service) tokenForAPI(ctx context.Context, c auth.Credential) (*auth.User, error) {
+	if c.Untrusted && s.isApplicationClient(c.Token.Client) {
+		return nil, fault.New(fault.Forbidden, "the client %s belongs to an application, so its tokens work only there", httpx.Sanitize(c.Token.Client))
+	}
+	found := s.observe(ctx, c)
+	if found == nil {
+		return s.unlessKnownBlocked(c.Token)
+	}
+	ctx, cancel := context.WithTimeout(ctx, apiTimeout)
+	defer cancel()
+	user, err := s.resolve(ctx, c, "")
+	switch {
+	case err == nil:
+		user.Roles = rolesInAPI(c, user)
+		return user, nil
+	case IsRefusal(err):
+		return nil, err
+	}
+	token := *c.Token
+	token.Roles = rolesInAPI(c, &found.user)
+	return s.unlessKnownBlocked(&token)
+}
+
+func (s *Service) unlessKnownBlocked(token *auth.User) (*auth.User, error) {
+	if blocked := s.lastBlocked.Load(); blocked != nil && blocked.Has(token.Subject) {
+		return nil, errBlocked
+	}
+	return token, nil
+}
+
+// observe records a token that the API has received. It returns the user's account, or nil if none is available.
+func (s *Service) observe(ctx context.Context, c auth.Credential) *record {
+	limited, cancel := context.WithTimeout(ctx, apiTimeout)
+	defer cancel()
+	found, err := s.record(limited, c.Token.ID)
+	if c.Untrusted || err != nil || (found == nil && !s.ServesAddons) {
+		return found
+	}
+	if found != nil {
+		err = s.RecordToken(limited, c.Token)
+	} else if err = s.RecordToken(ctx, c.Token); err == nil { // without the limit, because a new identity may be blocked
+		found, err = s.record(ctx, c.Token.ID)
+	}
+	if err != nil {
+		s.Log.WarnContext(ctx, "cannot update the user's record", "user", c.Token.ID, "error", err)
+	}
+	return found
+}
+
+// IsRefusal distinguishes a credential that is refused from one that cannot be checked.
+func IsRefusal(err error) bool {
+	code := fault.CodeOf(err)
+	return code == fault.Forbidden || code == fault.Unauthenticated
+}
+
+// rolesInAPI returns the roles of a token that its account has not lost since.
+func rolesInAPI(c auth.Credential, user *auth.User) []string {
+	if c.Machine || user.HasPassword { // the bundled provider's tokens already have the present roles
+		return c.Token.Roles
+	}
+	roles := withoutLost(c.Token.Roles, c.Token.Issued, user.Record.Lost)
+	if user.RolesKnown && c.Token.Issued.Before(user.Issued) {
+		return slices.DeleteFunc(roles, func(role string) bool { return !slices.Contains(user.Roles, role) })
+	}
+	return roles
+}

@@ -1,0 +1,159 @@
+package sessions
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/values"
+)
+
+// freshFor is how long after entering their password a user can start a lasting sign-in or change the password.
+const freshFor = 5 * time.Minute
+
+var errNotFresh = fault.New(fault.Forbidden, "this requires a sign-in with your password in the last five minutes").WithHint("sign in again")
+
+// freshUser returns a caller who has just entered their password at the bundled provider.
+func (s *Service) freshUser(c *httpx.Call) (*auth.User, error) {
+	s.People.Cache.Sync(c.Ctx)
+	user, err := s.Auth.Identify(c.Ctx, c.Request)
+	switch {
+	case err != nil:
+		return nil, err
+	case !user.HasPassword:
+		return nil, httpx.Invalid("your password and the length of your sign-in are managed by your identity provider")
+	case s.Now().Sub(time.Unix(user.AuthTime, 0)) > freshFor:
+		return nil, errNotFresh
+	}
+	return user, nil
+}
+
+// StartSignIn serves POST /api/portal/sign-ins. A sign-in gets a secret only once, so a shared addon that later receives
+// the provider's token cannot obtain one.
+func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none apitype.NewSignIn, _ error) {
+	user, err := s.freshUser(c)
+	if err != nil {
+		return none, err
+	}
+	previous, err := s.cookieSignIn(c)
+	if err != nil {
+		return none, err
+	}
+	secret, expires := auth.NewSecret(auth.PrefixSignIn), s.Now().Add(s.People.SignInLifetime)
+	err = s.Store.UpdateUsers(c.WriteCtx, func(ctx context.Context, tx store.UserTx) error {
+		signIn, err := tx.Credential(ctx, user.SignIn)
+		if err != nil {
+			return err
+		}
+		if signIn == nil || signIn.Kind != store.KindSignIn || signIn.Hash != "" {
+			return errNotFresh
+		}
+		signIn.Hash, signIn.Expires = values.SecretHash(secret), expires
+		if err := tx.PutCredential(ctx, *signIn); err != nil || previous == nil {
+			return err
+		}
+		if previous.UserID == user.ID { // the browser keeps its sessions
+			return tx.EndSignIn(ctx, *previous, signIn.ID)
+		}
+		return nil
+	})
+	if err == nil && previous != nil && previous.UserID != user.ID {
+		_, err = s.People.EndSignIn(c.WriteCtx, previous.UserID, previous.ID)
+	}
+	if err != nil {
+		return none, err
+	}
+	s.People.Cache.Sync(c.WriteCtx)
+	s.Audit.UserEvent(c.WriteCtx, store.VerbSignIn, user, "")
+	if in.Cookie {
+		setCookie(c, secret, int(s.People.SignInLifetime.Seconds()))
+		secret = auth.CookieToken(secret)
+	}
+	return apitype.NewSignIn{Token: secret, ExpiresAt: metav1.NewTime(expires)}, nil
+}
+
+// cookieSignIn returns the sign-in that the browser has so far, or nil.
+func (s *Service) cookieSignIn(c *httpx.Call) (*store.Credential, error) {
+	cookies := c.Request.CookiesNamed(auth.SignInCookie)
+	if len(cookies) == 0 {
+		return nil, nil
+	}
+	found, err := s.Store.CredentialByHash(c.Ctx, values.SecretHash(cookies[0].Value))
+	if found == nil || found.Kind != store.KindSignIn {
+		return nil, err
+	}
+	return found, nil
+}
+
+func setCookie(c *httpx.Call, secret string, maxAge int) {
+	cookie := http.Cookie{Name: auth.SignInCookie, Value: secret, Path: "/", MaxAge: maxAge, Secure: true, HttpOnly: true, SameSite: http.SameSiteStrictMode}
+	c.Header.Add("Set-Cookie", cookie.String())
+}
+
+// ListSignIns serves GET /api/portal/sign-ins.
+func (s *Service) ListSignIns(c *httpx.Call, _ httpx.Empty) (out apitype.SignIns, _ error) {
+	user, err := s.Auth.Identify(c.Ctx, c.Request)
+	if err != nil {
+		return out, err
+	}
+	out.SignIns, err = s.People.SignIns(c.Ctx, user.ID)
+	for i, signIn := range out.SignIns {
+		out.SignIns[i].Current = signIn.ID == user.SignIn
+	}
+	return out, err
+}
+
+// EndSignIn serves DELETE /api/portal/sign-ins/{id}.
+func (s *Service) EndSignIn(c *httpx.Call, _ httpx.Empty) (none apitype.SessionsEnded, _ error) {
+	user, err := s.Auth.Identify(c.Ctx, c.Request)
+	if err != nil {
+		return none, err
+	}
+	id := httpx.Sanitize(c.Request.PathValue("id"))
+	if id == apitype.CurrentSignIn {
+		id = user.SignIn
+	}
+	out, err := s.endSignIn(c.WriteCtx, user.ID, id)
+	switch {
+	case err != nil:
+		return none, err
+	case out.SignIns == 0:
+		return none, fault.New(fault.NotFound, "you have no such sign-in")
+	}
+	s.Audit.UserEvent(c.WriteCtx, store.VerbSignOut, user, "")
+	return out, nil
+}
+
+// endSignIn ends nothing if the user has no such sign-in.
+func (s *Service) endSignIn(ctx context.Context, userID, id string) (out apitype.SessionsEnded, _ error) {
+	sessions, err := s.Store.SessionsOf(ctx, userID, s.Now())
+	if err != nil {
+		return out, err
+	}
+	if found, err := s.People.EndSignIn(ctx, userID, id); !found || err != nil {
+		return out, err
+	}
+	out.SignIns = 1
+	for _, session := range sessions {
+		if session.SignIn == id {
+			out.Ended++
+		}
+	}
+	return out, nil
+}
+
+// ChangePassword serves PUT /api/portal/me/password.
+func (s *Service) ChangePassword(c *httpx.Call, in apitype.OwnPasswordRequest) (apitype.Account, error) {
+	user, err := s.freshUser(c)
+	if err != nil {
+		return apitype.Account{}, err
+	}
+	return s.People.ChangePassword(c.WriteCtx, user, in.Password)
+}
