@@ -82,6 +82,8 @@ apps:
   sessionLifetime: ""
   # How long passwords for other clients work after their user's last sign-in. The default is 90d.
   passwordLifetime: ""
+  # How long a sign-in with a password of the bundled provider lasts. The default is 30d.
+  signInLifetime: ""
 
 # Backups of whole addons; see docs/addons/backups.md.
 addonBackups:

@@ -22,7 +22,7 @@ var taskGroups = []commandGroup{
 	{"server", "Addons and services (through the zae server)", []string{"addon", "service", "capability", "user", "audit", "discover"}},
 	{"tenants", "Tenants (through your kubeconfig)", []string{"template", "extension"}},
 	{"installation", "Installing zae (through your kubeconfig)", []string{"install", "uninstall"}},
-	{"access", "Signing in", []string{"login", "logout", "whoami", "context"}},
+	{"access", "Signing in", []string{"login", "logout", "whoami", "token", "context"}},
 	{"diagnosis", "Troubleshooting", []string{"check", "doctor"}},
 }
 

@@ -233,7 +233,10 @@ serves /api/portal/addon-charts/example/resource resource.json
 serves /api/portal/addon-charts/example/values-secrets none.json
 serves /api/portal/services/postgres/main service.json
 responds GET /users none.json
-responds GET /users/dev none.json
+responds GET /tokens none.json
+responds POST /tokens none.json
+responds DELETE /tokens/ci none.json
+responds GET /users/dev user.json
 responds PATCH /users/dev none.json
 responds DELETE /users/dev/sessions none.json
 responds DELETE /users/dev/passwords none.json
@@ -270,7 +273,7 @@ database: {url: "postgres://c4n4ry"}
 -- none.json --
 {"name": "example", "events": [], "secrets": []}
 -- user.json --
-{"id": "5d41402abc4b2a76b971", "name": "new"}
+{"id": "5d41402abc4b2a76b971", "name": "new", "email": "dev@example.org"}
 -- migration.json --
 {"users": 1, "issuers": ["https://old.example.org"]}
 -- catalog.json --

@@ -73,7 +73,7 @@ Addons can declare commands: list them with zae discover, and run one as zae SER
 		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a), audit.New(a), user.New(a),
 		check.New(a), check.NewDoctor(a), discovery.NewDiscover(a), discovery.NewRequire(a),
 		install.NewInstall(a), install.NewUninstall(a), config.NewContext(a), newVersion(a),
-		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a),
+		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a), auth.NewToken(a),
 		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
 	)
 	root.AddCommand(topics()...)

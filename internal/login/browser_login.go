@@ -33,6 +33,8 @@ type BrowserOptions struct {
 	RedirectURI string
 	// Consent sends prompt=consent, without which a conforming issuer ignores offline_access (OpenID Connect Core §11).
 	Consent bool
+	// Login sends prompt=login, unless Consent is set.
+	Login bool
 }
 
 // SupportsBrowser reports whether the issuer supports the authorization code flow.
@@ -65,6 +67,8 @@ func (p *Provider) BrowserLogin(ctx context.Context, b BrowserOptions) (*oauth2.
 	options := []oauth2.AuthCodeOption{oauth2.S256ChallengeOption(verifier)}
 	if b.Consent {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "consent"))
+	} else if b.Login {
+		options = append(options, oauth2.SetAuthURLParam("prompt", "login"))
 	}
 	probe := config.AuthCodeURL(rand.Text(), oauth2.S256ChallengeOption(oauth2.GenerateVerifier()))
 	if err := p.checkRedirectURI(ctx, probe, config.RedirectURL); err != nil {

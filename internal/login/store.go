@@ -15,6 +15,7 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/atomicfile"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -39,6 +40,9 @@ type Session struct {
 	SignedIn     time.Time `json:"signedIn"`
 }
 
+// IssuedByServer reports whether the token is a sign-in of the zae server itself, which cannot be refreshed.
+func (s Session) IssuedByServer() bool { return s.Issuer == s.Instance+apitype.PathSignIns }
+
 func (s Session) sameKey(o Session) bool { return s.Instance == o.Instance && s.Issuer == o.Issuer }
 
 // sameSignIn reports whether both sessions come from the same sign-in, ignoring refreshes.
@@ -50,10 +54,11 @@ func (s Session) sameSignIn(o Session) bool { return s.sameKey(o) && s.SignedIn.
 // Two file locks coordinate processes. The refresh lock is held during a request to the issuer. The write lock is held
 // briefly for each read-modify-write of the file. To hold both, take the refresh lock first.
 type Store struct {
-	dir      string
-	keyring  *timedKeyring // may be nil
-	fileOnly bool
-	unsaved  *sync.Map // instance -> refreshed Session that could not be saved
+	dir          string
+	keyring      *timedKeyring // may be nil
+	fileOnly     bool
+	providerOnly bool
+	unsaved      *sync.Map // instance -> refreshed Session that could not be saved
 	// refreshWait is how long a logout waits for an in-flight refresh.
 	refreshWait time.Duration
 }
@@ -88,6 +93,13 @@ func (s *Store) WithKeyring(k Keyring, wait time.Duration) *Store {
 func (s *Store) FileOnly() *Store {
 	only := *s
 	only.fileOnly = true
+	return &only
+}
+
+// ProviderOnly returns a copy of the store whose Get skips the sessions that the server has issued.
+func (s *Store) ProviderOnly() *Store {
+	only := *s
+	only.providerOnly = true
 	return &only
 }
 
@@ -133,6 +145,9 @@ type document struct {
 func (s *Store) Get(instance string) (newest Session, found bool, _ error) {
 	doc, err := s.read()
 	for _, sess := range doc.Sessions {
+		if s.providerOnly && sess.IssuedByServer() {
+			continue
+		}
 		if sess.Instance == instance && (!found || sess.SignedIn.After(newest.SignedIn)) {
 			newest, found = sess, true
 		}

@@ -101,6 +101,9 @@ subjects:
 {{- with .Values.apps.sessionLifetime }}
 {{- $args = append $args (print "--session-lifetime=" (include "zae.duration" .)) }}
 {{- end }}
+{{- with .Values.apps.signInLifetime }}
+{{- $args = append $args (print "--sign-in-lifetime=" (include "zae.duration" .)) }}
+{{- end }}
 {{- with .Values.apps.passwordLifetime }}
 {{- $args = append $args (print "--password-lifetime=" (include "zae.duration" .)) }}
 {{- end }}

@@ -1,4 +1,4 @@
-// Package auth implements zae login, logout and whoami.
+// Package auth implements zae login, logout, whoami and token.
 package auth
 
 import (
@@ -33,6 +33,8 @@ type loginOptions struct {
 	redirectURI string
 	scopes      []string
 	output      cmdutil.Format
+	// forceLogin is set for the second attempt of signInAndTest.
+	forceLogin bool
 }
 
 // loginResult is the -o output of zae login. Field names match zae whoami.
@@ -61,7 +63,8 @@ The new token is tested with the server. If the server refuses it, nothing is st
 names the setting to change.
 
 The session is stored in the system keyring, falling back to a file that only you can read, and is
-renewed automatically. The server is saved as a context; the first one becomes the current context.
+renewed automatically. With a password of the bundled provider, it lasts 30 days by default. The
+server is saved as a context; the first one becomes the current context.
 
 You do not need to sign in if ZAE_TOKEN is set.`,
 		Example: `  zae login --url https://media.example.org
@@ -115,15 +118,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	if err != nil {
 		return err
 	}
-	signIn := signIn
-	if o.tokenStdin {
-		signIn = signInWithToken
-	}
-	sess, err := signIn(ctx, a, b, i, o)
-	if err != nil {
-		return err
-	}
-	tested, err := testToken(ctx, a, i, sess)
+	sess, tested, err := signInAndTest(ctx, a, b, i, o)
 	if err != nil {
 		return err
 	}
@@ -135,6 +130,14 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 		return err
 	}
 	doc, user := newLoginResult(i, sess.Session, location), ""
+	if tested.me.HasPassword && !o.tokenStdin {
+		if lasting := startLasting(ctx, a, i, sess.Session); lasting != nil {
+			if _, err := b.Store.Save(ctx, *lasting); err != nil {
+				return err
+			}
+			doc.Expires, doc.Renewed = &lasting.Expiry, false
+		}
+	}
 	if doc.User = cmp.Or(tested.me.Username, doc.User, tested.me.Subject); doc.User != "" {
 		user = " as " + doc.User
 	}
@@ -259,7 +262,7 @@ func authorize(ctx context.Context, a *cmdutil.App, p *login.Provider, where str
 			WithHint("set BROWSER, use a machine with a browser, or pass a token: zae login --token-stdin")
 	case browser != nil:
 		a.Err.Printf("signing in to %s with a browser: %s\n", where, why)
-		token, err := browserFlow(ctx, a, p, browser, o.redirectURI)
+		token, err := browserFlow(ctx, a, p, browser, o)
 		if !errors.Is(err, login.ErrNoBrowser) || !p.SupportsDevice() {
 			return token, err
 		}
@@ -270,9 +273,9 @@ func authorize(ctx context.Context, a *cmdutil.App, p *login.Provider, where str
 	return deviceFlow(ctx, a, p)
 }
 
-func browserFlow(ctx context.Context, a *cmdutil.App, p *login.Provider, browser cmdutil.Opener, redirectURI string) (*oauth2.Token, error) {
+func browserFlow(ctx context.Context, a *cmdutil.App, p *login.Provider, browser cmdutil.Opener, o loginOptions) (*oauth2.Token, error) {
 	options := login.BrowserOptions{
-		Timeout: a.Timing.Browser, RedirectURI: redirectURI,
+		Timeout: a.Timing.Browser, RedirectURI: o.redirectURI, Login: o.forceLogin,
 		Open: func(address string) <-chan error {
 			a.Err.Printf("\n  if no browser opens, visit this URL on this machine:\n  %s\n\n", address)
 			if p.SupportsDevice() {

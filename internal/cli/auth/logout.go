@@ -115,6 +115,10 @@ func signOut(ctx context.Context, a *cmdutil.App, b login.TokenSource, instance 
 		a.Err.Printf("not signed in to %s\n", instance)
 		return doc, nil
 	}
+	if i := slices.IndexFunc(removed, login.Session.IssuedByServer); i >= 0 { // the server also revokes the session that started it
+		started := removed[i].SignedIn.Add(-lastingOffset)
+		removed = slices.DeleteFunc(removed, func(s login.Session) bool { return s.SignedIn.Equal(started) })
+	}
 	for _, s := range removed {
 		doc.revokeErr = cmp.Or(doc.revokeErr, revoke(ctx, a, b, s))
 	}
@@ -130,6 +134,16 @@ func revoke(ctx context.Context, a *cmdutil.App, b login.TokenSource, s login.Se
 	}
 	ctx, cancel := context.WithTimeout(ctx, revokeTimeout)
 	defer cancel()
+	if s.IssuedByServer() {
+		err := endAtServer(ctx, a, s)
+		if err != nil {
+			a.Err.Printf("note: session deleted locally but not ended at the server: %s\n", err)
+		}
+		return err
+	}
+	if _, recorded := authTime(s); recorded && s.RefreshToken != "" {
+		_ = endAtServer(ctx, a, s) // the issuer's revocation is what counts, and not every server lists sign-ins
+	}
 	p, err := login.Discover(ctx, b.HTTP, s.Issuer, s.ClientID)
 	if err == nil && !p.SupportsRevocation() {
 		a.Err.Printf("note: session deleted locally; issuer %s does not support revocation, so it remains valid until it expires\n", s.Issuer)

@@ -123,7 +123,7 @@ func findToken(ctx context.Context, a *cmdutil.App, i client.Instance, who *iden
 	token, err := cmdutil.SessionToken(ctx, b, i)
 	// Read the store afterwards: renewal may have deleted or moved the session.
 	if sess, ok, ferr := b.Store.Get(i.String()); ferr == nil && ok {
-		who.Source, who.Renewed = "keyring", true
+		who.Source, who.Renewed = "keyring", !sess.IssuedByServer()
 		if location := b.Store.Location(sess); location.File != "" {
 			who.Source, who.File, who.Renewed = "file", location.File, sess.RefreshToken != ""
 		}

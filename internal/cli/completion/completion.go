@@ -91,6 +91,8 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 		at = withTimeout(a, completeKinds)
 	case first == "KIND/NAME":
 		at = withTimeout(a, completeServices)
+	case first == "NAME|ID":
+		at = withTimeout(a, completeTokens)
 	case first == "USER":
 		at = withTimeout(a, completeUsers)
 	case first == "ID":

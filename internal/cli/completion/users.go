@@ -20,3 +20,10 @@ func completeUsers(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []st
 	}
 	return list
 }
+
+func completeTokens(ctx context.Context, a *cmdutil.App, _ *cobra.Command, _ []string, _ string) (list []cobra.Completion) {
+	for _, token := range fetch(ctx, a, (*client.Client).Tokens).Tokens {
+		list = appendCandidate(list, token.Name, token.Owner)
+	}
+	return list
+}

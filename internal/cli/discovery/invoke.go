@@ -61,7 +61,15 @@ func invoke(ctx context.Context, a *cmdutil.App, s *Service, command *appmanifes
 	} else if err != nil {
 		return err
 	}
-	res, err := c.WithTimeout(cmp.Or(a.Timing.Request, invokeTimeout)).Do(ctx, r.method, r.path, r.query, r.body)
+	send := func(c *client.Client) (*client.RawResponse, error) {
+		return c.WithTimeout(cmp.Or(a.Timing.Request, invokeTimeout)).Do(ctx, r.method, r.path, r.query, r.body)
+	}
+	res, err := send(c)
+	if err == nil && res.Status == http.StatusForbidden {
+		if provider := providerClient(ctx, a, i); provider != nil {
+			res, err = send(provider)
+		}
+	}
 	if err != nil {
 		return err
 	}

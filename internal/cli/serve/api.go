@@ -143,6 +143,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	registerApps(flags, &o.Apps)
 	flags.DurationVar(&o.PasswordLifetime, "password-lifetime", 90*24*time.Hour,
 		"`DURATION` after a user's last sign-in for which their passwords work")
+	flags.DurationVar(&o.SignInLifetime, "sign-in-lifetime", 30*24*time.Hour, "`DURATION` of a sign-in with a password of the bundled provider")
 	flags.StringVar(&o.Dex, "dex", "", "serve the issuer's host from the bundled provider at this `URL`, and manage its users")
 	flags.DurationVar(&o.SessionLifetime, "session-lifetime", 8*time.Hour, "`DURATION` of a sign-in to an isolated addon")
 	flags.Func("trusted-proxy", "pass on the X-Forwarded-For header of requests from `CIDR` (repeatable)", func(cidr string) error {

@@ -12,17 +12,17 @@ import (
 func newSignOut(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "sign-out USER",
-		Short: "end a person's sessions",
-		Long: `End a person's sessions on all applications, in every browser. A browser that is still signed in at
-the identity provider can start a new one; to prevent that, use zae user block. Their passwords for
-other clients keep working until you run zae user revoke.`,
+		Short: "end a person's sign-ins and sessions",
+		Long: `End a person's sign-ins in every browser and CLI, and their sessions on all applications, within
+six seconds. The command lists what remains, such as passwords for other clients. The person can
+sign in again; to prevent that, use zae user block.`,
 		Example: "  zae user sign-out dev\n  zae user sign-out dev --session 4a6b31517a30",
 		Args:    cmdutil.ExactArgs("USER"),
 	}
 	var output cmdutil.Format
 	output.Register(cmd.Flags())
 	cmdutil.AcceptYes(cmd)
-	session := cmd.Flags().String("session", "", "end only the session with this `ID`, as zae user show lists it")
+	session := cmd.Flags().String("session", "", "end only the sign-in or session with this `ID`, as zae user show lists it")
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
 		c, err := a.Connect(ctx)
 		if err != nil {
@@ -35,7 +35,12 @@ other clients keep working until you run zae user revoke.`,
 		if err != nil {
 			return err
 		}
-		return a.Print(output, got.Doc, args, func() { a.Out.Printf("sessions ended: %d\n", got.Doc.Ended) })
+		return a.Print(output, got.Doc, args, func() {
+			a.Out.Printf("sessions ended: %d\nsign-ins ended: %d\n", got.Doc.Ended, got.Doc.SignIns)
+			for _, access := range got.Doc.Remaining {
+				a.Err.Printf("not ended: %s\n", access)
+			}
+		})
 	})
 	return cmd
 }
@@ -44,7 +49,7 @@ func newBlock(a *cmdutil.App) *cobra.Command {
 	return setBlocked(a, true, &cobra.Command{
 		Use:   "block USER",
 		Short: "refuse a person everywhere",
-		Long: `End a person's sessions, revoke their passwords, and refuse their sign-ins and tokens on all
+		Long: `End a person's sessions, revoke their passwords and API tokens, and refuse their sign-ins on all
 applications and on zae's API, within six seconds. Keys that an application issued itself still
 work on its public paths.`,
 		Example: "  zae user block dev",
@@ -75,7 +80,15 @@ func setBlocked(a *cmdutil.App, blocked bool, cmd *cobra.Command) *cobra.Command
 		if err != nil {
 			return err
 		}
+		if blocked {
+			printSurvivors(a)
+		}
 		return a.Print(output, got.Doc, []string{got.Doc.ID}, func() { a.Out.Printf("%s is %sed\n", fullLabel(got.Doc), cmd.Name()) })
 	})
 	return cmd
+}
+
+// printSurvivors names the access that zae cannot end.
+func printSurvivors(a *cmdutil.App) {
+	a.Err.Printf("not ended: keys and sessions that applications issued themselves, on their public paths\n")
 }

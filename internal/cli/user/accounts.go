@@ -2,6 +2,7 @@ package user
 
 import (
 	"context"
+	"crypto/rand"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -21,6 +22,7 @@ type accountOptions struct {
 	confirmation
 	change    apitype.AccountChange
 	direct    bool
+	link      bool
 	kube      cmdutil.KubeFlags
 	namespace string
 }
@@ -31,8 +33,8 @@ func newAccountCommands(a *cmdutil.App) []*cobra.Command {
 		Use:     "add EMAIL",
 		Aliases: []string{"create"},
 		Short:   "add a user to the bundled provider",
-		Long:    "Add a user to the bundled provider, and print their generated password once.",
-		Example: "  zae user add dev@example.org\n  zae user add ops@example.org --role zaentrum-admin",
+		Long:    "Add a user to the bundled provider, and print their generated password once. With --link, print a\nlink with which they choose one.",
+		Example: "  zae user add dev@example.org --link\n  zae user add ops@example.org --role zaentrum-admin",
 		Args:    cmdutil.ExactArgs("EMAIL"),
 	}
 	add.Flags().StringVar(&o.change.Name, "name", "", "`NAME` that applications see (default: the part before the @)")
@@ -69,6 +71,9 @@ get the new roles at once.`,
 			o.output.Register(flags, "json", "yaml", "table") // -o name would lose the password
 			cmdutil.AcceptYes(cmd)
 		}
+		if dex.SetsPassword(cmd.Name()) {
+			flags.BoolVar(&o.link, "link", false, "print a single-use link with which the user chooses a password, valid for 7 days")
+		}
 		o.kube.Register(flags)
 		flags.BoolVar(&o.direct, "direct", false, "use your kubeconfig instead of the zae server")
 		flags.StringVarP(&o.namespace, "namespace", "n", "zaentrum", "`NAMESPACE` of zae, for --direct")
@@ -96,8 +101,13 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 	var result struct {
 		apitype.Account
 		Password string `json:"password,omitempty"`
+		Link     string `json:"link,omitempty"`
 	}
-	if dex.SetsPassword(o.change.Action) {
+	if o.link {
+		if result.Link, err = o.newLink(a); err != nil {
+			return err
+		}
+	} else if dex.SetsPassword(o.change.Action) {
 		result.Password, o.change.PasswordHash = dex.NewPassword()
 	}
 	apply := o.applyThroughServer
@@ -110,13 +120,32 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 	return a.Print(o.output, result, []string{result.Email}, func() {
 		if result.Removed {
 			a.Out.Printf("%s is removed\n", result.Email)
+			printSurvivors(a)
 			return
 		}
 		a.Out.Printf("name:     %s\nroles:    %s\n", result.Name, ui.OrDash(strings.Join(result.Roles, ", ")))
+		if result.Link != "" {
+			a.Out.Printf("email:    %s\nlink:     %s\n", result.Email, result.Link)
+			a.Err.Printf("Send the link privately; it is not shown again. It works once, within 7 days.\n")
+		}
 		if result.Password != "" {
 			PrintCredentials(a, result.Email, result.Password)
 		}
 	})
+}
+
+// newLink adds a link to the change. Its secret is in the fragment, which reaches no access log.
+func (o *accountOptions) newLink(a *cmdutil.App) (string, error) {
+	if o.direct { // the kubeconfig may belong to another server
+		return "", fault.New(fault.Usage, "--link needs the zae server, so it cannot be used with --direct or a kubeconfig")
+	}
+	server, err := a.Instance()
+	if err != nil {
+		return "", err
+	}
+	secret := rand.Text()
+	o.change.LinkHash = dex.LinkHash(secret)
+	return server.String() + apitype.PathLinkPage + "#" + secret, nil
 }
 
 // PrintCredentials shows a new password.

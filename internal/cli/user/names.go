@@ -48,9 +48,9 @@ func newSetName(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "set-name USER NAME",
 		Short: "choose the name that applications see",
-		Long: `Choose the name that applications see for a person, and end their sessions. Applications find
-accounts by this name, so it decides which accounts the person gets. Their previous name stays
-reserved.`,
+		Long: `Choose the name that applications see for a person, and end their sessions. They keep their accounts
+in applications that use OpenID Connect or the subject. An application that finds its users by name
+opens another account. The previous name stays reserved.`,
 		Example: "  zae user set-name dev.ops@example.org dev.ops\n  zae user set-name 5d41402abc4b2a76b971 dev --take",
 		Args:    cmdutil.ExactArgs("USER", "NAME"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return o.run(ctx, a, args[0], args[1]) }),
@@ -69,7 +69,11 @@ func (o *nameOptions) run(ctx context.Context, a *cmdutil.App, ref, name string)
 	if err != nil {
 		return err
 	}
-	a.Err.Printf("%s will get the accounts named %s in all applications\n", fullLabel(user.Doc), name)
+	if o.take {
+		a.Err.Printf("%s will get the accounts named %s in all applications\n", fullLabel(user.Doc), name)
+	} else {
+		a.Err.Printf("%s will be named %s; an application that finds its users by name will open another account\n", fullLabel(user.Doc), name)
+	}
 	if err := o.ask(ctx, a); err != nil {
 		return err
 	}
@@ -92,9 +96,10 @@ func newMigrate(a *cmdutil.App) *cobra.Command {
 	var o migrateOptions
 	cmd := &cobra.Command{
 		Use:   "migrate",
-		Short: "pass all names on after a change of provider",
-		Long: `After a change of the identity provider or its URL, let each person inherit the name and the block
-of the matching user of the former provider, when they first open an application.
+		Short: "keep all accounts after a change of provider",
+		Long: `After a change of the identity provider or its URL, let each person continue the account of the
+matching user of the former provider, with its name, subjects and block. A new address of the
+bundled provider needs no migration.
 
 Match by subject if the provider only moved. Match by name only if every user name belongs to the
 same person at both providers.`,
@@ -132,6 +137,6 @@ func (o *migrateOptions) run(ctx context.Context, a *cmdutil.App) error {
 		return err
 	}
 	return a.Print(o.output, done.Doc, done.Doc.Issuers, func() {
-		a.Out.Printf("each person inherits their name when they first open an application\n")
+		a.Out.Printf("each person continues their account from their first request\n")
 	})
 }

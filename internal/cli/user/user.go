@@ -28,7 +28,7 @@ passwords; those commands can use your kubeconfig instead.
 USER is a name, an email address, a subject, or the ID that zae user list shows.`,
 		Example: "  zae user list\n  zae user block dev",
 	})
-	cmd.AddCommand(newList(a), newShow(a), newSignOut(a), newRevoke(a), newBlock(a), newUnblock(a), newSetName(a), newMigrate(a))
+	cmd.AddCommand(newList(a), newShow(a), newSignOut(a), newRevoke(a), newBlock(a), newUnblock(a), newSetName(a), newTakeEmail(a), newMigrate(a))
 	cmd.AddCommand(newAccountCommands(a)...)
 	return cmd
 }
@@ -99,6 +99,12 @@ func printList(a *cmdutil.App, users []apitype.User) {
 		statuses[u.Status] = true
 	}
 	t.Print(a.Out)
+	for _, u := range users {
+		warnOfEmail(a, u)
+	}
+	if statuses[apitype.UserNeedsPassword] {
+		a.Err.Printf("a user who needs a password has to open their link; for a new one, run zae user reset-password USER --link\n")
+	}
 	if statuses[apitype.UserNeedsName] {
 		a.Err.Printf("a user who needs a name cannot open applications; run zae user set-name ID NAME\n")
 		if statuses[apitype.UserFormerProvider] {
@@ -107,13 +113,19 @@ func printList(a *cmdutil.App, users []apitype.User) {
 	}
 }
 
+func warnOfEmail(a *cmdutil.App, u apitype.User) {
+	if u.EmailWithheld {
+		a.Err.Printf("warning: applications do not receive the address of %s, because another account had it first; see zae user take-email\n", fullLabel(u))
+	}
+}
+
 func newShow(a *cmdutil.App) *cobra.Command {
 	var output cmdutil.Format
 	cmd := &cobra.Command{
 		Use:     "show USER",
 		Aliases: []string{"status", "get", "describe", "sessions"},
-		Short:   "show a person's roles, sessions and passwords",
-		Long:    "Show what the identity provider last stated about a person, and list their sessions and passwords.",
+		Short:   "show a person's roles, sign-ins and passwords",
+		Long:    "Show what the identity provider last stated about a person, and list their sign-ins, sessions\nand passwords.",
 		Example: "  zae user show dev",
 		Args:    cmdutil.ExactArgs("USER"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
@@ -129,7 +141,7 @@ func newShow(a *cmdutil.App) *cobra.Command {
 }
 
 func printUser(a *cmdutil.App, u apitype.User) {
-	var facts, passwords, sessions ui.Table
+	var facts, signIns, passwords, sessions ui.Table
 	for _, field := range [][2]string{
 		{"name", u.Name}, {"status", u.Status}, {"id", u.ID}, {"provider", u.Issuer}, {"subject", u.Subject}, {"name at provider", u.ProviderName},
 		{"full name", u.FullName}, {"email", u.Email}, {"roles", strings.Join(u.Roles, ", ")}, {"verified", a.Since(u.VerifiedAt)},
@@ -138,6 +150,15 @@ func printUser(a *cmdutil.App, u apitype.User) {
 	}
 	facts.Print(a.Out)
 	a.Out.Printf("\n")
+	warnOfEmail(a, u)
+	if len(u.SignIns) > 0 {
+		signIns.Header("SIGN-IN", "DEVICE", "STARTED", "USED")
+		for _, s := range u.SignIns {
+			signIns.Row(s.ID, s.Device, a.Since(&s.StartedAt), a.Since(&s.UsedAt))
+		}
+		signIns.Print(a.Out)
+		a.Out.Printf("\n")
+	}
 	if len(u.Passwords) > 0 {
 		passwords.Header("PASSWORD ID", "ADDON", "NAME", "CREATED", "USED")
 		for _, p := range u.Passwords {

@@ -1,0 +1,35 @@
+package client
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"zaentrum.io/zae/internal/apitype"
+)
+
+// Tokens lists the API tokens of all admins.
+func (c *Client) Tokens(ctx context.Context) (*Response[apitype.Tokens], error) {
+	return call[apitype.Tokens](ctx, c, request{method: http.MethodGet, path: apitype.PathTokens})
+}
+
+// CreateToken creates an API token, and returns it with its secret.
+func (c *Client) CreateToken(ctx context.Context, body apitype.TokenRequest) (*Response[apitype.Token], error) {
+	return call[apitype.Token](ctx, c, request{method: http.MethodPost, path: apitype.PathTokens, body: body})
+}
+
+// RevokeToken revokes an API token by name or ID.
+func (c *Client) RevokeToken(ctx context.Context, ref string) (*Response[apitype.Token], error) {
+	return call[apitype.Token](ctx, c, request{method: http.MethodDelete, path: apitype.PathTokens + "/" + url.PathEscape(ref)})
+}
+
+// StartSignIn exchanges the client's new token of the bundled provider for one that lasts.
+func (c *Client) StartSignIn(ctx context.Context) (*Response[apitype.NewSignIn], error) {
+	return call[apitype.NewSignIn](ctx, c, request{method: http.MethodPost, path: apitype.PathSignIns, body: apitype.SignInRequest{}})
+}
+
+// EndSignIn ends the sign-in of the client's token.
+func (c *Client) EndSignIn(ctx context.Context) error {
+	_, err := call[apitype.SessionsEnded](ctx, c, request{method: http.MethodDelete, path: apitype.PathSignIns + "/" + apitype.CurrentSignIn})
+	return err
+}
