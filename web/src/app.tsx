@@ -45,6 +45,8 @@ const CreateServicePage = lazyPage(() => import('./pages/services/create'))
 const EditServicePage = lazyPage(() => import('./pages/services/edit'))
 const TemplatesPage = lazyPage(() => import('./pages/templates'))
 const PeoplePage = lazyPage(() => import('./pages/people'))
+const TokensPage = lazyPage(() => import('./pages/tokens'))
+const ChoosePasswordPage = lazyPage(() => import('./auth/choose-password'))
 const AuditPage = lazyPage(() => import('./pages/audit'))
 const BackupsPage = lazyPage(() => import('./pages/backups/list'))
 const KeptPage = lazyPage(() => import('./pages/kept'))
@@ -57,7 +59,7 @@ export function App() {
   const { doc: config, error, reload } = useFetch(readConfig)
   return (
     <Announcer>
-      <RouterProvider>{config ? <AuthGate config={config} /> : error ? <ConfigError error={error} onRetry={reload} /> : <Waiting />}</RouterProvider>
+      <RouterProvider>{config ? <Entry config={config} /> : error ? <ConfigError error={error} onRetry={reload} /> : <Waiting />}</RouterProvider>
     </Announcer>
   )
 }
@@ -76,6 +78,18 @@ async function readConfig(): Promise<PageConfig> {
   return config
 }
 
+/** An invited person cannot sign in yet. */
+function Entry({ config }: { config: PageConfig }) {
+  if (useRouter().route.page !== 'welcome') return <AuthGate config={config} />
+  return (
+    <ErrorBoundary>
+      <Suspense>
+        <ChoosePasswordPage />
+      </Suspense>
+    </ErrorBoundary>
+  )
+}
+
 function AuthGate({ config }: { config: PageConfig }) {
   const session = useMemo(() => new Session(config), [config])
   const signIn = useSyncExternalStore(session.subscribe, session.getSnapshot)
@@ -84,6 +98,8 @@ function AuthGate({ config }: { config: PageConfig }) {
   const announce = useAnnounce()
 
   useEvent(window, signedInAgain, () => announce('Signed in again'))
+  useEvent(window, 'storage', session.onStorage)
+  useEvent(document, 'click', session.onClick)
 
   useEffect(() => {
     if (started.current === session) return // StrictMode mounts twice, but a code can be redeemed only once
@@ -142,7 +158,7 @@ function AuthGate({ config }: { config: PageConfig }) {
 }
 
 interface AuthenticatedProps {
-  session: Pick<Session, keyof TokenSource | 'signOut' | 'signInAsOther'>
+  session: TokenSource & Pick<Session, 'signOut' | 'signInAsOther'>
   userName: string
   appOrigins?: string | undefined
   fallback?: string | undefined
@@ -176,6 +192,12 @@ export function AuthenticatedApp({ session, userName, appOrigins, fallback }: Au
           userName={userName}
           onSwitchUser={() => switchUser(currentAddress())}
         />
+      ) : route.page === 'password' ? (
+        <ErrorBoundary>
+          <Suspense>
+            <ChoosePasswordPage api={api} />
+          </Suspense>
+        </ErrorBoundary>
       ) : route.page === 'home' ? (
         <ErrorBoundary>
           <Suspense>
@@ -283,6 +305,8 @@ function Page({ availability }: { availability: Availability | undefined }) {
       return <EditServicePage kind={route.kind} name={route.name} />
     case 'people':
       return <PeoplePage />
+    case 'tokens':
+      return <TokensPage />
     case 'audit':
       return <AuditPage />
     case 'backups':

@@ -26,12 +26,28 @@ export type Route =
   | { page: 'catalog'; source: string; name: string }
   | { page: 'template'; name: string }
   | { page: 'rules' }
+  | { page: 'tokens' | 'password' | 'welcome' }
   | { page: 'rule'; id: string }
   | { page: 'signed-in' }
   | { page: 'signed-out' }
   | { page: 'not-found' }
 
-const topLevel = ['home', 'add', 'services', 'create-service', 'templates', 'people', 'audit', 'kept', 'addon-backups', 'signed-in', 'signed-out'] as const
+const topLevel = [
+  'home',
+  'add',
+  'services',
+  'create-service',
+  'templates',
+  'people',
+  'tokens',
+  'password',
+  'welcome',
+  'audit',
+  'kept',
+  'addon-backups',
+  'signed-in',
+  'signed-out',
+] as const
 const parts = new Set(['plan', 'upgrade', 'values', 'remove', 'setup', 'backups'])
 
 /** The path, query and fragment of the current page. */

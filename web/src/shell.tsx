@@ -89,7 +89,16 @@ export function Layout({
   )
 }
 
-const tabs = { home: 'Home', list: 'Addons', services: 'Services', templates: 'Templates', people: 'People', audit: 'Audit', rules: 'Rules' } as const
+const tabs = {
+  home: 'Home',
+  list: 'Addons',
+  services: 'Services',
+  templates: 'Templates',
+  people: 'People',
+  tokens: 'Tokens',
+  audit: 'Audit',
+  rules: 'Rules',
+} as const
 
 type Tab = keyof typeof tabs
 
@@ -102,6 +111,7 @@ const tabOf: Partial<Record<Route['page'], Tab>> = {
   templates: 'templates',
   template: 'templates',
   people: 'people',
+  tokens: 'tokens',
   audit: 'audit',
   rules: 'rules',
   rule: 'rules',
@@ -120,7 +130,7 @@ function Tabs() {
   const services = useFeature(api.services)
   const templates = useFeature(useCallback((signal: AbortSignal) => api.templateInstances({ limit: '1' }, signal), [api]))
   const current = tabOf[useRouter().route.page] ?? 'list'
-  const optional: Partial<Record<Tab, boolean>> = { services, templates, people: isAdmin && Boolean(appsDomain) }
+  const optional: Partial<Record<Tab, boolean>> = { services, templates, people: isAdmin && Boolean(appsDomain), tokens: isAdmin }
   const shown = (Object.keys(tabs) as Tab[]).filter((tab) => tab === current || optional[tab] !== false)
   return (
     <nav aria-label="settings" className="tabs">

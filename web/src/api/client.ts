@@ -1,6 +1,8 @@
 import { parse, stringify } from './json'
 import { ApiError, asApiError, errorFromResponse, unreachable } from './problem'
 import type {
+  Account,
+  AccountChange,
   AddonChart,
   Addons,
   AddressAnswer,
@@ -40,10 +42,15 @@ import type {
   ServiceList,
   SessionLink,
   SessionRequest,
+  SessionsEnded,
   Setup,
+  SignIns,
   TemplateInstance,
   TemplateInstances,
   Tiles,
+  Token,
+  TokenRequest,
+  Tokens,
   Updates,
   User,
   Users,
@@ -61,6 +68,8 @@ export interface TokenSource {
   renew: (refused?: string) => Promise<string | undefined>
   /** Called when the server accepts no available token. */
   ended: () => void
+  /** The provider's token, if `token` is not one. Shared addons accept no other. */
+  providerToken?: () => Promise<string | undefined>
 }
 
 export interface Options {
@@ -89,6 +98,8 @@ interface ApiRequest {
   signal?: AbortSignal | undefined
   /** Disables buffering and the request timeout. */
   stream?: boolean
+  /** The server may forward the token to a shared addon. */
+  forwarded?: boolean
 }
 
 const root = '/api/portal'
@@ -142,7 +153,8 @@ export class Api {
   removal = (name: string, signal?: AbortSignal) => this.read<Removal>(`${charts(name)}/removal`, signal)
   /** Returns the patch that restores a revision, by default the previous healthy one. It changes nothing. */
   rollback = (name: string, revision?: number) => this.read<Rollback>(`${charts(name)}/rollback${revision ? `?revision=${revision}` : ''}`)
-  setup = (name: string, signal?: AbortSignal) => this.read<Setup>(`${registered(name)}/setup`, signal)
+  setup = async (name: string, signal?: AbortSignal) =>
+    readJson<Setup>(await this.send({ method: 'GET', path: `${registered(name)}/setup`, signal, forwarded: true }))
   services = (signal?: AbortSignal) => this.read<ServiceList>(`${root}/services`, signal)
   service = (kind: string, name: string, signal?: AbortSignal) => this.read<Service>(servicePath(kind, name), signal)
   backups = (query: Record<string, string>, signal?: AbortSignal) => this.read<BackupList>(withQuery(`${root}/backups`, query), signal)
@@ -166,9 +178,9 @@ export class Api {
     return readJson<SessionLink>(await this.send({ method: 'POST', path: `${root}/sessions`, body, signal }))
   }
 
-  /** Ends the user's sessions on the hosts of all isolated addons. */
-  async endSessions(): Promise<void> {
-    await this.send({ method: 'DELETE', path: `${root}/sessions` })
+  /** Ends this browser's sign-in, and its sessions on the hosts of isolated addons. */
+  async endSessions(browser: string): Promise<void> {
+    await this.send({ method: 'DELETE', path: withQuery(`${root}/sessions`, { browser }) })
   }
 
   /** Ends the sessions that other users left in this browser. */
@@ -181,8 +193,17 @@ export class Api {
 
   users = (query: Record<string, string>, signal?: AbortSignal) => this.read<Users>(withQuery(`${root}/users`, query), signal)
   patchUser = (id: string, body: PatchUserRequest) => this.write<User>({ method: 'PATCH', path: `${root}/users/${id}`, body })
-  endUserSessions = (id: string, session?: string) =>
-    this.send({ method: 'DELETE', path: withQuery(`${root}/users/${id}/sessions`, session ? { session } : {}) })
+  endUserSessions = async (id: string, session?: string) =>
+    readJson<SessionsEnded>(await this.send({ method: 'DELETE', path: withQuery(`${root}/users/${id}/sessions`, session ? { session } : {}) }))
+  changeAccount = (body: AccountChange) => this.write<Account>({ method: 'POST', path: `${root}/account-changes`, body })
+
+  signIns = (signal?: AbortSignal) => this.read<SignIns>(`${root}/sign-ins`, signal)
+  endSignIn = (id: string) => this.send({ method: 'DELETE', path: `${root}/sign-ins/${id}` })
+  changePassword = async (password: string) => readJson<Account>(await this.send({ method: 'PUT', path: `${root}/me/password`, body: { password } }))
+
+  tokens = (signal?: AbortSignal) => this.read<Tokens>(`${root}/tokens`, signal)
+  createToken = async (body: TokenRequest) => readJson<Token>(await this.send({ method: 'POST', path: `${root}/tokens`, body }))
+  revokeToken = (id: string) => this.send({ method: 'DELETE', path: `${root}/tokens/${id}` })
 
   create = (body: CreateRequest) => this.write<WriteAnswer>({ method: 'POST', path: `${root}/addon-charts`, body })
   addAddress = (body: AddressRequest) => this.write<AddressAnswer>({ method: 'POST', path: `${root}/addons`, body })
@@ -278,7 +299,8 @@ export class Api {
   }
 
   private async send(call: ApiRequest): Promise<Response> {
-    const token = this.bearer.token() ?? (await this.bearer.renew())
+    const preferred = call.forwarded ? await this.bearer.providerToken?.() : undefined
+    const token = preferred ?? this.bearer.token() ?? (await this.bearer.renew())
     if (token === undefined) throw this.signedOut()
     let res = await this.attempt(call, token)
     if (res.status === 401) {
@@ -302,7 +324,8 @@ export class Api {
   private async attempt(call: ApiRequest, token: string): Promise<Response> {
     const headers: Record<string, string> = { Accept: 'application/json, application/problem+json', ...call.headers, Authorization: `Bearer ${token}` }
     headers['Zae-Shapes'] = 'native' // overrides serve-api --compat=platform
-    const init: RequestInit = { method: call.method, headers, cache: 'no-store', credentials: 'omit', redirect: 'error' }
+    const credentials = token.startsWith('zaeck_') ? 'same-origin' : 'omit' // see auth/lasting.ts
+    const init: RequestInit = { method: call.method, headers, cache: 'no-store', credentials, redirect: 'error' }
     if (call.body !== undefined) {
       headers['Content-Type'] = 'application/json'
       init.body = stringify(call.body)

@@ -24,4 +24,6 @@ export interface PageConfig {
   claimsFrom?: 'access-token' | 'id-token' | 'userinfo'
   /** The origins of isolated addons, with * for the name. */
   appOrigins?: string
+  /** Whether the issuer is the bundled provider. */
+  bundled?: boolean
 }

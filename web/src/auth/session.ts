@@ -5,6 +5,7 @@ import { errorFromResponse, providerUnavailable } from '../api/problem'
 import { signedInAgain } from '../api/auth-events'
 import type { PageConfig } from '../api/types'
 import { currentAddress, pathOf, routeOf, type Route } from '../router'
+import { announceSignOut, lastingKey, signedOutKey, startLasting, storedLasting, type Lasting } from './lasting'
 import { TabLock } from './tab-lock'
 
 export type AuthState =
@@ -35,7 +36,12 @@ interface RedirectState {
   path: string
   /** The request used prompt=none. */
   quiet?: boolean
+  /** The request used prompt=login. */
+  forced?: boolean
 }
+
+/** The consoles of shared addons, which read the provider's token from the tab's sessionStorage. */
+const consolePrefix = '/portal/app/'
 
 /** Returns to the requested page, or to the list if that page is itself part of the sign-in flow. */
 function redirectState(path: string): RedirectState {
@@ -80,7 +86,7 @@ function endsSession({ error, error_description: description }: ErrorResponse): 
   return fatalErrors.has(error ?? '') || (error === 'invalid_request' && description?.startsWith('Refresh token ') === true)
 }
 
-/** OpenID Connect session (authorization code with PKCE). Tokens are kept only in this tab's sessionStorage. */
+/** OpenID Connect session (authorization code with PKCE). The provider's tokens are kept only in this tab's sessionStorage. */
 export class Session implements TokenSource {
   private readonly manager: UserManager
   private readonly newTab: NewTabSignIn
@@ -91,6 +97,8 @@ export class Session implements TokenSource {
   /** Set between pagehide and pageshow. */
   private unloading = false
   private user: User | null = null
+  /** If set, requests use this sign-in, which all tabs share, instead of the provider's tokens. */
+  private lasting: Lasting | undefined
   private renewing: Promise<RefreshResult> | undefined
   private listeners = new Set<() => void>()
   private current: AuthState = { state: 'checking' }
@@ -113,6 +121,7 @@ export class Session implements TokenSource {
       requestTimeoutInSeconds: providerTimeoutSeconds,
       silentRequestTimeoutInSeconds: providerTimeoutSeconds,
       loadUserInfo: false,
+      filterProtocolClaims: false, // keeps auth_time
       revokeTokensOnSignout: false,
       // Redirect state also goes in sessionStorage, so nothing outlives the tab.
       userStore: new WebStorageStateStore({ store: this.store }),
@@ -145,20 +154,14 @@ export class Session implements TokenSource {
       return undefined
     }
     try {
-      if (route.page === 'signed-in') {
-        const user = await this.manager.signinRedirectCallback(href)
-        await this.tab.assignNewId()
-        const { path, quiet } = (user.state ?? {}) as Partial<RedirectState>
-        const refusal = await this.testToken(user)
-        if (refusal) {
-          await this.manager.removeUser()
-          this.setState(refusal)
-        } else if (!quiet && !user.refresh_token && this.config.scope?.split(' ').includes('offline_access') && !this.store.getItem(consentKey)) {
-          this.store.setItem(consentKey, '1')
-          await this.manager.signinRedirect({ state: user.state, prompt: 'consent' })
-        } else this.setUser(user)
-        return path !== undefined && routeOf(path).page !== 'not-found' ? path : pathOf({ page: 'list' })
+      if (route.page === 'signed-in') return await this.completeSignIn(href)
+      const url = new URL(href)
+      if (url.searchParams.has('login')) {
+        url.searchParams.delete('login')
+        await this.forceLogin(url.pathname + url.search + url.hash)
+        return undefined
       }
+      if (this.config.bundled && (await this.restoreLasting())) return undefined
       const user = await this.manager.getUser()
       if (user && (!user.expired || user.refresh_token)) {
         if (!(await this.tab.claim())) {
@@ -193,6 +196,90 @@ export class Session implements TokenSource {
     return undefined
   }
 
+  private async completeSignIn(href: string): Promise<string | undefined> {
+    const user = await this.manager.signinRedirectCallback(href)
+    await this.tab.assignNewId()
+    const { path = '', quiet, forced } = (user.state ?? {}) as Partial<RedirectState>
+    const refusal = await this.testToken(this.bearer(user))
+    const lacksRefresh = !user.refresh_token && this.config.scope?.split(' ').includes('offline_access')
+    if (refusal) {
+      await this.manager.removeUser()
+      // After a sign-out, the server refuses an authentication that the provider has only remembered.
+      const remembered = (user.profile.auth_time ?? Infinity) < user.profile.iat
+      if (remembered && !quiet && !forced) await this.forceLogin(path)
+      else this.setState(refusal)
+    } else if (!quiet && lacksRefresh && !this.store.getItem(consentKey)) {
+      this.store.setItem(consentKey, '1')
+      await this.manager.signinRedirect({ state: user.state, prompt: 'consent' })
+    } else {
+      await this.adopt(user)
+      if (path.startsWith(consolePrefix)) {
+        window.location.replace(path)
+        return undefined
+      }
+    }
+    return routeOf(path).page === 'not-found' ? pathOf({ page: 'list' }) : path
+  }
+
+  /** Makes the provider authenticate the user again. With max_age, it must state when it did. */
+  private forceLogin(path: string): Promise<void> {
+    return this.manager.signinRedirect({ state: { ...redirectState(path), forced: true }, prompt: 'login', max_age: 0, redirectMethod: 'replace' })
+  }
+
+  private async adopt(user: User) {
+    if (this.config.bundled) this.lasting = await startLasting(this.bearer(user))
+    this.setUser(user)
+  }
+
+  /** Continues the browser's sign-in, unless the server refuses it. */
+  private async restoreLasting(): Promise<boolean> {
+    const lasting = storedLasting()
+    if (!lasting) return false
+    const valid = (await this.testToken(lasting.token)) === undefined
+    const user = await this.manager.getUser()
+    if (valid && user?.profile.sub === lasting.sub && (await this.tab.claim())) this.user = user
+    else await this.manager.removeUser()
+    if (valid) this.setLasting(lasting)
+    return valid
+  }
+
+  private setLasting(lasting: Lasting) {
+    this.lasting = lasting
+    this.setState({ state: 'in', userName: lasting.userName, sub: lasting.sub })
+  }
+
+  /** Follows a sign-in or a sign-out in another tab. */
+  onStorage = (event: Event) => {
+    const { key } = event as StorageEvent
+    const { current } = this
+    if (current.state !== 'in') return
+    const lasting = key === lastingKey ? storedLasting() : undefined
+    if (key === signedOutKey) {
+      void this.forget()
+      this.setState({ state: 'out', why: 'left' })
+    } else if (lasting?.sub === current.sub) {
+      this.setLasting(lasting)
+      if (current.ended) window.dispatchEvent(new Event(signedInAgain))
+    } else if (lasting) this.resetAndReload()
+  }
+
+  /** Gets a token of the provider before a link opens a console in this tab. */
+  onClick = (event: Event) => {
+    const { target, ctrlKey, metaKey, shiftKey } = event as MouseEvent
+    const path = target instanceof Element ? target.closest(`a[href^="${consolePrefix}"]:not([target])`)?.getAttribute('href') : undefined
+    const newTab = ctrlKey || metaKey || shiftKey
+    if (!this.lasting || !path || newTab) return
+    event.preventDefault()
+    void this.providerToken().then((token) => (token ? window.location.assign(path) : this.signIn(path)))
+  }
+
+  providerToken = async (): Promise<string | undefined> => {
+    if (!this.lasting) return undefined
+    if (this.freshToken() === undefined) await this.refresh()
+    const token = this.freshToken()
+    return token !== undefined && (await this.testToken(token)) === undefined ? token : undefined
+  }
+
   /** The token that the server expects. */
   private bearer(user: User): string {
     const { claimsFrom } = this.config
@@ -206,10 +293,10 @@ export class Session implements TokenSource {
     return Math.min(user.profile.exp - Date.now() / 1000, user.expires_in ?? Infinity)
   }
 
-  /** Returns the server's reason if it refuses a new token, which signing in again would not fix. */
-  private async testToken(user: User): Promise<AuthState | undefined> {
+  /** Returns the server's reason if it refuses a token. */
+  private async testToken(token: string): Promise<AuthState | undefined> {
     const res = await fetch('/api/portal/me', {
-      headers: { Authorization: `Bearer ${this.bearer(user)}` },
+      headers: { Authorization: `Bearer ${token}` },
       signal: AbortSignal.timeout(providerTimeoutSeconds * 1000),
     }).catch(() => undefined)
     if (res?.status !== 401) return undefined
@@ -219,6 +306,7 @@ export class Session implements TokenSource {
 
   private async forget() {
     this.user = null
+    this.lasting = undefined
     this.newTab.close()
     this.tab.forget()
     this.store.removeItem(lastSilentKey)
@@ -236,12 +324,11 @@ export class Session implements TokenSource {
       this.setPrompt({ asking: true, tab: 'failed' })
       return
     }
-    this.setUser(user)
-    window.dispatchEvent(new Event(signedInAgain))
+    void this.adopt(user).then(() => window.dispatchEvent(new Event(signedInAgain)))
   }
 
   private setPrompt(ended: ExpiryPrompt) {
-    if (this.current.state === 'in' && !this.user) this.setState({ ...this.current, ended })
+    if (this.current.state === 'in' && !this.user && !this.lasting) this.setState({ ...this.current, ended })
   }
 
   signInWithNewTab = async () => {
@@ -269,6 +356,7 @@ export class Session implements TokenSource {
     const held = this.user
     this.user = null
     this.setState({ state: 'leaving' })
+    announceSignOut()
     await this.forget()
     try {
       // An ID token that the server accepts is a credential, so it must not appear in a URL.
@@ -289,7 +377,8 @@ export class Session implements TokenSource {
     this.unloading = false
     if (!e.persisted) return
     const { current } = this
-    if (current.state === 'in' && !this.user) return // already shown as expired
+    if (this.lasting && this.lasting.token !== storedLasting()?.token) return this.resetAndReload()
+    if (current.state === 'in' && !this.user) return // it holds none of the provider's tokens
     if (current.state === 'in' && this.user?.access_token === this.storedToken()) {
       void this.tab.claim().then((own) => {
         if (!own) this.resetAndReload()
@@ -307,6 +396,7 @@ export class Session implements TokenSource {
   }
 
   private resetAndReload() {
+    this.lasting = undefined
     this.user = null
     this.setState({ state: 'checking' })
     this.reload()
@@ -316,6 +406,8 @@ export class Session implements TokenSource {
   signInAsOther = async (path: string = currentAddress()) => {
     this.user = null
     this.setState({ state: 'leaving' })
+    this.lasting = undefined
+    announceSignOut()
     await this.manager.removeUser()
     try {
       await this.manager.signinRedirect({ state: redirectState(path), prompt: 'login' })
@@ -324,13 +416,16 @@ export class Session implements TokenSource {
     }
   }
 
-  token = (): string | undefined => {
+  token = (): string | undefined => this.lasting?.token ?? this.freshToken()
+
+  private freshToken(): string | undefined {
     if (!this.user || (this.secondsLeft(this.user) ?? Infinity) <= refreshMarginSeconds) return undefined
     return this.bearer(this.user)
   }
 
   /** Returns a token other than the rejected one. Throws if that requires the provider and it is unreachable. */
   renew = async (rejectedToken?: string): Promise<string | undefined> => {
+    if (this.lasting) return this.lasting.token === rejectedToken ? undefined : this.lasting.token
     const fresh = this.token()
     if (rejectedToken !== undefined && fresh !== undefined && fresh !== rejectedToken) return fresh // already refreshed
     const outcome = await this.refresh()
@@ -377,6 +472,7 @@ export class Session implements TokenSource {
     const { current } = this
     if (current.state !== 'in') return
     this.user = null
+    this.lasting = undefined
     void this.manager.removeUser()
     if (current.ended?.asking) return
     const path = currentAddress()

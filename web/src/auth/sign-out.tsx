@@ -1,11 +1,12 @@
 import { useState } from 'react'
-import { Api } from '../api/client'
+import { Api, randomKey } from '../api/client'
 import { asApiError, type ApiError } from '../api/problem'
 import { Button, Dialog } from '../ui'
 import { capitalize } from '../ui/text'
+import { browserId } from './addon-host'
 import type { Session } from './session'
 
-/** Ends the user's sessions with isolated addons, and then the page's. The caller renders `dialog`, which reports a failure. */
+/** Ends this browser's sessions with isolated addons, and then the page's. The caller renders `dialog`, which reports a failure. */
 export function useSignOut(session: Pick<Session, 'token' | 'renew' | 'signOut' | 'signInAsOther'>) {
   const [failure, setFailure] = useState<{ error: ApiError; finish: () => Promise<void> }>()
 
@@ -13,7 +14,7 @@ export function useSignOut(session: Pick<Session, 'token' | 'renew' | 'signOut' 
     setFailure(undefined)
     try {
       // An expired session must not start a new sign-in here.
-      await new Api({ bearer: { token: session.token, renew: session.renew, ended: () => undefined } }).endSessions()
+      await new Api({ bearer: { token: session.token, renew: session.renew, ended: () => undefined } }).endSessions(browserId(false) ?? randomKey())
     } catch (err) {
       const error = asApiError(err)
       // A server without the endpoint has no sessions, and neither has a blocked user.

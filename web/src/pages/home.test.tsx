@@ -106,7 +106,7 @@ describe('the home page', () => {
     expect(screen.getByText('This needs the role zaentrum-admin')).toBeTruthy()
     await click('Sign in as another user')
     await expect.poll(() => session.signInAsOther).toHaveBeenCalledWith(pathOf({ page: 'values', name: 'alpha' }))
-    expect(server.writes()).toEqual([['DELETE /sessions', undefined]])
+    expect(server.writes()).toEqual([[expect.stringMatching(/^DELETE \/sessions\?browser=\w+$/), undefined]])
   })
 })
 

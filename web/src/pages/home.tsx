@@ -12,6 +12,7 @@ import { AppIcon } from '../ui/app-icon'
 import { capitalize, sanitize } from '../ui/text'
 import { Loaded } from './loaded'
 import { OwnPasswords } from './passwords'
+import { OwnSignIns } from './sign-ins'
 import './home.css'
 
 /** Why a user was redirected here from the settings, and the address that they requested. */
@@ -80,6 +81,7 @@ export default function HomePage({ api, userName, denied, onSignOut, onSwitchUse
       ) : null}
       <Loaded from={{ ...tiles, reload }}>{(doc) => (doc.tiles.length === 0 ? <Empty isAdmin={me?.isAdmin === true} /> : <Spaces tiles={doc.tiles} />)}</Loaded>
       <OwnPasswords api={api} from={passwords} />
+      {me?.signIn || me?.hasPassword ? <OwnSignIns api={api} hasPassword={me.hasPassword === true} /> : null}
     </Layout>
   )
 }

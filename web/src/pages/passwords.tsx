@@ -1,11 +1,12 @@
 import { useState } from 'react'
 import type { Api } from '../api/client'
-import { asApiError, type ApiError } from '../api/problem'
 import type { NewPassword, Password, PasswordAddon, Passwords } from '../api/types'
+import { useRequest } from '../flow/request'
 import type { Fetched } from '../flow/watch'
 import { Ago, Button, Card, count, Dialog, Facts, Select, Table, TextInput, useNow } from '../ui'
 import { sanitize } from '../ui/text'
 import { ErrorNotice } from './common'
+import { SecretDialog } from './secret-dialog'
 
 interface TableProps {
   passwords: Password[]
@@ -27,19 +28,6 @@ export function PasswordTable({ passwords, busy, onRevoke }: TableProps) {
     ),
   }
   return passwords.length > 0 ? <Table label="Passwords" rows={passwords} rowKey={(p) => p.id} columns={columns} /> : null
-}
-
-/** Like useAction, which needs the context of the settings. */
-function useRequest() {
-  const [state, setState] = useState<{ busy?: string; error?: ApiError }>({})
-  const run = (request: Promise<void>) => {
-    setState({ busy: 'Please wait' })
-    request.then(
-      () => setState({}),
-      (err: unknown) => setState({ error: asApiError(err) }),
-    )
-  }
-  return { ...state, run }
 }
 
 const durationText = (hours: number) => (hours >= 48 ? count(Math.floor(hours / 24), 'day') : count(Math.ceil(hours), 'hour'))
@@ -106,23 +94,11 @@ function CreateDialog({ api, addons, onClose }: { api: Api; addons: PasswordAddo
 }
 
 function CreatedDialog({ addon, created, onClose }: { addon: PasswordAddon; created: NewPassword; onClose: () => void }) {
-  const [label, setLabel] = useState('Copy password')
-  const copy = () =>
-    navigator.clipboard.writeText(created.password).then(
-      () => setLabel('Copied'),
-      () => setLabel('Cannot copy'),
-    )
-  const action = (
-    <Button variant="primary" onClick={() => void copy()}>
-      {label}
-    </Button>
-  )
   return (
-    <Dialog title={`Connect a client to ${sanitize(addon.title)}`} closeText="Done" onClose={onClose} actions={action}>
-      <Facts facts={{ Address: <code>{addon.url}</code>, 'User name': <code>{sanitize(created.username)}</code> }} />
-      <TextInput label="Password" help="It is shown only this once" readOnly autoComplete="off" value={created.password} onFocus={(e) => e.target.select()} />
+    <SecretDialog title={`Connect a client to ${sanitize(addon.title)}`} label="Password" secret={created.password} onClose={onClose}>
       {addon.help ? <p>{sanitize(addon.help)}</p> : null}
-    </Dialog>
+      <Facts facts={{ Address: <code>{addon.url}</code>, 'User name': <code>{sanitize(created.username)}</code> }} />
+    </SecretDialog>
   )
 }
 

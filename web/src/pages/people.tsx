@@ -6,11 +6,15 @@ import { useServices } from '../services'
 import { Ago, Badge, Button, Card, Checkbox, Dialog, Facts, Notice, Table, TextInput, useNow, type Tone } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 import { ErrorNotice, PageHeader } from './common'
+import { AddPersonDialog, ResetPasswordDialog } from './invite'
 import { Loaded } from './loaded'
 import { PasswordTable } from './passwords'
+import { SignInTable } from './sign-ins'
 
 const pageSize = 50
-const tones: Record<string, Tone> = { active: 'good', blocked: 'bad', 'needs-name': 'warn' }
+const tones: Record<string, Tone> = { active: 'good', blocked: 'bad', 'needs-name': 'warn', 'needs-password': 'warn' }
+
+const survivesBlock = 'Not ended: keys and sessions that applications issued themselves, on their public paths'
 
 const labelOf = (user: User) => sanitize(user.name ?? user.providerName ?? user.subject)
 const statusOf = (user: User) => (
@@ -25,7 +29,7 @@ export default function PeoplePage() {
   const search = useDebounced(typed.trim())
   return (
     <>
-      <PageHeader title="People" pageKey="people" sub="Everyone who has signed in. Accounts and roles are managed at the identity provider." />
+      <PageHeader title="People" pageKey="people" sub="Everyone who has signed in or was added." />
       <div className="narrow">
         <TextInput type="search" label="Search" placeholder="Name or email address" value={typed} onChange={(e) => setTyped(e.target.value)} />
       </div>
@@ -39,6 +43,7 @@ function People({ search }: { search: string }) {
   const now = useNow(15_000)
   const [offset, setOffset] = useState(0)
   const [managed, setManaged] = useState<User>()
+  const [adding, setAdding] = useState(false)
   const list = useFetch(
     useCallback(
       (signal: AbortSignal) => api.users({ search, limit: String(pageSize), ...(offset ? { offset: String(offset) } : {}) }, signal),
@@ -47,7 +52,7 @@ function People({ search }: { search: string }) {
   )
   const columns = {
     Name: labelOf,
-    Email: (user: User) => sanitize(user.email ?? '–'),
+    Email: (user: User) => sanitize(user.email ?? '–') + (user.emailWithheld ? ' (withheld)' : ''),
     Status: statusOf,
     Sessions: (user: User) => user.sessions.length,
     Passwords: (user: User) => user.passwords?.length ?? 0,
@@ -60,7 +65,7 @@ function People({ search }: { search: string }) {
   }
   return (
     <Loaded from={list}>
-      {({ users, next, warning }) => (
+      {({ users, next, warning, bundled }) => (
         <>
           {warning ? <Notice kind="warn" title={capitalize(warning)} /> : null}
           <Card
@@ -68,11 +73,24 @@ function People({ search }: { search: string }) {
               <div className="row">
                 {offset ? <Button onClick={() => setOffset(offset - pageSize)}>Previous</Button> : <Button onClick={list.reload}>Refresh</Button>}
                 {next ? <Button onClick={() => setOffset(next)}>Next</Button> : null}
+                {bundled ? (
+                  <Button onClick={() => setAdding(true)}>Add a person</Button>
+                ) : (
+                  <span className="soft">Add people and set roles at your identity provider.</span>
+                )}
               </div>
             }
           >
             {users.length > 0 ? <Table label="People" rows={users} rowKey={(user) => user.id} columns={columns} /> : <p className="soft">No people found</p>}
           </Card>
+          {adding ? (
+            <AddPersonDialog
+              onClose={() => {
+                setAdding(false)
+                list.reload()
+              }}
+            />
+          ) : null}
           {managed ? <PersonDialog user={managed} onChanged={list.reload} onClose={() => setManaged(undefined)} /> : null}
         </>
       )}
@@ -86,13 +104,20 @@ function PersonDialog({ user, onChanged, onClose }: { user: User; onChanged: () 
   const { run, error, disabledReason: busy } = useAction(label)
   const [name, setName] = useState(user.name ?? '')
   const [take, setTake] = useState(false)
+  const [resetting, setResetting] = useState(false)
   const blocked = user.status === 'blocked'
-  const change = (request: Promise<unknown>, text: string) =>
-    run(request, () => {
-      onClose()
-      onChanged()
-      flash({ kind: 'good', text })
-    })
+  const finish = () => {
+    onClose()
+    onChanged()
+  }
+  const report = (text: string, hint?: string) => {
+    finish()
+    flash({ kind: 'good', text, hint })
+  }
+  const change = (request: Promise<unknown>, text: string, hint?: string) => run(request, () => report(text, hint))
+  const signOut = () =>
+    run(api.endUserSessions(user.id), ({ remaining }) => report(`${label} is signed out`, remaining && `Not ended: ${remaining.join('; ')}`))
+  if (resetting && user.email) return <ResetPasswordDialog email={user.email} onClose={finish} />
   const columns = {
     Application: (session: UserSession) => session.addon,
     Expires: (session: UserSession) => new Date(session.expiresAt).toLocaleString(),
@@ -104,13 +129,15 @@ function PersonDialog({ user, onChanged, onClose }: { user: User; onChanged: () 
   }
   const actions = (
     <>
-      <Button disabledReason={busy} onClick={() => change(api.endUserSessions(user.id), `The sessions of ${label} were ended`)}>
-        End all sessions
+      <Button disabledReason={busy} onClick={signOut}>
+        End all sign-ins
       </Button>
       <Button
         variant={blocked ? 'primary' : 'danger'}
         disabledReason={busy}
-        onClick={() => change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`)}
+        onClick={() =>
+          change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`, blocked ? undefined : survivesBlock)
+        }
       >
         {blocked ? 'Unblock' : 'Block'}
       </Button>
@@ -126,6 +153,21 @@ function PersonDialog({ user, onChanged, onClose }: { user: User; onChanged: () 
           Roles: sanitize(user.roles?.join(', ') ?? 'None'),
         }}
       />
+      {user.emailWithheld ? (
+        <Notice kind="warn" title="Applications do not receive this email address, because another person had it first">
+          <p className="soft">
+            To pass it on, with the accounts that applications find by it, run <code>zae user take-email {user.id}</code>.
+          </p>
+        </Notice>
+      ) : null}
+      {user.hasPassword && user.status !== 'removed' ? (
+        <div className="row">
+          <Button small onClick={() => setResetting(true)}>
+            Reset password
+          </Button>
+        </div>
+      ) : null}
+      <SignInTable signIns={user.signIns ?? []} busy={busy} onEnd={({ id }) => change(api.endUserSessions(user.id, id), `A sign-in of ${label} was ended`)} />
       {user.sessions.length > 0 ? <Table label="Sessions" rows={user.sessions} rowKey={(session) => session.id} columns={columns} /> : null}
       <PasswordTable
         passwords={user.passwords ?? []}
@@ -146,7 +188,7 @@ function PersonDialog({ user, onChanged, onClose }: { user: User; onChanged: () 
       ) : null}
       {name !== (user.name ?? '') ? (
         <div className="row">
-          <p className="soft">Applications find accounts by this name, so it decides which accounts this person gets.</p>
+          <p className="soft">An application that finds its users by name, and not through OpenID Connect, then opens another account.</p>
           <Button disabledReason={busy} onClick={() => change(api.patchUser(user.id, { name, take }), `Applications now see ${sanitize(name)}`)}>
             Set name
           </Button>

@@ -1,0 +1,95 @@
+import { useState, type ReactNode } from 'react'
+import { requestTimeoutMs, type Api } from '../api/client'
+import { errorFromResponse, unreachable } from '../api/problem'
+import type { Account } from '../api/types'
+import { useRequest } from '../flow/request'
+import { ErrorNotice } from '../pages/common'
+import { pathOf } from '../router'
+import { Button, TextInput } from '../ui'
+import { AuthCard } from './pages'
+
+const minLength = 12
+
+async function redeemLink(password: string): Promise<Account> {
+  const response = await fetch('/api/portal/link-password', {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ secret: window.location.hash.slice(1), password }),
+    signal: AbortSignal.timeout(requestTimeoutMs),
+  }).catch(() => Promise.reject(unreachable()))
+  if (!response.ok) throw await errorFromResponse(response)
+  return (await response.json()) as Account
+}
+
+/** Sets the password of the signed-in user or, without `api`, of the person whose link opened the page. */
+export default function ChoosePasswordPage({ api }: { api?: Api }) {
+  const [account, setAccount] = useState<Account>()
+  const home = pathOf({ page: 'home' })
+  if (account) {
+    return (
+      <AuthCard title="Your password is set">
+        <p role="status">{api ? 'Your other browsers and CLIs are signed out.' : `Sign in with it as ${account.email}.`}</p>
+        <div className="row">
+          <a className="button primary" href={api ? home : `${home}?login=1`}>
+            {api ? 'Home' : 'Sign in'}
+          </a>
+        </div>
+      </AuthCard>
+    )
+  }
+  return (
+    <AuthCard title="Choose a password">
+      <PasswordForm save={(password) => (api ? api.changePassword(password) : redeemLink(password)).then(setAccount)}>
+        {api ? (
+          <a className="button" href={home}>
+            Cancel
+          </a>
+        ) : null}
+      </PasswordForm>
+    </AuthCard>
+  )
+}
+
+function PasswordForm({ save, children }: { save: (password: string) => Promise<void>; children: ReactNode }) {
+  const { run, busy, error } = useRequest()
+  const [password, setPassword] = useState('')
+  const [repeated, setRepeated] = useState('')
+  const [submitted, setSubmitted] = useState(false)
+  const tooShort = password.length < minLength ? `Enter at least ${minLength} characters` : undefined
+  const differs = repeated === password ? undefined : 'The passwords differ'
+  return (
+    <form
+      className="stack"
+      onSubmit={(e) => {
+        e.preventDefault()
+        setSubmitted(true)
+        if (!busy && !tooShort && !differs) run(save(password))
+      }}
+    >
+      <TextInput
+        label="New password"
+        help={`At least ${minLength} characters. Several unrelated words work well.`}
+        error={submitted && tooShort}
+        type="password"
+        autoComplete="new-password"
+        value={password}
+        onChange={(e) => setPassword(e.target.value)}
+      />
+      <TextInput
+        label="Repeat it"
+        error={submitted && differs}
+        type="password"
+        autoComplete="new-password"
+        value={repeated}
+        onChange={(e) => setRepeated(e.target.value)}
+      />
+      {error ? <ErrorNotice error={error} /> : null}
+      <div className="row">
+        <Button type="submit" variant="primary" disabledReason={busy}>
+          Set password
+        </Button>
+        {children}
+      </div>
+    </form>
+  )
+}
