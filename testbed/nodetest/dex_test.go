@@ -1,12 +1,10 @@
 package nodetest
 
 import (
-	"cmp"
 	"context"
 	"encoding/base64"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -16,7 +14,6 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"zaentrum.io/zae/testbed"
 	"zaentrum.io/zae/testbed/dex"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/node"
@@ -102,7 +99,7 @@ func (d *dexHarness) loginAsAdmin(password string, flags ...string) {
 	}
 }
 
-// expireLogin makes the next command use the refresh token.
+// expireLogin makes the next command of a released CLI use the refresh token.
 func (d *dexHarness) expireLogin() {
 	d.Helper()
 	file, expiry := filepath.Join(d.Home, ".config/zae/sessions.json"), regexp.MustCompile(`"expiry":\s*"[^"]*"`)
@@ -151,14 +148,11 @@ func (d *dexHarness) awaitDex() {
 
 func (d *dexHarness) checkBrowser(admin, dev string) {
 	text, err := oidcprovider.VisitPage(d.ctx, oidcprovider.Visit{PortalURL: d.URL, User: dexAdmin, Password: admin, Enter: d.Node.Enter})
-	if err != nil || !strings.Contains(text, "grant refresh_token: 200") || !strings.Contains(text, "adminSign out") {
+	if err != nil || !strings.Contains(text, "adminSign out") {
 		d.Errorf("the page: %v\n%s", err, text)
 	}
-	chromium, err := exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
-	d.must(err)
-	out, err := exec.CommandContext(d.ctx, d.Node.Enter, "node", filepath.Join(testbed.Root(), "testbed/nodetest/testdata/dex-renewal.mjs"),
-		filepath.Join(testbed.Root(), "web"), chromium, d.AddonURL("webdav")+"/", dexDev, dev).CombinedOutput()
-	if err != nil || string(out) != "login_required\nnew tab: continued\nfirst tab: renewed\n" {
+	out, err := d.browse("dex-renewal.mjs", d.AddonURL("webdav")+"/", dexDev, dev)
+	if err != nil || out != "new tab: renewed\nfirst tab: renewed\n" {
 		d.Errorf("the session's renewal: %v\n%s", err, out)
 	}
 }
@@ -197,7 +191,6 @@ func TestBundledProvider(t *testing.T) {
 	d.awaitDex()
 	for _, flags := range [][]string{{"--device"}, nil} {
 		d.loginAsAdmin(admin, flags...)
-		d.expireLogin()
 		d.cli(0, "whoami", "user admin ", "roles zaentrum-admin admin yes")
 	}
 	t.Log(d.cli(0, "doctor"))
@@ -225,13 +218,15 @@ func TestBundledProvider(t *testing.T) {
 	t.Log("sign-ins survive a restart")
 	d.kubectl("rollout", "restart", "deploy/zae-dex")
 	d.awaitDex()
-	d.expireLogin()
 	d.cli(0, "user set-roles admin family,zaentrum-admin")
 	d.checkBrowser(admin, dev)
 
-	t.Log("a kubeconfig recovers the admin, and ends the refresh token")
+	t.Log("a kubeconfig recovers the admin, and ends their sign-in")
 	admin = dex.Password(d.cli(0, "user reset-password "+dexAdmin+" --direct").Stdout)
-	d.expireLogin()
+	d.eventually("the sign-in ends", func() bool {
+		r, err := d.Zae(d.ctx, stack.Call{Args: []string{"whoami"}, Env: []string{"ZAE_TOKEN="}})
+		return err == nil && r.Exit != 0
+	})
 	d.cli(5, "user list", "zae login")
 	d.loginAsAdmin(admin)
 
@@ -267,7 +262,6 @@ func TestBundledProvider(t *testing.T) {
 		t.Errorf("a new password:\n%s", r)
 	}
 	d.awaitDex()
-	d.expireLogin()
 	d.cli(0, "user list", "dev dev@example.org active")
 	if used != stack.FakeDex {
 		d.checkConnector()

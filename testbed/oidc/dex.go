@@ -36,7 +36,7 @@ func dexAllowsRedirect(c Client, uri string) bool {
 // dexClaims reduces the claims of a token to those that Dex issues.
 func dexClaims(s *session, all map[string]any) map[string]any {
 	claims := map[string]any{"aud": s.client.ID}
-	for _, name := range []string{"iss", "sub", "exp", "iat", "nonce", "at_hash"} {
+	for _, name := range []string{"iss", "sub", "exp", "iat", "nonce", "at_hash", "c_hash"} {
 		if value, ok := all[name]; ok {
 			claims[name] = value
 		}

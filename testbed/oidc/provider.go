@@ -300,7 +300,7 @@ func (p *Provider) accessToken(s *session) (token string, expires time.Time, err
 }
 
 // idToken signs an ID token that belongs to an access token. The caller holds mu.
-func (p *Provider) idToken(s *session, accessToken string) (string, error) {
+func (p *Provider) idToken(s *session, accessToken string, grant zoidc.GrantType) (string, error) {
 	claims := p.claims(s, "ID", p.o.Now())
 	claims["aud"] = s.client.ID
 	claims["auth_time"] = s.authTime.Unix()
@@ -312,6 +312,9 @@ func (p *Provider) idToken(s *session, accessToken string) (string, error) {
 		return "", err
 	}
 	claims["at_hash"] = hash
+	if p.o.Dex != nil && grant != zoidc.GrantTypeRefreshToken { // Dex hashes the code here, also in the device flow
+		claims["c_hash"] = random()
+	}
 	return p.signFor(s, claims)
 }
 

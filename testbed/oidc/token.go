@@ -73,7 +73,7 @@ func (p *Provider) tokens(s *session, grant zoidc.GrantType) (*zoidc.AccessToken
 		response.RefreshToken = s.refresh
 	}
 	if slices.Contains(s.scopes, zoidc.ScopeOpenID) {
-		if response.IDToken, err = p.idToken(s, access); err != nil {
+		if response.IDToken, err = p.idToken(s, access, grant); err != nil {
 			return nil, zoidc.ErrServerError().WithParent(err)
 		}
 	}

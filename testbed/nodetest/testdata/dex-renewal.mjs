@@ -1,5 +1,5 @@
 // Opens an application through Dex's form, and loads it again in the second half of the session: in a new tab, which has
-// no token, and in the first one.
+// only the browser's sign-in, and in the first one.
 import { createRequire } from 'node:module'
 
 const [web, executablePath, application, email, password] = process.argv.slice(2)
