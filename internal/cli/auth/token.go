@@ -20,8 +20,8 @@ func NewToken(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "token COMMAND",
 		Short: "manage API tokens for scripts",
-		Long: `Manage the API tokens that scripts pass in ZAE_TOKEN. A token never has more rights than the admin
-who created it, and cannot use applications, manage credentials or change people.`,
+		Long: `Manage the API tokens that scripts pass to the zae server in ZAE_TOKEN. A token never has more rights
+than the admin who created it, and cannot use applications, manage credentials or change people.`,
 		Example: "  zae token create ci --addon example\n  zae token revoke ci",
 	})
 	cmd.AddCommand(newTokenCreate(a), newTokenList(a), newTokenRevoke(a))
