@@ -4,17 +4,17 @@ kind: ZaentrumAddon
 metadata:
   annotations:
     zaentrum.io/changed-by: 4:admin
-    zaentrum.io/request: rZYW-G6oQt0epe9176h62ttr77ZAcPlvtmPPIcBkwbI.4
+    zaentrum.io/request: -8ePDk-F0LW1Seph7Sd4jmzOQrABuoHYNtvPQ1aO7o4.4
     zaentrum.io/traced-generation: "4"
-    zaentrum.io/traceparent: 00-49187cb780a7a40cc716f947d932ece2-fe509cda9ef82fd3-01
-  creationTimestamp: "2026-12-29T23:56:11Z"
+    zaentrum.io/traceparent: 00-38f995e3951eac86dc23bbd9bc3912d7-83273ad3bd4e6982-01
+  creationTimestamp: "2026-12-30T00:30:53Z"
   finalizers:
   - zaentrum.io/addon-data
   generation: 4
   name: ledger
   namespace: zaentrum
-  resourceVersion: "1902"
-  uid: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
+  resourceVersion: "1910"
+  uid: 91640bb9-82d4-4916-9235-e1ee5eafdd24
 spec:
   chart:
     ref: oci://registry.zae.test/charts/ledger
@@ -33,7 +33,7 @@ spec:
     targetPath: database
     valuesKey: uri
   - kind: Secret
-    name: zaentrum-addon-ledger-values-qdu6dialn2
+    name: zaentrum-addon-ledger-values-tof5oh3tfq
     targetPath: token
     valuesKey: token
 status:
@@ -41,16 +41,16 @@ status:
     dueAt: "2026-12-30T03:00:00Z"
     last:
       addon: ledger
-      addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
+      addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
       bytes: 1624
       cause: Request
       data:
       - pvc/ledger
       - postgres/ledger
-      id: adf91018
-      installation: c61c853b
+      id: 99ef6d0c
+      installation: 2b2903c3
       revision: 1
-      time: "2026-12-29T23:56:33Z"
+      time: "2026-12-30T00:31:13Z"
       version: 1.0.0
   components:
   - desired: 1
@@ -58,19 +58,19 @@ status:
     name: ledger
     ready: 1
   conditions:
-  - lastTransitionTime: "2026-12-29T23:56:12Z"
+  - lastTransitionTime: "2026-12-30T00:30:54Z"
     message: 5 objects, 0 added, 0 changed, 0 removed, 0 images replaced
     observedGeneration: 4
     reason: Clean
     status: "True"
     type: Planned
-  - lastTransitionTime: "2026-12-29T23:57:52Z"
+  - lastTransitionTime: "2026-12-30T00:32:32Z"
     message: 1 of 1 components are ready
     observedGeneration: 4
     reason: AllReady
     status: "True"
     type: Ready
-  - lastTransitionTime: "2026-12-29T23:56:30Z"
+  - lastTransitionTime: "2026-12-30T00:31:37Z"
     message: the NetworkPolicy blocked a connection from the operator
     observedGeneration: 4
     reason: Enforced
@@ -84,31 +84,31 @@ status:
       version: 1.0.0
     chartVersion: 1.0.0
     generation: 2
-    installedAt: "2026-12-29T23:56:12Z"
+    installedAt: "2026-12-30T00:30:55Z"
     ready: true
     renderVersion: 2
     revision: 1
     sources:
-    - digest: 7c2b27711047a8cd
+    - digest: 2d6514f4d89854df
       kind: Secret
       name: zaentrum-addon-ledger-bind.postgres.ledger
-    - digest: 0f42d570ebb87ba4
+    - digest: e3027e2ae404f3f4
       kind: Secret
-      name: zaentrum-addon-ledger-values-qdu6dialn2
+      name: zaentrum-addon-ledger-values-tof5oh3tfq
     valuesFrom:
     - kind: Secret
       name: zaentrum-addon-ledger-bind.postgres.ledger
       targetPath: database
       valuesKey: uri
     - kind: Secret
-      name: zaentrum-addon-ledger-values-qdu6dialn2
+      name: zaentrum-addon-ledger-values-tof5oh3tfq
       targetPath: token
       valuesKey: token
   jobs:
-  - finishTime: "2026-12-29T23:56:18Z"
+  - finishTime: "2026-12-30T00:31:00Z"
     name: ledger-migrate
-    run: a9eb2b06df1a88979707f6d55c657b2e
-    startTime: "2026-12-29T23:56:12Z"
+    run: 497e29b7e76a814b9e8fb612a23a9bd1
+    startTime: "2026-12-30T00:30:55Z"
     state: Complete
   lastAppliedChart:
     digest: sha256:6d4b834fc82806e17e12b142f68bc2be7e3d39993e2a05eaee047d79bc169795
@@ -269,7 +269,7 @@ status:
     - user
     url: https://ledger.apps.zae.test
   valuesSecrets:
-  - createdAt: "2026-12-29T23:56:11Z"
+  - createdAt: "2026-12-30T00:30:53Z"
     keys:
     - database
     - host
@@ -279,15 +279,15 @@ status:
     - uri
     - username
     name: zaentrum-addon-ledger-bind.postgres.ledger
-  - createdAt: "2026-12-29T23:56:11Z"
+  - createdAt: "2026-12-30T00:30:54Z"
     generated: true
     keys:
     - key
     name: zaentrum-addon-ledger-generated
-  - createdAt: "2026-12-29T23:56:11Z"
+  - createdAt: "2026-12-30T00:30:53Z"
     keys:
     - token
-    name: zaentrum-addon-ledger-values-qdu6dialn2
+    name: zaentrum-addon-ledger-values-tof5oh3tfq
   volumeClaims:
   - ledger
 ---
@@ -296,18 +296,18 @@ kind: ZaentrumAddon
 metadata:
   annotations:
     zaentrum.io/changed-by: 1:admin
-    zaentrum.io/request: mj3WTi7a6A4dPtEfEph21LmeTVTi6N88PiCbCuREkU4.1
+    zaentrum.io/request: qHBBXjkm93i7MMOZVEymdR31BQE-cHJHf41MdV4SITE.1
     zaentrum.io/traced-generation: "1"
-    zaentrum.io/traceparent: 00-200324b828b93e58acbb2dc77a6b1578-fcfe3d577dc5a0e0-01
-  creationTimestamp: "2026-12-29T23:58:08Z"
+    zaentrum.io/traceparent: 00-f30bce79b71375caf381b72f20f82b04-279e5a6a929580d9-01
+  creationTimestamp: "2026-12-30T00:32:42Z"
   generation: 1
   name: webdav
   namespace: zaentrum
-  resourceVersion: "1954"
-  uid: d632d673-379b-4d15-a0e1-c41c674a8c41
+  resourceVersion: "1956"
+  uid: 88fd04d9-881e-4a4f-a2a7-004f595efb7d
 spec:
   chart:
-    ref: oci://registry.zae.test/charts/webdav
+    ref: oci://zae.alt/builtin/webdav
     version: 1.0.0
   route:
     access: SignedIn
@@ -318,14 +318,14 @@ status:
   backups:
     dueAt: "2026-12-30T03:00:00Z"
   conditions:
-  - lastTransitionTime: "2026-12-29T23:58:08Z"
+  - lastTransitionTime: "2026-12-30T00:32:42Z"
     message: 'webdav 1.0.0 is planned: 3 objects, 3 added, 0 changed, 0 removed, 0
       images replaced'
     observedGeneration: 1
     reason: Clean
     status: "True"
     type: Planned
-  - lastTransitionTime: "2026-12-29T23:58:08Z"
+  - lastTransitionTime: "2026-12-30T00:32:42Z"
     message: not installed
     observedGeneration: 1
     reason: NotApplied
@@ -363,7 +363,7 @@ status:
       digest: sha256:3979468d3fcdd4c1a9d71b71aac9e85c0ba16bdebd31f42e6d7a87dfcee5ba0b
       name: webdav
       requested:
-        ref: oci://registry.zae.test/charts/webdav
+        ref: oci://zae.alt/builtin/webdav
         version: 1.0.0
       version: 1.0.0
     details:
@@ -444,104 +444,91 @@ status:
       - 8080
   reviewed:
     digest: sha256:3979468d3fcdd4c1a9d71b71aac9e85c0ba16bdebd31f42e6d7a87dfcee5ba0b
-    ref: oci://registry.zae.test/charts/webdav
+    ref: oci://zae.alt/builtin/webdav
     version: 1.0.0
 ---
 apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumBackupTask
 metadata:
-  creationTimestamp: "2026-12-29T23:56:21Z"
+  creationTimestamp: "2026-12-30T00:31:04Z"
   generateName: ledger-backup-
   generation: 1
-  name: ledger-backup-d4gr8
+  name: ledger-backup-xx7vv
   namespace: zaentrum
-  resourceVersion: "1255"
-  uid: adf91018-36d2-4649-84e4-b16d6c6fc8da
+  resourceVersion: "1281"
+  uid: 99ef6d0c-d5b6-47ae-84ce-44d866945ee5
 spec:
   action: Backup
   addon: ledger
 status:
-  addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
+  addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
   backup:
     addon: ledger
-    addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
+    addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
     bytes: 1624
     cause: Request
     data:
     - pvc/ledger
     - postgres/ledger
-    id: adf91018
-    installation: c61c853b
+    id: 99ef6d0c
+    installation: 2b2903c3
     revision: 1
-    time: "2026-12-29T23:56:33Z"
+    time: "2026-12-30T00:31:13Z"
     version: 1.0.0
-  downtimeSeconds: 8
+  downtimeSeconds: 12
   generation: 4
-  message: created backup adf91018
+  message: created backup 99ef6d0c
   phase: Succeeded
-  since: "2026-12-29T23:56:47Z"
-  stoppedAt: "2026-12-29T23:56:32Z"
+  since: "2026-12-30T00:31:29Z"
+  stoppedAt: "2026-12-30T00:31:10Z"
 ---
 apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumBackupTask
 metadata:
-  creationTimestamp: "2026-12-29T23:57:56Z"
-  finalizers:
-  - zaentrum.io/backup-task
+  creationTimestamp: "2026-12-30T00:31:37Z"
   generateName: test-
   generation: 1
-  name: test-d5mxb
+  name: test-5c7xj
   namespace: zaentrum
-  resourceVersion: "1946"
-  uid: 843e3876-9fdb-4af2-bc70-ce5b20899410
+  resourceVersion: "1376"
+  uid: 3bc609aa-1259-4965-be3d-ecab25eefe7e
 spec:
-  action: Restore
-  addon: ledger
+  action: List
 status:
-  addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
-  generation: 4
-  message: waiting for the plan to be confirmed
-  phase: Planned
-  plan:
-    backup:
-      addon: ledger
-      addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
-      bytes: 1624
-      cause: Request
-      data:
-      - pvc/ledger
-      - postgres/ledger
-      id: adf91018
-      installation: c61c853b
-      revision: 1
-      time: "2026-12-29T23:56:33Z"
-      version: 1.0.0
-    deployedVersion: 1.0.0
-    replaces:
+  backups:
+  - addon: ledger
+    addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
+    bytes: 1624
+    candidate: true
+    cause: Request
+    data:
     - pvc/ledger
     - postgres/ledger
-  restore: {}
-  since: "2026-12-29T23:58:07Z"
-  warnings:
-  - earlier restores saved newer data in the safety backups be9f850e; to use one,
-    pass --backup
+    id: 99ef6d0c
+    installation: 2b2903c3
+    revision: 1
+    time: "2026-12-30T00:31:13Z"
+    version: 1.0.0
+  message: found 1 backup
+  phase: Succeeded
+  since: "2026-12-30T00:31:42Z"
 ---
 apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumBackupTask
 metadata:
-  creationTimestamp: "2026-12-29T23:56:49Z"
+  creationTimestamp: "2026-12-30T00:31:32Z"
   generateName: test-
   generation: 1
-  name: test-gt4vx
+  name: test-nn4js
   namespace: zaentrum
-  resourceVersion: "1307"
-  uid: 669ae96c-58dc-4d9c-9b9e-26b1f947219a
+  resourceVersion: "1329"
+  uid: 4569f4f0-aaf9-4119-a426-910d41b97338
 spec:
   action: Restore
   addon: ledger
   backup: "00000000"
 status:
-  addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
+  addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
   attempt: 1
   error: the repository has no such backup of this addon; list them with zae addon
     backups, and restore one with --backup
@@ -552,90 +539,118 @@ status:
   reason: NotFound
   restore:
     aborted: true
-  since: "2026-12-29T23:56:55Z"
+  since: "2026-12-30T00:31:36Z"
 ---
 apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumBackupTask
 metadata:
-  creationTimestamp: "2026-12-29T23:57:02Z"
+  creationTimestamp: "2026-12-30T00:32:34Z"
+  finalizers:
+  - zaentrum.io/backup-task
   generateName: test-
   generation: 1
-  name: test-tg8vp
+  name: test-wncgk
   namespace: zaentrum
-  resourceVersion: "1887"
-  uid: be9f850e-076b-464a-86d8-b444858a159a
+  resourceVersion: "1946"
+  uid: 31d5adc6-849f-4802-8063-27673e796f44
 spec:
   action: Restore
   addon: ledger
-  confirmed: true
 status:
-  addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
-  backup:
-    addon: ledger
-    addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
-    bytes: 1624
-    cause: Restore
-    data:
-    - pvc/ledger
-    - postgres/ledger
-    id: be9f850e
-    installation: c61c853b
-    revision: 1
-    time: "2026-12-29T23:57:26Z"
-    version: 1.0.0
-  downtimeSeconds: 23
+  addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
   generation: 4
-  message: restored backup adf91018
-  phase: Succeeded
+  message: waiting for the plan to be confirmed
+  phase: Planned
   plan:
     backup:
       addon: ledger
-      addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
+      addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
       bytes: 1624
       cause: Request
       data:
       - pvc/ledger
       - postgres/ledger
-      id: adf91018
-      installation: c61c853b
+      id: 99ef6d0c
+      installation: 2b2903c3
       revision: 1
-      time: "2026-12-29T23:56:33Z"
+      time: "2026-12-30T00:31:13Z"
       version: 1.0.0
     deployedVersion: 1.0.0
     replaces:
     - pvc/ledger
     - postgres/ledger
   restore: {}
-  since: "2026-12-29T23:57:55Z"
-  stoppedAt: "2026-12-29T23:57:24Z"
+  since: "2026-12-30T00:32:40Z"
+  warnings:
+  - earlier restores saved newer data in the safety backups e25b3790; to use one,
+    pass --backup
 ---
 apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumBackupTask
 metadata:
-  creationTimestamp: "2026-12-29T23:56:56Z"
+  creationTimestamp: "2026-12-30T00:31:42Z"
   generateName: test-
   generation: 1
-  name: test-vrtmv
+  name: test-zlvqh
   namespace: zaentrum
-  resourceVersion: "1355"
-  uid: 2927e74b-d837-49b5-84df-fb93778fdf07
+  resourceVersion: "1899"
+  uid: e25b3790-9749-42fe-b71c-50ceb8dc1011
 spec:
-  action: List
+  action: Restore
+  addon: ledger
+  confirmed: true
 status:
-  backups:
-  - addon: ledger
-    addonUID: 7ebafeb5-d6fc-48ff-8c7e-0b43259c87c6
+  addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
+  backup:
+    addon: ledger
+    addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
     bytes: 1624
-    candidate: true
-    cause: Request
+    cause: Restore
     data:
     - pvc/ledger
     - postgres/ledger
-    id: adf91018
-    installation: c61c853b
+    id: e25b3790
+    installation: 2b2903c3
     revision: 1
-    time: "2026-12-29T23:56:33Z"
+    time: "2026-12-30T00:32:06Z"
     version: 1.0.0
-  message: found 1 backup
+  downtimeSeconds: 22
+  generation: 4
+  message: restored backup 99ef6d0c
   phase: Succeeded
-  since: "2026-12-29T23:57:01Z"
+  plan:
+    backup:
+      addon: ledger
+      addonUID: 91640bb9-82d4-4916-9235-e1ee5eafdd24
+      bytes: 1624
+      cause: Request
+      data:
+      - pvc/ledger
+      - postgres/ledger
+      id: 99ef6d0c
+      installation: 2b2903c3
+      revision: 1
+      time: "2026-12-30T00:31:13Z"
+      version: 1.0.0
+    deployedVersion: 1.0.0
+    replaces:
+    - pvc/ledger
+    - postgres/ledger
+  restore: {}
+  since: "2026-12-30T00:32:33Z"
+  stoppedAt: "2026-12-30T00:32:04Z"
+---
+apiVersion: v1
+binaryData:
+  chart.tgz: H4sIAAAAAAAA/+xaX2/jNhLvsz7FwFvg2iKW5fxtBexDLrvtFbd/jKTdPiz2Gpoa22woUiUpe71OvvthSEmR5ORyh27T3tYDBHI45HBIzvxmhtIKpxlbjs4WzLh4zXL52cenJEmS48ND/0ySpP8c7++P69+hfbx/cHL8GSS/gy5bVFrHzGfJb56rv7j/E2KFeIPGCq1SWO5HiuWYQjCKKEPLjSicZ56CXTCDGcy0zNCAXqKBn3D67PRN5NYFpsCKQgrOqHu0rGWO4yROIlYUzSyDcXxyEB8MooWmuRbOFTYdjQyXWmGszXzEdZ4zldmq7WeLZok/V5YaMaW087PYNAL4wFA5U+ax0COWZX4GZ0oc9HiFETkz62ZxXa4TTmIK3wqJtsf6r3ehO0xw6h+69VicOZxr0mVidFZyJ5bCrftrUethadHcs5ycKTFD61IYbG62mDrDFITVkjnM+hvBrF1pk9l7JHMpULnhAmWRwplWCrkDp4FV6wR/HAZWwi3ALdAiZOiYkBaEgrUuDcyERMiZYnM0e6ANsCwDBgZz7RD0jIYBGU11GDSwOv/oj3aIvxhVXnX+/PTZy+dxnv0eczyE/0fHxz38H58cHu7w/zHoSYV50WuFDagpYDB5c7YXXD1roxxM18AUlCrXmZgJzOBt8Nx3X/yvSP5lDM+XaNZAMAerhc6jDwyBZblwFjhTYJBle8AXTM0RmMogQ4kOgUnpMcbG8ELkwgHjHK0NKGW0RBCEMcyBoEZNWLSOo+gazjy4wTX8Q6+ABpZugcpR2EIL19H1cDj0f9E1nMLU6JUlCHMapLAu6KBXSmqWwTXB5t8sWDFXQ6EgjOliX1g3QSAvjQTqUONvUBAZX4QN4Aa9ElpVcik+QsHmGMP3dCI15NOxOLi0BfLY6NJh3IJ0QvRLr8oEdSHRw7QuSXXaJV361V+g8xgsVFE6uKzHX/oF5uwKPdeHUyjKqRQ8rpdC+wUGfy2FQeu7ee0vw6EGCX5lzTpnRueA/qRDbNmrN5YiBpdlhhlcR9FPlaa36jT750xpXZjt8txHkeGPFs0lLJCRxdKkBmelRet1w9CbOZCMX4FwMfywQLIk45qOToNBRcOF8qJDaI8oesZwqtZQ6GotZIy8CoW1Yfoh3gr3wGraBWDAZWkdmups1UwbjhZeoVtpczXRUnCB9s8U5CpfdJgXlCzYUYaF1Osc1ccrBx7A/8PDcT//Pzoan+zw/zFosxkSWCrt4Iv4DZMl2rjOBr+MCbNubiLqNGNCwsAthG3cSIo2XNUwSL7ocd5CWRBQYuZRLLiJcJCX1sEUm/w09XjGisLGmc6ZUOSPQWaYiSTyhdY2wFI9DshRB7V+qDL62a5nSORoOY6uhMpSeNYYdpSjYxlzjOqHTsVDmEqNBn0pY1MYRwDWGcrY18QBCMXOOQa8JjZK5E6bwM6Z44sXbIrShgYgPVplR+1qVfeWKkSyM7I/FqDW0PNKp3NC9As0S8HxNOD7D/oKqfRg0mLVExWbSqy6vRDqynb5tIE+n++bQCxyNsdJKeUFLdhZ2uMwps+51ZmkGR+z49vuAMNqrzcbiOEafi2pGGjxW6d4T4NFXhrh1mdaOXzvbmc0pTq1r7Q619qFGNhl/egLqeOjo4PDLuM7o8uiz5n9x+Yzn454LF+n8NrP+VJYf+5NX4uc67yYGE0R4lbRxnxK5USOz3DGSukqNtfKMaHQtPay3rQQCFty/PanMMg0v0JDhVvoUj1S2uVwq3PaFN9w40vFxrbM3LZVo9m85/baWuZ32zgiq+21DYcsy8zT9Ovk62SLxbWaifnTrXZ871OApyMyuqFB67TB4Vejr76CJ7BaoEECAyhVwfiVBQZTxq/KAlYLyrSqBMGUym5Jztn7YUgQhtO1Q/uUzvMYnlTg4shPfDjH9xwxBPQsnAgVqYfwT/H3jtAKLGsnaTKclhHXc1NS9HRr41AtvzU639508qBznHUZRB146uuC0uJ9kw8p7aqW/7SVM20LUb0FFNq4LbsIelCK31OxMdqJNi6F3tFToiQUWjsxeopdoY4XF2S8LoVN4QeT+O5qCjRCZxfItaLs9qjFlGKJv0GyUMIJJp+hZOtG/kHSmWCGfM1lT3hh8MLpon9UViIWKWxso+tNZx+sLikX7A6rc9UUNrwoU9hP8j3IMfeXQ8eHL0VXZ0nFDnWuu+wfHXf73IuQRExKvZoYsRQS5/jcciZZuNZqx4Lbg3ut5JrQzVeIa+sw72ErEWcFmwopnOgvDiAzukjh7eD0xYvBuxZvqWWZ40sKVluGtgmWRuiyBz66TZhbpAFv6qUGAXfAZA+UCsI961C5N37EmWQip82m56uWa938iVLyR6Wt/L9Y8o/9HuCB/D/ZP0l6+f/heH93//8o1Ln/r1PlyV1u83DWHG5hXuoMLXn9ObLsJyMcvlYcvf/3ULBBvzq9c9r4pIZylyrGVm2xFR+wnTT+0fv2qdCW/4dc5KNCwIP+Pz7o+//xfrLz/8egrcqvndTeCQ6h3LsfDerG87MXr189/3lyenHR1HzT40NUvO3HrQz0j96KvyTd4f/+kuBjAsCD/n+wFf9PTvZ3/v8YdI+Lext4OOJ3r766d1WtMvKO8rGoqsXqX8fMHN2kqdV2YPBIVPn/ssq2+AJzFv9itfqIczzg/+PkqP/+93A83sX/R6FNBDD4PJz7IIUBOV86GpEFDCtr0GY+ygybuWFyMgptTwZ7NM6tC6RBevoLchfaCqMLNE6gHaSw8e49qJL4puHuoaFdOOkZF9WYhnOH4CBcfMBOS0u6dUaoeSOjO0OobcCP7/QomHNoFPX519vx8Jt3b5PhN+82yd7BzRcvxfV34voH8eXntzep9a1EeN4EWYM6kbpr1T29bnWa1IMaVuvzI+rwrTbAqney4QVtDN/PwKLb67xj9a9j/Bc5rPWWtvrcpvp0R9jmJe3tfKtQscn1oHXZQyu7iXYp2qdHXfz/fT4AfSj/S/b7+L9/fLC7/3kUqu9cKJkTHzCFcfKd2Pn5jna0ox198vTvAAAA//9fAeAbADIAAA==
+immutable: true
+kind: ConfigMap
+metadata:
+  creationTimestamp: "2026-12-30T00:32:42Z"
+  labels:
+    zaentrum.io/addon: webdav
+    zaentrum.io/stored-chart: "true"
+  name: zaentrum-addon-webdav-chart-65a41c268c5d7cdbc8f94745-3979468d3fcdd4c1
+  namespace: zaentrum
+  resourceVersion: "1955"
+  uid: 0abab4b0-62b7-451b-a95c-de929b0c3ff3
