@@ -114,6 +114,9 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 		return out, 0, err
 	}
 	c := &httpx.Call{Request: r, Caller: from.Key(), Viewer: from.Viewer, Name: r.PathValue("name"), Header: w.Header(), Status: rt.status, Ctx: ctx, WriteCtx: writeCtx}
+	if from.Person != nil {
+		c.PersonRoles = from.Person.Roles
+	}
 	if rt.audited() {
 		entry := s.audit.Begin(c, from, rt.id)
 		err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics

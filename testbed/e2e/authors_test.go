@@ -88,7 +88,9 @@ func TestAuthors_AccessIsNeverWidenedUnseen(t *testing.T) {
 	h.editFile(filepath.Join(notes, "Chart.yaml"), "annotations:", "$0\n  zaentrum.io/role: staff")
 	h.checkOutput(h.zae(1, "addon", "add", notes, "--yes"), "did you mean zaentrum.io/roles")
 	h.editFile(filepath.Join(notes, "Chart.yaml"), "/role:", "/roles:")
-	h.zae(0, "addon", "add", notes, "--yes", "--wait")
+	for _, flags := range [][]string{{"--dry-run"}, {"--yes", "--wait"}} {
+		h.checkOutput(h.zae(0, append([]string{"addon", "add", notes}, flags...)...), "you will not be able to open notes")
+	}
 	h.waitField("zaddon/notes", ".status.route.roles[*]", "staff")
 
 	file := filepath.Join(t.TempDir(), "notes.yaml")
@@ -99,5 +101,30 @@ func TestAuthors_AccessIsNeverWidenedUnseen(t *testing.T) {
 	h.editFile(file, `\s+roles:\s+- staff`, "")
 	for _, format := range []string{"markdown", "table", "json", "yaml"} {
 		h.checkOutput(h.zae(1, append(diff, format)...), "users with the role staff → anyone, without sign-in")
+	}
+}
+
+const pipelineHeading = "## A pipeline"
+
+func TestGuides_Pipeline(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	s := newShell(h)
+	const page, steps = "docs/reference/scripting.md", "On a pull request"
+	guide{page: page, from: pipelineHeading, until: steps}.run(s)
+	s.env = append(s.env, "ZAE_TOKEN="+strings.TrimSpace(s.read("token.txt")))
+	h.zae(0, "logout")
+	h.editFile(s.path("wiki/values.yaml"), `tag: .*`, "tag: 1.1.0")
+
+	state := func() string {
+		guide{page: page, from: steps}.run(s)
+		return h.get("zaddon/wiki", ".spec} {.status.history[*].revision") + h.get("deploy/wiki", ".metadata.generation") + s.read("pushed.txt")
+	}
+	first := state()
+	prints("wiki:1.1.0")(s, s.read("comment.md"))
+	h.waitField("deploy/wiki", ".spec.template.spec.containers[0].image", "ghcr.io/example/wiki:1.1.0")
+	h.checkOutput(h.zae(5, "addon", "list"), "zae login")
+	if second := state(); second != first {
+		t.Errorf("the second run changed\n%s\nto\n%s", first, second)
 	}
 }

@@ -184,7 +184,7 @@ var addonGuides = []guide{
 		"addon adopt":    leaves("deploy/example-worker", ".metadata.ownerReferences[0].kind", "ZaentrumAddon"),
 		"kubectl delete": workers("2"),
 	}},
-	{page: "docs/reference/scripting.md", setup: installExampleWithToken, after: steps{
+	{page: "docs/reference/scripting.md", until: pipelineHeading, setup: installExampleWithToken, after: steps{
 		"addon upgrade": func(s *shell, _ string) {
 			prints(`"phase": "Ready"`)(s, s.read("example.json"))
 			prints(`"event":"plan"`, `"outcome":"ready"`)(s, s.read("progress.jsonl"))

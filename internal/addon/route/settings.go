@@ -69,6 +69,17 @@ func filtersLess(from, to []string) bool { return len(from) > 0 && (len(to) == 0
 
 func never(_, _ *v1alpha1.Route) bool { return false }
 
+// Admits reports whether a route admits a signed-in user with these roles.
+func Admits(r *v1alpha1.Route, roles []string) bool {
+	switch r.Access {
+	case "", v1alpha1.AccessSignedIn, v1alpha1.AccessPublic:
+		return true
+	case v1alpha1.AccessRoles:
+		return slices.ContainsFunc(r.Roles, func(role string) bool { return slices.Contains(roles, role) })
+	}
+	return false
+}
+
 func admitsMore(from, to *v1alpha1.Route) bool {
 	if from.Access == v1alpha1.AccessRoles {
 		return to.Access != v1alpha1.AccessRoles || gains(from.Roles, to.Roles)

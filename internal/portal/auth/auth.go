@@ -154,6 +154,8 @@ type Caller struct {
 	Viewer bool
 	// APIToken is set if the caller sent one.
 	APIToken *store.Credential
+	// Person is nil for an API token or a machine.
+	Person *User
 }
 
 // Key identifies one user of one client, or one service account.
@@ -206,6 +208,9 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 	v := verified{presented: p, user: user, Caller: Caller{
 		Subject: user.Subject, Client: user.Client, Name: user.Username, Expires: user.Expires, APIToken: user.APIToken,
 	}}
+	if user.APIToken == nil && !p.Machine {
+		v.Person = user
+	}
 	admin := v.has(a.Config.AdminRole)
 	v.Viewer = !admin && v.has(a.Config.ViewerRole)
 	switch {

@@ -29,7 +29,11 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 		return apitype.AddonChart{}, err
 	}
 	c.Header.Set("ETag", planETag(&r.Addon))
-	return Document(&r.Addon, registered)
+	doc, err := Document(&r.Addon, registered)
+	if doc.Suspended {
+		WarnLockout(&doc, c.PersonRoles)
+	}
+	return doc, err
 }
 
 // Document returns the API representation of an addon.

@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
@@ -30,6 +31,19 @@ func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, requested *v1alpha1.
 		}
 	}
 	return nil
+}
+
+// WarnLockout adds a warning to a plan's summary if the plan excludes a person with these roles, which are nil for a
+// script. It depends on the caller, so the stored plan cannot have it.
+func WarnLockout(doc *apitype.AddonChart, roles []string) {
+	admits := func(r *v1alpha1.RouteStatus) bool { return r == nil || route.Admits(&r.Route, roles) }
+	if roles == nil || doc.Plan == nil || admits(doc.Plan.Route) {
+		return
+	}
+	if admits(doc.DeployedRoute) {
+		text := "you will not be able to open " + doc.Name + ": it admits only " + route.DescribeAccess(&doc.Plan.Route.Route)
+		doc.PlanSummary.Warnings = append(doc.PlanSummary.Warnings, plan.Notice{Text: text})
+	}
 }
 
 // networkWarning reports that other pods can connect to an isolated addon. It is empty otherwise.

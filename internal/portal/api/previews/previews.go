@@ -38,7 +38,9 @@ type Handlers struct {
 
 // Create serves POST /api/portal/addon-previews.
 func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Preview, error) {
-	return h.plan(c.Ctx, c.WriteCtx, c.Caller, in)
+	preview, err := h.plan(c.Ctx, c.WriteCtx, c.Caller, in)
+	addons.WarnLockout(&preview.Addon, c.PersonRoles)
+	return preview, err
 }
 
 // Plan plans a change for a controller.

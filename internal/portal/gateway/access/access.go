@@ -22,15 +22,7 @@ func Isolated(addon *v1alpha1.ZaentrumAddon) bool {
 
 // Admits reports whether a signed-in user with these roles may use an addon. It is false unless the addon is isolated.
 func Admits(addon *v1alpha1.ZaentrumAddon, roles []string) bool {
-	return allowedByBoth(addon, func(route *v1alpha1.Route) bool {
-		switch route.Access {
-		case "", v1alpha1.AccessSignedIn, v1alpha1.AccessPublic:
-			return true
-		case v1alpha1.AccessRoles:
-			return slices.ContainsFunc(route.Roles, func(role string) bool { return slices.Contains(roles, role) })
-		}
-		return false
-	})
+	return allowedByBoth(addon, func(r *v1alpha1.Route) bool { return route.Admits(r, roles) })
 }
 
 // AcceptsPasswords reports whether the users of an addon, which may be nil, can create and use passwords.
