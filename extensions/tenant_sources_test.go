@@ -74,7 +74,7 @@ func TestTenantSources_Capsule(t *testing.T) {
 			`["north-leads"],"name":"north-owner"`, `["north-devs"],"name":"north-edit"`, `["ann"],"name":"north-view"`)
 		expect(t, argo["AppProject/west"], `["matched"],"name":"west-owner"`)
 		expect(t, argo["TemplateInstance/zae-argocd-south"], "the tenant has no members")
-		expect(t, argo["TemplateInstance/zae-argocd-north"], `"metadata":{"name"`)
+		expect(t, argo["TemplateInstance/zae-argocd-north"], `"annotations":{"templates.zaentrum.io/grant":"true"},"name"`)
 	}
 	vault := renderSource(t, "vault-bootstrap", vaultSourceValues("source: capsule"), capsuleTenants)
 	expect(t, vault["JWTOIDCAuthEngineRole/north.sso-owners-groups"], "north-leads")

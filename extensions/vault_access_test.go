@@ -156,6 +156,7 @@ func TestVault_RealServer(t *testing.T) {
 	s.operator = &vaultFakeOperator{vaultCluster: s.vaultCluster, servers: map[string]vaultClient{}}
 	s.checkAccess()
 	expect(t, s.operator.in("shop").must(http.MethodPut, "sys/capabilities-self", map[string]any{"path": "sys/namespaces/shop"}), "capabilities:[create read update]")
+	s.checkRevocationsDespiteFailures()
 	s.checkLastNamespace()
 	s.checkUninstall()
 }

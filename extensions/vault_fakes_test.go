@@ -44,11 +44,11 @@ var vaultParameters = map[string]string{
 
 func (o *vaultFakeOperator) in(namespace string) vaultClient { return o.servers[namespace] }
 
-// sync writes new objects and deletes removed ones. It does not update.
+// sync writes new objects and deletes removed ones. It updates only login roles.
 func (o *vaultFakeOperator) sync() {
 	o.Helper()
 	for _, u := range o.objects("Namespace") {
-		if _, ok := o.servers[u.GetName()]; !ok {
+		if _, ok := o.servers[u.GetName()]; !ok && u.GetName() != takenTenant {
 			root := startVault(o.cluster, "vault")
 			policy := strings.ReplaceAll(readFile(o, "vault-bootstrap/files/operator-policy.hcl"), `"+/`, `"`)
 			root.must(http.MethodPut, "sys/policy/operator", map[string]any{"policy": policy})
@@ -61,7 +61,7 @@ func (o *vaultFakeOperator) sync() {
 		for _, u := range o.objects(kind) {
 			at, body := o.request(u)
 			desired = append(desired, at)
-			if !slices.Contains(o.written, at) {
+			if !slices.Contains(o.written, at) || strings.HasSuffix(kind, "Role") {
 				o.servers[at.namespace].must(http.MethodPut, at.path, body)
 			}
 		}

@@ -115,7 +115,7 @@ func TestVault_OptionalValues(t *testing.T) {
 			`"tokenReviewerServiceAccount":{"name":"own"}`, `{"kind":"ServiceAccount","name":"own","namespace":"zae-vault"}`,
 		},
 		// The values of a release of version 0.1.0, as helm upgrade --reuse-values passes them.
-		strings.Replace(vaultValues, "{registry", "{version: 0.1.0, registry", 1) + "tokenReviewer: null": {`"name":"vault-tenant","url":"oci://registry.invalid/charts","version":"0.2.0"`},
+		strings.Replace(vaultValues, "{registry", "{version: 0.1.0, registry", 1) + "tokenReviewer: null": {`"name":"vault-tenant","url":"oci://registry.invalid/charts","version":"0.3.0"`},
 	} {
 		bootstrap, err := helmTemplate(t, "vault-bootstrap", values)
 		check(t, err)

@@ -275,7 +275,10 @@ spec:
             - templateRef
             type: object
           status:
-            description: TemplateInstanceStatus is the observed state of an instance.
+            default:
+              observedGeneration: 0
+            description: Status has a default so that kstatus does not report a new
+              resource as current before its first reconcile.
             properties:
               applied:
                 description: Applied is true once an apply has succeeded.

@@ -9,7 +9,6 @@ spec:
     - name: namespaces
       required: true
   outputs:
-    # A parent is Ready once its children exist. The Argo CD health check reads this output to report a failed one.
     - {name: childPhase, apiVersion: templates.zaentrum.io/v1alpha1, kind: TemplateInstance, jsonPath: .status.phase}
   gotemplate: |
     {{- $byTenant := dict }}

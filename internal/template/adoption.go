@@ -16,8 +16,15 @@ func Adopted(instance, o metav1.Object) bool {
 	created, instanceCreated := o.GetCreationTimestamp(), instance.GetCreationTimestamp()
 	return annotations[templates.AnnotationAdopted] != "" ||
 		annotations[templates.AnnotationAdopt] != "" ||
+		inherited(instance, o) ||
 		created.Before(&instanceCreated) ||
 		slices.ContainsFunc(o.GetManagedFields(), createdMetadata)
+}
+
+// inherited reports whether one of an instance's objects still has the owner label of a predecessor.
+func inherited(instance, o metav1.Object) bool {
+	owner := o.GetLabels()[templates.LabelOwner]
+	return owner != "" && owner != string(instance.GetUID())
 }
 
 // createdMetadata reports whether a field manager created the map of labels or of annotations. The controller creates

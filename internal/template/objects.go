@@ -48,7 +48,7 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 		}
 	}
 	slices.SortStableFunc(set, func(a, b manifest.Object) int { return Stage(a.ID()) - Stage(b.ID()) })
-	return nil
+	return checkIsolation(set)
 }
 
 // checkMetadata rejects a missing apiVersion, kind or name. It also rejects fields of the wrong type, which the

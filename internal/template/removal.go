@@ -50,6 +50,10 @@ func (f Family) keeps(instance metav1.Object, o manifest.Object) (bool, error) {
 	if f.HandedOver.Has(o.QualifiedID().Unversioned()) {
 		return true, nil
 	}
+	if child := f.instance(o); child != nil && inherited(instance, child) && !HasDeletionPolicy(child) {
+		data, err := f.TeardownData(child)
+		return len(data) > 0, err
+	}
 	return Keeps(instance, o)
 }
 

@@ -81,7 +81,7 @@ func TestArgoCD_TemplatesExample(t *testing.T) {
 	t.Log("a failed child degrades the Application")
 	h.kubectl("annotate", "namespace/acme-dev", sizeAnnotation+"=huge")
 	h.waitHealth("tenants", "Degraded")
-	h.waitApplication("tenants", "{.status.resources[*].health.message}", "1 failed, including "+h.Namespace+"/tenant-acme")
+	h.waitApplication("tenants", "{.status.resources[*].health.message}", "need attention: tenant-acme")
 	h.kubectl("annotate", "namespace/acme-dev", sizeAnnotation+"-")
 	h.waitHealth("tenants", "Healthy")
 

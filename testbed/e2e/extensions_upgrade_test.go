@@ -55,7 +55,7 @@ func TestUpgradeFromRelease_Extensions(t *testing.T) {
 	t.Log("until the new tenant chart is published, tenants keep their access")
 	h.checkOutput(h.extension("install", "vault"), "zae extension push vault "+registry)
 	h.eventually("the tenant's instance waits for the chart", func() bool {
-		return strings.Contains(h.get("templateinstance/zae-vault-early", ".status.message"), "0.2.0")
+		return strings.Contains(h.get("templateinstance/zae-vault-early", ".status.message"), "0.3.0")
 	})
 	h.zae(0, push...)
 	h.waitField("configmap/vault-config-peer", ".data.VAULT_NAMESPACE", "early") // the release revoked all access

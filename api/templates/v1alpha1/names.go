@@ -24,6 +24,12 @@ const (
 	AnnotationDeletionPolicy = "templates.zaentrum.io/deletion-policy"
 	// AnnotationDeletionPolicyCompat is an alias of AnnotationDeletionPolicy.
 	AnnotationDeletionPolicyCompat = "templates.v2.stakater.com/deletion-policy"
+	// AnnotationGrant is "true" on an object that grants access. As for a RoleBinding, no unrelated failure postpones
+	// its deletion, unless that deletes data.
+	AnnotationGrant = "templates.zaentrum.io/grant"
+	// AnnotationRequires lists other rendered objects as Kind/namespace/name or Kind/name, separated by commas. The
+	// object is not created while one of them conflicts or fails its dry run.
+	AnnotationRequires = "templates.zaentrum.io/requires"
 )
 
 // Partial ownership.

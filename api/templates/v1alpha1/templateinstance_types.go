@@ -22,7 +22,10 @@ type TemplateInstance struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	Spec   TemplateInstanceSpec   `json:"spec"`
+	Spec TemplateInstanceSpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
 	Status TemplateInstanceStatus `json:"status,omitempty"`
 }
 
@@ -162,6 +165,10 @@ const (
 	ConditionReady        = "Ready"
 	ConditionPruneHeld    = "PruneHeld"
 	ConditionPrunePending = "PrunePending"
+	// ConditionReconciling and ConditionStalled follow kstatus: each is either true or absent. Unlike ConditionReady,
+	// they also cover the instance's descendants.
+	ConditionReconciling = "Reconciling"
+	ConditionStalled     = "Stalled"
 )
 
 // TemplateInstanceStatus is the observed state of an instance.

@@ -15,6 +15,7 @@ metadata:
 spec:
   templateRef:
     name: {{ quote .Release.Name }}
+  isolateFailures: true
   parameters:
     - name: config
       value:

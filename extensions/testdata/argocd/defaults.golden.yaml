@@ -3,6 +3,8 @@
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: zae-argocd-acme
   namespace: zaentrum
 spec:

@@ -4,6 +4,7 @@ apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
   annotations:
+    templates.zaentrum.io/grant: "true"
     tenancy.zaentrum.io/warning: "the tenant has no members"
   name: zae-argocd-acme
   namespace: zaentrum

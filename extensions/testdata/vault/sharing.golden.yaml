@@ -27,6 +27,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/requires: Namespace/zae-vault/bank
   name: bank-kv
   namespace: zae-vault
 spec:
@@ -65,6 +67,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/requires: Namespace/zae-vault/shop
   name: shop-kv
   namespace: zae-vault
 spec:
@@ -103,6 +107,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/requires: Namespace/zae-vault/shared
   name: shared-kv
   namespace: zae-vault
 spec:
@@ -126,10 +132,13 @@ apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
   annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: "SecretEngineMount/zae-vault/bank-kv,SecretEngineMount/zae-vault/shared-kv"
     tenancy.zaentrum.io/warning: "the tenant has no members"
   name: zae-vault-bank
   namespace: zaentrum
 spec:
+  isolateFailures: true
   parameters:
     - name: tenant
       value: bank
@@ -153,9 +162,13 @@ spec:
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: "SecretEngineMount/zae-vault/bank-kv,SecretEngineMount/zae-vault/shared-kv"
   name: zae-vault-bank.eso
   namespace: zaentrum
 spec:
+  isolateFailures: true
   parameters:
     - name: tenant
       value: bank
@@ -186,9 +199,13 @@ spec:
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: "SecretEngineMount/zae-vault/shop-kv,SecretEngineMount/zae-vault/shared-kv"
   name: zae-vault-shop
   namespace: zaentrum
 spec:
+  isolateFailures: true
   parameters:
     - name: tenant
       value: shop
@@ -212,9 +229,13 @@ spec:
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: TemplateInstance
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: "SecretEngineMount/zae-vault/shop-kv,SecretEngineMount/zae-vault/shared-kv"
   name: zae-vault-shop.eso
   namespace: zaentrum
 spec:
+  isolateFailures: true
   parameters:
     - name: tenant
       value: shop
@@ -245,6 +266,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: AuthEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank
   namespace: zae-vault
 spec:
@@ -266,6 +289,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineConfig
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank
   namespace: zae-vault
 spec:
@@ -285,6 +310,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.bank-prod.batch
   namespace: zae-vault
 spec:
@@ -306,6 +333,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/bank.bank-prod.batch
   name: bank.bank-prod.batch
   namespace: zae-vault
 spec:
@@ -345,6 +375,8 @@ metadata:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.bank-prod.web
   namespace: zae-vault
 spec:
@@ -364,6 +396,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/bank.bank-prod.web
   name: bank.bank-prod.web
   namespace: zae-vault
 spec:
@@ -389,6 +424,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.bank-prod.web.shared
   namespace: zae-vault
 spec:
@@ -408,6 +445,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/bank.bank-prod.web.shared
   name: bank.bank-prod.web.shared
   namespace: zae-vault
 spec:
@@ -449,6 +489,8 @@ metadata:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: AuthEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.shared
   namespace: zae-vault
 spec:
@@ -470,6 +512,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineConfig
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.shared
   namespace: zae-vault
 spec:
@@ -489,6 +533,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: AuthEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.sso
   namespace: zae-vault
 spec:
@@ -510,6 +556,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: JWTOIDCAuthEngineConfig
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.sso
   namespace: zae-vault
 spec:
@@ -533,6 +581,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.sso-editors
   namespace: zae-vault
 spec:
@@ -554,6 +604,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.sso-owners
   namespace: zae-vault
 spec:
@@ -576,6 +628,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: bank.sso-viewers
   namespace: zae-vault
 spec:
@@ -669,6 +723,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: AuthEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop
   namespace: zae-vault
 spec:
@@ -690,6 +746,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineConfig
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop
   namespace: zae-vault
 spec:
@@ -720,6 +778,8 @@ metadata:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.shop-prod.web
   namespace: zae-vault
 spec:
@@ -741,6 +801,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/shop.shop-prod.web
   name: shop.shop-prod.web
   namespace: zae-vault
 spec:
@@ -766,6 +829,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.shop-prod.web.shared
   namespace: zae-vault
 spec:
@@ -787,6 +852,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/shop.shop-prod.web.shared
   name: shop.shop-prod.web.shared
   namespace: zae-vault
 spec:
@@ -828,6 +896,8 @@ metadata:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: AuthEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.shared
   namespace: zae-vault
 spec:
@@ -849,6 +919,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: KubernetesAuthEngineConfig
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.shared
   namespace: zae-vault
 spec:
@@ -868,6 +940,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: AuthEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.sso
   namespace: zae-vault
 spec:
@@ -889,6 +963,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: JWTOIDCAuthEngineConfig
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.sso
   namespace: zae-vault
 spec:
@@ -912,6 +988,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.sso-editors
   namespace: zae-vault
 spec:
@@ -933,6 +1011,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.sso-owners
   namespace: zae-vault
 spec:
@@ -955,6 +1035,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: JWTOIDCAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/shop.sso-owners
   name: shop.sso-owners-groups
   namespace: zae-vault
 spec:
@@ -989,6 +1072,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: Policy
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
   name: shop.sso-viewers
   namespace: zae-vault
 spec:
@@ -1008,6 +1093,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: JWTOIDCAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/shop.sso-viewers
   name: shop.sso-viewers-groups
   namespace: zae-vault
 spec:
@@ -1043,6 +1131,9 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: JWTOIDCAuthEngineRole
 metadata:
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    templates.zaentrum.io/requires: Policy/zae-vault/shop.sso-viewers
   name: shop.sso-viewers-users
   namespace: zae-vault
 spec:

@@ -31,6 +31,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/requires: Namespace/zae-vault/idle
   name: idle-kv
   namespace: zae-vault
 spec:
@@ -69,6 +71,8 @@ spec:
 apiVersion: redhatcop.redhat.io/v1alpha1
 kind: SecretEngineMount
 metadata:
+  annotations:
+    templates.zaentrum.io/requires: Namespace/zae-vault/shared
   name: shared-kv
   namespace: zae-vault
 spec:

@@ -33,6 +33,7 @@ metadata:
   namespace: {{ .Release.Namespace | quote }}
 spec:
   templateRef: {name: zae-vault}
+  isolateFailures: true
   parameters:
     - name: tenants
       {{- if eq $tenants.source "namespaces" }}

@@ -1,4 +1,4 @@
-{{/* Starts a vault-config-operator object; the caller continues its spec. Arguments: values, Vault namespace, name, kind. */}}
+{{/* Starts a vault-config-operator object; the caller continues its spec. Arguments: values, Vault namespace, name, kind, and for a login role its policy. */}}
 {{- define "vault.object" }}
 {{- $bootstrap := (index . 0).bootstrap }}
 ---
@@ -7,6 +7,11 @@ kind: {{ index . 3 }}
 metadata:
   name: {{ index . 2 | quote }}
   namespace: {{ quote $bootstrap.configNamespace }}
+  annotations:
+    templates.zaentrum.io/grant: "true"
+    {{- if gt (len .) 4 }}
+    templates.zaentrum.io/requires: {{ printf "Policy/%s/%s" $bootstrap.configNamespace (index . 4) | quote }}
+    {{- end }}
 spec:
   connection: {{ merge (dict "address" $bootstrap.address) $bootstrap.connection | toJson }}
   authentication: {{ merge (dict "targetNamespace" (index . 1)) $bootstrap.authentication | toJson }}
@@ -55,7 +60,7 @@ spec:
 {{- define "vault.grant" }}
 {{- $values := index . 0 }}{{ $account := index . 4 }}
 {{- include "vault.policy" . }}
-{{- include "vault.object" (append (slice . 0 3) "KubernetesAuthEngineRole") }}
+{{- include "vault.object" (concat (slice . 0 3) (list "KubernetesAuthEngineRole" (index . 2))) }}
   path: kubernetes/{{ $values.tenant }}
   policies: [{{ index . 2 | quote }}]
   targetServiceAccounts: [{{ quote $account.name }}]

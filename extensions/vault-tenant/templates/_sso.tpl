@@ -26,7 +26,7 @@
 {{- /* Vault requires all bound claims to match, so users and groups need separate roles. */}}
 {{- range $field, $claim := dict "groups" $.sso.groupsClaim "users" $.sso.userClaim }}
 {{- with get $members $field | default list | compact }}
-{{- include "vault.object" (list $ $.tenant (print $policy "-" $field) "JWTOIDCAuthEngineRole") }}
+{{- include "vault.object" (list $ $.tenant (print $policy "-" $field) "JWTOIDCAuthEngineRole" $policy) }}
   path: sso/oidc
   name: {{ $role }}-{{ $field }}
   roleType: oidc

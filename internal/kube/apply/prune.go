@@ -138,7 +138,8 @@ func (c *Cluster) prunable(o Owner, id manifest.ID, u client.Object) bool {
 			return false
 		}
 	}
-	return labels[c.OwnerLabel] == c.labelValue(o) &&
+	labeled := c.Ownership != nil || labels[c.OwnerLabel] == c.labelValue(o) // an Ownership checks the label itself
+	return labeled &&
 		c.controls(o, id, u) &&
 		c.manages(id.GVK()) &&
 		!c.reserved(id.Name) &&

@@ -66,6 +66,7 @@ func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	default:
 		p.status.Applied, p.status.Objects = true, p.countRendered()
 		p.setReady(pending)
+		p.reportChildren(report.Live)
 	}
 	if p.unwatched { // a kind's CRD was missing earlier in this pass; requeue to watch that kind
 		p.requeue(coalesceDelay)
@@ -85,7 +86,7 @@ func (p *pass) removeObsolete(ctx context.Context, obsolete template.Removal, wa
 	// A desired object can stay Terminating for days. Delay pruning only for objects of the same kind, which it may be
 	// replacing. Other kinds are pruned now, so that revoking access is not delayed.
 	removal := p.withoutKept(obsolete)
-	removal.Deletes, removal.Orphans = exceptKindsOf(removal.Deletes, waiting), exceptKindsOf(removal.Orphans, waiting)
+	removal.Deletes, removal.Orphans = p.exceptKindsOf(removal.Deletes, waiting), p.exceptKindsOf(removal.Orphans, waiting)
 	held, pending, err := p.prune(ctx, removal)
 	if err != nil || held != nil {
 		return held, nil, err
@@ -132,6 +133,9 @@ func (p *pass) dryRun(ctx context.Context) (*apply.Changeset, error) {
 	p.recordRefused(changes.Refused...)
 	if err := p.checkFailures(); err != nil {
 		return nil, err
+	}
+	if p.skipDependents(changes.Creates) {
+		return p.dryRun(ctx)
 	}
 	if err := p.dryRunPartial(ctx, changes); err != nil {
 		return nil, err

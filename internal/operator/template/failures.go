@@ -152,3 +152,27 @@ func (p *pass) failed(id manifest.ID) bool {
 	_, failed := p.failures[id]
 	return failed
 }
+
+// skipDependents drops the new objects that require a failed one from the desired objects, and reports whether there
+// were any. Existing objects are still updated, because an update can revoke access.
+func (p *pass) skipDependents(creates []manifest.ID) bool {
+	if len(p.failures) == 0 {
+		return false
+	}
+	failed := map[string]manifest.ID{}
+	for id := range p.failures {
+		failed[id.String()] = id
+	}
+	isNew, before := sets.New(creates...), len(p.desired)
+	p.desired = slices.DeleteFunc(slices.Clone(p.desired), func(o manifest.Object) bool {
+		id := o.QualifiedID()
+		for _, name := range template.Requirements(o) {
+			if needs, ok := failed[name]; ok && isNew.Has(id) {
+				p.failures[id] = failure{id: id, reason: reasonApplyFailed, message: fmt.Sprintf("%s: requires %s", id, needs), skipped: true}
+				return true
+			}
+		}
+		return false
+	})
+	return len(p.desired) < before
+}

@@ -46,7 +46,7 @@ type scopeCache struct {
 }
 
 const (
-	indexLabel = "label"         // key=value
+	indexLabel = "label"         // key=value, also for the owner annotation
 	syncWait   = 2 * time.Second // after this, instances requeue instead of occupying a worker
 )
 
@@ -56,7 +56,21 @@ func (s scope) labelIndex(o any) (entries []string, _ error) {
 			entries = append(entries, key+"="+value)
 		}
 	}
+	if s.owned {
+		entries = append(entries, v1alpha1.AnnotationOwner+"="+ownerKey(o.(*unstructured.Unstructured)))
+	}
 	return entries, nil
+}
+
+// ownerKey returns the namespace/name of the instance that rendered an object, without copying its annotations.
+func ownerKey(u *unstructured.Unstructured) string {
+	key, _, _ := unstructured.NestedString(u.Object, "metadata", "annotations", v1alpha1.AnnotationOwner)
+	return key
+}
+
+func ownerUID(u *unstructured.Unstructured) string {
+	uid, _, _ := unstructured.NestedString(u.Object, "metadata", "labels", v1alpha1.LabelOwner)
+	return uid
 }
 
 func (w *watches) start(s scope, resource dynamic.ResourceInterface) *scopeCache {

@@ -3,6 +3,7 @@ package template
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strconv"
@@ -131,21 +132,57 @@ func (p *pass) listCached(ctx context.Context, s scope) ([]unstructured.Unstruct
 	readsStatus := slices.ContainsFunc(p.template.Spec.Outputs, func(o v1alpha1.Output) bool {
 		return o.Kind == s.kind.Kind && !strings.HasPrefix(o.JSONPath, ".metadata.annotations.")
 	})
-	return p.listOwned(ctx, s, p.instance.UID, readsStatus)
+	if s.kind == instanceKind {
+		p.watchChildren(s)
+	}
+	return p.listOwned(ctx, s, p.instance, readsStatus)
 }
 
-func (p *pass) listOwned(ctx context.Context, s scope, owner types.UID, watchStatus bool) (out []unstructured.Unstructured, _ error) {
-	uid := string(owner)
+// listOwned includes the objects of the owner's predecessors.
+func (p *pass) listOwned(ctx context.Context, s scope, owner *v1alpha1.TemplateInstance, watchStatus bool) (out []unstructured.Unstructured, _ error) {
+	uid, key := string(owner.UID), owner.Key()
 	store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
-		return (watchStatus || !e.statusOnly) && slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[v1alpha1.LabelOwner] == uid })
+		if e.statusOnly && !watchStatus {
+			return false
+		}
+		return e.owner == key || slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set[v1alpha1.LabelOwner] == uid })
 	})
 	if err != nil {
 		return nil, err
 	}
+	// An object that is relabeled between the two reads is in both.
+	inherited := sets.New[types.UID]()
+	for _, u := range store.ByIndex(indexLabel, v1alpha1.AnnotationOwner+"="+key) {
+		if ownerUID(u) != uid {
+			inherited.Insert(u.GetUID())
+			out = append(out, *u)
+		}
+	}
 	for _, u := range store.ByIndex(indexLabel, v1alpha1.LabelOwner+"="+uid) {
-		out = append(out, *u)
+		if !inherited.Has(u.GetUID()) {
+			out = append(out, *u)
+		}
 	}
 	return out, nil
+}
+
+// liveSelector selects the objects of the instance and its predecessors, whose UIDs only the cache can find.
+func (p *pass) liveSelector(ctx context.Context, s scope) (string, error) {
+	if !s.owned {
+		return p.fieldOwner().Key(), nil
+	}
+	cached, err := p.listOwned(ctx, s, p.instance, false)
+	if _, loading := errors.AsType[loadingError](err); loading {
+		return "", err
+	}
+	if err != nil { // list the objects of all instances; the applier ignores those of others
+		return v1alpha1.LabelOwner, nil //nolint:nilerr // the list reports a lasting error
+	}
+	uids := sets.New(string(p.instance.UID))
+	for i := range cached {
+		uids.Insert(ownerUID(&cached[i]))
+	}
+	return v1alpha1.LabelOwner + " in (" + strings.Join(sets.List(uids), ",") + ")", nil
 }
 
 func (p *pass) listLive(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
@@ -153,9 +190,9 @@ func (p *pass) listLive(ctx context.Context, s scope) ([]unstructured.Unstructur
 	if err != nil {
 		return nil, err
 	}
-	selector := v1alpha1.LabelOwner + "=" + string(p.instance.UID)
-	if !s.owned {
-		selector = p.fieldOwner().Key()
+	selector, err := p.liveSelector(ctx, s)
+	if err != nil {
+		return nil, err
 	}
 	list, err := p.watches.client.Resource(mapping.Resource).Namespace(s.namespace).List(ctx, metav1.ListOptions{LabelSelector: selector})
 	if err != nil {

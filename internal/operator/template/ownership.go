@@ -46,8 +46,18 @@ type ownership struct {
 	siblings  manifest.Set // the instance's other objects
 }
 
+func ownerOf(instance *v1alpha1.TemplateInstance) apply.Owner {
+	return apply.Owner{Namespace: instance.Namespace, Name: instance.Name, UID: instance.UID}
+}
+
+// Controls also accepts what a predecessor of the same namespace and name still owned, as after the restore of a
+// cluster. An orphan has no owner label.
 func (ownership) Controls(o apply.Owner, id manifest.ID, m metav1.Object) bool {
-	return m.GetLabels()[v1alpha1.LabelOwner] == string(o.UID) && m.GetAnnotations()[annotationObject] == id.String()
+	owner, annotations := m.GetLabels()[v1alpha1.LabelOwner], m.GetAnnotations()
+	if owner == "" || annotations[annotationObject] != id.String() {
+		return false
+	}
+	return owner == string(o.UID) || annotations[v1alpha1.AnnotationOwner] == o.Namespace+"/"+o.Name
 }
 
 func (w ownership) Adopts(o apply.Owner, m metav1.Object) bool {

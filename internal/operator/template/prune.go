@@ -67,13 +67,13 @@ func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) 
 		return nil, err
 	}
 	for _, s := range sorted(ownedScopes(scopes)) {
-		items, err := p.listOwned(ctx, s, instance.UID, false)
+		items, err := p.listOwned(ctx, s, instance, false)
 		if err != nil && !meta.IsNoMatchError(err) && !p.deletedWithNamespace(ctx, s, err) {
 			return nil, err
 		}
 		for _, u := range items {
 			o := manifest.Object{Tree: u.Object}
-			if o.IsData() && (ownership{}).Controls(apply.Owner{UID: instance.UID}, o.QualifiedID(), &u) {
+			if o.IsData() && (ownership{}).Controls(ownerOf(instance), o.QualifiedID(), &u) {
 				data = append(data, o)
 			}
 		}
@@ -81,25 +81,21 @@ func (p *pass) dataOf(ctx context.Context, instance *v1alpha1.TemplateInstance) 
 	return data, nil
 }
 
-func exceptKindsOf(objects manifest.Set, ids []manifest.ID) manifest.Set {
+func (p *pass) exceptKindsOf(objects manifest.Set, ids []manifest.ID) manifest.Set {
 	return slices.DeleteFunc(objects, func(o manifest.Object) bool {
 		sameKind := func(id manifest.ID) bool { return id.GVK().GroupKind() == o.ID().GVK().GroupKind() }
-		return slices.ContainsFunc(ids, sameKind) && !template.IsBinding(o.ID())
+		return slices.ContainsFunc(ids, sameKind) && !p.family.IsGrant(o)
 	})
 }
 
-func bindings(objects manifest.Set) manifest.Set {
-	return slices.DeleteFunc(slices.Clone(objects), func(o manifest.Object) bool { return !template.IsBinding(o.ID()) })
-}
-
-// revoke prunes the bindings that have no successor, although a failure prevents the apply. It leaves a removal that needs
+// revoke prunes the grants that have no successor, although a failure prevents the apply. It leaves a removal that needs
 // approval to a pass that can report it.
 func (p *pass) revoke(ctx context.Context) error {
 	if len(p.failures) == 0 {
 		return nil
 	}
 	removal, err := p.classify(ctx)
-	revoked := template.Removal{Deletes: template.Revocations(removal.Deletes, slices.Concat(p.desired, p.partial.desired), p.observed.Owned)}
+	revoked := template.Removal{Deletes: p.family.Revocations(removal.Deletes, slices.Concat(p.desired, p.partial.desired), p.observed.Owned)}
 	if err != nil || len(revoked.Deletes) == 0 || p.status.Brake.Engaged {
 		return err
 	}
@@ -131,7 +127,7 @@ func (p *pass) prune(ctx context.Context, r template.Removal) (held *v1alpha1.He
 	}
 	orphanErr := p.orphan(ctx, r.Orphans)
 	if orphanErr != nil { // other deletions could cascade to the objects that were to be orphaned
-		r.Deletes = bindings(r.Deletes)
+		r.Deletes = p.family.Grants(r.Deletes)
 	}
 	if approved { // the user has seen the data by name, and the approval also covers the deletions that led to the hold
 		p.status.Brake.Recent = nil
@@ -165,14 +161,14 @@ func (p *pass) delete(ctx context.Context, objects manifest.Set) ([]manifest.ID,
 	return p.remove(ctx, objects, ownership{instance: p.instance}, "Pruned")
 }
 
-// remove starts with the last object. After a failure, it continues only with bindings.
+// remove starts with the last object. After a failure, it continues only with grants.
 func (p *pass) remove(ctx context.Context, objects manifest.Set, policy ownership, reason string) (ids []manifest.ID, err error) {
 	base := p.cluster.Ownership.(ownership)
 	policy.root = base.root
 	p.cluster.Ownership = policy
 	defer func() { p.cluster.Ownership = base }() // the cluster outlives the pass
 	for _, o := range slices.Backward(objects) {
-		if err == nil || template.IsBinding(o.ID()) {
+		if err == nil || p.family.IsGrant(o) {
 			removed, failure := p.cluster.Prune(ctx, p.owner, nil, &apply.Observation{Owned: manifest.Set{o}})
 			ids, err = append(ids, removed...), cmp.Or(err, failure)
 		}

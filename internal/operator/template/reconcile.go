@@ -73,7 +73,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	defer state.subscriber.commit()
 	p := &pass{
 		reconciler: r, state: state, cluster: state.cluster, instance: instance, status: instance.Status.DeepCopy(),
-		owner: apply.Owner{Namespace: instance.Namespace, Name: instance.Name, UID: instance.UID}, checkpoint: template.CheckpointOf(instance),
+		owner: ownerOf(instance), checkpoint: template.CheckpointOf(instance),
 		failures: map[manifest.ID]failure{},
 	}
 	p.cluster.Isolate, p.cluster.ShowMessages = instance.Spec.IsolateFailures, !readsSecrets(instance)

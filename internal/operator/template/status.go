@@ -91,9 +91,16 @@ func (p *pass) setPhase(phase v1alpha1.Phase, reason, message string) {
 	s.Plan, s.HeldPrune, s.PendingPrune, s.Conditions = nil, nil, nil, nil
 	p.setFailures()
 	p.addCondition(v1alpha1.ConditionReady, phase == v1alpha1.PhaseReady, reason)
+	switch {
+	case phase == v1alpha1.PhaseFailed, reason == v1alpha1.ConditionPruneHeld:
+		p.addCondition(v1alpha1.ConditionStalled, true, reason)
+	case phase == v1alpha1.PhasePending:
+		p.addCondition(v1alpha1.ConditionReconciling, true, reason)
+	}
 }
 
-func (p *pass) addCondition(kind string, value bool, reason string) {
+// addCondition adds a condition with the status's message, and returns it.
+func (p *pass) addCondition(kind string, value bool, reason string) *metav1.Condition {
 	c := metav1.Condition{
 		Type: kind, Status: metav1.ConditionFalse, Reason: reason, Message: p.status.Message,
 		ObservedGeneration: p.instance.Generation, LastTransitionTime: metav1.NewTime(p.Now()).Rfc3339Copy(),
@@ -105,6 +112,7 @@ func (p *pass) addCondition(kind string, value bool, reason string) {
 		c.LastTransitionTime = old.LastTransitionTime
 	}
 	p.status.Conditions = append(p.status.Conditions, c)
+	return &p.status.Conditions[len(p.status.Conditions)-1]
 }
 
 // setReady reports that the objects are applied. pending may be nil.

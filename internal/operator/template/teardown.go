@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -84,16 +83,16 @@ func (p *pass) teardown(ctx context.Context) error {
 }
 
 // observeForTeardown fails if a kind cannot be listed, because other deletions could cascade to unseen data. It still
-// deletes the bindings.
+// deletes the grants.
 func (p *pass) observeForTeardown(ctx context.Context, scopes inventory) error {
 	err := p.observe(ctx, scopes, p.listLive)
 	if err == nil {
 		return nil
 	}
-	scopes = scopes.Clone()
-	maps.DeleteFunc(scopes, func(s scope, _ sets.Empty) bool { return !template.IsBinding(s.id()) })
-	if p.observe(ctx, scopes, p.listLive) == nil {
-		_, _ = p.delete(ctx, p.obsolete()) // the first error is reported, and the pass is retried
+	for _, s := range sorted(ownedScopes(scopes)) {
+		if p.observe(ctx, sets.New(s), p.listLive) == nil && p.loadFamily(ctx) == nil {
+			_, _ = p.delete(ctx, p.family.Grants(p.obsolete())) // the first error is reported, and the pass is retried
+		}
 	}
 	return err
 }

@@ -72,6 +72,7 @@ func TestTenants_Lifecycle(t *testing.T) {
 	f.awaitDestinations(acme, 1)
 
 	t.Log("each source and each rendered kind has one watch")
+	f.eventually(1, func() any { return len(f.await("parent", "Ready").Conditions) })
 	f.idle()
 	requests := accepted.take()
 	for _, resource := range []string{"tenants", "namespaces", "integrationconfigs", "appprojects"} {
@@ -79,11 +80,14 @@ func TestTenants_Lifecycle(t *testing.T) {
 	}
 	f.equal(f.metric("zae_template_watches", ""), 5)
 
-	t.Log("a namespace event rewrites only its tenant's child")
+	t.Log("a namespace event rewrites only its tenant's child, while the parent is Reconciling")
 	f.addNamespace(acme+"-new", acme)
 	f.awaitDestinations(acme, 2)
+	f.await(acme, "Ready")
+	f.eventually(1, func() any { return len(f.await("parent", "Ready").Conditions) })
 	writes := matching(f.idle(), "PATCH")
-	f.equal(writes, matching(writes, "/"+acme))
+	f.equal(len(matching(writes, "/parent/status")), 2)
+	f.equal(len(writes), len(matching(writes, "/"+acme))+2)
 
 	t.Log("a restart writes nothing")
 	f.await(acme, "Ready")

@@ -43,6 +43,7 @@ type sharedWatch struct {
 type event struct {
 	namespace, name string
 	labels          []labels.Set // before and after
+	owner           string       // see ownerKey
 	statusOnly      bool
 }
 
@@ -98,6 +99,7 @@ func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
 	for _, u := range []*unstructured.Unstructured{before, after} {
 		if u != nil {
 			e.namespace, e.name, e.labels = u.GetNamespace(), u.GetName(), append(e.labels, u.GetLabels())
+			e.owner = ownerKey(u)
 		}
 	}
 	w.mu.Lock()
