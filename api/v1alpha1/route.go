@@ -209,14 +209,15 @@ func (a *ZaentrumAddon) DeployedRoute() *Route {
 	return &a.Status.Route.Route
 }
 
-// Inherit returns r, which may be nil, with the restrictions that it omits taken from previous: the whole of an isolated
-// route, or its roles, sign-in paths, user header, groups and callbacks. An omitted field therefore never widens access.
+// Inherit returns r, which may be nil, with the restrictions that it omits taken from previous: its isolation, roles,
+// sign-in paths, user header, groups and callbacks. An omitted field therefore never widens access, and an omitted
+// opening, such as a public path, ends.
 func (r *Route) Inherit(previous *Route) *Route {
 	switch {
 	case !previous.Isolated():
 		return r
 	case r == nil:
-		return previous
+		r = &Route{Mode: RouteIsolated}
 	case !r.Isolated():
 		return r
 	}

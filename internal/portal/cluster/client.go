@@ -65,6 +65,7 @@ func (c *Client) Get(ctx context.Context, name string) (*Resource, error) {
 
 // Save creates or updates the addon. An update fails if the UID or resourceVersion has changed since it was read.
 func (c *Client) Save(ctx context.Context, r *Resource) error {
+	r.disownSharedSpec()
 	err := createOrUpdate(ctx, c.API, r.Object)
 	if err == nil {
 		c.writes.Record(r.Object.GetName(), lastwrite.Of(r.Object))

@@ -2,6 +2,10 @@ package cluster
 
 import (
 	"context"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/informer"
@@ -13,13 +17,21 @@ type Watch struct {
 	*informer.Informer[*v1alpha1.ZaentrumAddon]
 	client  *Client
 	failing bool // the current outage has been logged
+	routes  routeMemory
+	shared  workqueue.TypedRateLimitingInterface[string] // addons for disownSharedSpecs
 }
 
 // NewWatch returns a Watch that sends its events to handler while it runs.
 func (c *Client) NewWatch(handler informer.Handler[*v1alpha1.ZaentrumAddon]) *Watch {
-	w := &Watch{client: c}
+	w := &Watch{client: c, routes: routeMemory{routes: map[types.UID]knownRoute{}}}
+	changed := func(before, after *v1alpha1.ZaentrumAddon) {
+		if before != nil && (after == nil || after.UID != before.UID) {
+			w.routes.forget(before.UID)
+		}
+		handler(before, after)
+	}
 	w.Informer = informer.New(lenient.ListWatch(c.API, c.Namespace, &v1alpha1.ZaentrumAddonList{}), informer.Options[*v1alpha1.ZaentrumAddon]{
-		Name: "zaentrumaddons", Transform: stripUnusedFields, OnChange: handler, OnState: w.logState, Quiet: true,
+		Name: "zaentrumaddons", Transform: w.transform, OnChange: changed, OnState: w.logState, Quiet: true,
 	})
 	return w
 }
@@ -28,7 +40,23 @@ func (c *Client) NewWatch(handler informer.Handler[*v1alpha1.ZaentrumAddon]) *Wa
 func (w *Watch) Run(ctx context.Context) {
 	w.client.watch.Store(w)
 	defer w.client.watch.Store(nil)
+	var worker sync.WaitGroup
+	defer worker.Wait()
+	w.shared = workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[string]())
+	defer w.shared.ShutDown()
+	worker.Go(func() { w.disownSharedSpecs(ctx) })
 	w.Informer.Run(ctx)
+}
+
+// transform inspects an addon before it is reduced and cached.
+func (w *Watch) transform(item any) (any, error) {
+	if addon, ok := item.(*v1alpha1.ZaentrumAddon); ok {
+		w.routes.restore(addon, w.client.Log)
+		if hasSharedSpec(addon.ManagedFields) {
+			w.shared.Add(addon.Name)
+		}
+	}
+	return stripUnusedFields(item)
 }
 
 // Get returns a cached addon, or nil if there is none.

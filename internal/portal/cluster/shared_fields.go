@@ -1,0 +1,76 @@
+package cluster
+
+import (
+	"context"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/apply/object"
+)
+
+// A server-side apply of a value that is already set shares its ownership, even with force, and a shared field stays
+// when it leaves the file. zae therefore gives up an addon's spec as soon as a file declares a field that zae wrote.
+
+// sharesSpec reports whether an entry is zae's, and has a field of the spec that one of entries applies.
+func sharesSpec(entry metav1.ManagedFieldsEntry, entries []metav1.ManagedFieldsEntry) bool {
+	if entry.Manager != string(FieldManager) && entry.Manager != v1alpha1.RestoreFieldManager {
+		return false
+	}
+	return slices.ContainsFunc(entries, func(other metav1.ManagedFieldsEntry) bool {
+		return appliesSpec(other) && shareLeaf(object.Map(fieldSet(entry)["f:spec"]), object.Map(fieldSet(other)["f:spec"]))
+	})
+}
+
+func shareLeaf(ours, theirs map[string]any) bool {
+	for key, value := range ours {
+		other, inBoth := theirs[key]
+		if children := object.Map(value); inBoth && (len(children) == 0 || shareLeaf(children, object.Map(other))) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasSharedSpec(entries []metav1.ManagedFieldsEntry) bool {
+	return slices.ContainsFunc(entries, func(e metav1.ManagedFieldsEntry) bool { return sharesSpec(e, entries) })
+}
+
+// disownSharedSpec removes the spec from the entries that share it. Fields that the file does not declare keep their values.
+func (r *Resource) disownSharedSpec() {
+	entries := r.Object.GetManagedFields()
+	for i, entry := range entries {
+		if sharesSpec(entry, entries) {
+			fields := fieldSet(entry)
+			delete(fields, "f:spec")
+			entries[i].FieldsV1 = encodeFieldSet(fields)
+			r.Object.SetManagedFields(entries)
+		}
+	}
+}
+
+// disownSharedSpecs handles the addons in w.shared until that queue is shut down.
+func (w *Watch) disownSharedSpecs(ctx context.Context) {
+	for {
+		name, shutdown := w.shared.Get()
+		if shutdown {
+			return
+		}
+		r, err := w.client.Get(ctx, name)
+		if err == nil && hasSharedSpec(r.Object.GetManagedFields()) {
+			err = w.client.Save(ctx, r)
+		}
+		switch {
+		case err == nil, fault.CodeOf(err) == fault.NotFound, ctx.Err() != nil:
+			w.shared.Forget(name)
+		case IsWriteConflict(err):
+			w.shared.AddRateLimited(name)
+		default:
+			w.client.Log.Warn("fields that are removed from the addon's file may stay", "addon", name, "reason", Fault(err, "transfer field ownership").Error())
+			w.shared.AddRateLimited(name)
+		}
+		w.shared.Done(name)
+	}
+}
