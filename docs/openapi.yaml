@@ -1180,8 +1180,8 @@ components:
       - capabilities
       type: object
     CapabilityState:
-      description: 'CapabilityState is the provenance and readiness of an operator.
-        It is informational: the controller never bases a decision on it.'
+      description: CapabilityState is the provenance and readiness of an operator.
+        The controller detects both again before it changes a release.
       properties:
         bundledChartVersion:
           description: BundledChartVersion is the version that the catalog pins.
@@ -1222,6 +1222,10 @@ components:
     CapabilityStatus:
       description: CapabilityStatus is the observed state of an operator.
       properties:
+        adoption:
+          $ref: '#/components/schemas/ServiceAdoption'
+          description: Adoption is set while consumers rely on an installation that
+            zae does not own.
         bundledChartVersion:
           description: BundledChartVersion is the version that the catalog pins.
           type: string
@@ -3962,6 +3966,15 @@ components:
       - spec
       - status
       type: object
+    ServiceAdoption:
+      description: Adoption keeps zae from taking the place of an operator that is
+        being reinstalled.
+      properties:
+        missingSince:
+          description: MissingSince is when the operator was found to be absent.
+          format: date-time
+          type: string
+      type: object
     ServiceApplied:
       description: Applied records the datastore that the connection Secret points
         to, and everything that must be cleaned up. Objects are recorded before they
@@ -4189,13 +4202,15 @@ components:
       - confirm
       type: object
     ServiceClaimResult:
-      description: ClaimResult is the result of the last claim request.
+      description: ClaimResult is the result of the last request to claim or hand
+        over the release.
       properties:
         error:
-          description: Error is empty if the claim succeeded.
+          description: Error is empty if the request succeeded.
           type: string
         request:
-          description: Request is the value of the zaentrum.io/claim annotation.
+          description: Request is the value of the zaentrum.io/claim or zaentrum.io/hand-over
+            annotation.
           type: string
       required:
       - request
@@ -4332,6 +4347,27 @@ components:
             ready.
           type: string
       type: object
+    ServiceEffect:
+      description: ServiceEffect is one thing that a change to a service does.
+      properties:
+        from:
+          description: From and To are the values of a setting.
+          type: string
+        kind:
+          description: Kind is data, access, operator, object or setting.
+          type: string
+        message:
+          type: string
+        subject:
+          description: Subject is an object as KIND/NAME, or the path of a setting.
+          type: string
+        to:
+          type: string
+      required:
+      - kind
+      - subject
+      - message
+      type: object
     ServiceExternal:
       description: External describes a datastore that runs elsewhere.
       properties:
@@ -4440,6 +4476,12 @@ components:
           type: array
         deletesData:
           type: boolean
+        effects:
+          description: Effects lists everything that changes, starting with deleted
+            data and changed access.
+          items:
+            $ref: '#/components/schemas/ServiceEffect'
+          type: array
         protected:
           description: Protected is true if deletion protection refuses the change.
           type: boolean
@@ -14725,6 +14767,243 @@ paths:
       security:
       - bearer: []
       summary: Request ownership of an operator's Helm release.
+      x-access: an admin's token
+  /api/portal/capabilities/{name}/hand-over:
+    post:
+      operationId: handOverCapability
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: Set to true to return the plan and change nothing.
+        in: query
+        name: dryRun
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CapabilityClaim'
+          description: 'Dry run: shows the plan.'
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "202":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CapabilityClaim'
+          description: Accepted.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - malformed
+                  status:
+                    const: 400
+          description: 'malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - in-flight
+                    - plan-blocked
+                  status:
+                    const: 409
+          description: 'in-flight: request in flight; plan-blocked: plan blocked'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Give up ownership of an operator's Helm release.
       x-access: an admin's token
   /api/portal/check:
     get:

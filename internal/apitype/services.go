@@ -83,3 +83,14 @@ type CapabilityClaim struct {
 func (r SecretRef) Binding(addon, path string) (servicesv1.Binding, bool) {
 	return servicesv1.BindingOf(addon, v1alpha1.ValuesSource{Kind: v1alpha1.ValuesFromSecret, Name: r.Name, ValuesKey: r.Key, TargetPath: path})
 }
+
+// NewServiceChange returns the change that a plan describes, without its confirmation.
+func NewServiceChange(service Service, plan serviceplan.Plan) ServiceChange {
+	change := ServiceChange{Service: service, Plan: plan, Fields: []FieldChange{}}
+	for _, e := range plan.Effects {
+		if e.Kind == serviceplan.EffectSetting {
+			change.Fields = append(change.Fields, FieldChange{Path: e.Subject, From: e.From, To: e.To})
+		}
+	}
+	return change
+}

@@ -100,7 +100,7 @@ var completions = map[string]string{
 	"addon lint ": "FILES", "addon package ": "FILES", "addon push ": "FILES", "addon render ": "FILES",
 	"service create p": "postgres/", "service status ": "postgres/main", "service update ": "postgres/main", "service delete ": "postgres/main",
 	"service rotate ": "postgres/main", "service backup ": "postgres/main", "service backups ": "postgres/main",
-	"capability show ": "cloudnative-pg", "capability claim ": "cloudnative-pg",
+	"capability show ": "cloudnative-pg", "capability claim ": "cloudnative-pg", "capability hand-over ": "cloudnative-pg",
 	"template status ": "tenants", "template approve ": "tenants", "template status -n other ": "teams", "template test ": "FILES",
 	"extension install ": "argocd vault", "extension uninstall ": "argocd vault", "extension values ": "argocd vault", "extension push ": "vault",
 	"user revoke ": "sam", "user add ": "", "user remove ": "sam", "user set-roles ": "sam", "user reset-password ": "sam",

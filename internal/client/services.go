@@ -57,6 +57,11 @@ func (c *Client) Capability(ctx context.Context, id string) (*Response[servicesv
 	return call[servicesv1.CapabilityStatus](ctx, c, request{method: http.MethodGet, path: capabilityPath(id)})
 }
 
+// HandOverCapability asks the controller to give up ownership of an operator's Helm release.
+func (c *Client) HandOverCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
+	return call[apitype.CapabilityClaim](ctx, c, request{method: http.MethodPost, path: capabilityPath(id) + "/hand-over", query: o.query()})
+}
+
 // ClaimCapability asks the controller to take ownership of an operator's Helm release.
 func (c *Client) ClaimCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
 	return call[apitype.CapabilityClaim](ctx, c, request{method: http.MethodPost, path: capabilityPath(id) + "/claim", query: o.query()})

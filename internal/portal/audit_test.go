@@ -64,7 +64,7 @@ func TestAudit_CoversEveryWrite(t *testing.T) {
 		}
 		addon, resource := "missing", ""
 		if !strings.Contains(path, "/addon") {
-			addon, resource = "", strings.NewReplacer("/api/portal/", "", "/claim", "", "/backups", "").Replace(path)
+			addon, resource = "", strings.NewReplacer("/api/portal/", "", "/claim", "", "/hand-over", "", "/backups", "").Replace(path)
 		} else if strings.HasPrefix(path, apitype.PathBackupTasks) {
 			addon = "" // the path names a task
 		}

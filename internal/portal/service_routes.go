@@ -59,5 +59,10 @@ func (s *Server) serviceRoutes() []route {
 			summary: "Request ownership of an operator's Helm release.", query: []parameter{dryRun}, otherStatuses: planned,
 			codes: []fault.Code{fault.PlanBlocked, fault.Refused, fault.NotJSON, fault.TooLarge},
 		}, h.Claim),
+		endpoint(s, route{
+			method: "POST", path: capability + "/hand-over", id: "handOverCapability", access: inClusterAdmin, status: http.StatusAccepted,
+			summary: "Give up ownership of an operator's Helm release.", query: []parameter{dryRun}, otherStatuses: planned,
+			codes: []fault.Code{fault.PlanBlocked, fault.Refused, fault.NotJSON, fault.TooLarge},
+		}, h.HandOver),
 	}
 }

@@ -314,6 +314,19 @@ func TestCapabilities_Claim(t *testing.T) {
 			t.Errorf("dry run %t: annotation %q, request %q", dryRun, got, claim.Request)
 		}
 	}
+	var handOver apitype.CapabilityClaim
+	b.expect("POST", path+"/hand-over?dryRun=true", nil, http.StatusOK, &handOver)
+	b.expectSteps(handOver.Plan)
+	owned := &servicesv1.Capability{}
+	b.must(b.cluster.Get(t.Context(), client.ObjectKey{Name: "cert-manager"}, owned))
+	owned.Status.Provenance = servicesv1.ProvenanceOwned
+	b.must(b.cluster.Status().Update(t.Context(), owned))
+	b.expect("POST", path+"/hand-over", nil, http.StatusAccepted, &handOver)
+	b.expectSteps(handOver.Plan, "hand-over cert-manager")
+	b.must(b.cluster.Get(t.Context(), client.ObjectKeyFromObject(owned), owned))
+	if got := owned.Annotations[servicesv1.AnnotationHandOver]; got == "" || got != handOver.Request {
+		t.Errorf("annotation %q, request %q", got, handOver.Request)
+	}
 	b.expect("GET", path, nil, 200, new(servicesv1.CapabilityStatus))
 	b.expectProblem(b.do("POST", apitype.PathCapabilities+"/cloudnative-pg/claim", nil), 409, "plan-blocked")
 	b.expectProblem(b.do("GET", apitype.PathCapabilities+"/other", nil), 404, "not-found")

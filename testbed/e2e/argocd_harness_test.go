@@ -36,7 +36,7 @@ func newArgoHarness(t *testing.T) *argoHarness {
 		}
 	}
 	dir := t.TempDir()
-	return &argoHarness{newHarnessWith(t, options{serial: true}), dir}
+	return &argoHarness{newHarnessWith(t, options{serial: true, apps: true}), dir}
 }
 
 // installArgoCRDs installs schemaless CRDs. The extensions package validates against the real ones.
@@ -88,13 +88,13 @@ func (h *argoHarness) startArgoCD(tracking string) {
 	})
 }
 
-// repository commits manifests to a new Git repository and returns its URL.
+// repository commits manifests to a Git repository, which it creates if needed, and returns its URL.
 func (h *argoHarness) repository(name string, manifests ...string) string {
 	h.Helper()
 	dir := filepath.Join(h.dir, name)
-	h.must(os.Mkdir(dir, 0o700))
+	h.must(os.MkdirAll(dir, 0o700))
 	h.must(os.WriteFile(filepath.Join(dir, "all.yaml"), []byte("---\n"+strings.Join(manifests, "\n---\n")), 0o600))
-	cmd := exec.CommandContext(h.ctx, "sh", "-ec", "git init -q; git add .; git -c user.name=test -c user.email=test@example.org commit -qm initial")
+	cmd := exec.CommandContext(h.ctx, "sh", "-ec", "git init -q; git add .; git -c user.name=test -c user.email=test@example.org commit -qm update")
 	cmd.Dir, cmd.Env = dir, []string{"PATH=" + os.Getenv("PATH"), "HOME=" + h.dir}
 	if out, err := cmd.CombinedOutput(); err != nil {
 		h.Fatalf("git: %v\n%s", err, out)

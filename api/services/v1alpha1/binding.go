@@ -76,12 +76,22 @@ func BindingOf(addon string, src addons.ValuesSource) (Binding, bool) {
 	return Binding{src.TargetPath, ref, src.Key()}, true
 }
 
-// Bindings returns the bindings of an addon's spec and of its deployed revision. The deployed revision keeps using its
-// bindings until it is replaced.
+// RevisionsInUse returns the revisions of an addon from the deployed one back to the last healthy one. Until a later
+// revision is healthy, their pods may still serve, and an atomic install may restore them.
+func RevisionsInUse(a *addons.ZaentrumAddon) []addons.Installation {
+	for i, revision := range a.Status.History {
+		if revision.Ready {
+			return a.Status.History[:i+1]
+		}
+	}
+	return a.Status.History
+}
+
+// Bindings returns the bindings of an addon's spec and of its [RevisionsInUse].
 func Bindings(a *addons.ZaentrumAddon) []Binding {
 	sources := a.Spec.ValuesFrom
-	if len(a.Status.History) > 0 {
-		sources = slices.Concat(sources, a.Status.History[0].ValuesFrom)
+	for _, revision := range RevisionsInUse(a) {
+		sources = slices.Concat(sources, revision.ValuesFrom)
 	}
 	var out []Binding
 	for _, src := range sources {

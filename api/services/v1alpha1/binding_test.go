@@ -22,13 +22,17 @@ func TestParseBinding(t *testing.T) {
 	}
 }
 
-func TestBindings_IncludesDeployedRevision(t *testing.T) {
+func TestBindings_IncludesRevisionsInUse(t *testing.T) {
 	from := func(name string) []addons.ValuesSource {
 		return []addons.ValuesSource{{Kind: addons.ValuesFromSecret, Name: "zaentrum-addon-notes-" + name, ValuesKey: "uri"}}
 	}
 	a := &addons.ZaentrumAddon{}
 	a.Name, a.Spec.ValuesFrom = "notes", from("values-abc")
-	a.Status.History = []addons.Installation{{ValuesFrom: from("bind.redis.deployed")}, {ValuesFrom: from("bind.redis.old")}}
+	a.Status.History = []addons.Installation{{ValuesFrom: from("bind.redis.deployed")}, {ValuesFrom: from("bind.redis.serving"), Ready: true}, {ValuesFrom: from("bind.redis.old")}}
+	if got := services.Bindings(a); len(got) != 2 || got[1].Source() != "redis/serving:uri" {
+		t.Errorf("before the deployed revision is healthy: got %v", got)
+	}
+	a.Status.History[0].Ready = true
 	if got := services.Bindings(a); len(got) != 1 || got[0].Source() != "redis/deployed:uri" {
 		t.Errorf("got %v", got)
 	}

@@ -21,6 +21,13 @@ const (
 // ReasonCRDsNewer is the reason of an absent operator that is not installed, because that would downgrade its CRDs.
 const ReasonCRDsNewer = "CRDsNewer"
 
+// ReasonAdoptedMissing is the reason of an absent operator that is not installed yet, because it was adopted until
+// recently and its admin may be reinstalling it.
+const ReasonAdoptedMissing = "AdoptedMissing"
+
+// AnnotationHandOver on a Capability asks zae to stop managing its Helm release. It works like AnnotationClaim.
+const AnnotationHandOver = "zaentrum.io/hand-over"
+
 // AnnotationClaim on a Capability requests ownership of its Helm release. Its value identifies the request. The
 // controller removes the annotation and reports the result in status.claim.
 const AnnotationClaim = "zaentrum.io/claim"
@@ -55,8 +62,8 @@ type CapabilityList struct {
 	Items           []Capability `json:"items"`
 }
 
-// CapabilityState is the provenance and readiness of an operator. It is informational: the controller never bases a
-// decision on it.
+// CapabilityState is the provenance and readiness of an operator. The controller detects both again before it changes
+// a release.
 type CapabilityState struct {
 	Name string `json:"name"`
 	// Provenance is owned, adopted, absent or indeterminate.
@@ -97,16 +104,24 @@ type CapabilityStatus struct {
 	// Claimable is true if zae can take ownership of the release.
 	Claimable bool         `json:"claimable,omitempty"`
 	Claim     *ClaimResult `json:"claim,omitempty"`
+	// Adoption is set while consumers rely on an installation that zae does not own.
+	Adoption *Adoption `json:"adoption,omitempty"`
 
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// ClaimResult is the result of the last claim request.
+// Adoption keeps zae from taking the place of an operator that is being reinstalled.
+type Adoption struct {
+	// MissingSince is when the operator was found to be absent.
+	MissingSince *metav1.Time `json:"missingSince,omitempty"`
+}
+
+// ClaimResult is the result of the last request to claim or hand over the release.
 type ClaimResult struct {
-	// Request is the value of the zaentrum.io/claim annotation.
+	// Request is the value of the zaentrum.io/claim or zaentrum.io/hand-over annotation.
 	Request string `json:"request"`
-	// Error is empty if the claim succeeded.
+	// Error is empty if the request succeeded.
 	Error string `json:"error,omitempty"`
 }

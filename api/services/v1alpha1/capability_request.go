@@ -6,14 +6,30 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // operator. Each operator's Capability resource reports the result.
 //
 // +kubebuilder:object:root=true
+// +kubebuilder:subresource:status
 // +kubebuilder:resource:scope=Cluster,categories=zaentrum
 // +kubebuilder:printcolumn:name=Capabilities,type=string,JSONPath=`.spec.capabilities`
+// +kubebuilder:printcolumn:name=Ready,type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
 type CapabilityRequest struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
 	Spec CapabilityRequestSpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
+	Status CapabilityRequestStatus `json:"status,omitempty"`
+}
+
+// CapabilityRequestStatus reports whether all requested operators are ready.
+type CapabilityRequestStatus struct {
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// Conditions are Ready and, while that is false, either Reconciling or Stalled.
+	// +listType=map
+	// +listMapKey=type
+	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
 // CapabilityRequestSpec lists the requested operators.

@@ -18,7 +18,10 @@ type PostgresCluster struct {
 
 	// +optional
 	// +kubebuilder:default={}
-	Spec   DatastoreSpec `json:"spec"`
+	Spec DatastoreSpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
 	Status ServiceStatus `json:"status,omitempty"`
 }
 
@@ -49,7 +52,10 @@ type ClickHouseInstance struct {
 	// +kubebuilder:default={}
 	// +kubebuilder:validation:XValidation:rule="!has(self.backup) && !has(self.restore)",message="backup and restore are only supported for postgres"
 	// +kubebuilder:validation:XValidation:rule="!has(self.copyData) && !has(self.copyAttempt)",message="copyData is only supported for postgres"
-	Spec   DatastoreSpec `json:"spec"`
+	Spec DatastoreSpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
 	Status ServiceStatus `json:"status,omitempty"`
 }
 
@@ -80,7 +86,10 @@ type RedisInstance struct {
 	// +kubebuilder:default={}
 	// +kubebuilder:validation:XValidation:rule="!has(self.backup) && !has(self.restore)",message="backup and restore are only supported for postgres"
 	// +kubebuilder:validation:XValidation:rule="!has(self.copyData) && !has(self.copyAttempt)",message="copyData is only supported for postgres"
-	Spec   RedisSpec     `json:"spec"`
+	Spec RedisSpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
 	Status ServiceStatus `json:"status,omitempty"`
 }
 
@@ -113,7 +122,10 @@ type MeilisearchInstance struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.instances)",message="managed.instances is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.backup) && !has(self.restore)",message="backup and restore are only supported for postgres"
 	// +kubebuilder:validation:XValidation:rule="!has(self.copyData) && !has(self.copyAttempt)",message="copyData is only supported for postgres"
-	Spec   DatastoreSpec `json:"spec"`
+	Spec DatastoreSpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
 	Status ServiceStatus `json:"status,omitempty"`
 }
 
@@ -143,7 +155,10 @@ type Gateway struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storage)",message="managed.storage is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storageClass)",message="managed.storageClass is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.version)",message="managed.version is not supported for this kind"
-	Spec   GatewaySpec   `json:"spec"`
+	Spec GatewaySpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
 	Status ServiceStatus `json:"status,omitempty"`
 }
 
@@ -174,7 +189,10 @@ type ChatUI struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storage)",message="managed.storage is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.storageClass)",message="managed.storageClass is not supported for this kind"
 	// +kubebuilder:validation:XValidation:rule="!has(self.managed) || !has(self.managed.version)",message="managed.version is not supported for this kind"
-	Spec   ChatUISpec    `json:"spec"`
+	Spec ChatUISpec `json:"spec"`
+
+	// Status has a default so that kstatus does not report a new resource as current before its first reconcile.
+	// +kubebuilder:default={observedGeneration:0}
 	Status ServiceStatus `json:"status,omitempty"`
 }
 

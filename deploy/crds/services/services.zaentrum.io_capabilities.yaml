@@ -59,17 +59,29 @@ spec:
           status:
             description: CapabilityStatus is the observed state of an operator.
             properties:
+              adoption:
+                description: Adoption is set while consumers rely on an installation
+                  that zae does not own.
+                properties:
+                  missingSince:
+                    description: MissingSince is when the operator was found to be
+                      absent.
+                    format: date-time
+                    type: string
+                type: object
               bundledChartVersion:
                 description: BundledChartVersion is the version that the catalog pins.
                 type: string
               claim:
-                description: ClaimResult is the result of the last claim request.
+                description: ClaimResult is the result of the last request to claim
+                  or hand over the release.
                 properties:
                   error:
-                    description: Error is empty if the claim succeeded.
+                    description: Error is empty if the request succeeded.
                     type: string
                   request:
-                    description: Request is the value of the zaentrum.io/claim annotation.
+                    description: Request is the value of the zaentrum.io/claim or
+                      zaentrum.io/hand-over annotation.
                     type: string
                 required:
                 - request

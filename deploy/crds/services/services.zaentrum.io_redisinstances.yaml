@@ -347,7 +347,10 @@ spec:
               rule: '!has(self.restore) || has(oldSelf.restore) && self.restore ==
                 oldSelf.restore'
           status:
-            description: ServiceStatus is the observed state of a service.
+            default:
+              observedGeneration: 0
+            description: Status has a default so that kstatus does not report a new
+              resource as current before its first reconcile.
             properties:
               applied:
                 description: |-
@@ -469,8 +472,8 @@ spec:
                   in install order.
                 items:
                   description: |-
-                    CapabilityState is the provenance and readiness of an operator. It is informational: the controller never bases a
-                    decision on it.
+                    CapabilityState is the provenance and readiness of an operator. The controller detects both again before it changes
+                    a release.
                   properties:
                     bundledChartVersion:
                       description: BundledChartVersion is the version that the catalog

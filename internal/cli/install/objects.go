@@ -19,6 +19,7 @@ import (
 const (
 	operatorName = "zae-operator"
 	apiName      = "zae-api"
+	servicesName = "zae-services"
 	addonCRD     = "zaentrumaddons.zaentrum.io"
 	platformCRD  = "zaentrums.zaentrum.io"
 	nameLabel    = "app.kubernetes.io/name"
@@ -31,8 +32,10 @@ const (
 )
 
 var (
-	addonKind    = schema.FromAPIVersionAndKind("zaentrum.io/v1alpha1", "ZaentrumAddon")
-	platformKind = schema.FromAPIVersionAndKind("zaentrum.io/v1alpha1", "Zaentrum")
+	addonKind      = schema.FromAPIVersionAndKind("zaentrum.io/v1alpha1", "ZaentrumAddon")
+	capabilityKind = schema.FromAPIVersionAndKind(servicesVersion, "Capability")
+	requestKind    = schema.FromAPIVersionAndKind(servicesVersion, "CapabilityRequest")
+	platformKind   = schema.FromAPIVersionAndKind("zaentrum.io/v1alpha1", "Zaentrum")
 )
 
 func namespaceObject(name string) manifest.Object {

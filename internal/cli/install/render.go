@@ -36,7 +36,7 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 		}
 	}
 	if catalog, _ := field(spec.Values, "services.catalog").(string); catalog != "" {
-		if err := capability.ValidateOverrides([]byte(catalog)); err != nil {
+		if _, err := capability.CatalogWith([]byte(catalog)); err != nil {
 			return spec, fault.New(fault.Invalid, "invalid services.catalog: %s", err).WithHint("use --set-file services.catalog=FILE")
 		}
 	}
@@ -75,7 +75,7 @@ func (o *installOptions) spec(ctx context.Context, a *cmdutil.App, previous map[
 // groupUsers lists the Deployments that need the CRDs of each API group.
 var groupUsers = map[string][]string{
 	"zaentrum.io":           {operatorName, apiName},
-	"services.zaentrum.io":  {"zae-services"},
+	"services.zaentrum.io":  {servicesName},
 	"templates.zaentrum.io": {"zae-templates"},
 }
 

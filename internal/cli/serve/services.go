@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"strings"
+	"time"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/validate/content"
@@ -29,6 +30,7 @@ func servicesController(flags *pflag.FlagSet) runController {
 	s, marks := &servicesOptions{}, helmrelease.DefaultMarks()
 	flags.StringVar(&s.catalog, "capability-catalog", "", "`FILE` that overrides catalog entries by id")
 	flags.StringVar(&s.upgrade, "capability-upgrade", "pinned", "upgrade `POLICY` for owned operators: none, patch or pinned")
+	flags.DurationVar(&s.AdoptionGrace, "capability-adoption-grace", 15*time.Minute, "wait this `DURATION` before replacing an adopted operator that has disappeared")
 	flags.BoolVar(&s.Capabilities.IgnoreCustomResources, "ignore-custom-resources", false, "uninstall an unused operator even if its custom resources exist")
 	flags.StringVar(&s.Capabilities.Marks.Manager, "provenance-manager", marks.Manager, "`VALUE` of the managed-by label on owned objects")
 	flags.StringVar(&s.Capabilities.Marks.Prefix, "provenance-prefix", marks.Prefix, "`PREFIX` of the provenance annotation")
@@ -57,6 +59,8 @@ func (s *servicesOptions) run(ctx context.Context, o *operatorOptions) error {
 
 func (s *servicesOptions) validate() error {
 	switch marks := s.Capabilities.Marks; {
+	case s.AdoptionGrace < 0:
+		return fault.New(fault.Usage, "--capability-adoption-grace must not be negative")
 	case len(s.Namespaces) > 0:
 		return fault.New(fault.Usage, "the services controller does not support --watch-namespace").
 			WithHint("operators are shared by all namespaces, so the controller must see every service")

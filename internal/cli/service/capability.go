@@ -32,7 +32,7 @@ func NewCapability(a *cmdutil.App) *cobra.Command {
 scan uses your kubeconfig; the other commands use the zae server.`,
 		Example: `  zae capability list`,
 	})
-	cmd.AddCommand(newCapabilityList(a), newCapabilityShow(a), newCapabilityClaim(a), newCapabilityScan(a))
+	cmd.AddCommand(newCapabilityList(a), newCapabilityShow(a), newCapabilityClaim(a), newCapabilityHandOver(a), newCapabilityScan(a))
 	return cmd
 }
 
@@ -132,7 +132,7 @@ func printCapability(p *ui.Printer, c servicesv1.CapabilityStatus) {
 		}
 	}
 	if c.Claim != nil {
-		t.Field("claim failed", c.Claim.Error)
+		t.Field("request failed", c.Claim.Error)
 	}
 	t.Print(p)
 }

@@ -20,10 +20,18 @@ type planEvent struct {
 	Keep    int    `json:"keep"`
 	Refused int    `json:"refused"`
 	Adopt   int    `json:"adopt,omitempty"`
+
+	Effects []serviceplan.ServiceEffect `json:"effects,omitempty"`
 }
 
 func emitPlan(e *ui.Emitter, ref servicesv1.Ref, plan serviceplan.Plan) {
 	event := planEvent{EventHead: e.Head("plan"), Service: ref.String(), Refused: len(plan.BlockedBy)}
+	for _, effect := range plan.Effects {
+		show := e.Printer.Sanitize
+		event.Effects = append(event.Effects, serviceplan.ServiceEffect{
+			Kind: show(effect.Kind), Subject: show(effect.Subject), Message: show(effect.Message), From: show(effect.From), To: show(effect.To),
+		})
+	}
 	if plan.Protected {
 		event.Refused++
 	}

@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -74,6 +75,14 @@ func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype
 	p.Printf("%s\n", ui.Style(ui.Strong, "Plan for "+id))
 	if len(plan.Data) > 0 {
 		p.Printf("  %s %s\n", ui.Style(ui.Bad, "Deletes data:"), strings.Join(plan.Data, ", "))
+	}
+	for _, e := range plan.Effects { // the steps and settings show the other kinds
+		switch {
+		case e.Kind == serviceplan.EffectData && !slices.Contains(plan.Data, e.Subject):
+			p.Printf("  %s %s\n", ui.Style(ui.Bad, "Deletes data:"), e.Message)
+		case e.Kind == serviceplan.EffectAccess:
+			p.Printf("  %s %s\n", ui.Style(ui.Changed, "Access:"), e.Message)
+		}
 	}
 	steps := ui.Table{Indent: "  "}
 	for _, s := range plan.Steps {

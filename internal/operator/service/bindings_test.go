@@ -3,6 +3,7 @@ package service_test
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -50,6 +51,37 @@ var bindingTests = map[string]func(*fixture){
 		f.checkExists(true, "Secret/"+secret)
 		f.must(f.fakeStatus(notes, "plan: null"))
 		f.wait(db, gone)
+	},
+	"binding/a replaced service stays until its successor works": func(f *fixture) {
+		from := func(service string) string {
+			return "valuesFrom: [{kind: Secret, name: zaentrum-addon-notes-bind.postgres." + service + ", valuesKey: uri, targetPath: url}]"
+		}
+		const chart = "chart: {ref: 'oci://example.org/notes', version: 1.0.0}, "
+		setHistory := func(ready bool) {
+			const revision = chart + "installedAt: '2026-01-01T00:00:00Z', "
+			f.must(f.fakeStatus(notes, fmt.Sprintf("history: [{%s, ready: %t}, {%s, ready: true}]", revision+from("next"), ready, revision+from("main"))))
+		}
+		checkHeld := func(change, reason string) {
+			f.Helper()
+			f.update(db, change, reason)
+			f.equal("consumers", "[addon/notes]", f.field(db, "status.usedBy"))
+			f.checkExists(true, "Cluster/main", "Secret/zaentrum-addon-notes-bind.postgres.main")
+			f.equal("admitted", true, strings.Contains(fmt.Sprint(f.field("NetworkPolicy/zaentrum-postgres-main", "spec")), "addon:notes"))
+		}
+		f.create(notes, "spec: {"+chart+from("main")+"}")
+		f.provision(db, "managed: {consumersOnly: true}")
+		setHistory(false)
+		f.patch(notes, "spec: {"+from("next")+"}")
+		checkHeld("copyAttempt: 1", "Ready")
+		f.delete(db)
+		checkHeld("copyAttempt: 2", "InUse")
+
+		f.create("Pod/old", "metadata: {labels: {zaentrum.io/addon: notes}}, spec: {containers: [{name: a, image: a}]}")
+		setHistory(true)
+		checkHeld("copyAttempt: 3", "InUse")
+		f.delete("Pod/old")
+		f.wait(db, gone)
+		f.checkExists(false, "Cluster/main")
 	},
 	"binding/follows rotation and migration and blocks deletion": func(f *fixture) {
 		f.installAddon()

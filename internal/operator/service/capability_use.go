@@ -71,7 +71,7 @@ func (p *pass) awaitCapability(ctx context.Context, id string, states *[]service
 	all = append(all, p.observeCapability(status))
 	*states = all
 	for _, s := range *states {
-		if !status.Ready && needsUser(s.Reason) {
+		if !status.Ready && capability.NeedsUser(s.Reason) {
 			return status, pending.Blocked(s.Reason, "%s: %s", s.Name, s.Message)
 		}
 	}
@@ -103,14 +103,6 @@ func (p *pass) requestBackupPlugin(ctx context.Context, operator capability.Stat
 		p.Service.Status.Applied.Capabilities = append(p.Service.Status.Applied.Capabilities, id)
 	}
 	return nil
-}
-
-// needsUser reports whether a release is unlikely to become ready unless the user intervenes.
-func needsUser(reason string) bool {
-	return slices.Contains([]string{
-		capability.ReasonInstallFailed, capability.ReasonUpgradeFailed, capability.ReasonNameOccupied, capability.ReasonCRDsClaimed,
-		capability.ReasonCRDsIncomplete, capability.ReasonCRDsNewer, capability.ReasonAdoptedTooOld, capability.ReasonAdoptedScopeMismatch,
-	}, reason)
 }
 
 // observeCapability returns the service's copy of a capability's state, and records an event for a new adoption.

@@ -3,7 +3,9 @@ package service
 import (
 	"context"
 	"slices"
+	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -100,6 +102,33 @@ func (p *pass) findAddons(ctx context.Context, from client.Reader, filters []cli
 	return nil
 }
 
+// findDrainingAddons keeps an addon that is no longer bound as a consumer until its old pods have exited.
+func (p *pass) findDrainingAddons(ctx context.Context, from client.Reader) error {
+	bound := p.consumers.names()
+	for _, consumer := range p.Service.Status.UsedBy {
+		name, isAddon := strings.CutPrefix(consumer, addonPrefix)
+		if !isAddon || slices.Contains(bound, consumer) {
+			continue
+		}
+		var addon addons.ZaentrumAddon
+		if err := from.Get(ctx, client.ObjectKey{Namespace: p.Service.Namespace, Name: name}, &addon); apierrors.IsNotFound(err) {
+			continue
+		} else if err != nil {
+			return err
+		}
+		rollout, err := p.AddonRollout(ctx, &addon)
+		if err != nil {
+			return err
+		}
+		outdated := func(checksum string) bool { return !slices.Contains(rollout.Deployments, checksum) }
+		if slices.ContainsFunc(rollout.Pods, outdated) {
+			p.consumers.addons = append(p.consumers.addons, addon)
+			p.RequeueWithin(scope.RolloutPoll)
+		}
+	}
+	return nil
+}
+
 func (p *pass) findConsumers(ctx context.Context) error {
 	p.Tracker.Track(p.Key, p.Key.Consumers())
 	from, filter := client.Reader(p.shard.Cache), scope.Using(p.Key)
@@ -109,6 +138,9 @@ func (p *pass) findConsumers(ctx context.Context) error {
 		addonFilters = []client.ListOption{filter}
 	}
 	if err := p.findAddons(ctx, from, addonFilters); err != nil {
+		return err
+	}
+	if err := p.findDrainingAddons(ctx, from); err != nil {
 		return err
 	}
 	if kind := p.driver.referencedBy; kind != "" {

@@ -46,6 +46,8 @@ type Options struct {
 
 	// Capabilities configures the installer. The controller sets its Config and callbacks.
 	Capabilities capability.Options
+	// AdoptionGrace is how long an adopted operator may be missing before zae installs its own.
+	AdoptionGrace time.Duration
 	// LicenseKey verifies the license in LicenseSecret. Without it, nothing is limited.
 	LicenseKey    ed25519.PublicKey
 	LicenseSecret types.NamespacedName
@@ -145,9 +147,11 @@ func (r *reconciler) setupClients(mgr ctrl.Manager) (err error) {
 	}
 	r.capabilities = &capabilities.Reconciler{
 		Cache: r.shard.Cache, Live: r.live, Catalog: r.catalog, Tracker: r.tracker, Now: r.Now, Record: r.recordEvent, LicenseAllows: r.licenseAllows,
+		AdoptionGrace: r.AdoptionGrace,
 	}
 	o := r.Capabilities
 	o.Config, o.InUse, o.OnEvent = mgr.GetConfig(), r.capabilities.InUse, r.capabilityEvent
+	o.HoldInstall = r.capabilities.HoldInstall
 	o.OnChange = func(id string) {
 		r.tracker.Queue.AddAfter(scope.CapabilityKey(id), scope.BatchDelay)
 		r.tracker.Notify(scope.CapabilityKey(id))

@@ -142,7 +142,7 @@ func (p *pass) applyRelease(ctx context.Context, o services.ObjectReference, cha
 		return err
 	case status.Provenance == capability.Adopted:
 		return pending.NameConflict(o)
-	case needsUser(status.Reason):
+	case capability.NeedsUser(status.Reason):
 		return pending.Blocked(status.Reason, "%s: %s", o, status.Message)
 	case !status.Ready:
 		return notReady(o, status.Message)

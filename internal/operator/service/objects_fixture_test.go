@@ -35,6 +35,8 @@ var apiVersions = map[string]string{
 	"CustomResourceDefinition": "apiextensions.k8s.io/v1",
 	"Capability":               services.GroupVersion.String(),
 	"CapabilityRequest":        services.GroupVersion.String(),
+	"Template":                 "templates.zaentrum.io/v1alpha1",
+	"TemplateInstance":         "templates.zaentrum.io/v1alpha1",
 	"Zaentrum":                 addons.GroupVersion.String(),
 	"ZaentrumAddon":            addons.GroupVersion.String(),
 }

@@ -15,6 +15,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/service/capabilities"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/connection"
@@ -23,14 +24,17 @@ import (
 
 type key = scope.Key
 
-// Reconcile handles a service or a Capability.
+// Reconcile handles a service, a Capability or a CapabilityRequest.
 func (r *reconciler) Reconcile(ctx context.Context, k key) (ctrl.Result, error) {
 	if usable, _ := r.shard.Cache.Usable(); !usable {
 		return ctrl.Result{RequeueAfter: operator.CacheRetry}, nil
 	}
 	reconcile := r.reconcileService
-	if k.Kind == serviceplan.KindCapability {
+	switch k.Kind {
+	case serviceplan.KindCapability:
 		reconcile = r.capabilities.Reconcile
+	case capabilities.KindRequest:
+		reconcile = r.capabilities.ReconcileRequest
 	}
 	switch after, err := reconcile(ctx, k); {
 	case pending.IsStale(err) || errors.Is(err, context.Canceled):

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"sync"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/metadata"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -16,6 +15,7 @@ import (
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	addons "zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/informer"
+	"zaentrum.io/zae/internal/operator/service/capabilities"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -34,8 +34,8 @@ func compact(item any) (any, error) {
 	case *addons.ZaentrumAddon:
 		a := &addons.ZaentrumAddon{ObjectMeta: identity(o), Spec: addons.ZaentrumAddonSpec{ValuesFrom: o.Spec.ValuesFrom}}
 		a.SpecError, a.StatusError = o.SpecError, o.StatusError
-		if history := o.Status.History; len(history) > 0 {
-			a.Status.History = []addons.Installation{{ValuesFrom: history[0].ValuesFrom}}
+		for _, revision := range services.RevisionsInUse(o) {
+			a.Status.History = append(a.Status.History, addons.Installation{ValuesFrom: revision.ValuesFrom})
 		}
 		return a, nil
 	}
@@ -83,7 +83,9 @@ func (r *reconciler) watch(ctx context.Context) error {
 	handlers[metadataOnly("storage.k8s.io/v1", kindStorageClass)] = r.dependencyChanged(kindStorageClass)
 	handlers[&services.CapabilityRequest{}] = r.requestChanged
 	handlers[&services.Capability{}] = func(before, after client.Object) {
-		r.tracker.Queue.AddAfter(scope.CapabilityKey(cmp.Or(after, before).GetName()), scope.BatchDelay)
+		id := cmp.Or(after, before).GetName()
+		r.tracker.Queue.AddAfter(scope.CapabilityKey(id), scope.BatchDelay)
+		r.tracker.Notify(capabilities.StatusKey(id))
 	}
 	for o, h := range handlers {
 		if err := r.handle(ctx, o, h); err != nil {
@@ -170,9 +172,5 @@ func (r *reconciler) watchUpstream(ctx context.Context) (wait func(), _ error) {
 
 func (r *reconciler) requestChanged(before, after client.Object) {
 	r.consumerChanged(before, after)
-	for _, k := range uses(after) {
-		if _, ok := r.catalog.Get(k.Name); !ok && r.shard.IsLeader() {
-			r.recordEvent("CapabilityRequest", after, corev1.EventTypeWarning, "UnknownCapability", k.Name, k.Name+" is not in the catalog")
-		}
-	}
+	r.tracker.Queue.Add(key{Kind: capabilities.KindRequest, Name: cmp.Or(after, before).GetName()})
 }

@@ -120,12 +120,6 @@ func LoadCatalog(overrideFile string) (*Catalog, error) {
 	return catalog, nil
 }
 
-// ValidateOverrides checks the content of a file for [LoadCatalog].
-func ValidateOverrides(data []byte) error {
-	_, err := parseCatalog(data)
-	return err
-}
-
 // Get returns the capability with an ID.
 func (c *Catalog) Get(id string) (*Descriptor, bool) {
 	i := slices.IndexFunc(c.Capabilities, func(d Descriptor) bool { return d.ID == id })

@@ -49,6 +49,21 @@ func (o *observation) releaseWorkloads() []*liveWorkload {
 	return filter(o.workloads, func(w *liveWorkload) bool { return slices.Contains(o.record.Workloads, w.ObjectRef) })
 }
 
+// managedElsewhere returns a workload of the release that another tool manages, or nil.
+func (o *observation) managedElsewhere() *liveWorkload {
+	for _, w := range o.releaseWorkloads() {
+		if w.manager != "" {
+			return w
+		}
+	}
+	return nil
+}
+
+// owned reports whether there is a release that zae may change.
+func (o *observation) owned() bool {
+	return o.record != nil && o.record.Owned() && o.managedElsewhere() == nil
+}
+
 // detect determines provenance and readiness. It is a pure function.
 func detect(d *Descriptor, o *observation) Status {
 	controllers := filter(o.workloads, func(w *liveWorkload) bool { return d.identify(w) != "" })
@@ -61,7 +76,7 @@ func detect(d *Descriptor, o *observation) Status {
 	if d.isWorkload() {
 		s.Controller = describeController(d, o.releaseWorkloads())
 	}
-	if o.record.Owned() {
+	if o.owned() {
 		return detectOwned(s, d, o, controllers)
 	}
 	return detectForeignRelease(s, d, o, controllers)
@@ -103,7 +118,14 @@ func detectForeignRelease(s Status, d *Descriptor, o *observation, controllers [
 		return nameOccupied(s, d, o)
 	}
 	s.Claimable = sameChart && o.record.Deployed()
-	if o.record.Labeled || o.record.Annotated {
+	marked := o.record.Labeled || o.record.Annotated
+	if w := o.managedElsewhere(); w != nil {
+		s.Claimable, s.takenOver = false, o.record.Owned()
+		s.Evidence = append(s.Evidence, fmt.Sprintf("%s is managed by %s", w, w.manager))
+		if s.takenOver {
+			s = s.withWarning(ReasonManagedElsewhere, "%s is managed by %s, so zae neither upgrades nor uninstalls %s", w, w.manager, d.ID)
+		}
+	} else if marked {
 		s = s.withWarning(ReasonOwnershipIncomplete, "Helm release %s has %s, so zae does not manage it", d.Release, describeMarks(o.record))
 	}
 	if len(controllers) == 0 {

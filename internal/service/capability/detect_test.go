@@ -43,6 +43,15 @@ func TestDetectionTable(t *testing.T) {
 			f.patch(crdMetadata(f.d.CRDs[0]), `{"metadata":{"finalizers":["test.example/hold"]}}`)
 			f.delete(crdMetadata(f.d.CRDs[0]))
 		}
+		argoCD = func(f *fixture) {
+			f.patch(f.controller("operator"), `{"metadata":{"annotations":{"argocd.argoproj.io/tracking-id":"a:apps/Deployment:b/c"}}}`)
+		}
+		flux = func(f *fixture) {
+			f.patch(f.controller("operator"), `{"metadata":{"labels":{"kustomize.toolkit.fluxcd.io/name":"a"}}}`)
+		}
+		restarted = func(f *fixture) {
+			f.patch(f.controller("operator"), `{"spec":{"replicas":2,"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"now"}}}}}`)
+		}
 		slow = func(f *fixture) { tier.Slow(f) }
 	)
 	for _, row := range []struct {
@@ -74,6 +83,9 @@ func TestDetectionTable(t *testing.T) {
 		{"19 other chart", steps{otherChart}, Adopted, ReasonNameOccupied, ReasonNameOccupied},
 		{"20 terminating CRD", steps{allCRDs, terminating}, Indeterminate, ReasonCRDsTerminating, "CapabilityNotReady"},
 		{"21 claimed CRDs", steps{otherName, deleteTheirs}, Indeterminate, ReasonCRDsClaimed, "CapabilityNotReady"},
+		{"23 moved to Argo CD", steps{owned, argoCD}, Adopted, ReasonReady, ReasonManagedElsewhere},
+		{"23 moved to Flux", steps{owned, flux}, Adopted, ReasonReady, ReasonManagedElsewhere},
+		{"23 scaled and restarted", steps{owned, restarted}, Owned, ReasonReady, "CapabilityUninstalled"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()

@@ -30,7 +30,10 @@ func (m *Manager) ensure(ctx context.Context, d *Descriptor, state *releaseState
 	if err := m.refresh(ctx, d, state); err != nil {
 		return Status{}, err
 	}
-	s := detect(d, &state.observed)
+	s, err := m.withHold(ctx, d, detect(d, &state.observed))
+	if err != nil || s.Reason == ReasonAdoptedMissing {
+		return s, err
+	}
 	if state.running && state.op.verb == uninstall {
 		return s.notReady(ReasonUninstalling, "waiting for the uninstall of %s to finish", d.ID), nil
 	}

@@ -31,7 +31,7 @@ func (m *Manager) reportChanges(state *releaseState, s Status) {
 	before := state.reported
 	state.reported = s
 	if s.Provenance == Adopted && before.Provenance != Adopted {
-		if before.Provenance == Owned && state.observed.record != nil {
+		if before.Provenance == Owned && state.observed.record != nil && state.observed.managedElsewhere() == nil {
 			m.emit(state, corev1.EventTypeWarning, "OwnershipLost", "%s was changed outside zae; to manage it again, run zae capability claim %[1]s", s.Name)
 		}
 		m.emit(state, corev1.EventTypeNormal, "CapabilityAdopted", "Using the existing %s: %s", s.Name, strings.Join(s.Evidence, "; "))

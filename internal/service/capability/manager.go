@@ -24,7 +24,7 @@ import (
 // capabilities and to workload releases.
 const maxOperations = 3
 
-// Options configure a Manager. All pointers and functions are required. The On callbacks must neither block nor call
+// Options configure a Manager. Pointers and functions are required unless noted. The On callbacks must neither block nor call
 // the Manager.
 type Options struct {
 	Config  *rest.Config
@@ -40,6 +40,9 @@ type Options struct {
 	RetryInterval time.Duration
 	// InUse reports whether any service needs a capability. It must read from the API server, not from a cache.
 	InUse func(ctx context.Context, id string) (bool, error)
+	// HoldInstall, which is optional, returns why an absent capability must not be installed yet, or "". It must not call
+	// the Manager. Call Notify when its result changes.
+	HoldInstall func(ctx context.Context, id string) (string, error)
 	// OnChange is called when Status, Ensure or Release may have a new result, or a retry is due.
 	OnChange func(id string)
 	// OnWorkloadChange is the equivalent of OnChange for workload releases.
@@ -139,6 +142,9 @@ func (m *Manager) Claim(ctx context.Context, id string) error {
 	switch s := detect(d, o); {
 	case s.Provenance == Owned:
 		return nil
+	case o.record != nil && o.managedElsewhere() != nil:
+		w := o.managedElsewhere()
+		return fault.New(fault.Invalid, "cannot claim %s: %s is managed by %s", id, w, w.manager)
 	case !s.Claimable:
 		return fault.New(fault.Invalid, "cannot claim %s: there is no deployed Helm release %s of chart %s", id, d.Release, d.Chart.Name)
 	}
@@ -148,6 +154,27 @@ func (m *Manager) Claim(ctx context.Context, id string) error {
 	}
 	m.emit(state, corev1.EventTypeNormal, "CapabilityClaimed", "zae now manages Helm release %s", d.Release)
 	return nil
+}
+
+// HandOver gives up ownership of a capability's release and leaves it running.
+func (m *Manager) HandOver(ctx context.Context, id string) error {
+	d, state, err := m.lookup(id)
+	if err != nil {
+		return err
+	}
+	defer state.notify()
+	if err := state.handOver(ctx, d.Release); err != nil {
+		return err
+	}
+	m.emit(state, corev1.EventTypeNormal, "CapabilityHandedOver", "zae no longer manages Helm release %s", d.Release)
+	return nil
+}
+
+// Notify calls OnChange for a capability, its prerequisites and its dependents.
+func (m *Manager) Notify(id string) {
+	if state := m.capabilities[id]; state != nil {
+		state.notify()
+	}
 }
 
 func (m *Manager) lookup(id string) (*Descriptor, *releaseState, error) {

@@ -31,24 +31,12 @@ import (
 // Scan detects every capability in the catalog. It only reads, and does not need zae in the cluster. A failed read
 // returns an error with the code Forbidden or Cluster; it is never reported as Absent.
 func Scan(ctx context.Context, config *rest.Config, catalog *Catalog, marks helmrelease.Marks) ([]Status, error) {
-	c, err := newCluster(config, marks)
-	if err != nil {
-		return nil, err
+	predictions, err := Predict(ctx, config, catalog, marks, UpgradeNone)
+	var statuses []Status
+	for _, p := range predictions {
+		statuses = append(statuses, p.Status)
 	}
-	controllers, err := c.findControllers(ctx, catalog.Capabilities...)
-	if err != nil {
-		return nil, detectionFailed("capabilities", err)
-	}
-	statuses := make([]Status, len(catalog.Capabilities))
-	for i := range catalog.Capabilities {
-		d := &catalog.Capabilities[i]
-		o, err := c.observe(ctx, d, controllers[d.ID], nil, nil)
-		if err != nil {
-			return nil, detectionFailed(d.ID, err)
-		}
-		statuses[i] = detect(d, o)
-	}
-	return statuses, nil
+	return statuses, err
 }
 
 func detectionFailed(what string, err error) error {

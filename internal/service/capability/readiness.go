@@ -25,6 +25,7 @@ type liveWorkload struct {
 	helmrelease.ObjectRef
 
 	release     types.NamespacedName // from Helm's annotations
+	manager     string               // the tool other than Helm that applies it
 	labels      labels.Set
 	pod         corev1.PodTemplateSpec
 	terminating bool
@@ -35,6 +36,7 @@ func newLiveWorkload(object metav1.Object) *liveWorkload {
 	w := &liveWorkload{
 		ObjectRef:   helmrelease.ObjectRef{Namespace: object.GetNamespace(), Name: object.GetName()},
 		release:     helmrelease.ReleaseOf(object),
+		manager:     helmrelease.WorkloadManager(object),
 		labels:      object.GetLabels(),
 		terminating: object.GetDeletionTimestamp() != nil,
 	}

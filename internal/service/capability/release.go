@@ -87,7 +87,7 @@ func (m *Manager) remove(ctx context.Context, d *Descriptor, state *releaseState
 	if err := m.refresh(ctx, d, state); err != nil {
 		return ReleaseResult{}, err
 	}
-	if record := state.observed.record; !state.running && (record == nil || !record.Owned()) {
+	if !state.running && !state.observed.owned() {
 		state.clearFailure()
 		return ReleaseResult{Done: true}, nil
 	}
@@ -112,6 +112,10 @@ func (m *Manager) uninstall(ctx context.Context, d *Descriptor, state *releaseSt
 	}
 	record, err := m.helm.Get(ctx, d.Release, previous)
 	if err != nil || record == nil || !record.Owned() {
+		return err
+	}
+	workloads, err := m.readWorkloads(ctx, slices.Clone(record.Workloads))
+	if live := (observation{record: record, workloads: workloads}); err != nil || !live.owned() {
 		return err
 	}
 	crds := slices.Compact(slices.Sorted(slices.Values(slices.Concat(d.CRDs, record.CRDs))))

@@ -81,7 +81,22 @@ func (m *Manager) status(ctx context.Context, d *Descriptor, state *releaseState
 	if err := m.refresh(ctx, d, state); err != nil {
 		return Status{}, err
 	}
-	return state.withProgress(detect(d, &state.observed)), nil
+	return m.withHold(ctx, d, state.withProgress(detect(d, &state.observed)))
+}
+
+// withHold gives an absent capability the reason AdoptedMissing while Options.HoldInstall holds its install.
+func (m *Manager) withHold(ctx context.Context, d *Descriptor, s Status) (Status, error) {
+	if s.Provenance != Absent || d.isWorkload() || m.opts.HoldInstall == nil {
+		return s, nil
+	}
+	message, err := m.opts.HoldInstall(ctx, d.ID)
+	if err != nil {
+		return Status{}, detectionFailed(d.ID, err)
+	}
+	if message != "" {
+		s = s.notReady(ReasonAdoptedMissing, "%s", message)
+	}
+	return s, nil
 }
 
 // refresh updates an outdated observation, with state.mu held. It does not read during an operation, when workloads

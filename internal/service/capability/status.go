@@ -43,6 +43,8 @@ const (
 	ReasonNameOccupied           = "NameOccupied"
 	ReasonAdoptedTooOld          = "AdoptedTooOld"
 	ReasonAdoptedScopeMismatch   = "AdoptedScopeMismatch"
+	ReasonAdoptedMissing         = services.ReasonAdoptedMissing
+	ReasonManagedElsewhere       = "ManagedElsewhere"
 	ReasonOwnershipIncomplete    = "OwnershipIncomplete"
 	ReasonRivalController        = "RivalController"
 )
@@ -71,11 +73,15 @@ type Status struct {
 	Claimable bool `json:"claimable,omitempty"`
 
 	uninstalling bool // according to the release record
+	takenOver    bool
 	values       map[string]any
 }
 
 // DeployedValues returns the values of an owned release, or nil. The caller must not modify them.
 func (s Status) DeployedValues() map[string]any { return s.values }
+
+// TakenOver reports whether another tool manages a release that still has zae's ownership marks.
+func (s Status) TakenOver() bool { return s.takenOver }
 
 // Uninstalling reports whether an uninstall has begun, even if it was interrupted.
 func (s Status) Uninstalling() bool { return s.uninstalling || s.Reason == ReasonUninstalling }
@@ -116,4 +122,12 @@ func (s Status) withWarning(reason, format string, args ...any) Status {
 
 func (s Status) hasWarning(reason string) bool {
 	return slices.ContainsFunc(s.Warnings, func(w Warning) bool { return w.Reason == reason })
+}
+
+// NeedsUser reports whether a release is unlikely to become ready unless the user intervenes.
+func NeedsUser(reason string) bool {
+	return slices.Contains([]string{
+		ReasonInstallFailed, ReasonUpgradeFailed, ReasonNameOccupied, ReasonCRDsClaimed,
+		ReasonCRDsIncomplete, ReasonCRDsNewer, ReasonAdoptedTooOld, ReasonAdoptedScopeMismatch,
+	}, reason)
 }

@@ -66,13 +66,18 @@ func (m *Manager) HandOverWorkload(ctx context.Context, release types.Namespaced
 	if state.capability != "" {
 		return nil
 	}
-	state.mu.Lock()
-	defer state.mu.Unlock()
-	if state.running {
+	return state.handOver(ctx, release)
+}
+
+func (s *releaseState) handOver(ctx context.Context, release types.NamespacedName) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.running {
 		return fault.New(fault.InFlight, "an operation on Helm release %s is still in progress", release)
 	}
-	state.fresh.Store(false)
-	return state.helm.HandOver(ctx, release)
+	s.fresh.Store(false)
+	s.reported.Provenance = Adopted // ownership is not lost, but given up
+	return s.helm.HandOver(ctx, release)
 }
 
 // lookupWorkload describes a workload as a capability without CRDs or identity, so that both share one lifecycle.

@@ -50,6 +50,8 @@ type Step struct {
 
 // Plan is the predicted effect of a change.
 type Plan struct {
+	// Effects lists everything that changes, starting with deleted data and changed access.
+	Effects []ServiceEffect `json:"effects,omitempty"`
 	// Data names the objects, as KIND/NAME, whose data the change permanently deletes.
 	Data []string `json:"data,omitempty"`
 	// Steps are in execution order. There are none if the spec is unchanged.
@@ -99,6 +101,7 @@ func Compute(current, desired *services.Service, capabilities []services.Capabil
 	}
 	p.Protected = p.DeletesData && next.Spec.DeletionProtection
 	p.addWarnings(current, desired)
+	p.listEffects(current, desired)
 	return p.Plan
 }
 
@@ -192,7 +195,7 @@ func settingsOf(s *services.Service, o services.ObjectReference) string {
 func (p *planner) ensure(o services.ObjectReference) {
 	switch c := p.capabilities[o.Name]; c.Provenance {
 	case services.ProvenanceAbsent:
-		if c.Reason == services.ReasonCRDsNewer {
+		if c.Reason == services.ReasonCRDsNewer || c.Reason == services.ReasonAdoptedMissing {
 			p.add(Wait, o, c.Message)
 		} else {
 			p.add(Install, o, "version "+c.BundledChartVersion)

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -40,8 +41,11 @@ type Reconciler struct {
 	Record    scope.Recorder
 	// LicenseAllows reports whether a capability may be installed.
 	LicenseAllows func(ctx context.Context, id string) (bool, error)
+	// AdoptionGrace is how long an adopted operator may be missing before it is replaced.
+	AdoptionGrace time.Duration
 
-	counts consumerCounts
+	counts    consumerCounts
+	adoptions sync.Map // ID to *services.Adoption
 }
 
 // sweepInterval is the longest time between checks for an unused operator. A check reads only caches.
@@ -62,7 +66,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, k scope.Key) (requeueAfter t
 		return 0, err
 	}
 	before := c.Status.DeepCopy()
-	if err := r.claim(ctx, c); err != nil {
+	if err := r.handleRequest(ctx, c, services.AnnotationClaim, func() error { return r.claim(ctx, c) }); err != nil {
+		return 0, err
+	}
+	if err := r.handleRequest(ctx, c, services.AnnotationHandOver, func() error { return r.Installer.HandOver(ctx, c.Name) }); err != nil {
 		return 0, err
 	}
 	err = r.refreshCapability(ctx, c)
@@ -73,29 +80,45 @@ func (r *Reconciler) Reconcile(ctx context.Context, k scope.Key) (requeueAfter t
 	if changed {
 		r.Tracker.Notify(k)
 	}
-	return cmp.Or(wait, sweepInterval), err
+	return r.untilReplacement(&c.Status, cmp.Or(wait, sweepInterval)), err
 }
 
-// claim handles a request to take ownership of an operator's release. It removes the claim annotation first, so that a
-// leftover request cannot take over a release that is installed later.
-func (r *Reconciler) claim(ctx context.Context, c *services.Capability) error {
-	request, ok := c.Annotations[services.AnnotationClaim]
+// handleRequest carries out the request in an annotation, if there is one. It removes the annotation first, so that a
+// leftover request cannot affect a release that is installed later.
+func (r *Reconciler) handleRequest(ctx context.Context, c *services.Capability, annotation string, run func() error) error {
+	request, ok := c.Annotations[annotation]
 	if !ok {
 		return nil
 	}
-	delete(c.Annotations, services.AnnotationClaim)
+	delete(c.Annotations, annotation)
 	if err := r.Live.Update(ctx, c); err != nil {
 		return err
 	}
 	c.Status.Claim = &services.ClaimResult{Request: display.Truncate(request, scope.MaxMessage)}
-	if err := r.Installer.Claim(ctx, c.Name); err != nil {
+	if err := run(); err != nil {
 		c.Status.Claim.Error = display.Truncate(err.Error(), scope.MaxMessage)
 	}
 	return nil
 }
 
+// claim takes ownership of an operator's release, or ends the wait for an adopted operator that is missing.
+func (r *Reconciler) claim(ctx context.Context, c *services.Capability) error {
+	s, err := r.Installer.Status(ctx, c.Name)
+	if err != nil {
+		return err
+	}
+	if s.Reason != capability.ReasonAdoptedMissing {
+		return r.Installer.Claim(ctx, c.Name)
+	}
+	r.setAdoption(c, nil)
+	return nil
+}
+
 func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capability) error {
 	users, err := r.allConsumers(ctx, c.Name)
+	if err == nil {
+		err = r.trackOwnership(ctx, c, len(users) > 0)
+	}
 	s, detectErr := r.ensureRequested(ctx, c.Name)
 	switch {
 	case detectErr != nil:
@@ -103,7 +126,7 @@ func (r *Reconciler) refreshCapability(ctx context.Context, c *services.Capabili
 	case err == nil && len(users) == 0 && (s.Provenance == capability.Owned || s.Reason == capability.ReasonInstallFailed):
 		_, err = r.Installer.Release(ctx, c.Name)
 	}
-	if c.Status.Reason != s.Reason && (s.Reason == ReasonDetectionFailed || s.Reason == ReasonLicenseSkipped) {
+	if c.Status.Reason != s.Reason && slices.Contains([]string{ReasonDetectionFailed, ReasonLicenseSkipped, capability.ReasonAdoptedMissing}, s.Reason) {
 		r.Record(serviceplan.KindCapability, c, corev1.EventTypeWarning, s.Reason, "", s.Message)
 	}
 	status := &c.Status

@@ -35,7 +35,18 @@ func (h *Handlers) Capability(c *httpx.Call, _ httpx.Empty) (servicesv1.Capabili
 
 // Claim serves POST /api/portal/capabilities/{name}/claim. It leaves the work to the controller, because a Helm release
 // is stored in a Secret, which portal-api does not read.
-func (h *Handlers) Claim(c *httpx.Call, _ httpx.Empty) (out apitype.CapabilityClaim, _ error) {
+func (h *Handlers) Claim(c *httpx.Call, _ httpx.Empty) (apitype.CapabilityClaim, error) {
+	return h.requestOwnership(c, servicesv1.AnnotationClaim, planClaim)
+}
+
+// HandOver serves POST /api/portal/capabilities/{name}/hand-over, in the same way as Claim.
+func (h *Handlers) HandOver(c *httpx.Call, _ httpx.Empty) (apitype.CapabilityClaim, error) {
+	return h.requestOwnership(c, servicesv1.AnnotationHandOver, planHandOver)
+}
+
+type ownershipPlanner func(servicesv1.CapabilityStatus) (serviceplan.Plan, error)
+
+func (h *Handlers) requestOwnership(c *httpx.Call, annotation string, plan ownershipPlanner) (out apitype.CapabilityClaim, _ error) {
 	dryRun, err := parseDryRun(c)
 	if err != nil {
 		return out, err
@@ -44,12 +55,12 @@ func (h *Handlers) Claim(c *httpx.Call, _ httpx.Empty) (out apitype.CapabilityCl
 	if err != nil {
 		return out, err
 	}
-	if out.Plan, err = planClaim(item.Status); err != nil || dryRun || len(out.Plan.Steps) == 0 {
+	if out.Plan, err = plan(item.Status); err != nil || dryRun || len(out.Plan.Steps) == 0 {
 		return out, err
 	}
 	out.Request = idempotency.NewSuffix()
 	patch := client.MergeFrom(item.DeepCopy())
-	metav1.SetMetaDataAnnotation(&item.ObjectMeta, servicesv1.AnnotationClaim, out.Request)
+	metav1.SetMetaDataAnnotation(&item.ObjectMeta, annotation, out.Request)
 	if err := h.Cluster.API.Patch(c.WriteCtx, &item, patch, cluster.FieldManager); err != nil {
 		return out, cluster.Services.Fault(err, "claim capabilities")
 	}
@@ -64,15 +75,36 @@ func planClaim(c servicesv1.CapabilityStatus) (serviceplan.Plan, error) {
 	switch {
 	case c.Provenance == servicesv1.ProvenanceOwned:
 		return plan, nil
+	case c.Reason == servicesv1.ReasonAdoptedMissing:
+		add(serviceplan.Install, "version "+c.BundledChartVersion+", in place of the adopted installation that has disappeared")
+		return plan, nil
 	case !c.Claimable:
 		return plan, fault.New(fault.PlanBlocked, "capability %s is %s and cannot be claimed", c.Name, c.Provenance).
-			WithHint("only a Helm release with the catalog's chart, name and namespace can be claimed")
+			WithHint("only a Helm release with the catalog's chart, name and namespace can be claimed, and only if no other tool manages it")
 	}
 	add("claim", fmt.Sprintf("Helm release %s/%s", c.ReleaseNamespace, c.ReleaseName))
 	if c.Consumers == 0 {
 		add(serviceplan.Uninstall, "no service needs it; kept only if other resources use it")
 	}
 	plan.Warnings = []string{fmt.Sprintf("zae may upgrade this release to %s, and uninstalls it when no service needs it", c.BundledChartVersion)}
+	return plan, nil
+}
+
+func planHandOver(c servicesv1.CapabilityStatus) (serviceplan.Plan, error) {
+	plan := serviceplan.Plan{Steps: []serviceplan.Step{}}
+	switch c.Provenance {
+	case servicesv1.ProvenanceAdopted:
+	case servicesv1.ProvenanceOwned:
+		plan.Steps = append(plan.Steps, serviceplan.Step{
+			Action: serviceplan.HandOver, Kind: serviceplan.KindCapability, Name: c.Name,
+			Detail: fmt.Sprintf("Helm release %s/%s keeps running; zae no longer repairs, upgrades or uninstalls it", c.ReleaseNamespace, c.ReleaseName),
+		})
+		for _, id := range c.Prerequisites {
+			plan.Warnings = append(plan.Warnings, fmt.Sprintf("%s no longer counts as a consumer of %s; if zae owns that, hand it over first", c.Name, id))
+		}
+	default:
+		return plan, fault.New(fault.PlanBlocked, "capability %s is %s and cannot be handed over", c.Name, c.Provenance)
+	}
 	return plan, nil
 }
 

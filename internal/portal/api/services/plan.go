@@ -5,17 +5,14 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -30,9 +27,7 @@ func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.
 	if err := cmp.Or(serviceplan.Check(current, desired), serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
 		return apitype.ServiceChange{}, fault.New(fault.PlanBlocked, "%v", err)
 	}
-	out := apitype.ServiceChange{
-		Service: document(after), Plan: serviceplan.Compute(current, desired, capabilities), Fields: changedFields(before.Spec, after.Spec),
-	}
+	out := apitype.NewServiceChange(document(after), serviceplan.Compute(current, desired, capabilities))
 	out.Confirm = confirmation(before, out)
 	return out, nil
 }
@@ -64,34 +59,4 @@ func checkConfirmed(change apitype.ServiceChange, confirm string) error {
 			WithHint("send the request with dryRun=true, then pass the returned confirm value")
 	}
 	return nil
-}
-
-func changedFields(before, after servicesv1.ServiceSpec) []apitype.FieldChange {
-	from, to := flatten(before), flatten(after)
-	all := maps.Clone(from)
-	maps.Copy(all, to)
-	out := []apitype.FieldChange{}
-	for _, path := range slices.Sorted(maps.Keys(all)) {
-		if from[path] != to[path] {
-			out = append(out, apitype.FieldChange{Path: path, From: from[path], To: to[path]})
-		}
-	}
-	return out
-}
-
-func flatten(spec servicesv1.ServiceSpec) map[string]string {
-	out := map[string]string{}
-	var walk func(path string, value any)
-	walk = func(path string, value any) {
-		object, ok := value.(map[string]any)
-		if !ok {
-			out[strings.TrimPrefix(path, ".")] = fmt.Sprint(value)
-		}
-		for key, child := range object {
-			walk(path+"."+key, child)
-		}
-	}
-	tree, _ := cluster.JSONTree(spec) // decoded from JSON, so it cannot fail
-	walk("", tree)
-	return out
 }

@@ -1,0 +1,40 @@
+package helmrelease
+
+import (
+	"bytes"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// GitOpsTool returns "Argo CD" or "Flux" if that tool tracks o, or "". Both leave Helm's annotations in place when they
+// take over an object.
+func GitOpsTool(o metav1.Object) string {
+	switch labels := o.GetLabels(); {
+	case labels["kustomize.toolkit.fluxcd.io/name"] != "", labels["helm.toolkit.fluxcd.io/name"] != "":
+		return "Flux"
+	case o.GetAnnotations()["argocd.argoproj.io/tracking-id"] != "", labels["argocd.argoproj.io/instance"] != "":
+		return "Argo CD"
+	}
+	return ""
+}
+
+// WorkloadManager names the tool other than Helm that applies a workload's whole manifest, or returns "". Scaling,
+// restarting or patching a workload does not count, because none of them declares its selector.
+func WorkloadManager(o metav1.Object) string {
+	if tool := GitOpsTool(o); tool != "" {
+		return tool
+	}
+	for _, entry := range o.GetManagedFields() {
+		if entry.Operation != metav1.ManagedFieldsOperationApply || entry.Manager == "helm" || entry.FieldsV1 == nil {
+			continue
+		}
+		if fields, _ := entry.FieldsV1.MarshalJSON(); bytes.Contains(fields, []byte(`"f:selector"`)) {
+			return "the field manager " + entry.Manager
+		}
+	}
+	if bytes.Contains([]byte(o.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), []byte(`"selector"`)) {
+		return "kubectl apply"
+	}
+	return ""
+}
