@@ -132,6 +132,8 @@ services:
   createNamespace: true
   # YAML text that overrides the capability catalog, for example to use a mirror. Pass it with --set-file.
   catalog: ""
+  # Instead of enabled, lets the API server use the controller of another installation.
+  useExisting: false
   # Stops the API server from changing services and claiming capabilities. Use kubectl instead.
   apiReadOnly: false
   resources:

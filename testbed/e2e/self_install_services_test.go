@@ -1,6 +1,13 @@
 package e2e
 
-import "testing"
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
 
 func TestSelfInstall_ServicesWithCatalog(t *testing.T) {
 	slow(t)
@@ -15,5 +22,47 @@ func TestSelfInstall_ServicesWithCatalog(t *testing.T) {
 	h.install(0, "--dry-run --set postgresql.url=postgres://zae@db.invalid/zae,postgresql.passwordSecret.name=db,registrySecret=charts,backup.claimName=b",
 		"its data is not copied", "Secret/zaentrum/db does not exist", "Secret/zae-services/charts does not exist", "PersistentVolumeClaim/zaentrum/b does not exist")
 	h.install(1, "--dry-run --take-over crd,service --set operator.enabled=false,api.enabled=false", "crd has no effect", "service has no effect")
-	h.run(0, "uninstall --dry-run --delete-crds", "warning: 1 PostgresCluster resource", "Kept: CRD capabilities")
+	h.run(0, "uninstall --dry-run --delete-crds", "warning: 1 PostgresCluster resource", "Kept: CRD capabilities", "Kept: operator cloudnative-pg")
+
+	t.Log("the plan names the upgrade of an operator")
+	catalog := filepath.Join(t.TempDir(), "catalog.yaml")
+	current := h.kubectl("get", "-n", "zae-services", "configmap/zae-services-catalog", "-o", `jsonpath={.data.catalog\.yaml}`)
+	h.must(os.WriteFile(catalog, []byte("---\n"+current+"\n---\ncapabilities: [{id: cloudnative-pg, chart: {version: 0.2.0}}]\n"), 0o600))
+	raise := "--dry-run -o json --set-file services.catalog=" + catalog
+	h.install(0, raise, "Operator: upgrade cloudnative-pg 0.1.0 -> 0.2.0, used by zaentrum/postgres/main", "--capability-upgrade=none", `"to": "0.2.0"`)
+	if out := h.install(0, raise+" --set services.extraArgs={--capability-upgrade=none}"); strings.Contains(out, `"kind": "operator"`) {
+		t.Errorf("the upgrade is held back, but the plan has it:\n%s", out)
+	}
+
+	h.addExample()
+	h.checkCompleteRemoval()
+}
+
+// checkCompleteRemoval follows the manual, and compares what stays with the plan.
+func (h *installHarness) checkCompleteRemoval() {
+	var result struct {
+		Plan struct {
+			Effects []struct{ Kind, Subject string }
+		}
+	}
+	out := h.run(0, "uninstall --delete-addons --delete-services --delete-data --delete-crds --yes -o json",
+		"Cluster/zaentrum/main", "Operator: uninstall cloudnative-pg", "Operator: uninstall cert-manager", "Kept: Namespace/cnpg-system")
+	h.must(json.Unmarshal([]byte(out), &result))
+	want := []string{"ConfigMap/zaentrum/kube-root-ca.crt"}
+	for _, e := range result.Plan.Effects {
+		if e.Kind == "kept" && strings.Contains(e.Subject, "/zaentrum/") {
+			want = append(want, e.Subject)
+		}
+	}
+	slices.Sort(want)
+	h.eventually("only these objects stay: "+strings.Join(want, " "), func() bool {
+		got := strings.Fields(h.kubectl("get", "secrets,configmaps,pvc,deployments,services", "-o", "jsonpath={range .items[*]}{.kind}/zaentrum/{.metadata.name} {end}"))
+		got = append(got, "ConfigMap/zaentrum/kube-root-ca.crt")
+		slices.Sort(got)
+		return slices.Equal(slices.Compact(got), want)
+	})
+	if left := h.kubectl("get", "deployments,crds", "-A", "-o", "name"); strings.Contains(left, "deployment") || strings.Contains(left, "zaentrum.io") {
+		h.Errorf("the uninstall left:\n%s", left)
+	}
+	h.kubectl("delete", "namespace", "zaentrum", "zae-services", "cert-manager", "cnpg-system", "--timeout=2m")
 }

@@ -1,4 +1,4 @@
-{{- if and .Values.api.enabled .Values.services.enabled }}
+{{- if and .Values.api.enabled (or .Values.services.enabled .Values.services.useExisting) }}
 {{- $ns := toYaml .Release.Namespace }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

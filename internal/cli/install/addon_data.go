@@ -31,9 +31,9 @@ func (r *removal) findAddonData(ctx context.Context) error {
 			switch {
 			case !usesPVC(&addon, pvc):
 			case addon.KeepsData():
-				r.kept = append(r.kept, fmt.Sprintf("%s, because addon %s has %s", pvc.QualifiedID(), addon.Name, v1alpha1.AnnotationKeepData))
+				r.keep(pvc.QualifiedID().String(), fmt.Sprintf("%s, because addon %s has %s", pvc.QualifiedID(), addon.Name, v1alpha1.AnnotationKeepData))
 			default:
-				r.addonData = append(r.addonData, pvc)
+				r.indirectData = append(r.indirectData, pvc)
 			}
 		}
 	}

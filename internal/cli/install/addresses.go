@@ -3,13 +3,13 @@ package install
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/cli/ui"
 )
 
 // addressChange is an isolated addon whose URL stops working. To is empty if it gets no other URL.
@@ -44,17 +44,35 @@ func (p *preflight) findAddressChanges(ctx context.Context) error {
 	return err
 }
 
-func printAddressChanges(p *ui.Printer, changes []addressChange) {
-	if len(changes) == 0 {
-		return
-	}
-	p.Printf("%s\n", ui.Style(ui.Changed, "Isolated addons that lose their address:"))
+func addressEffect(subject, from, to string) effect {
+	return effect{Kind: effectAddress, Subject: subject, From: from, To: to, Message: subject + ": " + from + " -> " + cmp.Or(to, "none")}
+}
+
+func addressEffects(changes []addressChange) (effects []effect) {
 	for _, c := range changes {
-		p.Printf("  %s: %s -> %s\n", c.Addon, c.From, cmp.Or(c.To, "none"))
+		e := addressEffect(c.Addon, c.From, c.To)
+		e.Hint = "the old addresses do not redirect, and addons that use their own address in a pod will roll"
+		if c.To == "" {
+			e.Hint = "their pods keep running, but they cannot be opened or changed until you set apps.domain again or upgrade them with --mode shared"
+		}
+		effects = append(effects, e)
 	}
-	if changes[0].To == "" {
-		p.Printf("note: their pods keep running, but they cannot be opened or changed until you set apps.domain again or upgrade them with --mode shared\n")
-	} else {
-		p.Printf("note: the old addresses do not redirect, and addons that use their own address in a pod will roll\n")
+	return effects
+}
+
+// lostAddresses returns the addresses that stop working with the API server, which proxies every addon.
+func (r *removal) lostAddresses() []effect {
+	if !deploys(r.Stored, apiName) {
+		return nil
 	}
+	effects := []effect{addressEffect("zae and its shared addons", text(r.Stored.Values, "url"), "")}
+	for _, o := range slices.Concat(r.addons, r.keptAddons) {
+		if url := text(o.Tree, "status.route.url"); url != "" {
+			effects = append(effects, addressEffect(o.ID().Name, url, ""))
+		}
+	}
+	if len(r.keptAddons) > 0 {
+		effects = append(effects, effect{Kind: effectDowntime, Message: "the pods of addons keep running, but no user can open them until zae is reinstalled"})
+	}
+	return effects
 }

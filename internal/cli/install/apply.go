@@ -37,6 +37,9 @@ func (in *installation) apply(ctx context.Context) error {
 	if err := in.Helm.Apply(ctx, in.spec); err != nil {
 		return err
 	}
+	if err := in.recordCRDVersions(ctx, crds); err != nil {
+		return err
+	}
 	if err := in.deleteUnusedCertificates(ctx); err != nil {
 		return err
 	}

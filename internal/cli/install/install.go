@@ -9,7 +9,6 @@ import (
 
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -103,13 +102,12 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if err := in.preflight(ctx, a, o); err != nil {
 		return err
 	}
-	plan := installPlan{Plan: in.plan(), Addresses: in.addresses, Interruption: in.interruption(), Certificates: in.certificates}
-	in.PrintPlan(a.Err, plan.Plan)
-	printAddressChanges(a.Err, plan.Addresses)
-	plan.Certificates.print(a.Err)
-	if plan.Interruption != "" {
-		a.Err.Printf("%s %s\n", ui.Style(ui.Changed, "Downtime:"), plan.Interruption)
+	plan, err := in.plan(ctx)
+	if err != nil {
+		return cmdutil.KubeError(err)
 	}
+	plan.print(a.Err, in.Release)
+	plan.Certificates.print(a.Err)
 	if o.DryRun {
 		return o.PrintResult(a, in.Release, releaseName, plan, "planned")
 	}
@@ -117,7 +115,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, o *installOptions) error {
 	if in.Record != nil {
 		verb, result = "Upgrade", "upgraded"
 	}
-	unchanged := len(plan.Changes) == 0 && in.recorded()
+	unchanged := len(plan.Effects) == 0 && in.recorded()
 	if unchanged {
 		result = "unchanged"
 	} else if err := o.Confirm(ctx, a, verb, releaseName, plan.Data != nil); err != nil {

@@ -175,6 +175,7 @@ func TestClassify(t *testing.T) {
 		"another program":    {deployment, strings.Replace(deployment, "serve-api", "run", 1), foreign},
 		"another subject":    {"subjects: [a]", "kind: ClusterRoleBinding, metadata: {name: zae-templates}, subjects: [b]", foreign},
 		"managed by Flux":    {service, service + ", metadata: {labels: {kustomize.toolkit.fluxcd.io/name: zae}}", foreign},
+		"moved to Argo CD":   {service, service + strings.Replace(helm, "{meta.", "{argocd.argoproj.io/tracking-id: a, meta.", 1), foreign},
 		"CRD from kubectl":   {crd, crd, owned},
 		"the platform's CRD": {crd, strings.Replace(crd, "ours", "theirs", 1), foreign},
 	} {

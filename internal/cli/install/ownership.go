@@ -37,6 +37,8 @@ func classify(desired manifest.Object, live *unstructured.Unstructured, release 
 	switch {
 	case live == nil:
 		return absent
+	case helmrelease.GitOpsTool(live) != "":
+		return foreign
 	case helmrelease.ReleaseOf(live) == release && (live.GetKind() != "Service" || fromManifests(desired, live)):
 		return owned // a Service's selector must match too: the platform can reclaim it and leave Helm's annotations
 	case externalManager(live) != "":
@@ -54,12 +56,10 @@ func externalManager(live *unstructured.Unstructured) string {
 	switch release, owners := helmrelease.ReleaseOf(live), live.GetOwnerReferences(); {
 	case len(owners) > 0:
 		return owners[0].Kind + "/" + owners[0].Name
+	case helmrelease.GitOpsTool(live) != "":
+		return helmrelease.GitOpsTool(live)
 	case release.Name != "":
 		return "Helm release " + release.String()
-	case live.GetLabels()["kustomize.toolkit.fluxcd.io/name"] != "":
-		return "Flux"
-	case live.GetAnnotations()["argocd.argoproj.io/tracking-id"] != "":
-		return "Argo CD"
 	}
 	return ""
 }

@@ -1,6 +1,7 @@
 package install
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,14 +21,31 @@ const (
 )
 
 type installPlan struct {
-	*templates.Plan
+	releasePlan
 	Addresses []addressChange `json:"addresses,omitempty"`
 	// Interruption explains why applications will be unavailable, if they will.
 	Interruption string           `json:"interruption,omitempty"`
 	Certificates *certificatePlan `json:"certificates,omitempty"`
 }
 
-func (in *installation) plan() *templates.Plan {
+func (in *installation) plan(ctx context.Context) (installPlan, error) {
+	plan := installPlan{Addresses: in.addresses, Interruption: in.interruption(), Certificates: in.certificates}
+	objects, effects := in.planObjects(), slices.Concat(in.valueEffects(), addressEffects(in.addresses))
+	if plan.Interruption != "" {
+		effects = append(effects, effect{Kind: effectDowntime, Message: plan.Interruption})
+	}
+	if len(objects.Changes) > 0 { // otherwise the running controller already has this catalog
+		operators, err := in.operatorEffects(ctx)
+		if err != nil {
+			return plan, err
+		}
+		effects = append(effects, operators...)
+	}
+	plan.releasePlan = newReleasePlan(objects, effects)
+	return plan, nil
+}
+
+func (in *installation) planObjects() *templates.Plan {
 	plan := &templates.Plan{}
 	for _, t := range in.targets {
 		id := t.QualifiedID()

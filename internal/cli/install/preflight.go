@@ -38,7 +38,7 @@ func (in *installation) preflight(ctx context.Context, a *cmdutil.App, o *instal
 	p := &preflight{installation: in, app: a, options: o, lookupHost: net.DefaultResolver.LookupHost}
 	a.Err.Printf("%s\n", ui.Style(ui.Strong, "Preflight for "+in.Name))
 	for _, check := range []func(context.Context) error{
-		p.checkVersion, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
+		p.checkVersion, p.checkCRDVersions, p.checkPermissions, p.checkAdmission, p.checkStorage, p.checkImage, p.checkIssuer, p.checkOtherOperators, p.checkLeases,
 		p.checkReferences, p.checkBackupSecret, p.checkRoutes, p.checkCertificates, p.checkWildcardHost, p.checkUnmanaged,
 		p.findAddressChanges, p.checkOpenShift, p.checkNetworkPolicies,
 	} {

@@ -26,7 +26,7 @@ func (p *preflight) checkPermissions(ctx context.Context) error {
 		permission{Verb: "create", Resource: "secrets", Namespace: p.Namespace},
 		permission{Verb: "update", Resource: "secrets", Namespace: p.Namespace},
 	)
-	for _, c := range p.plan().Changes {
+	for _, c := range p.planObjects().Changes {
 		resource, _ := meta.UnsafeGuessKindToResource(schema.FromAPIVersionAndKind(c.APIVersion, c.Kind)) // the CRD may not exist yet
 		for _, verb := range verbs[c.Action] {
 			needed.Insert(permission{Verb: verb, Group: resource.Group, Resource: resource.Resource, Namespace: c.Namespace})

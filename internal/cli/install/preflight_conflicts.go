@@ -23,7 +23,8 @@ var alternatives = map[string][]string{
 		"to add only the services or templates controller, pass --set operator.enabled=false,api.enabled=false",
 		"to replace the platform's addon controller, stop it and pass --take-over crd --set compat=platform",
 	},
-	platformCRD: {"pass the platform's namespace with -n, or pass --set platform.create=false"},
+	servicesName: {"a cluster has one services controller; to use it, pass --set services.enabled=false,services.useExisting=true"},
+	platformCRD:  {"pass the platform's namespace with -n, or pass --set platform.create=false"},
 	"portal-api": {
 		"to keep it, pass --set api.portalService=false; zae's own Service is zae-api",
 		"to point it at zae, pass --take-over service",
@@ -38,7 +39,7 @@ func (p *preflight) checkOwnership() {
 			p.fail(id.String()+" is being deleted", "retry when it is gone")
 		case t.state == foreign:
 			message, fixes := id.String()+" exists and is not part of this installation", alternatives[id.Name]
-			if manager := externalManager(t.live); manager != "" && helmrelease.ReleaseOf(t.live) != p.Key {
+			if manager := externalManager(t.live); manager != "" && (helmrelease.ReleaseOf(t.live) != p.Key || helmrelease.GitOpsTool(t.live) != "") {
 				message += "; it is managed by " + manager
 			}
 			if id.Kind == "Namespace" {

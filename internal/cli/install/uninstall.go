@@ -11,7 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
@@ -22,7 +24,7 @@ import (
 
 type uninstallOptions struct {
 	commonFlags
-	addons, data, crds bool
+	addons, services, data, crds bool
 }
 
 // NewUninstall returns the zae uninstall command.
@@ -31,15 +33,17 @@ func NewUninstall(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "uninstall",
 		Short: "remove zae from a cluster",
-		Long: `Remove the controllers and the API server that zae install created, using your kubeconfig. Addons keep
-running. CRDs, data and the install values are kept too, so that zae install can resume with them.`,
+		Long: `Remove the controllers and the API server that zae install created, using your kubeconfig. The pods of
+addons keep running, but their addresses and backups stop working. Services, operators, CRDs, data and
+the install values are kept too, so that zae install can resume with them. The plan lists what stays.`,
 		Example: `  zae uninstall
-  zae uninstall --delete-addons --delete-data --delete-crds --dry-run`,
+  zae uninstall --delete-addons --delete-services --delete-data --delete-crds --dry-run`,
 		Args: noArgs("zae addon remove"),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runUninstall(ctx, a, &o) }),
 	}
 	o.register(cmd.Flags())
 	cmd.Flags().BoolVar(&o.addons, "delete-addons", false, "also delete the namespace's addons, with their PVCs unless they have zaentrum.io/keep-data")
+	cmd.Flags().BoolVar(&o.services, "delete-services", false, "also delete the namespace's services with their data, and the operators that are then unused")
 	cmd.Flags().BoolVar(&o.data, "delete-data", false, "also delete the install values, and the PVCs and Zaentrum resource that zae install created")
 	cmd.Flags().BoolVar(&o.crds, "delete-crds", false, "also delete zae's CRDs, unless they are in use")
 	return cmd
@@ -65,17 +69,11 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 		return err
 	}
 	plan := r.plan()
-	r.PrintPlan(a.Err, plan)
-	for _, line := range r.kept {
-		a.Err.Printf("Kept: %s\n", line)
-	}
-	if err := r.warnUnmanaged(ctx, a.Err); err != nil {
-		return cmdutil.KubeError(err)
-	}
+	plan.print(a.Err, release)
 	if o.DryRun {
 		return o.PrintResult(a, release, releaseName, plan, "planned")
 	}
-	if err := o.Confirm(ctx, a, "Uninstall", releaseName, plan.Data != nil || len(r.addons)+len(r.data) > 0); err != nil {
+	if err := o.Confirm(ctx, a, "Uninstall", releaseName, plan.Data != nil || len(r.addons)+len(r.services)+len(r.data) > 0); err != nil {
 		return err
 	}
 	if !o.data {
@@ -84,7 +82,10 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 		}
 	}
 	// Addons are deleted first, because the operator removes their finalizers.
-	if err := r.delete(ctx, a, o, r.addons); err != nil {
+	if err := r.delete(ctx, a, o, slices.Concat(r.addons, r.tasks)); err != nil {
+		return err
+	}
+	if err := r.deleteServices(ctx, a, o); err != nil {
 		return err
 	}
 	if o.data { // an interrupted uninstall may have kept them
@@ -105,9 +106,23 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 type removal struct {
 	*helmcmd.Release
 	addons, data, crds manifest.Set
-	addonData          manifest.Set // deleted by the operator
+	tasks              manifest.Set   // of backups
+	services           manifest.Set   // including the release's CapabilityRequest
+	localServices      []services.Ref // in the namespace, whether deleted or kept
+	operators          []string       // that the services controller uninstalls
+	indirectData       manifest.Set   // deleted by a controller
 	keptAddons         manifest.Set
-	kept               []string
+	effects            []effect
+}
+
+// keep adds something that stays to the plan. subject is empty unless that is one object.
+func (r *removal) keep(subject, message string) {
+	r.effects = append(r.effects, effect{Kind: effectKept, Subject: subject, Message: message})
+}
+
+// extra returns the objects that are deleted in addition to the release.
+func (r *removal) extra() manifest.Set {
+	return slices.Concat(r.addons, r.tasks, r.services, r.data, r.crds)
 }
 
 func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
@@ -122,29 +137,47 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		r.addons = addons
 	case o.data && managed:
 		return fault.New(fault.Refused, "the namespace still has %s, which may use the data", display.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
+	case o.services:
+		return fault.New(fault.Refused, "the namespace still has %s, which may use the services", display.Count(len(addons), "addon")).WithHint("also pass --delete-addons")
 	default:
-		r.keptAddons, r.kept = addons, append(r.kept, display.Count(len(addons), "addon"))
+		r.keptAddons = addons
+		r.keep("", display.Count(len(addons), "addon"))
 	}
 	if err := r.findAddonData(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
+	if err := r.findServices(ctx, o.services); err != nil {
+		return err
+	}
 	if !o.data {
-		r.kept = append(r.kept, "the install values, in Secret "+keptValuesSecret)
+		r.keep("Secret/"+r.Namespace+"/"+keptValuesSecret, "the install values, in Secret "+keptValuesSecret)
 	} else if err := r.findData(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
 	if field(r.Stored.Values, "dex.enabled") == true {
-		r.kept = append(r.kept, "the bundled provider's users and keys, until the namespace is deleted")
+		r.keep("", "the bundled provider's users and keys, until the namespace is deleted")
+	}
+	if err := r.findLeftovers(ctx); err != nil {
+		return cmdutil.KubeError(err)
+	}
+	if err := r.findUnmanaged(ctx); err != nil {
+		return cmdutil.KubeError(err)
 	}
 	if !o.crds {
-		r.kept = append(r.kept, "CRDs")
+		r.keep("", "CRDs")
 		return nil
 	}
 	return cmdutil.KubeError(r.findCRDs(ctx))
 }
 
-// findData finds the release's Zaentrum resource and PVCs, including those that earlier revisions kept.
-func (r *removal) findData(ctx context.Context) error {
+// findData finds the release's Zaentrum resource and PVCs, including those that earlier revisions kept, and the
+// operator's backup tasks.
+func (r *removal) findData(ctx context.Context) (err error) {
+	if deploys(r.Stored, operatorName) {
+		if r.tasks, err = list(ctx, r.Kube, addonKind.GroupVersion().WithKind(v1alpha1.KindZaentrumBackupTask), client.InNamespace(r.Namespace)); err != nil {
+			return err
+		}
+	}
 	for _, kind := range []schema.GroupVersionKind{platformKind, corev1.SchemeGroupVersion.WithKind(kindPVC)} {
 		found, err := list(ctx, r.Kube, kind, client.InNamespace(r.Namespace))
 		if err != nil {
@@ -168,7 +201,7 @@ func (r *removal) findCRDs(ctx context.Context) error {
 		case err != nil:
 			return err
 		case len(users) > 0:
-			r.kept = append(r.kept, fmt.Sprintf("CRD %s, used by %s", live.GetName(), users[0].QualifiedID()))
+			r.keep(crd.ID().String(), fmt.Sprintf("CRD %s, used by %s", live.GetName(), users[0].QualifiedID()))
 		default:
 			r.crds = append(r.crds, manifest.Object{Tree: live.Object})
 		}
@@ -183,26 +216,30 @@ func (r *removal) remainingUsers(ctx context.Context, crd manifest.Object) (mani
 	if err != nil {
 		return nil, err
 	}
-	removed := slices.Concat(r.addons, r.data)
+	removed := r.extra()
 	users = slices.DeleteFunc(users, func(o manifest.Object) bool {
 		// The controller creates a Capability for every catalog entry, even if it installs nothing.
-		statusOnly := kind.Kind == "Capability" && field(o.Tree, "status.provenance") != "owned"
+		statusOnly := kind == capabilityKind && (field(o.Tree, "status.provenance") != "owned" || slices.Contains(r.operators, o.ID().Name))
 		return statusOnly || helmcmd.Index(removed, o.QualifiedID()) >= 0
 	})
 	deployments, err := otherUsers(ctx, r.Release, kind.Group)
 	return append(users, deployments...), err
 }
 
-func (r *removal) plan() *templates.Plan {
-	extra := slices.Concat(r.addons, r.data, r.crds)
+func (r *removal) plan() releasePlan {
+	extra := r.extra()
 	plan := helmcmd.Diff(slices.DeleteFunc(slices.Clone(r.Stored.Objects), func(o manifest.Object) bool {
 		return helmcmd.Index(extra, o.QualifiedID()) >= 0
 	}), nil)
 	for _, o := range extra {
 		plan.Add(change(templates.ActionDelete, o.QualifiedID(), nil))
 	}
-	helmcmd.ListData(plan, r.addonData)
-	return plan
+	helmcmd.ListData(plan, r.indirectData)
+	effects := slices.Concat(r.lostAddresses(), r.effects)
+	if backsUp(r.Stored, r.Stored.Values) {
+		effects = append(effects, backupsStop)
+	}
+	return newReleasePlan(plan, effects)
 }
 
 // delete deletes live objects and waits until they are gone.

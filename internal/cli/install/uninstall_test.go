@@ -131,6 +131,9 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 	c.run(NewInstall, install+"--dry-run --set services.enabled=false", "1 PostgresCluster resource would have no controller", "--set services.enabled=true")
 	c.run(NewInstall, install+"--dry-run --url https://other.invalid", "--url changes the public URL", "!no controller")
 
+	c.checkConsequences(install, addons["notes"])
+	c.checkSecondInstallation(install)
+
 	t.Log("a reinstall resumes with the database and the components")
 	c.run(NewUninstall, "--yes", "Kept: the install values", "!Data that", "zae uninstalled",
 		"warning: addon notes has an atomic install in progress", "!addon archive has an atomic")

@@ -12,7 +12,6 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/helmcmd"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -30,13 +29,14 @@ func otherUsers(ctx context.Context, r *helmcmd.Release, group string) (users ma
 }
 
 // unmanaged counts the services or templates of a CRD that no controller outside the release would reconcile, for
-// example as "2 PostgresCluster resources". It returns "" if there are none.
-func unmanaged(ctx context.Context, r *helmcmd.Release, crd manifest.Object) (string, error) {
+// example as "2 PostgresCluster resources". It returns "" if there are none besides those that are deleted.
+func unmanaged(ctx context.Context, r *helmcmd.Release, crd manifest.Object, deleted manifest.Set) (string, error) {
 	kind := definedKind(crd)
 	if kind.Group == addonKind.Group { // the platform may reconcile these
 		return "", nil
 	}
 	found, err := list(ctx, r.Kube, kind)
+	found = slices.DeleteFunc(found, func(o manifest.Object) bool { return helmcmd.Index(deleted, o.QualifiedID()) >= 0 })
 	if found = slices.DeleteFunc(found, hasNoFinalizer); len(found) == 0 {
 		return "", ignoreForbidden(err)
 	}
@@ -52,7 +52,7 @@ func hasNoFinalizer(o manifest.Object) bool { return len(o.Unstructured().GetFin
 // checkUnmanaged warns about existing resources of the components that the values disable.
 func (p *preflight) checkUnmanaged(ctx context.Context) error {
 	for _, crd := range p.omittedCRDs {
-		resources, err := unmanaged(ctx, p.Release, crd)
+		resources, err := unmanaged(ctx, p.Release, crd, nil)
 		if err != nil {
 			return err
 		}
@@ -63,11 +63,14 @@ func (p *preflight) checkUnmanaged(ctx context.Context) error {
 	return nil
 }
 
-// warnUnmanaged reports the resources whose finalizers no controller will remove, and the atomic installs that no API
+// findUnmanaged reports the resources whose finalizers no controller will remove, and the atomic installs that no API
 // server will finish.
-func (r *removal) warnUnmanaged(ctx context.Context, p *ui.Printer) error {
+func (r *removal) findUnmanaged(ctx context.Context) error {
 	warn := func(resources string) {
-		p.Printf("warning: %s cannot be updated or deleted until zae is reinstalled\n", resources)
+		r.effects = append(r.effects, effect{
+			Kind: effectWarning, Message: resources + " cannot be updated or deleted until zae is reinstalled",
+			Hint: "deleting their namespace would delete its data and then hang; delete them first, for example with --delete-addons and --delete-services",
+		})
 	}
 	if addons := slices.DeleteFunc(slices.Clone(r.keptAddons), hasNoFinalizer); len(addons) > 0 && deploys(r.Stored, operatorName) {
 		warn(display.Count(len(addons), "addon"))
@@ -76,11 +79,14 @@ func (r *removal) warnUnmanaged(ctx context.Context, p *ui.Printer) error {
 		var addon v1alpha1.ZaentrumAddon
 		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"metadata": o.Tree["metadata"]}, &addon) // the cluster has validated it
 		if addon.AtomicOpen() && deploys(r.Stored, apiName) {
-			p.Printf("warning: addon %s has an atomic install in progress, which cannot be undone until zae is reinstalled; to wait for it: zae addon status %[1]s --watch\n", addon.Name)
+			r.effects = append(r.effects, effect{
+				Kind: effectWarning, Message: "addon " + addon.Name + " has an atomic install in progress, which cannot be undone until zae is reinstalled",
+				Hint: "to wait for it: zae addon status " + addon.Name + " --watch",
+			})
 		}
 	}
 	for _, crd := range neededCRDs(r.Stored) {
-		resources, err := unmanaged(ctx, r.Release, crd)
+		resources, err := unmanaged(ctx, r.Release, crd, r.services)
 		if err != nil {
 			return err
 		}

@@ -1,0 +1,175 @@
+package install
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/helmcmd"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/certmanager"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+// findServices plans which services and operators are deleted, and which stay.
+func (r *removal) findServices(ctx context.Context, remove bool) error {
+	all, err := listServices(ctx, r.Kube)
+	if apierrors.IsForbidden(err) && !remove {
+		r.keep("", "any services and their operators, which you may not list")
+		return nil
+	} else if err != nil {
+		return cmdutil.KubeError(err)
+	}
+	var removed []string // as consumers of operators
+	for _, s := range all {
+		local := s.Namespace == r.Namespace
+		if local {
+			r.localServices = append(r.localServices, s.Ref())
+		}
+		switch {
+		case local && remove:
+			if err := r.addService(s); err != nil {
+				return err
+			}
+			removed = append(removed, consumerName(s))
+		case local, deploys(r.Stored, servicesName):
+			r.keep(string(s.Kind)+"/"+s.Namespace+"/"+s.Name, "service "+consumerName(s)+", which keeps running with its data and Secrets")
+		}
+	}
+	requests, err := list(ctx, r.Kube, requestKind)
+	if err != nil {
+		return cmdutil.KubeError(err)
+	}
+	for _, o := range requests {
+		if remove && helmrelease.ReleaseOf(o.Unstructured()) == r.Key {
+			r.services, removed = append(r.services, o), append(removed, "request/"+o.ID().Name)
+		}
+	}
+	if len(removed) > 0 && !deploys(r.Stored, servicesName) {
+		if others, err := otherUsers(ctx, r.Release, services.GroupVersion.Group); err == nil && !slices.ContainsFunc(others, isRunningServer) {
+			return fault.New(fault.Refused, "no services controller runs, so services cannot be deleted").WithHint("first run zae install --set services.enabled=true")
+		}
+	}
+	return cmdutil.KubeError(r.findOperators(ctx, remove, removed))
+}
+
+func (r *removal) addService(s *services.Service) error {
+	plan := serviceplan.Compute(s, nil, nil)
+	if plan.Protected {
+		return fault.New(fault.Refused, "service %s has deletion protection", s.Ref()).WithHint("run zae service update %s --deletion-protection=false", s.Ref())
+	}
+	for _, step := range plan.Steps {
+		o := manifest.Object{Tree: map[string]any{"kind": step.Kind, "metadata": map[string]any{"namespace": s.Namespace, "name": step.Name}}}
+		switch name := o.QualifiedID().String(); {
+		case step.Kind == serviceplan.KindCapability:
+		case step.DeletesData:
+			r.indirectData = append(r.indirectData, o)
+		case step.Action != serviceplan.Delete:
+			r.keep(name, name+": "+step.Detail)
+		}
+	}
+	u, err := s.Unstructured()
+	r.services = append(r.services, manifest.Object{Tree: u.Object})
+	return err
+}
+
+// findOperators plans the uninstall of the owned operators that lose their last consumers.
+func (r *removal) findOperators(ctx context.Context, remove bool, removed []string) error {
+	capabilities, err := listAs[services.Capability](ctx, r.Kube, capabilityKind)
+	for _, c := range capabilities {
+		s := c.Status
+		remaining := slices.DeleteFunc(slices.Clone(s.UsedBy), func(name string) bool { return slices.Contains(removed, name) })
+		unused := len(remaining) == 0 && int(s.Consumers) == len(s.UsedBy)
+		switch {
+		case s.Provenance != services.ProvenanceOwned:
+		case unused && remove:
+			r.operators, r.effects = append(r.operators, c.Name), append(r.effects, operatorUninstall(c.Name, s.InstalledChartVersion))
+		case deploys(r.Stored, servicesName):
+			r.keep(c.Name, fmt.Sprintf("operator %s %s, which keeps running with its webhooks (Helm release %s/%s)", c.Name, s.InstalledChartVersion, s.ReleaseNamespace, s.ReleaseName))
+		}
+	}
+	return err
+}
+
+// deleteServices deletes the services while their controller still runs, and waits until it has uninstalled the operators.
+func (r *removal) deleteServices(ctx context.Context, a *cmdutil.App, o *uninstallOptions) error {
+	if len(r.services)+len(r.operators) == 0 {
+		return nil
+	}
+	if err := r.deleteCertificates(ctx, a, o); err != nil {
+		return err
+	}
+	if err := r.delete(ctx, a, o, r.services); err != nil {
+		return err
+	}
+	var blocked []effect
+	err := await(ctx, a, o.timeout, "check it with kubectl describe capabilities", func() (pending string, _ error) {
+		capabilities, err := listAs[services.Capability](ctx, r.Kube, capabilityKind)
+		pending, blocked = pendingUninstall(capabilities, r.operators)
+		return pending, err
+	})
+	printEffects(a.Err, blocked)
+	return err
+}
+
+// pendingUninstall describes an uninstall that is still to come, and returns those that custom resources prevent.
+func pendingUninstall(capabilities []*services.Capability, ids []string) (pending string, blocked []effect) {
+	var staying []string
+	for _, c := range capabilities {
+		if condition := meta.FindStatusCondition(c.Status.Conditions, services.ConditionUninstallBlocked); condition != nil {
+			staying = slices.Concat(staying, []string{c.Name}, c.Status.Prerequisites)
+			blocked = append(blocked, effect{Kind: effectKept, Message: condition.Message + "; its prerequisites stay too"})
+		}
+	}
+	for _, c := range capabilities {
+		if slices.Contains(ids, c.Name) && c.Status.Provenance == services.ProvenanceOwned && !slices.Contains(staying, c.Name) {
+			pending = "the uninstall of " + c.Name
+		}
+	}
+	return pending, blocked
+}
+
+// deleteCertificates deletes the Certificates and the Issuer, which would keep cert-manager installed. It begins with
+// their owners in the release, from which they would be recreated.
+func (r *removal) deleteCertificates(ctx context.Context, a *cmdutil.App, o *uninstallOptions) error {
+	if _, enabled := r.Stored.Objects.Find(settingsID); !enabled {
+		return nil
+	}
+	for _, kind := range []schema.GroupVersionKind{
+		settingsID.GVK(), schema.FromAPIVersionAndKind("networking.k8s.io/v1", "Ingress"),
+		schema.FromAPIVersionAndKind(certmanager.APIVersion, "Certificate"), schema.FromAPIVersionAndKind(certmanager.APIVersion, "Issuer"),
+	} {
+		found, err := list(ctx, r.Kube, kind, client.InNamespace(r.Namespace))
+		if err != nil {
+			return cmdutil.KubeError(err)
+		}
+		if err := r.delete(ctx, a, o, slices.DeleteFunc(found, func(o manifest.Object) bool { return !r.requestsCertificates(o) })); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *removal) requestsCertificates(o manifest.Object) bool {
+	id, owner := o.QualifiedID(), metav1.GetControllerOf(o.Unstructured())
+	switch {
+	case id.Kind == settingsID.Kind:
+		return id.Name == settingsID.Name
+	case id.Kind == "Certificate":
+		return strings.HasPrefix(id.Name, certmanager.SecretPrefix)
+	case owner != nil:
+		return owner.Kind == settingsID.Kind && owner.Name == settingsID.Name
+	}
+	return helmcmd.Index(r.Stored.Objects, id) >= 0
+}

@@ -1,0 +1,58 @@
+package install
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/helmrelease"
+)
+
+// valueEffects returns what changed values mean for the users of an existing installation.
+func (in *installation) valueEffects() (effects []effect) {
+	before, after := in.Stored.Values, in.spec.Values
+	if backsUp(in.Stored, before) && !backsUp(in.desired, after) {
+		effects = append(effects, backupsStop)
+	}
+	if !deploys(in.Stored, apiName) || !deploys(in.desired, apiName) {
+		return effects
+	}
+	if from, to := strings.TrimRight(text(before, "url"), "/"), strings.TrimRight(text(after, "url"), "/"); from != to {
+		effects = append(effects, addressEffect("zae and its shared addons", from, to))
+	}
+	paths := []string{"issuer"}
+	for _, values := range []map[string]any{before, after} {
+		for key := range object.Map(values["signIn"]) {
+			paths = append(paths, "signIn."+key)
+		}
+	}
+	slices.Sort(paths)
+	for _, path := range slices.Compact(paths) {
+		if from, to := setting(before, path), setting(after, path); from != to {
+			effects = append(effects, effect{
+				Kind: effectAccess, Subject: path, From: from, To: to,
+				Message: fmt.Sprintf("%s: %s -> %s", path, cmp.Or(from, "default"), cmp.Or(to, "default")),
+				Hint:    "this decides who can sign in and who is an admin; you lose access unless your own account matches",
+			})
+		}
+	}
+	return effects
+}
+
+// setting formats a value, or returns "" if it is empty.
+func setting(values map[string]any, path string) string {
+	value := field(values, path)
+	if items, isList := value.([]any); value == nil || value == false || (isList && len(items) == 0) {
+		return ""
+	}
+	return fmt.Sprint(value)
+}
+
+var backupsStop = effect{Kind: effectBackups, Message: "scheduled backups of addons stop; the repository is kept"}
+
+func backsUp(r *helmrelease.Rendered, values map[string]any) bool {
+	scheduled := field(values, "addonBackups.schedule") != "" // nil selects the default
+	return deploys(r, operatorName) && text(values, "addonBackups.repository") != "" && scheduled
+}
