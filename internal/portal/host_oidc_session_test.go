@@ -86,6 +86,7 @@ func TestHost_ApplicationsSignOutPath(t *testing.T) {
 		a.Status.Plan.Chart.Annotations["zaentrum.io/sign-out-path"] = "/user/logout"
 	})
 	session := b.open(h.fixture, "notes", h.token).cookie()
+	h.app.with(func(http.ResponseWriter, *http.Request) { time.Sleep(100 * time.Millisecond) }) // open requests are checked meanwhile
 	h.eventually("the sign-out", func() error {
 		b.visit(h.fixture, "notes", "GET", "/user/logout", navigation...) // another site's link ends nothing
 		h.must(b.visit(h.fixture, "notes", "POST", "/user/logout", "Sec-Fetch-Site: same-origin").wantStatus(http.StatusOK))

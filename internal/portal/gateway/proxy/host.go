@@ -97,10 +97,10 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		return errNoSession
 	}
 	ex.cookies = p.cookiePolicyFor(r, addon, who, err == nil && !ex.foreign)
-	if err := p.followSignOut(r, addon, ex, who); err != nil {
+	if err := p.isolate(r.Context(), ex, addon, who); err != nil {
 		return err
 	}
-	if err := p.isolate(r.Context(), ex, addon, who); err != nil {
+	if err := p.followSignOut(r, addon, ex, who); err != nil {
 		return err
 	}
 	release, err := p.acquire(ex, who.key())

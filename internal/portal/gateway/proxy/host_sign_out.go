@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"context"
 	"net/http"
 	"time"
 
@@ -53,6 +54,8 @@ func (p *Proxy) followSignOut(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex
 	if hasSession := who.user != nil && !who.explicit(); !hasSession || !isSameOrigin(r) || isPrefetch(r) {
 		return nil
 	}
+	deadline := p.Now().Add(signedOutLifetime)
+	ex.allowed = func(context.Context) bool { return p.Now().Before(deadline) } // it outlives its session
 	ex.cookies.set = append(ex.cookies.set, newCookie(signedOutCookie, "1", signedOutLifetime).String())
 	return p.Sessions.SignOut(r.Context(), addon, who.credential)
 }
