@@ -81,7 +81,7 @@ func run(ctx context.Context, binary string, users int, round, idle time.Duratio
 		return err
 	}
 	fmt.Printf("  %.0f sign-ins/s\n", float64(len(cookies))/time.Since(start).Seconds())
-	for _, active := range [][]string{cookies[:1], cookies[:activeUsers], cookies} { // with all sessions in turn, no cache helps
+	for _, active := range [][]string{cookies[:1], cookies[:activeUsers], cookies} {
 		if err := withMemory(zae, "  memory", func() error { return compare(ctx, round, active, zae, traefik) }); err != nil {
 			return err
 		}
