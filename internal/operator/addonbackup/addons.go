@@ -217,14 +217,14 @@ func (c *Controller) Effects(a *v1alpha1.ZaentrumAddon) []string {
 }
 
 // upgradeIsBackingUp reports whether the backup before a change is running, in which case the addon may report its stop.
-func (r *run) upgradeIsBackingUp() bool {
-	return slices.ContainsFunc(r.tasksOf(r.addon), func(t *v1alpha1.ZaentrumBackupTask) bool {
+func (c *Controller) upgradeIsBackingUp(a *v1alpha1.ZaentrumAddon) bool {
+	return slices.ContainsFunc(c.tasksOf(a), func(t *v1alpha1.ZaentrumBackupTask) bool {
 		return t.Spec.Cause == v1alpha1.CauseUpgrade && !t.Status.Phase.Finished()
 	})
 }
 
 // cause returns why the task takes a backup. Any backup that a change is waiting for counts as taken for that change.
-func (r *run) cause() v1alpha1.BackupCause {
+func (r capturer) cause() v1alpha1.BackupCause {
 	if r.restores() {
 		return v1alpha1.CauseRestore
 	}
@@ -301,4 +301,8 @@ func (c *Controller) dueAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
 		return nil
 	}
 	return due
+}
+
+func (c *Controller) repositoryHealth(namespace string) v1alpha1.RepositoryHealth {
+	return healthOf(c.ledgers.Get(namespace, ledgerName))
 }

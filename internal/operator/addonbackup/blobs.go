@@ -3,7 +3,6 @@ package addonbackup
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -28,33 +27,36 @@ const (
 	chunkKey  = "data"
 )
 
-func (r *run) chunkName(blob string, i int) string {
-	return r.objectMeta(fmt.Sprintf("%s.%03d", blob, i)).Name
+// blobStore keeps a task's blobs.
+type blobStore struct {
+	live    client.Client
+	owner   taskOwner
+	objects objectReader
 }
 
-// putBlob replaces a blob, but not atomically. An interrupted step runs again, so it must not read a blob that it writes.
-func (r *run) putBlob(ctx context.Context, blob string, data []byte) error {
+// put replaces a blob, but not atomically. An interrupted step runs again, so it must not read a blob that it writes.
+func (b blobStore) put(ctx context.Context, blob string, data []byte) error {
 	for i := 0; i <= len(data)/chunkSize; i++ {
-		s := &corev1.Secret{ObjectMeta: r.objectMeta(""), Data: map[string][]byte{chunkKey: data[i*chunkSize : min(len(data), (i+1)*chunkSize)]}}
-		s.Name = r.chunkName(blob, i)
-		if r.restores() { // a restore that is deleted in the foreground needs them to switch back
+		s := &corev1.Secret{ObjectMeta: b.owner.objectMeta(""), Data: map[string][]byte{chunkKey: data[i*chunkSize : min(len(data), (i+1)*chunkSize)]}}
+		s.Name = b.owner.chunkName(blob, i)
+		if b.owner.isRestore { // a restore that is deleted in the foreground needs them to switch back
 			s.OwnerReferences = nil
 		}
-		if err := r.live.Delete(ctx, s); client.IgnoreNotFound(err) != nil {
+		if err := b.live.Delete(ctx, s); client.IgnoreNotFound(err) != nil {
 			return err
 		}
-		if err := r.live.Create(ctx, s); err != nil {
+		if err := b.live.Create(ctx, s); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// getChunks returns the chunks of a blob, or nil if it does not exist. Only the last one is short.
-func (r *run) getChunks(ctx context.Context, blob string) (chunks [][]byte, _ error) {
+// chunks returns the chunks of a blob, or nil if it does not exist. Only the last one is short.
+func (b blobStore) chunks(ctx context.Context, blob string) (chunks [][]byte, _ error) {
 	for len(chunks) == 0 || len(chunks[len(chunks)-1]) == chunkSize {
 		s := &corev1.Secret{}
-		if found, err := r.get(ctx, r.chunkName(blob, len(chunks)), s); !found {
+		if found, err := b.objects.get(ctx, b.owner.chunkName(blob, len(chunks)), s); !found {
 			return nil, err
 		}
 		chunks = append(chunks, s.Data[chunkKey])
@@ -62,34 +64,29 @@ func (r *run) getChunks(ctx context.Context, blob string) (chunks [][]byte, _ er
 	return chunks, nil
 }
 
-func (r *run) getBlob(ctx context.Context, blob string) ([]byte, error) {
-	chunks, err := r.getChunks(ctx, blob)
+func (b blobStore) get(ctx context.Context, blob string) ([]byte, error) {
+	chunks, err := b.chunks(ctx, blob)
 	return bytes.Join(chunks, nil), err
 }
 
-// mountBlobs mounts the files BLOB.NNN, and skips blobs that do not exist.
-func (r *run) mountBlobs(ctx context.Context, pod *corev1.PodSpec, blobs ...string) error {
+// mount mounts the files BLOB.NNN, and skips blobs that do not exist.
+func (b blobStore) mount(ctx context.Context, pod *corev1.PodSpec, blobs ...string) error {
 	volume := &corev1.ProjectedVolumeSource{}
 	for _, blob := range blobs {
-		chunks, err := r.getChunks(ctx, blob)
+		chunks, err := b.chunks(ctx, blob)
 		if err != nil {
 			return err
 		}
 		for i := range chunks {
-			name := r.chunkName(blob, i)
+			name := b.owner.chunkName(blob, i)
 			volume.Sources = append(volume.Sources, corev1.VolumeProjection{Secret: &corev1.SecretProjection{
 				LocalObjectReference: corev1.LocalObjectReference{Name: name},
-				Items:                []corev1.KeyToPath{{Key: chunkKey, Path: strings.TrimPrefix(name, r.objectMeta("").Name)}},
+				Items:                []corev1.KeyToPath{{Key: chunkKey, Path: strings.TrimPrefix(name, b.owner.objectMeta("").Name)}},
 			}})
 		}
 	}
 	mount(pod, &pod.Containers[0], "IN", "/in", corev1.VolumeSource{Projected: volume})
 	return nil
-}
-
-// fromBlob returns a variable with the content of a short blob.
-func (r *run) fromBlob(name, blob string) corev1.EnvVar {
-	return fromSecret(name, r.chunkName(blob, 0), chunkKey)
 }
 
 func fromSecret(name, secret, key string) corev1.EnvVar {
@@ -98,11 +95,11 @@ func fromSecret(name, secret, key string) corev1.EnvVar {
 	}}}
 }
 
-func (r *run) deleteBlobs(ctx context.Context) error {
+func (b blobStore) deleteAll(ctx context.Context) error {
 	var secrets corev1.SecretList
-	err := r.list(ctx, &secrets, r.labels())
+	err := b.objects.list(ctx, &secrets, b.owner.labels())
 	for i := 0; err == nil && i < len(secrets.Items); i++ {
-		err = client.IgnoreNotFound(r.live.Delete(ctx, &secrets.Items[i]))
+		err = client.IgnoreNotFound(b.live.Delete(ctx, &secrets.Items[i]))
 	}
 	return err
 }

@@ -9,9 +9,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -19,14 +17,23 @@ import (
 	"zaentrum.io/zae/internal/chart"
 )
 
+// capturer builds the record of an addon.
+type capturer struct {
+	*taskState
+	cached  cachedState
+	addons  Addons
+	objects objectReader
+	volumes volumeJobs
+}
+
 // capture describes the current state of the addon. For a restore, it includes what exists of the target's data, even if
 // the addon is not installed or no longer uses it. earlier supplies the users of workloads that have since been stopped.
-func (r *run) capture(ctx context.Context, target, earlier *record) (*record, error) {
+func (r capturer) capture(ctx context.Context, target, earlier *record) (*record, error) {
 	rec := &record{Format: recordFormat, Backup: v1alpha1.Backup{
 		ID: r.id(), Addon: r.task.Spec.Addon, Time: metav1.NewTime(r.now()), Cause: r.cause(),
 	}}
 	var err error
-	if rec.Backup.Installation, err = r.installation(ctx); err != nil {
+	if rec.Backup.Installation, err = r.objects.installation(ctx); err != nil {
 		return nil, err
 	}
 	var claims []string
@@ -40,7 +47,7 @@ func (r *run) capture(ctx context.Context, target, earlier *record) (*record, er
 		rec.Addon.UID, rec.Addon.Generation, rec.Digest = a.UID, a.Generation, a.Status.LastAppliedChart.Digest
 		rec.Backup.Version, rec.Backup.Revision = a.DeployedVersion(), a.Status.History[0].Revision
 		rec.Backup.Live = !r.restores() && (r.task.Spec.Live || a.Annotations[v1alpha1.AnnotationLiveBackup] == "true")
-		rec.RestoredFrom = r.Summary(a).RestoredFrom
+		rec.RestoredFrom = r.cached.Summary(a).RestoredFrom
 		claims = slices.Clone(a.Status.VolumeClaims)
 	} else {
 		rec.Addon, rec.Digest, rec.Backup.Version = *target.Addon.DeepCopy(), target.Digest, target.Backup.Version
@@ -88,7 +95,7 @@ func portable(o metav1.Object) metav1.ObjectMeta {
 }
 
 // captureValues adds the generated values and the objects in valuesFrom. Bindings are left to the services controller.
-func (r *run) captureValues(ctx context.Context, rec *record) error {
+func (r capturer) captureValues(ctx context.Context, rec *record) error {
 	addon := rec.Addon.Name
 	reads := func(kind v1alpha1.ValuesSourceKind, name string) bool {
 		return slices.ContainsFunc(rec.Addon.Spec.ValuesFrom, func(src v1alpha1.ValuesSource) bool {
@@ -99,7 +106,7 @@ func (r *run) captureValues(ctx context.Context, rec *record) error {
 	var secrets corev1.SecretList
 	var configMaps corev1.ConfigMapList
 	for _, list := range []client.ObjectList{&secrets, &configMaps} {
-		if err := r.list(ctx, list, map[string]string{v1alpha1.LabelAddon: addon}); err != nil {
+		if err := r.objects.list(ctx, list, map[string]string{v1alpha1.LabelAddon: addon}); err != nil {
 			return err
 		}
 	}
@@ -124,9 +131,9 @@ func (r *run) captureValues(ctx context.Context, rec *record) error {
 	return nil
 }
 
-func (r *run) captureVolumes(ctx context.Context, rec *record, claims []string, known []volume) error {
+func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []string, known []volume) error {
 	for _, name := range claims {
-		claim, err := r.getClaim(ctx, name)
+		claim, err := r.objects.getClaim(ctx, name)
 		switch {
 		case err != nil:
 			return err
@@ -141,7 +148,7 @@ func (r *run) captureVolumes(ctx context.Context, rec *record, claims []string, 
 		v.DefaultClass = !slices.ContainsFunc(claim.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
 			return e.Manager == v1alpha1.FieldManager && e.FieldsV1 != nil && bytes.Contains(e.FieldsV1.GetRawBytes(), []byte(`"f:storageClassName"`))
 		})
-		if v.Pod, err = r.workloadSettings(ctx, name); err != nil {
+		if v.Pod, err = r.volumes.workloadSettings(ctx, name); err != nil {
 			return err
 		}
 		if i := slices.IndexFunc(known, func(k volume) bool { return k.Name == name }); i >= 0 && v.Pod.UnknownUser {
@@ -158,28 +165,16 @@ func (r *run) captureVolumes(ctx context.Context, rec *record, claims []string, 
 	return nil
 }
 
-// getClaim returns a PVC of the addon, or one that is being deleted, or nil if there is none.
-func (r *run) getClaim(ctx context.Context, name string) (*corev1.PersistentVolumeClaim, error) {
-	claim := &corev1.PersistentVolumeClaim{}
-	switch found, err := r.get(ctx, name, claim); {
-	case !found:
-		return nil, err
-	case !terminating(claim) && claim.Labels[v1alpha1.LabelAddon] != r.task.Spec.Addon:
-		return nil, failf(v1alpha1.BackupUnavailable, "PVC %s exists and does not belong to the addon", name)
-	}
-	return claim, nil
-}
-
 // terminating reports whether a PVC is being deleted. It may still have files, but no Job can mount it.
 func terminating(claim *corev1.PersistentVolumeClaim) bool { return claim.DeletionTimestamp != nil }
 
-func (r *run) captureServices(ctx context.Context, rec *record, refs []services.Ref) error {
+func (r capturer) captureServices(ctx context.Context, rec *record, refs []services.Ref) error {
 	for _, ref := range refs {
 		if ref.Kind != services.KindPostgres {
 			rec.Backup.LeftOut = append(rec.Backup.LeftOut, ref.String())
 			continue
 		}
-		s, err := r.getService(ctx, ref)
+		s, err := r.objects.getService(ctx, ref)
 		switch {
 		case err != nil:
 			return err
@@ -192,18 +187,4 @@ func (r *run) captureServices(ctx context.Context, rec *record, refs []services.
 		rec.Services, rec.Backup.Data = append(rec.Services, *s), append(rec.Backup.Data, ref.String())
 	}
 	return nil
-}
-
-// getService returns nil if the service or its kind does not exist.
-func (r *run) getService(ctx context.Context, ref services.Ref) (*services.Service, error) {
-	u := &unstructured.Unstructured{}
-	u.SetGroupVersionKind(ref.Kind.GVK())
-	found, err := r.get(ctx, ref.Name, u)
-	if meta.IsNoMatchError(err) {
-		return nil, nil
-	}
-	if !found {
-		return nil, err
-	}
-	return services.FromUnstructured(u)
 }

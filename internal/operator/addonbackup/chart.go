@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
@@ -15,21 +17,30 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/charts"
 )
 
+// chartStore provides the chart of a record.
+type chartStore struct {
+	*taskState
+	live   client.Client
+	cache  client.Reader
+	addons Addons
+	blobs  blobStore
+}
+
 // fetch returns the chart of a record. With an empty digest, that is whatever its version means now.
-func (r *run) fetch(ctx context.Context, rec *record, digest string) (*chart.Archive, error) {
+func (r chartStore) fetch(ctx context.Context, rec *record, digest string) (*chart.Archive, error) {
 	addon := rec.Addon
 	addon.Namespace = r.task.Namespace
 	addon.Spec.Chart.Digest = digest
 	return r.addons.Fetch(charts.ForAddon(ctx, &addon), addon.Spec.Chart)
 }
 
-// ensureChart stores the backup's archive in the cluster if it cannot be fetched. The trust policy still applies to it.
-func (r *run) ensureChart(ctx context.Context, target *record) error {
+// ensure stores the backup's archive in the cluster if it cannot be fetched. The trust policy still applies to it.
+func (r chartStore) ensure(ctx context.Context, target *record) error {
 	_, unavailable := r.fetch(ctx, target, target.Digest)
 	if unavailable == nil {
 		return nil
 	}
-	archive, err := r.getBlob(ctx, blobTargetChart)
+	archive, err := r.blobs.get(ctx, blobTargetChart)
 	if len(archive) == 0 || len(archive) > chart.MaxStoredBytes {
 		return cmp.Or(err, unavailable)
 	}
@@ -48,9 +59,9 @@ func (r *run) ensureChart(ctx context.Context, target *record) error {
 	return cmp.Or(err, waitf("storing the backup's chart"))
 }
 
-// checkChart reports a chart that the operator could not install, before any data is replaced.
-func (r *run) checkChart(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
-	err := r.ensureChart(ctx, target)
+// check reports a chart that the operator could not install, before any data is replaced.
+func (r chartStore) check(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
+	err := r.ensure(ctx, target)
 	if _, waits := errors.AsType[waiting](err); err == nil || waits || ctx.Err() != nil {
 		return err
 	}

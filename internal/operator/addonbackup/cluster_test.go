@@ -251,7 +251,7 @@ func (c *fakeCluster) settle() {
 }
 
 func (c *fakeCluster) settleService() {
-	s, err := (&run{Controller: &Controller{live: c.api}, task: &task{ObjectMeta: named("")}}).getService(c.Context(), database)
+	s, err := objectReader{live: c.api, owner: taskOwner{namespace: namespace}}.getService(c.Context(), database)
 	if c.must(err); s == nil {
 		return
 	}
@@ -343,7 +343,7 @@ func (c *fakeCluster) await(t *task, phase v1alpha1.BackupPhase) *task {
 	c.Helper()
 	for range 300 {
 		for _, other := range slices.DeleteFunc(items[*task](c, &v1alpha1.ZaentrumBackupTaskList{}), over) {
-			if err := (&run{Controller: c.controller, task: other}).advance(c.Context()); !apierrors.IsServiceUnavailable(err) {
+			if err := c.controller.newRun(other).advance(c.Context()); !apierrors.IsServiceUnavailable(err) {
 				c.must(err)
 			}
 		}

@@ -106,13 +106,14 @@ func (c *Controller) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: time.Second}, nil
 	}
 	if cached.Status.Phase.Finished() && len(cached.Finalizers) == 0 {
-		return (&run{Controller: c, task: cached}).expire(ctx)
+		return c.newRun(cached).expire(ctx)
 	}
 	// A cached phase may be over, and repeating it could stop the addon again.
-	r := &run{Controller: c, task: &v1alpha1.ZaentrumBackupTask{}}
-	if err := c.live.Get(ctx, req.NamespacedName, r.task); err != nil {
+	task := &v1alpha1.ZaentrumBackupTask{}
+	if err := c.live.Get(ctx, req.NamespacedName, task); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+	r := c.newRun(task)
 	// Errors are retried at the same pace, because a backoff would extend the addon's downtime.
 	if err := r.advance(ctx); err != nil && ctx.Err() == nil {
 		ctrl.LoggerFrom(ctx).Info("backup task will be retried", "error", err.Error())

@@ -46,7 +46,7 @@ func (r *run) releaseClaims(ctx context.Context) (postponed bool, _ error) {
 	if len(names) == 0 {
 		return postponed, err
 	}
-	return postponed, r.deleteJobsIf(ctx, mounts(names...))
+	return postponed, r.jobs.deleteIf(ctx, mounts(names...))
 }
 
 // mounts matches the Jobs that mount one of the PVCs.

@@ -49,6 +49,13 @@ func (j job) with(name, value string) job {
 	return j
 }
 
+func (j job) withIf(condition bool, name, value string) job {
+	if condition {
+		return j.with(name, value)
+	}
+	return j
+}
+
 // jobOutcome is the state of a Job. err is like the result of a step.
 type jobOutcome struct {
 	pods []corev1.Pod
@@ -63,9 +70,20 @@ func (o jobOutcome) rolledBack() bool {
 	})
 }
 
-// runJobs runs Jobs side by side until all have succeeded, or one has failed.
-func (r *run) runJobs(ctx context.Context, jobs ...job) error {
-	outcomes, err := r.observeJobs(ctx, jobs...)
+// jobRunner creates, observes and deletes a task's Jobs.
+type jobRunner struct {
+	*taskState
+	live    client.Client
+	logs    func(context.Context, *corev1.Pod, *corev1.PodLogOptions) ([]byte, error)
+	options *Options
+	owner   taskOwner
+	objects objectReader
+	blobs   blobStore
+}
+
+// run runs Jobs side by side until all have succeeded, or one has failed.
+func (r jobRunner) run(ctx context.Context, jobs ...job) error {
+	outcomes, err := r.observe(ctx, jobs...)
 	if err != nil {
 		return err
 	}
@@ -88,21 +106,21 @@ func combine(outcomes []jobOutcome) error {
 	return nil
 }
 
-// observeJobs creates the Jobs that do not exist, once those of earlier attempts have exited. Kubernetes retries none: a
+// observe creates the Jobs that do not exist, once those of earlier attempts have exited. Kubernetes retries none: a
 // volume must have only one writer.
-func (r *run) observeJobs(ctx context.Context, jobs ...job) (outcomes []jobOutcome, _ error) {
+func (r jobRunner) observe(ctx context.Context, jobs ...job) (outcomes []jobOutcome, _ error) {
 	var existing batchv1.JobList
-	if err := r.list(ctx, &existing, r.labels()); err != nil {
+	if err := r.objects.list(ctx, &existing, r.owner.labels()); err != nil {
 		return nil, err
 	}
 	var pods corev1.PodList
-	if err := r.list(ctx, &pods, r.labels()); err != nil {
+	if err := r.objects.list(ctx, &pods, r.owner.labels()); err != nil {
 		return nil, err
 	}
 	earlier := func(name string) bool { return attemptOf(name) < r.task.Status.Attempt }
 	for i := range existing.Items {
 		if j := &existing.Items[i]; earlier(j.Name) && !r.keepsLog(j, pods.Items) {
-			if err := r.deleteJob(ctx, j); err != nil {
+			if err := r.delete(ctx, j); err != nil {
 				return nil, err
 			}
 		}
@@ -111,14 +129,14 @@ func (r *run) observeJobs(ctx context.Context, jobs ...job) (outcomes []jobOutco
 		return nil, r.failAfter(shortTimeout, "waiting for the pods of the previous attempt to terminate")
 	}
 	for i, j := range jobs {
-		meta := r.objectMeta(fmt.Sprintf("%s-%d-%d", j.step, i, r.task.Status.Attempt))
+		meta := r.owner.objectMeta(fmt.Sprintf("%s-%d-%d", j.step, i, r.task.Status.Attempt))
 		n := slices.IndexFunc(existing.Items, func(e batchv1.Job) bool { return e.Name == meta.Name })
 		o := jobOutcome{pods: podsOf(meta.Name, pods.Items)}
 		switch {
 		case n < 0 && len(o.pods) > 0, n >= 0 && existing.Items[n].DeletionTimestamp != nil:
 			o.err = failf(v1alpha1.BackupJobFailed, "%s: Job %s was deleted", j.activity, meta.Name)
 		case n < 0:
-			if o.err = r.createJob(ctx, meta, j); o.err == nil {
+			if o.err = r.create(ctx, meta, j); o.err == nil {
 				o.err = waiting(j.activity)
 			}
 		case slices.ContainsFunc(o.pods, succeeded):
@@ -136,7 +154,7 @@ func (r *run) observeJobs(ctx context.Context, jobs ...job) (outcomes []jobOutco
 }
 
 func attemptOf(jobName string) int32 {
-	n, _ := strconv.ParseInt(jobName[strings.LastIndex(jobName, "-")+1:], 10, 32) // observeJobs has named the Job
+	n, _ := strconv.ParseInt(jobName[strings.LastIndex(jobName, "-")+1:], 10, 32) // observe has named the Job
 	return int32(n)
 }
 
@@ -154,7 +172,7 @@ func succeeded(pod corev1.Pod) bool {
 }
 
 // refusal returns why the cluster has refused a Job's pod, which only an event records, and whether waiting cannot help.
-func (r *run) refusal(ctx context.Context, j *batchv1.Job) (cause string, final bool) {
+func (r jobRunner) refusal(ctx context.Context, j *batchv1.Job) (cause string, final bool) {
 	var events corev1.EventList
 	_ = r.live.List(ctx, &events, client.InNamespace(j.Namespace), client.MatchingFields{"involvedObject.name": j.Name}) // optional
 	for _, event := range events.Items {
@@ -167,14 +185,14 @@ func (r *run) refusal(ctx context.Context, j *batchv1.Job) (cause string, final 
 	return "", false
 }
 
-func (r *run) createJob(ctx context.Context, meta metav1.ObjectMeta, j job) error {
+func (r jobRunner) create(ctx context.Context, meta metav1.ObjectMeta, j job) error {
 	pod, err := j.pod(ctx)
 	if err != nil {
 		return err
 	}
 	// restic's locks name the host, which thus identifies this namespace of this cluster.
 	secret := &corev1.Secret{}
-	switch found, err := r.get(ctx, r.options.Secret, secret); {
+	switch found, err := r.objects.get(ctx, r.options.Secret, secret); {
 	case err != nil:
 		return err
 	case found:
@@ -183,7 +201,7 @@ func (r *run) createJob(ctx context.Context, meta metav1.ObjectMeta, j job) erro
 		return failf(v1alpha1.BackupNotConfigured, "Secret %s was deleted", r.options.Secret)
 	}
 	err = r.live.Create(ctx, &batchv1.Job{ObjectMeta: meta, Spec: batchv1.JobSpec{
-		BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: r.labels()}, Spec: *pod},
+		BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: r.owner.labels()}, Spec: *pod},
 	}})
 	if apierrors.IsForbidden(err) || apierrors.IsInvalid(err) { // for example by a quota or an admission policy
 		return failf(v1alpha1.BackupJobFailed, "cannot create Job %s: %v", meta.Name, err)
@@ -192,7 +210,7 @@ func (r *run) createJob(ctx context.Context, meta metav1.ObjectMeta, j job) erro
 }
 
 // progress describes a Job that has not finished, and fails if it is taking too long to start.
-func (r *run) progress(ctx context.Context, j *batchv1.Job, pods []corev1.Pod) (string, *failure) {
+func (r jobRunner) progress(ctx context.Context, j *batchv1.Job, pods []corev1.Pod) (string, *failure) {
 	age := r.now().Sub(j.CreationTimestamp.Time)
 	started := len(pods) > 0 && (pods[0].Status.Phase != corev1.PodPending ||
 		slices.ContainsFunc(pods[0].Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running != nil }))
@@ -227,7 +245,7 @@ func (r *run) progress(ctx context.Context, j *batchv1.Job, pods []corev1.Pod) (
 	return "", nil
 }
 
-func (r *run) readLog(ctx context.Context, pod *corev1.Pod, container string) ([]byte, error) {
+func (r jobRunner) readLog(ctx context.Context, pod *corev1.Pod, container string) ([]byte, error) {
 	options := &corev1.PodLogOptions{Container: container, LimitBytes: new(int64(maxSealed + 1))}
 	if container == containerRestic { // the sealed line is the whole log, and a tail would count its fragments as lines
 		options.TailLines = new(int64(1))
@@ -238,8 +256,8 @@ func (r *run) readLog(ctx context.Context, pod *corev1.Pod, container string) ([
 }
 
 // runForResult runs Jobs, and returns the result of the last, whose pod was passed through withResult.
-func (r *run) runForResult(ctx context.Context, jobs ...job) (result, error) {
-	outcomes, err := r.observeJobs(ctx, jobs...)
+func (r jobRunner) runForResult(ctx context.Context, jobs ...job) (result, error) {
+	outcomes, err := r.observe(ctx, jobs...)
 	if err = cmp.Or(err, combine(outcomes)); err != nil {
 		return result{}, err
 	}
@@ -249,7 +267,7 @@ func (r *run) runForResult(ctx context.Context, jobs ...job) (result, error) {
 	if err != nil {
 		return result{}, fmt.Errorf("cannot read the log of pod %s: %w", pod.Name, err)
 	}
-	key, err := r.getBlob(ctx, blobKey)
+	key, err := r.blobs.get(ctx, blobKey)
 	if err != nil {
 		return result{}, err
 	}
@@ -263,27 +281,27 @@ func (r *run) runForResult(ctx context.Context, jobs ...job) (result, error) {
 // keptAttempts is how many of a task's last attempts keep their failed Jobs.
 const keptAttempts = 4 * maxFailures
 
-func (r *run) keepsLog(j *batchv1.Job, pods []corev1.Pod) bool {
+func (r jobRunner) keepsLog(j *batchv1.Job, pods []corev1.Pod) bool {
 	failed := slices.ContainsFunc(podsOf(j.Name, pods), func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	return failed && r.task.Status.Attempt-attemptOf(j.Name) <= keptAttempts
 }
 
-func (r *run) deleteJob(ctx context.Context, j *batchv1.Job) error {
+func (r jobRunner) delete(ctx context.Context, j *batchv1.Job) error {
 	return client.IgnoreNotFound(r.live.Delete(ctx, j, client.PropagationPolicy(metav1.DeletePropagationBackground)))
 }
 
-// deleteJobs deletes the task's Jobs, except that failed ones stay for their logs.
-func (r *run) deleteJobs(ctx context.Context) error {
+// deleteAll deletes the task's Jobs, except that failed ones stay for their logs.
+func (r jobRunner) deleteAll(ctx context.Context) error {
 	var pods corev1.PodList
-	if err := r.list(ctx, &pods, r.labels()); err != nil {
+	if err := r.objects.list(ctx, &pods, r.owner.labels()); err != nil {
 		return err
 	}
-	return r.deleteJobsIf(ctx, func(j *batchv1.Job) bool { return !r.keepsLog(j, pods.Items) })
+	return r.deleteIf(ctx, func(j *batchv1.Job) bool { return !r.keepsLog(j, pods.Items) })
 }
 
-func (r *run) deleteJobsIf(ctx context.Context, matches func(*batchv1.Job) bool) error {
+func (r jobRunner) deleteIf(ctx context.Context, matches func(*batchv1.Job) bool) error {
 	var jobs batchv1.JobList
-	if err := r.list(ctx, &jobs, r.labels()); err != nil {
+	if err := r.objects.list(ctx, &jobs, r.owner.labels()); err != nil {
 		return err
 	}
 	for i := range jobs.Items {
@@ -291,7 +309,7 @@ func (r *run) deleteJobsIf(ctx context.Context, matches func(*batchv1.Job) bool)
 		if !matches(j) {
 			continue
 		}
-		if err := r.deleteJob(ctx, j); err != nil {
+		if err := r.delete(ctx, j); err != nil {
 			return err
 		}
 	}

@@ -45,41 +45,47 @@ func decodeLedger(object *corev1.ConfigMap) *ledger {
 	return l
 }
 
-func (c *Controller) loadLedger(ctx context.Context, namespace string) (*ledger, *corev1.ConfigMap, error) {
-	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: ledgerName}}
-	err := c.live.Get(ctx, client.ObjectKeyFromObject(object), object)
+// ledgerStore reads and writes the ledger of a namespace.
+type ledgerStore struct {
+	live      client.Client
+	namespace string
+}
+
+func (s ledgerStore) load(ctx context.Context) (*ledger, *corev1.ConfigMap, error) {
+	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: ledgerName}}
+	err := s.live.Get(ctx, client.ObjectKeyFromObject(object), object)
 	return decodeLedger(object), object, client.IgnoreNotFound(err)
 }
 
-func (c *Controller) editLedger(ctx context.Context, namespace string, edit func(*ledger)) error {
-	l, object, err := c.loadLedger(ctx, namespace)
+func (s ledgerStore) edit(ctx context.Context, edit func(*ledger)) error {
+	l, object, err := s.load(ctx)
 	if err != nil {
 		return err
 	}
 	edit(l)
 	data, _ := json.Marshal(l) // plain data
-	return c.writeConfigMap(ctx, object, func() { object.Data = map[string]string{ledgerKey: string(data)} })
+	return writeConfigMap(ctx, s.live, object, func() { object.Data = map[string]string{ledgerKey: string(data)} })
 }
 
 // writeConfigMap edits a ConfigMap that was just read, and creates it if it was not found.
-func (c *Controller) writeConfigMap(ctx context.Context, object *corev1.ConfigMap, edit func()) error {
+func writeConfigMap(ctx context.Context, live client.Client, object *corev1.ConfigMap, edit func()) error {
 	before := operator.OptimisticPatch(object)
 	edit()
 	if object.ResourceVersion == "" {
-		return c.live.Create(ctx, object)
+		return live.Create(ctx, object)
 	}
-	return c.live.Patch(ctx, object, before)
+	return live.Patch(ctx, object, before)
 }
 
 // noteFailure records what a failed step has shown about the repository.
 func (r *run) noteFailure(ctx context.Context, failed *failure) error {
 	action, damaged := r.task.Spec.Action, failed.reason == v1alpha1.BackupDamaged
 	ownTask := action == v1alpha1.ActionCheck || action == v1alpha1.ActionSync
-	if !r.enabled() || (!damaged && !ownTask) {
+	if r.options.Repository == "" || (!damaged && !ownTask) {
 		return nil
 	}
 	now := new(metav1.NewTime(r.now()))
-	err := r.editLedger(ctx, r.task.Namespace, func(l *ledger) {
+	err := r.ledger.edit(ctx, func(l *ledger) {
 		if action == v1alpha1.ActionCheck {
 			l.Health.CheckedAt = now
 		}
@@ -118,7 +124,7 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	object := c.ledgers.Get(namespace, ledgerName)
 	l := decodeLedger(object)
 	if c.track(l, addons) {
-		return c.editLedger(ctx, namespace, func(l *ledger) { c.track(l, addons) })
+		return ledgerStore{c.live, namespace}.edit(ctx, func(l *ledger) { c.track(l, addons) })
 	}
 	if len(l.Addons)+len(l.Removed) == 0 {
 		return nil

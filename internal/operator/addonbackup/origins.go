@@ -4,9 +4,7 @@ import (
 	"context"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
@@ -17,20 +15,13 @@ import (
 
 func shortID(uid types.UID) string { return string(uid[:min(len(uid), 8)]) }
 
-// installation identifies the namespace in this cluster.
-func (r *run) installation(ctx context.Context) (string, error) {
-	namespace := &corev1.Namespace{}
-	err := r.live.Get(ctx, client.ObjectKey{Name: r.task.Namespace}, namespace)
-	return shortID(namespace.UID), err
-}
-
 // describeBackups is completeBackups with what only this installation knows.
-func (r *run) describeBackups(ctx context.Context, snapshots []snapshot) (complete []stored, damaged []string, _ error) {
-	own, err := r.installation(ctx)
+func (r readSteps) describeBackups(ctx context.Context, snapshots []snapshot) (complete []stored, damaged []string, _ error) {
+	own, err := r.objects.installation(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	known, _, err := r.loadLedger(ctx, r.task.Namespace)
+	known, _, err := r.ledger.load(ctx)
 	removed := known.Removed
 	for _, s := range snapshots {
 		removed = append(removed, s.values(tagRemoved)...)
@@ -66,7 +57,7 @@ func candidates(backups []stored, addon, origin string) (newest []stored) {
 }
 
 // chooseOrigin returns the ID of the default backup, or fails with the choices in the status.
-func (r *run) chooseOrigin(backups []stored) (string, error) {
+func (r readSteps) chooseOrigin(backups []stored) (string, error) {
 	found := candidates(backups, r.task.Spec.Addon, r.task.Spec.Origin)
 	switch len(found) {
 	case 0:
@@ -85,7 +76,7 @@ func (r *run) chooseOrigin(backups []stored) (string, error) {
 
 // warnOfSafetyBackups names the newer backups that the last ordinary one passes over. After an undone restore, one of them
 // holds the latest data.
-func (r *run) warnOfSafetyBackups(backups []stored, chosen stored) {
+func (r readSteps) warnOfSafetyBackups(backups []stored, chosen stored) {
 	var newer []string
 	for _, b := range backups {
 		if b.ID == chosen.ID {

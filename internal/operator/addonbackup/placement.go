@@ -29,9 +29,9 @@ type podSettings struct {
 }
 
 // ownSettings runs a pod on the operator's nodes and as its user, which the platform may have assigned.
-func (r *run) ownSettings() podSettings {
+func (b podBuilder) ownSettings() podSettings {
 	user := int64(cmp.Or(max(os.Getuid(), 0), defaultUser))
-	return podSettings{SecurityContext: corev1.PodSecurityContext{RunAsUser: &user}, NodeSelector: r.options.Pods.NodeSelector}
+	return podSettings{SecurityContext: corev1.PodSecurityContext{RunAsUser: &user}, NodeSelector: b.options.Pods.NodeSelector}
 }
 
 func settingsOf(pod *corev1.PodSpec, c *corev1.Container) podSettings {
@@ -73,11 +73,11 @@ func (s *podSettings) include(pod *corev1.PodSpec) {
 }
 
 // workloadSettings returns the settings of the first workload that mounts a PVC.
-func (r *run) workloadSettings(ctx context.Context, claim string) (podSettings, error) {
+func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSettings, error) {
 	var deployments appsv1.DeploymentList
 	var jobs batchv1.JobList
 	owned := map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon}
-	if err := cmp.Or(r.list(ctx, &deployments, owned), r.list(ctx, &jobs, owned)); err != nil {
+	if err := cmp.Or(r.objects.list(ctx, &deployments, owned), r.objects.list(ctx, &jobs, owned)); err != nil {
 		return podSettings{}, err
 	}
 	var templates []*corev1.PodSpec
@@ -97,7 +97,7 @@ func (r *run) workloadSettings(ctx context.Context, claim string) (podSettings, 
 	if s.SecurityContext.RunAsUser != nil {
 		return s, nil
 	}
-	pod, err := r.podUsing(ctx, claim)
+	pod, err := r.objects.podUsing(ctx, claim)
 	if pod != nil {
 		c := mounter(&pod.Spec, claim)
 		if settingsOf(&pod.Spec, c).SecurityContext.RunAsUser != nil { // admission assigns it, and will for the Job too
@@ -110,30 +110,21 @@ func (r *run) workloadSettings(ctx context.Context, claim string) (podSettings, 
 			}
 		}
 	}
-	s.SecurityContext.RunAsUser, s.UnknownUser = r.ownSettings().SecurityContext.RunAsUser, true
+	s.SecurityContext.RunAsUser, s.UnknownUser = r.pods.ownSettings().SecurityContext.RunAsUser, true
 	return s, err
 }
 
-// podUsing returns a scheduled pod of the addon that mounts a PVC, or nil.
-func (r *run) podUsing(ctx context.Context, claim string) (*corev1.Pod, error) {
-	pods, err := r.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
-	if i := slices.IndexFunc(pods, func(p corev1.Pod) bool { return p.Spec.NodeName != "" && mounter(&p.Spec, claim) != nil }); i >= 0 {
-		return &pods[i], nil
-	}
-	return nil, err
-}
-
 // place has the scheduler create each new volume where the workload can use it, together with the others of its pod.
-func (r *run) place(ctx context.Context, rec *record) error {
+func (r restoreSteps) place(ctx context.Context, rec *record) error {
 	for i, v := range rec.Volumes {
-		claim, err := r.getClaim(ctx, v.Name)
+		claim, err := r.objects.getClaim(ctx, v.Name)
 		if err != nil {
 			return err
 		}
 		if claim == nil || claim.Spec.VolumeName != "" {
 			continue
 		}
-		volumes, err := r.siblings(ctx, rec, v)
+		volumes, err := r.objects.siblings(ctx, rec, v)
 		if err != nil {
 			return err
 		}
@@ -142,12 +133,12 @@ func (r *run) place(ctx context.Context, rec *record) error {
 		}
 		j := job{step: fmt.Sprint(stepPlace, i), activity: "choosing a node for " + v.part()}
 		j.pod = func(context.Context) (*corev1.PodSpec, error) {
-			pod := r.emptyPod(v.Pod)
+			pod := r.pods.emptyPod(v.Pod)
 			pod.Volumes = volumes // the scheduler considers them although no container mounts them
-			r.addScript(pod, stepPlace, r.options.ResticImage, "true")
+			r.pods.addScript(pod, stepPlace, r.options.ResticImage, "true")
 			return pod, nil
 		}
-		if err := r.runJobs(ctx, j); err != nil {
+		if err := r.jobs.run(ctx, j); err != nil {
 			return err
 		}
 	}
@@ -156,7 +147,7 @@ func (r *run) place(ctx context.Context, rec *record) error {
 
 // siblings returns the existing PVCs that share a pod with a volume, including itself. Older backups do not record them, so
 // there they are all that could: the platform's media, and the volumes with the same node selector.
-func (r *run) siblings(ctx context.Context, rec *record, v volume) (volumes []corev1.Volume, _ error) {
+func (r objectReader) siblings(ctx context.Context, rec *record, v volume) (volumes []corev1.Volume, _ error) {
 	names := append([]string{v.Name}, v.Pod.Claims...)
 	if len(v.Pod.Claims) == 0 && len(v.Pod.NodeSelector) == 0 {
 		names = append(names, "media")

@@ -16,8 +16,18 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
+// planner decides what a restore does.
+type planner struct {
+	*taskState
+	live    client.Client
+	cache   client.Reader
+	objects objectReader
+	blobs   blobStore
+	charts  chartStore
+}
+
 // plan compares a backup with the cluster. Its Backup field is not set.
-func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, error) {
+func (r planner) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, error) {
 	p := &v1alpha1.RestorePlan{}
 	add := func(part string, exists, stageable bool) {
 		if !stageable || (exists && r.task.Spec.InPlace) {
@@ -30,7 +40,7 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 		}
 	}
 	for _, v := range target.Volumes {
-		claim, err := r.getClaim(ctx, v.Name)
+		claim, err := r.objects.getClaim(ctx, v.Name)
 		switch {
 		case err != nil:
 			return nil, err
@@ -46,7 +56,7 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 	}
 	for _, b := range services.Bindings(&target.Addon) {
 		ref, part := b.Service, b.Service.String()
-		live, err := r.getService(ctx, ref)
+		live, err := r.objects.getService(ctx, ref)
 		if err != nil {
 			return nil, err
 		}
@@ -74,7 +84,7 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 			}
 		}
 	}
-	if err := r.checkChart(ctx, target, p); err != nil {
+	if err := r.charts.check(ctx, target, p); err != nil {
 		return nil, err
 	}
 	if a := r.addon; a != nil && a.Status.LastAppliedChart != nil {
@@ -83,7 +93,7 @@ func (r *run) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, 
 			if !slices.ContainsFunc(target.Volumes, func(v volume) bool { return v.Name == name }) {
 				p.Deletes = append(p.Deletes, claimPrefix+name)
 			}
-			if claim, err := r.getClaim(ctx, name); err != nil {
+			if claim, err := r.objects.getClaim(ctx, name); err != nil {
 				return nil, err
 			} else if claim != nil && terminating(claim) {
 				p.Needs = append(p.Needs, "the deletion of PVC "+name+" to finish. Stopping the addon would delete its files without a backup: "+
@@ -115,7 +125,7 @@ func smallerThan(claim *corev1.PersistentVolumeClaim, bytes int64) bool {
 }
 
 // checkNotShared fails if another addon was bound to a database while its replacement was staged.
-func (r *run) checkNotShared(ctx context.Context, target *record) error {
+func (r planner) checkNotShared(ctx context.Context, target *record) error {
 	for _, s := range cmp.Or(target, &record{}).Services {
 		others, err := r.otherConsumers(ctx, s.Ref(), &s)
 		if err != nil {
@@ -128,13 +138,13 @@ func (r *run) checkNotShared(ctx context.Context, target *record) error {
 	return nil
 }
 
-func (r *run) servicesInstalled() bool {
+func (r planner) servicesInstalled() bool {
 	_, err := r.live.RESTMapper().RESTMapping(services.KindPostgres.GVK().GroupKind())
 	return !meta.IsNoMatchError(err)
 }
 
 // otherConsumers does not rely on the service's status alone, which lags behind a new binding.
-func (r *run) otherConsumers(ctx context.Context, ref services.Ref, live *services.Service) ([]string, error) {
+func (r planner) otherConsumers(ctx context.Context, ref services.Ref, live *services.Service) ([]string, error) {
 	if live == nil {
 		return nil, nil
 	}
@@ -150,7 +160,7 @@ func (r *run) otherConsumers(ctx context.Context, ref services.Ref, live *servic
 	return slices.DeleteFunc(slices.Compact(consumers), func(c string) bool { return c == serviceplan.AddonPrefix+r.task.Spec.Addon }), err
 }
 
-func (r *run) awaitConfirmation(context.Context) error {
+func (r planner) awaitConfirmation(context.Context) error {
 	if r.task.Spec.Confirmed {
 		return nil
 	}
@@ -159,11 +169,11 @@ func (r *run) awaitConfirmation(context.Context) error {
 
 // confirmedTarget returns the record to restore, or nil for a backup. It plans again, because the task may have waited, and
 // fails rather than replace data that the confirmed plan does not name, or omit data that it does.
-func (r *run) confirmedTarget(ctx context.Context) (*record, error) {
+func (r planner) confirmedTarget(ctx context.Context) (*record, error) {
 	if !r.restores() {
 		return nil, nil
 	}
-	target, err := r.requireRecord(ctx, blobTarget)
+	target, err := r.blobs.requireRecord(ctx, blobTarget)
 	if err != nil {
 		return nil, err
 	}

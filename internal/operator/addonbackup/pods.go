@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 )
 
@@ -70,8 +71,14 @@ const (
 	defaultUser = 65532
 )
 
+// podBuilder builds the pods of a task's Jobs. It has no access to the cluster.
+type podBuilder struct {
+	options *Options
+	owner   taskOwner
+}
+
 // emptyPod returns a pod without containers that passes the restricted Pod Security level.
-func (r *run) emptyPod(s podSettings) *corev1.PodSpec {
+func (b podBuilder) emptyPod(s podSettings) *corev1.PodSpec {
 	security := s.SecurityContext.DeepCopy()
 	security.RunAsNonRoot, security.Sysctls = new(true), nil
 	security.SeccompProfile = &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}
@@ -80,40 +87,40 @@ func (r *run) emptyPod(s podSettings) *corev1.PodSpec {
 	pod := &corev1.PodSpec{
 		RestartPolicy: corev1.RestartPolicyNever, AutomountServiceAccountToken: new(false), EnableServiceLinks: new(false),
 		TerminationGracePeriodSeconds: new(int64(10)), SecurityContext: security, NodeSelector: s.NodeSelector,
-		Tolerations: slices.Concat(s.Tolerations, r.options.Pods.Tolerations), HostAliases: r.options.Pods.HostAliases,
+		Tolerations: slices.Concat(s.Tolerations, b.options.Pods.Tolerations), HostAliases: b.options.Pods.HostAliases,
 	}
 	if s.NodeAffinity != nil {
 		pod.Affinity = &corev1.Affinity{NodeAffinity: s.NodeAffinity}
 	}
-	for _, name := range r.options.PullSecrets {
+	for _, name := range b.options.PullSecrets {
 		pod.ImagePullSecrets = append(pod.ImagePullSecrets, corev1.LocalObjectReference{Name: name})
 	}
 	return pod
 }
 
 // newPod returns a pod with one container, which runs a step with restic.
-func (r *run) newPod(s podSettings, step string, tags []string, args ...string) *corev1.PodSpec {
-	pod := r.emptyPod(s)
-	r.addRestic(pod, tags, append([]string{step}, args...)...)
+func (b podBuilder) newPod(s podSettings, step string, tags []string, args ...string) *corev1.PodSpec {
+	pod := b.emptyPod(s)
+	b.addRestic(pod, tags, append([]string{step}, args...)...)
 	return pod
 }
 
 // addRestic adds the container that has the repository's credentials.
-func (r *run) addRestic(pod *corev1.PodSpec, tags []string, args ...string) *corev1.Container {
-	c := r.addScript(pod, containerRestic, r.options.ResticImage, resticScript+volumeScript, args...)
-	c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: r.options.Secret}}}}
+func (b podBuilder) addRestic(pod *corev1.PodSpec, tags []string, args ...string) *corev1.Container {
+	c := b.addScript(pod, containerRestic, b.options.ResticImage, resticScript+volumeScript, args...)
+	c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: b.options.Secret}}}}
 	listed := tagAll
-	if r.task.Spec.Addon != "" {
-		listed += "," + tagAddon + r.task.Spec.Addon
+	if b.owner.addon != "" {
+		listed += "," + tagAddon + b.owner.addon
 	}
-	setEnv(c, "RESTIC_REPOSITORY", r.options.Repository, "HOST", r.task.Namespace, "TAGS", strings.Join(tags, ","), "LISTED", listed, "TZ", "UTC")
-	mount(pod, c, "SECRET", "/etc/restic", corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: r.options.Secret}})
+	setEnv(c, "RESTIC_REPOSITORY", b.options.Repository, "HOST", b.owner.namespace, "TAGS", strings.Join(tags, ","), "LISTED", listed, "TZ", "UTC")
+	mount(pod, c, "SECRET", "/etc/restic", corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: b.options.Secret}})
 	return c
 }
 
-func (r *run) newContainer(name, image string) corev1.Container {
+func (b podBuilder) newContainer(name, image string) corev1.Container {
 	c := operator.RestrictedContainer(name, image, cpuRequest)
-	if resources := r.options.Pods.Resources; resources != nil {
+	if resources := b.options.Pods.Resources; resources != nil {
 		c.Resources = *resources.DeepCopy()
 	}
 	return c
@@ -126,11 +133,11 @@ func runFirst(pod *corev1.PodSpec) {
 }
 
 // addScript adds a container that runs a script. The pointer is valid until the next one is added.
-func (r *run) addScript(pod *corev1.PodSpec, name, image, script string, args ...string) *corev1.Container {
-	c := r.newContainer(name, image)
+func (b podBuilder) addScript(pod *corev1.PodSpec, name, image, script string, args ...string) *corev1.Container {
+	c := b.newContainer(name, image)
 	c.Command = append([]string{"sh", "-c", operator.EscapeVariables(script), "zae"}, args...)
 	c.VolumeMounts = []corev1.VolumeMount{{Name: name, MountPath: "/tmp"}}
-	setEnv(&c, "WORK", "/tmp", "ID", r.id())
+	setEnv(&c, "WORK", "/tmp", "ID", shortID(b.owner.uid))
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: emptyDir()})
 	pod.Containers = append(pod.Containers, c)
 	return &pod.Containers[len(pod.Containers)-1]
@@ -158,9 +165,9 @@ func mount(pod *corev1.PodSpec, c *corev1.Container, variable, path string, sour
 }
 
 // withResult makes a pod print the sealed result of its step.
-func (r *run) withResult(pod *corev1.PodSpec) *corev1.PodSpec {
-	c := r.newContainer(containerResult, r.options.Image)
-	c.Args, c.Env = []string{SealCommand, "/tmp/result"}, []corev1.EnvVar{r.fromBlob(KeyVariable, blobKey)}
+func (b podBuilder) withResult(pod *corev1.PodSpec) *corev1.PodSpec {
+	c := b.newContainer(containerResult, b.options.Image)
+	c.Args, c.Env = []string{SealCommand, "/tmp/result"}, []corev1.EnvVar{b.owner.fromBlob(KeyVariable, blobKey)}
 	c.VolumeMounts = []corev1.VolumeMount{{Name: containerRestic, MountPath: "/tmp"}}
 	runFirst(pod)
 	pod.Containers = []corev1.Container{c}
@@ -172,10 +179,10 @@ func claimSource(name string, readOnly bool) corev1.VolumeSource {
 }
 
 // volumePod runs a step of volume.sh. If the step deletes entries, each of the volume's users unlocks its directories first.
-func (r *run) volumePod(step string, rec *record, v volume, deletes []string) *corev1.PodSpec {
-	pod := r.emptyPod(v.Pod)
+func (b podBuilder) volumePod(step string, rec *record, v volume, deletes []string) *corev1.PodSpec {
+	pod := b.emptyPod(v.Pod)
 	addFiles := func(name, step string) *corev1.Container {
-		return r.addScript(pod, name, r.options.ResticImage, resticScript+volumeScript, append([]string{step}, deletes...)...)
+		return b.addScript(pod, name, b.options.ResticImage, resticScript+volumeScript, append([]string{step}, deletes...)...)
 	}
 	// A read-only claim also keeps the kubelet from changing the files' group and modes.
 	source := claimSource(v.Name, step == stepPrecopy || step == stepSaveVolume)
@@ -193,17 +200,10 @@ func (r *run) volumePod(step string, rec *record, v volume, deletes []string) *c
 	case stepSwitchVolume, stepRevertVolume, stepCleanVolume:
 		mountData(addFiles(containerFiles, step))
 	case stepPrecopy:
-		c := r.addRestic(pod, rec.tags(partPrecopy), step)
-		mountData(c)
-		if r.readsFirstPass() {
-			setEnv(c, "READ_BACK", "true")
-		}
+		mountData(b.addRestic(pod, rec.tags(partPrecopy), step))
 	default:
-		c := r.addRestic(pod, rec.tags(v.part()), append([]string{step}, deletes...)...)
+		c := b.addRestic(pod, rec.tags(v.part()), append([]string{step}, deletes...)...)
 		mountData(c)
-		if step == stepSaveVolume && r.readsFirstPass() {
-			setEnv(c, "FIRST_PASS", strings.Join(rec.tags(partPrecopy), ","))
-		}
 		if held, known := rec.Contents[v.part()]; held.OtherOwners || !known || rec.Backup.Installation == "" { // older backups lack the tag
 			setEnv(c, "OTHER_OWNERS", "true")
 		}
@@ -211,18 +211,21 @@ func (r *run) volumePod(step string, rec *record, v volume, deletes []string) *c
 	return pod
 }
 
-// volumeJob runs volumePod on the node of the workload. deletes has the patterns of the entries that the step deletes.
-func (r *run) volumeJob(step, verb string, rec *record, v volume, deletes ...string) job {
-	return job{step: step, part: v.part(), activity: verb + " " + v.part(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
-		pod := r.volumePod(step, rec, v, deletes)
-		user, err := r.podUsing(ctx, v.Name)
-		if user != nil { // most volumes attach to only one node
-			pod.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{
-				NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{
-					{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{user.Spec.NodeName}},
-				}}},
-			}}}
-		}
-		return pod, err
+// simpleJob runs a step that needs none of the addon's data.
+func (b podBuilder) simpleJob(step, activity string, tags []string, args ...string) job {
+	return job{step: step, activity: activity, pod: func(context.Context) (*corev1.PodSpec, error) {
+		return b.newPod(b.ownSettings(), step, tags, args...), nil
+	}}
+}
+
+// readJobs read all data of a record from the repository.
+func (b podBuilder) readJobs(rec *record) []job {
+	read := func(part string) job { return b.simpleJob(stepReadBack, "reading "+part, rec.tags(part)) }
+	return jobsFor(rec, func(v volume) job { return read(v.part()) }, func(s *services.Service) job { return read(s.Ref().String()) })
+}
+
+func (b podBuilder) readJob(tags []string) job {
+	return job{step: stepRead, activity: "reading the repository", pod: func(context.Context) (*corev1.PodSpec, error) {
+		return b.withResult(b.newPod(b.ownSettings(), stepRead, tags)), nil
 	}}
 }

@@ -19,16 +19,16 @@ import (
 )
 
 // provision waits until everything exists that the data is staged in. The addon keeps running, unless it could use that too early.
-func (r *run) provision(ctx context.Context) error {
+func (r restoreSteps) provision(ctx context.Context) error {
 	rec, err := r.target(ctx)
 	if err != nil {
 		return err
 	}
-	if err := r.restoreUsers(ctx); err != nil {
+	if err := r.syncer.restoreUsers(ctx); err != nil {
 		return err
 	}
 	if plan := r.task.Status.Plan; plan.DeployedVersion == "" || len(plan.Creates) > 0 || slices.ContainsFunc(rec.Volumes, volume.exclusive) {
-		if err := r.stop(ctx); err != nil {
+		if err := r.stopper.stop(ctx); err != nil {
 			return err
 		}
 	}
@@ -40,7 +40,7 @@ func (r *run) provision(ctx context.Context) error {
 		s := &rec.Services[i]
 		err := r.ensureService(ctx, s)
 		if err == nil && r.beside(s.Ref().String()) {
-			err = r.awaitSuperuser(ctx, s.Ref())
+			err = r.databases.awaitSuperuser(ctx, s.Ref())
 		}
 		outcomes = append(outcomes, jobOutcome{err: err})
 	}
@@ -51,12 +51,12 @@ func (r *run) provision(ctx context.Context) error {
 }
 
 // ensureClaim creates a missing PVC as kept data, which the addon takes back once it renders it.
-func (r *run) ensureClaim(ctx context.Context, v volume) error {
-	if claim, err := r.getClaim(ctx, v.Name); claim != nil && !terminating(claim) || err != nil {
+func (r restoreSteps) ensureClaim(ctx context.Context, v volume) error {
+	if claim, err := r.objects.getClaim(ctx, v.Name); claim != nil && !terminating(claim) || err != nil {
 		return err
 	}
 	claim := &corev1.PersistentVolumeClaim{Spec: v.Spec}
-	claim.Namespace, claim.Name, claim.Labels = r.task.Namespace, v.Name, r.labels()
+	claim.Namespace, claim.Name, claim.Labels = r.task.Namespace, v.Name, r.owner.labels()
 	claim.Labels[v1alpha1.LabelAddon], claim.Labels[v1alpha1.LabelManagedBy] = r.task.Spec.Addon, v1alpha1.ManagedBy
 	object.MarkData(claim, v1alpha1.OwnerKept)
 	if v.DefaultClass {
@@ -64,7 +64,7 @@ func (r *run) ensureClaim(ctx context.Context, v volume) error {
 	}
 	err := r.live.Create(ctx, claim)
 	if apierrors.IsAlreadyExists(err) { // an earlier attempt's Job may hold it
-		return cmp.Or(r.deleteJobsIf(ctx, mounts(v.Name)), waitf("waiting for the previous PVC %s to be deleted", v.Name))
+		return cmp.Or(r.jobs.deleteIf(ctx, mounts(v.Name)), waitf("waiting for the previous PVC %s to be deleted", v.Name))
 	}
 	return refused(err, v.part())
 }
@@ -78,9 +78,9 @@ func refused(err error, what string) error {
 }
 
 // deleteCreatedClaims deletes the PVCs that a failed restore created and no addon took, since they may be incomplete.
-func (r *run) deleteCreatedClaims(ctx context.Context) error {
+func (r restoreSteps) deleteCreatedClaims(ctx context.Context) error {
 	var claims corev1.PersistentVolumeClaimList
-	err := r.list(ctx, &claims, r.labels())
+	err := r.objects.list(ctx, &claims, r.owner.labels())
 	for i := 0; err == nil && i < len(claims.Items); i++ {
 		c := &claims.Items[i]
 		if c.Annotations[v1alpha1.AnnotationOwner] == v1alpha1.OwnerKept && r.creates(claimPrefix+c.Name) {
@@ -91,9 +91,9 @@ func (r *run) deleteCreatedClaims(ctx context.Context) error {
 }
 
 // ensureService creates a missing service, and waits until it is ready.
-func (r *run) ensureService(ctx context.Context, recorded *services.Service) error {
+func (r restoreSteps) ensureService(ctx context.Context, recorded *services.Service) error {
 	ref := recorded.Ref()
-	live, err := r.getService(ctx, ref)
+	live, err := r.objects.getService(ctx, ref)
 	switch {
 	case err != nil:
 		return err

@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 )
@@ -16,14 +14,27 @@ import (
 // maxListed limits the backups in a status. Each addon's newest are listed first.
 const maxListed = 1000
 
+// readSteps lists the backups and selects one.
+type readSteps struct {
+	*taskState
+	cached  cachedState
+	ledger  ledgerStore
+	objects objectReader
+	blobs   blobStore
+	pods    podBuilder
+	jobs    jobRunner
+	planner planner
+	syncer  syncSteps
+}
+
 // read lists the repository and, for a restore, plans it.
-func (r *run) read(ctx context.Context) error {
+func (r readSteps) read(ctx context.Context) error {
 	spec := r.task.Spec
 	if r.addon == nil && (spec.BeforeUpgrade || spec.Revision > 0) {
 		return failf(v1alpha1.BackupNotFound, "addon %s is not installed", spec.Addon)
 	}
-	first := r.readJob(r.selection())
-	out, err := r.runForResult(ctx, first)
+	first := r.pods.readJob(r.selection())
+	out, err := r.jobs.runForResult(ctx, first)
 	if err != nil {
 		return err
 	}
@@ -51,21 +62,15 @@ func (r *run) read(ctx context.Context) error {
 	}
 	r.warnOfSafetyBackups(complete, complete[i])
 	if id != target.Backup.ID { // the newest record has another origin
-		if out, err = r.runForResult(ctx, first, r.readJob(partTags(spec.Addon, id, partRecord))); err != nil {
+		if out, err = r.jobs.runForResult(ctx, first, r.pods.readJob(partTags(spec.Addon, id, partRecord))); err != nil {
 			return err
 		}
 	}
 	return r.selectBackup(ctx, complete[i], out)
 }
 
-func (r *run) readJob(tags []string) job {
-	return job{step: stepRead, activity: "reading the repository", pod: func(context.Context) (*corev1.PodSpec, error) {
-		return r.withResult(r.newPod(r.ownSettings(), stepRead, tags)), nil
-	}}
-}
-
 // selectBackup stores what the later phases need of a backup, and sets the plan.
-func (r *run) selectBackup(ctx context.Context, b stored, out result) error {
+func (r readSteps) selectBackup(ctx context.Context, b stored, out result) error {
 	target, err := decodeRecord(out.Record, r.task.Spec.Addon)
 	if err != nil {
 		return err
@@ -79,13 +84,13 @@ func (r *run) selectBackup(ctx context.Context, b stored, out result) error {
 	r.warnOfLimits(b, target)
 	plan := &v1alpha1.RestorePlan{}
 	if r.restores() {
-		if err := r.keepUsers(ctx, out, b.Installation); err != nil {
+		if err := r.syncer.keepUsers(ctx, out, b.Installation); err != nil {
 			return err
 		}
-		if err := r.putBlob(ctx, blobTargetChart, out.Chart); err != nil {
+		if err := r.blobs.put(ctx, blobTargetChart, out.Chart); err != nil {
 			return err
 		}
-		if plan, err = r.plan(ctx, target); err != nil {
+		if plan, err = r.planner.plan(ctx, target); err != nil {
 			return err
 		}
 	}
@@ -97,11 +102,11 @@ func (r *run) selectBackup(ctx context.Context, b stored, out result) error {
 	if len(plan.Needs) > 0 {
 		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", strings.Join(plan.Needs, "; and "))
 	}
-	return r.storeRecord(ctx, blobTarget, target)
+	return r.blobs.storeRecord(ctx, blobTarget, target)
 }
 
 // selection returns the tags of the record to restore. restic takes the newest match.
-func (r *run) selection() []string {
+func (r readSteps) selection() []string {
 	spec := r.task.Spec
 	tags := []string{tagAddon + spec.Addon, tagPart + partRecord}
 	switch {
@@ -117,7 +122,7 @@ func (r *run) selection() []string {
 	return append(tags, tagDefault)
 }
 
-func (r *run) listBackups(snapshots []snapshot, complete []stored, damaged []string) {
+func (r readSteps) listBackups(snapshots []snapshot, complete []stored, damaged []string) {
 	byAddon := map[string][]stored{}
 	for i, b := range complete {
 		if _, known := byAddon[b.Addon]; !known {
@@ -125,7 +130,7 @@ func (r *run) listBackups(snapshots []snapshot, complete []stored, damaged []str
 		}
 		complete[i].Candidate = slices.ContainsFunc(byAddon[b.Addon], func(c stored) bool { return c.ID == b.ID })
 	}
-	if health := healthOf(r.ledgers.Get(r.task.Namespace, ledgerName)); health.DamagedAt != nil {
+	if health := r.cached.repositoryHealth(r.task.Namespace); health.DamagedAt != nil {
 		r.warn("%s", health.Error)
 	}
 	limit := len(complete)

@@ -92,27 +92,27 @@ func decodeRecord(data []byte, addon string) (*record, error) {
 }
 
 // loadRecord returns nil if the blob does not exist.
-func (r *run) loadRecord(ctx context.Context, blob string) (*record, error) {
-	data, err := r.getBlob(ctx, blob)
+func (b blobStore) loadRecord(ctx context.Context, blob string) (*record, error) {
+	data, err := b.get(ctx, blob)
 	if len(data) == 0 {
 		return nil, err
 	}
-	return decodeRecord(data, r.task.Spec.Addon)
+	return decodeRecord(data, b.owner.addon)
 }
 
 // requireRecord is loadRecord for a blob that an earlier phase has stored.
-func (r *run) requireRecord(ctx context.Context, blob string) (*record, error) {
-	rec, err := r.loadRecord(ctx, blob)
+func (b blobStore) requireRecord(ctx context.Context, blob string) (*record, error) {
+	rec, err := b.loadRecord(ctx, blob)
 	if rec == nil && err == nil {
-		return nil, failf(v1alpha1.BackupInterrupted, "Secret %s was deleted", r.chunkName(blob, 0))
+		return nil, failf(v1alpha1.BackupInterrupted, "Secret %s was deleted", b.owner.chunkName(blob, 0))
 	}
 	return rec, err
 }
 
-func (r *run) storeRecord(ctx context.Context, blob string, rec *record) error {
+func (b blobStore) storeRecord(ctx context.Context, blob string, rec *record) error {
 	data, err := json.MarshalIndent(rec, "", "  ")
 	if err != nil {
 		return err
 	}
-	return r.putBlob(ctx, blob, data)
+	return b.put(ctx, blob, data)
 }

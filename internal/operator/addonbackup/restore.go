@@ -18,14 +18,31 @@ import (
 	"zaentrum.io/zae/internal/operator"
 )
 
+// restoreSteps replaces an addon's data, values and spec.
+type restoreSteps struct {
+	*taskState
+	live      client.Client
+	options   *Options
+	owner     taskOwner
+	objects   objectReader
+	blobs     blobStore
+	pods      podBuilder
+	jobs      jobRunner
+	stopper   stopper
+	volumes   volumeJobs
+	databases databaseJobs
+	charts    chartStore
+	syncer    syncSteps
+}
+
 // target returns the record that is being restored, with only the data that the plan names.
-func (r *run) target(ctx context.Context) (*record, error) {
-	rec, err := r.requireRecord(ctx, blobTarget)
+func (r restoreSteps) target(ctx context.Context) (*record, error) {
+	rec, err := r.blobs.requireRecord(ctx, blobTarget)
 	if err != nil {
 		return nil, err
 	}
 	rec = rec.only(func(part string) bool { return r.creates(part) || slices.Contains(r.task.Status.Plan.Replaces, part) })
-	current, err := r.loadRecord(ctx, blobDraft)
+	current, err := r.blobs.loadRecord(ctx, blobDraft)
 	if err != nil {
 		return nil, err
 	}
@@ -43,12 +60,12 @@ func (r *run) target(ctx context.Context) (*record, error) {
 	}
 	// What a removal has kept must still end up whole, and the rest stays deleted.
 	rec.Volumes = slices.DeleteFunc(rec.Volumes, func(v volume) bool {
-		claim, failed := r.getClaim(ctx, v.Name)
+		claim, failed := r.objects.getClaim(ctx, v.Name)
 		err = cmp.Or(err, failed)
 		return claim == nil || terminating(claim)
 	})
 	rec.Services = slices.DeleteFunc(rec.Services, func(s services.Service) bool {
-		live, failed := r.getService(ctx, s.Ref())
+		live, failed := r.objects.getService(ctx, s.Ref())
 		err = cmp.Or(err, failed)
 		return live == nil || live.DeletionTimestamp != nil
 	})
@@ -56,10 +73,10 @@ func (r *run) target(ctx context.Context) (*record, error) {
 }
 
 // apply writes the values and the spec while the addon is still stopped: the backup's, or after a failure the previous ones.
-func (r *run) apply(ctx context.Context) error {
-	load, blob := r.requireRecord, blobTarget
+func (r restoreSteps) apply(ctx context.Context) error {
+	load, blob := r.blobs.requireRecord, blobTarget
 	if r.aborted() {
-		load, blob = r.loadRecord, blobCurrent
+		load, blob = r.blobs.loadRecord, blobCurrent
 	}
 	rec, err := load(ctx, blob)
 	if rec == nil {
@@ -90,9 +107,9 @@ func (r *run) apply(ctx context.Context) error {
 }
 
 // writeSecret restores a values Secret. Generated values are merged, so that none is ever lost.
-func (r *run) writeSecret(ctx context.Context, s *corev1.Secret) error {
+func (r restoreSteps) writeSecret(ctx context.Context, s *corev1.Secret) error {
 	live := &corev1.Secret{}
-	switch found, err := r.get(ctx, s.Name, live); {
+	switch found, err := r.objects.get(ctx, s.Name, live); {
 	case err != nil:
 		return err
 	case !found, live.Labels[v1alpha1.LabelAddon] != r.task.Spec.Addon:
@@ -109,10 +126,10 @@ func (r *run) writeSecret(ctx context.Context, s *corev1.Secret) error {
 }
 
 // recreate replaces a values object, which may be immutable.
-func (r *run) recreate(ctx context.Context, o client.Object) error {
+func (r restoreSteps) recreate(ctx context.Context, o client.Object) error {
 	live := o.DeepCopyObject().(client.Object)
 	live.SetLabels(nil)
-	found, err := r.get(ctx, o.GetName(), live)
+	found, err := r.objects.get(ctx, o.GetName(), live)
 	if found && live.GetLabels()[v1alpha1.LabelAddon] != r.task.Spec.Addon {
 		return failf(v1alpha1.BackupUnavailable, "%s exists and does not belong to the addon", o.GetName())
 	}
@@ -132,15 +149,15 @@ func (r *run) recreate(ctx context.Context, o client.Object) error {
 
 // writeSpec creates the addon, or returns it to the recorded chart and values. An existing addon keeps its route, so that a
 // restore never undoes a restriction.
-func (r *run) writeSpec(ctx context.Context, rec *record) (err error) {
+func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 	spec := rec.Addon.Spec
 	spec.Suspend = false
 	if !r.aborted() { // the archive that the plan has stored may have expired
-		if err := r.ensureChart(ctx, rec); err != nil {
+		if err := r.charts.ensure(ctx, rec); err != nil {
 			return err
 		}
 	}
-	archive, err := r.fetch(ctx, rec, spec.Chart.Digest)
+	archive, err := r.charts.fetch(ctx, rec, spec.Chart.Digest)
 	reviewedOther := r.addon != nil && r.addon.Status.Reviewed != nil && r.addon.Status.Reviewed.Version == spec.Chart.Version && r.addon.Status.Reviewed.Digest != rec.Digest
 	if err != nil || archive.Digest != rec.Digest || reviewedOther {
 		spec.Chart.Digest = rec.Digest
@@ -169,8 +186,8 @@ func (r *run) writeSpec(ctx context.Context, rec *record) (err error) {
 const fieldManager = "zae-restore"
 
 // start lets the operator apply the restored spec, and waits until it has.
-func (r *run) start(ctx context.Context) error {
-	if err := r.releaseStop(ctx); err != nil {
+func (r restoreSteps) start(ctx context.Context) error {
+	if err := r.stopper.release(ctx); err != nil {
 		return err
 	}
 	if status := &r.task.Status; status.StoppedAt != nil && status.DowntimeSeconds == 0 {

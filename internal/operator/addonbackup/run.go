@@ -6,29 +6,45 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/informer"
 	"zaentrum.io/zae/internal/operator"
 )
 
 // run is one reconcile of a task.
 type run struct {
-	*Controller
-	task  *v1alpha1.ZaentrumBackupTask
-	addon *v1alpha1.ZaentrumAddon // nil if it does not exist or is being deleted
+	*taskState
+	live      client.Client
+	cache     client.Reader
+	tasks     *informer.Informer[*v1alpha1.ZaentrumBackupTask]
+	events    events.EventRecorder
+	options   *Options
+	ledger    ledgerStore
+	blobs     blobStore
+	jobs      jobRunner
+	stopper   stopper
+	databases databaseJobs
+	planner   planner
+	syncer    syncSteps
+	turns     turnSteps
+	reader    readSteps
+	checker   checkSteps
+	backup    backupSteps
+	restore   restoreSteps
 }
 
 // step is the work of a phase. See failure.go for its results.
 type step struct {
-	do      func(*run, context.Context) error
+	do      func(context.Context) error
 	timeout time.Duration
 }
 
@@ -39,48 +55,28 @@ const (
 	maxMessage   = 1024
 )
 
-var steps = map[v1alpha1.BackupPhase]step{
-	"":                          {(*run).begin, shortTimeout},
-	v1alpha1.BackupReading:      {(*run).read, shortTimeout},
-	v1alpha1.BackupPlanned:      {(*run).awaitConfirmation, time.Hour},
-	v1alpha1.BackupPending:      {(*run).awaitTurn, copyTimeout},
-	v1alpha1.BackupPreparing:    {(*run).prepare, shortTimeout},
-	v1alpha1.BackupPrecopying:   {(*run).precopy, copyTimeout},
-	v1alpha1.BackupStopping:     {(*run).stopAndCapture, shortTimeout},
-	v1alpha1.BackupSaving:       {(*run).save, copyTimeout},
-	v1alpha1.BackupRecording:    {(*run).record, shortTimeout},
-	v1alpha1.BackupPruning:      {(*run).prune, 2 * time.Hour},
-	v1alpha1.BackupProvisioning: {(*run).provision, shortTimeout},
-	v1alpha1.BackupReplacing:    {(*run).replace, copyTimeout},
-	v1alpha1.BackupStaging:      {(*run).stage, copyTimeout},
-	v1alpha1.BackupReverting:    {(*run).revert, copyTimeout},
-	v1alpha1.BackupBlocked:      {(*run).awaitExit, math.MaxInt64},
-	v1alpha1.BackupCleaning:     {(*run).clean, 2 * time.Hour},
-	v1alpha1.BackupChecking:     {(*run).check, copyTimeout},
-	v1alpha1.BackupSyncing:      {(*run).sync, shortTimeout},
-	v1alpha1.BackupApplying:     {(*run).apply, shortTimeout},
-	v1alpha1.BackupStarting:     {(*run).start, shortTimeout},
-}
-
-// id identifies the task, and the backup that it takes.
-func (r *run) id() string { return shortID(r.task.UID) }
-
-func (r *run) in(phases ...v1alpha1.BackupPhase) bool {
-	return slices.Contains(phases, r.task.Status.Phase)
-}
-
-func (r *run) restores() bool { return r.task.Spec.Action == v1alpha1.ActionRestore }
-
-func (r *run) aborted() bool { return r.task.Status.Restore != nil && r.task.Status.Restore.Aborted }
-
-// elapsed is the duration of the current phase.
-func (r *run) elapsed() time.Duration {
-	return r.now().Sub(cmp.Or(r.task.Status.Since, r.task.CreationTimestamp).Time)
-}
-
-func (r *run) warn(format string, args ...any) {
-	if text := display.Fit(fmt.Sprintf(format, args...), maxMessage); !slices.Contains(r.task.Status.Warnings, text) {
-		r.task.Status.Warnings = append(r.task.Status.Warnings, text)
+func (r *run) steps() map[v1alpha1.BackupPhase]step {
+	return map[v1alpha1.BackupPhase]step{
+		"":                          {r.turns.begin, shortTimeout},
+		v1alpha1.BackupReading:      {r.reader.read, shortTimeout},
+		v1alpha1.BackupPlanned:      {r.planner.awaitConfirmation, time.Hour},
+		v1alpha1.BackupPending:      {r.turns.awaitTurn, copyTimeout},
+		v1alpha1.BackupPreparing:    {r.backup.prepare, shortTimeout},
+		v1alpha1.BackupPrecopying:   {r.backup.precopy, copyTimeout},
+		v1alpha1.BackupStopping:     {r.backup.stopAndCapture, shortTimeout},
+		v1alpha1.BackupSaving:       {r.backup.save, copyTimeout},
+		v1alpha1.BackupRecording:    {r.backup.record, shortTimeout},
+		v1alpha1.BackupPruning:      {r.backup.prune, 2 * time.Hour},
+		v1alpha1.BackupProvisioning: {r.restore.provision, shortTimeout},
+		v1alpha1.BackupReplacing:    {r.restore.replace, copyTimeout},
+		v1alpha1.BackupStaging:      {r.restore.stage, copyTimeout},
+		v1alpha1.BackupReverting:    {r.restore.revert, copyTimeout},
+		v1alpha1.BackupBlocked:      {r.restore.awaitExit, math.MaxInt64},
+		v1alpha1.BackupCleaning:     {r.restore.clean, 2 * time.Hour},
+		v1alpha1.BackupChecking:     {r.checker.check, copyTimeout},
+		v1alpha1.BackupSyncing:      {r.syncer.sync, shortTimeout},
+		v1alpha1.BackupApplying:     {r.restore.apply, shortTimeout},
+		v1alpha1.BackupStarting:     {r.restore.start, shortTimeout},
 	}
 }
 
@@ -101,7 +97,7 @@ func (r *run) advance(ctx context.Context) error {
 		if r.restores() && status.Restore == nil {
 			if r.adoptRestore(); status.Attempt == 1 { // it starts again, with the addon running
 				status.StoppedAt = nil
-				if err := r.releaseStop(ctx); err != nil {
+				if err := r.stopper.release(ctx); err != nil {
 					return err
 				}
 			}
@@ -132,7 +128,7 @@ func (r *run) advance(ctx context.Context) error {
 
 // runStep runs the current step, unless the task is canceled, and applies the deadlines.
 func (r *run) runStep(ctx context.Context) error {
-	status, current := &r.task.Status, steps[r.task.Status.Phase]
+	status, current := &r.task.Status, r.steps()[r.task.Status.Phase]
 	finishing := r.aborted() || r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting, v1alpha1.BackupCleaning)
 	if r.task.DeletionTimestamp != nil && !finishing {
 		return failf(v1alpha1.BackupCanceled, "the task was canceled")
@@ -148,7 +144,7 @@ func (r *run) runStep(ctx context.Context) error {
 	}
 	err := r.loadAddon(ctx)
 	if err == nil {
-		err = current.do(r, ctx)
+		err = current.do(ctx)
 	}
 	if err == nil || isFailure(err) {
 		return err
@@ -178,12 +174,6 @@ func (r *run) loadAddon(ctx context.Context) error {
 	return nil
 }
 
-// addonRemoved reports whether the addon that the task began with no longer exists.
-func (r *run) addonRemoved() bool {
-	uid := r.task.Status.AddonUID
-	return uid != "" && (r.addon == nil || r.addon.UID != uid)
-}
-
 // transition moves the status to the next phase. failed is nil if the step succeeded.
 func (r *run) transition(ctx context.Context, failed *failure) error {
 	status := &r.task.Status
@@ -201,7 +191,7 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 		failed = r.explainSafetyBackup(failed)
 		status.Attempt++
 	} else if r.in(v1alpha1.BackupStaging, v1alpha1.BackupPreparing) {
-		draft, err := r.loadRecord(ctx, blobDraft)
+		draft, err := r.blobs.loadRecord(ctx, blobDraft)
 		if err != nil {
 			return err
 		}
@@ -223,7 +213,7 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 		}
 	}
 	if phase == v1alpha1.BackupFailed && progress.Aborted && r.in(v1alpha1.BackupProvisioning, v1alpha1.BackupCleaning) {
-		if err := r.deleteCreatedClaims(ctx); err != nil {
+		if err := r.restore.deleteCreatedClaims(ctx); err != nil {
 			return err
 		}
 	}
@@ -305,38 +295,14 @@ func (r *run) setFinalizer(ctx context.Context, present bool) error {
 
 // cleanUp starts the addon again and deletes the task's objects. A failed Job stays for its log; see expire.
 func (r *run) cleanUp(ctx context.Context) error {
-	if err := r.releaseStop(ctx); err != nil {
+	if err := r.stopper.release(ctx); err != nil {
 		return err
 	}
-	if err := r.deleteJobs(ctx); err != nil {
+	if err := r.jobs.deleteAll(ctx); err != nil {
 		return err
 	}
-	if err := r.releaseSuperusers(ctx); err != nil {
+	if err := r.databases.releaseSuperusers(ctx); err != nil {
 		return err
 	}
-	return r.deleteBlobs(ctx)
-}
-
-// objectMeta returns the metadata of an object that is deleted with the task. Its name has the reserved prefix and it has
-// no addon label, so no chart can render or read it.
-func (r *run) objectMeta(suffix string) metav1.ObjectMeta {
-	return metav1.ObjectMeta{
-		Namespace: r.task.Namespace, Name: v1alpha1.ReservedPrefix + r.id() + "-" + suffix, Labels: r.labels(),
-		OwnerReferences: []metav1.OwnerReference{{
-			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumBackupTask, Name: r.task.Name, UID: r.task.UID,
-		}},
-	}
-}
-
-func (r *run) labels() map[string]string { return map[string]string{v1alpha1.LabelBackupTask: r.id()} }
-
-// list lists the objects in the task's namespace that have the labels.
-func (r *run) list(ctx context.Context, into client.ObjectList, labels map[string]string) error {
-	return r.live.List(ctx, into, client.InNamespace(r.task.Namespace), client.MatchingLabels(labels))
-}
-
-// get reads an object in the task's namespace, and reports whether it exists.
-func (r *run) get(ctx context.Context, name string, into client.Object) (bool, error) {
-	err := r.live.Get(ctx, client.ObjectKey{Namespace: r.task.Namespace, Name: name}, into)
-	return err == nil, client.IgnoreNotFound(err)
+	return r.blobs.deleteAll(ctx)
 }

@@ -25,7 +25,7 @@ import (
 func TestBackup_ResumesAfterFailedWrite(t *testing.T) {
 	for _, live := range []bool{false, true} {
 		for failing, writes := 1, 1; failing <= writes; failing++ {
-			r, cluster := fakeBackup(live)
+			c, task, cluster := fakeBackup(live)
 			writes = 0
 			write := func(send func() error) error {
 				if writes++; writes == failing {
@@ -33,7 +33,7 @@ func TestBackup_ResumesAfterFailedWrite(t *testing.T) {
 				}
 				return send()
 			}
-			r.live = interceptor.NewClient(cluster, interceptor.Funcs{
+			c.live = interceptor.NewClient(cluster, interceptor.Funcs{
 				Create: func(ctx context.Context, c client.WithWatch, o client.Object, _ ...client.CreateOption) error {
 					return write(func() error { return fakeCreate(ctx, c, o) })
 				},
@@ -41,6 +41,7 @@ func TestBackup_ResumesAfterFailedWrite(t *testing.T) {
 					return write(func() error { return c.Delete(ctx, o) })
 				},
 			})
+			r := c.newRun(task)
 			for tries := 0; !r.in(v1alpha1.BackupRecording); tries++ {
 				if err := r.runStep(t.Context()); err == nil {
 					utilruntime.Must(r.transition(t.Context(), nil))
@@ -48,7 +49,7 @@ func TestBackup_ResumesAfterFailedWrite(t *testing.T) {
 					t.Fatalf("live=%t, write %d failed: phase %s: %v", live, failing, r.task.Status.Phase, err)
 				}
 			}
-			rec, err := r.requireRecord(t.Context(), blobCurrent)
+			rec, err := r.blobs.requireRecord(t.Context(), blobCurrent)
 			if err != nil || !slices.Equal(rec.Backup.Data, []string{"pvc/notes"}) || live != (r.task.Status.StoppedAt == nil) {
 				t.Fatalf("live=%t, write %d failed: record %+v, status %+v: %v", live, failing, rec, r.task.Status, err)
 			}
@@ -57,7 +58,7 @@ func TestBackup_ResumesAfterFailedWrite(t *testing.T) {
 }
 
 // fakeBackup returns a new task, and a fake cluster in which its addon has one PVC.
-func fakeBackup(live bool) (*run, client.WithWatch) {
+func fakeBackup(live bool) (*Controller, *task, client.WithWatch) {
 	notes := metav1.ObjectMeta{Namespace: namespace, Name: "notes", UID: "0123456789", CreationTimestamp: metav1.Now(), Labels: map[string]string{v1alpha1.LabelAddon: "notes"}}
 	cluster := fake.NewClientBuilder().WithScheme(operator.Scheme()).WithObjects(
 		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}},
@@ -70,7 +71,7 @@ func fakeBackup(live bool) (*run, client.WithWatch) {
 	c := withInformers(&Controller{now: time.Now, options: Options{Repository: "s3:backups", Secret: "backups", MaxDowntime: time.Hour}, addons: fakeAddons})
 	task := &v1alpha1.ZaentrumBackupTask{ObjectMeta: notes}
 	task.Spec.Action, task.Spec.Addon, task.Spec.Live = v1alpha1.ActionBackup, "notes", live
-	return &run{Controller: c, task: task}, cluster
+	return c, task, cluster
 }
 
 // fakeCreate creates an object, and at once completes a Job or acknowledges a stop request.

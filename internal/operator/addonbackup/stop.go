@@ -2,7 +2,6 @@ package addonbackup
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,13 +9,20 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/operator"
 )
 
-// stopRequest returns the empty values Secret that keeps the addon stopped while it exists, even if the addon is created
+// stopper stops the addon and lets it start again.
+type stopper struct {
+	*taskState
+	live    client.Client
+	owner   taskOwner
+	objects objectReader
+}
+
+// request returns the empty values Secret that keeps the addon stopped while it exists, even if the addon is created
 // later. That of a restore has no owner, so that garbage collection cannot start the addon on half of the data.
-func (r *run) stopRequest() *corev1.Secret {
-	s := &corev1.Secret{ObjectMeta: r.objectMeta("")}
+func (r stopper) request() *corev1.Secret {
+	s := &corev1.Secret{ObjectMeta: r.owner.objectMeta("")}
 	s.Name = v1alpha1.ValuesObjectPrefix(r.task.Spec.Addon) + "stop-" + r.id()
 	s.Labels = map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon}
 	s.Annotations = map[string]string{v1alpha1.AnnotationStop: strings.ToLower(string(r.task.Spec.Action)) + "/" + r.task.Name + ":" + r.id()}
@@ -32,21 +38,21 @@ func IsStopRequest(s metav1.Object) bool {
 }
 
 // stop requests the stop, and waits until it has taken effect.
-func (r *run) stop(ctx context.Context) error {
+func (r stopper) stop(ctx context.Context) error {
 	if r.task.Status.StoppedAt == nil {
 		r.task.Status.StoppedAt = new(metav1.NewTime(r.now()))
 	}
 	if stopped, err := r.isStopped(ctx); stopped || err != nil {
 		return err
 	}
-	if err := r.live.Create(ctx, r.stopRequest()); client.IgnoreAlreadyExists(err) != nil {
+	if err := r.live.Create(ctx, r.request()); client.IgnoreAlreadyExists(err) != nil {
 		return err
 	}
 	return waitf("stopping the addon")
 }
 
 // checkStopped fails if the addon could have written since it was stopped.
-func (r *run) checkStopped(ctx context.Context) error {
+func (r stopper) checkStopped(ctx context.Context) error {
 	if stopped, err := r.isStopped(ctx); stopped || err != nil {
 		return err
 	}
@@ -54,27 +60,21 @@ func (r *run) checkStopped(ctx context.Context) error {
 }
 
 // isStopped reports whether the operator has acknowledged the request, and the addon's pods are gone.
-func (r *run) isStopped(ctx context.Context) (bool, error) {
+func (r stopper) isStopped(ctx context.Context) (bool, error) {
 	s := &corev1.Secret{}
-	if found, err := r.get(ctx, r.stopRequest().Name, s); !found {
+	if found, err := r.objects.get(ctx, r.request().Name, s); !found {
 		return false, err
 	}
 	if r.addon != nil && s.Annotations[v1alpha1.AnnotationStopped] != s.Annotations[v1alpha1.AnnotationStop] {
 		return false, nil
 	}
-	pods, err := r.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
+	pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
 	return len(pods) == 0 && err == nil, err
 }
 
-func (r *run) releaseStop(ctx context.Context) error {
+func (r stopper) release(ctx context.Context) error {
 	if r.task.Spec.Action != v1alpha1.ActionBackup && !r.restores() {
 		return nil
 	}
-	return client.IgnoreNotFound(r.live.Delete(ctx, r.stopRequest()))
-}
-
-func (r *run) activePods(ctx context.Context, labels map[string]string) ([]corev1.Pod, error) {
-	var pods corev1.PodList
-	err := r.list(ctx, &pods, labels)
-	return slices.DeleteFunc(pods.Items, operator.HasExited), err
+	return client.IgnoreNotFound(r.live.Delete(ctx, r.request()))
 }

@@ -30,64 +30,50 @@ func jobsFor(rec *record, forVolume func(volume) job, forDatabase func(*services
 	return jobs
 }
 
-func (r *run) inPlace(part string) bool { return slices.Contains(r.task.Status.Plan.InPlace, part) }
-
-func (r *run) beside(part string) bool { return !r.inPlace(part) }
-
-func (r *run) creates(part string) bool {
-	return r.task.Status.Plan != nil && slices.Contains(r.task.Status.Plan.Creates, part)
-}
-
 // stage changes none of the current data. What will be overwritten in place is only read.
-func (r *run) stage(ctx context.Context) error {
+func (r restoreSteps) stage(ctx context.Context) error {
 	rec, err := r.target(ctx)
 	if err != nil {
 		return err
 	}
 	jobs := jobsFor(rec.only(r.beside), func(v volume) job {
-		j := r.volumeJob(stepStageVolume, "restoring", rec, v)
+		j := r.volumes.job(stepStageVolume, "restoring", rec, v)
 		if r.creates(v.part()) {
 			return j
 		}
 		return j.with("NEEDED_KIB", fmt.Sprint(rec.Contents[v.part()].Bytes>>10))
 	}, func(s *services.Service) job {
-		return r.dumpJob(stepReadDump, stepStageDump, "restoring", rec, s.Ref())
+		return r.databases.dumpJob(stepReadDump, stepStageDump, "restoring", rec, s.Ref())
 	})
-	return r.runJobs(ctx, append(jobs, r.readJobs(rec.only(r.inPlace))...)...)
+	return r.jobs.run(ctx, append(jobs, r.pods.readJobs(rec.only(r.inPlace))...)...)
 }
 
-// readJobs read all data of a record from the repository.
-func (r *run) readJobs(rec *record) []job {
-	read := func(part string) job { return r.simpleJob(stepReadBack, "reading "+part, rec.tags(part)) }
-	return jobsFor(rec, func(v volume) job { return read(v.part()) }, func(s *services.Service) job { return read(s.Ref().String()) })
-}
-
-func (r *run) switchJobs(rec *record, volumeStep, databaseStep, verb string) []job {
+func (r restoreSteps) switchJobs(rec *record, volumeStep, databaseStep, verb string) []job {
 	return jobsFor(rec.only(r.beside),
-		func(v volume) job { return r.volumeJob(volumeStep, verb, rec, v) },
-		func(s *services.Service) job { return r.superuserJob(databaseStep, verb, s.Ref()) })
+		func(v volume) job { return r.volumes.job(volumeStep, verb, rec, v) },
+		func(s *services.Service) job { return r.databases.superuserJob(databaseStep, verb, s.Ref()) })
 }
 
-func (r *run) overwriteJobs(rec *record) []job {
+func (r restoreSteps) overwriteJobs(rec *record) []job {
 	return jobsFor(rec,
 		func(v volume) job {
-			return r.volumeJob(stepOverwriteVolume, "overwriting", rec, v, "[!.]*", ".[!.]*", "..?*")
+			return r.volumes.job(stepOverwriteVolume, "overwriting", rec, v, "[!.]*", ".[!.]*", "..?*")
 		},
 		func(s *services.Service) job {
-			return r.dumpJob(stepReadDump, stepOverwriteDump, "overwriting", rec, s.Ref())
+			return r.databases.dumpJob(stepReadDump, stepOverwriteDump, "overwriting", rec, s.Ref())
 		})
 }
 
 // replace switches to the staged data, and only then overwrites the rest.
-func (r *run) replace(ctx context.Context) error {
+func (r restoreSteps) replace(ctx context.Context) error {
 	rec, err := r.target(ctx)
 	if err != nil {
 		return err
 	}
-	if err := r.checkStopped(ctx); err != nil {
+	if err := r.stopper.checkStopped(ctx); err != nil {
 		return err
 	}
-	if err := r.runJobs(ctx, r.switchJobs(rec, stepSwitchVolume, stepSwitchDatabase, "switching")...); err != nil {
+	if err := r.jobs.run(ctx, r.switchJobs(rec, stepSwitchVolume, stepSwitchDatabase, "switching")...); err != nil {
 		return err
 	}
 	// Databases come first, because one that rejects its dump is unchanged.
@@ -99,7 +85,7 @@ func (r *run) replace(ctx context.Context) error {
 			progress.Overwritten = append(progress.Overwritten, j.part)
 			return waiting(j.activity) // the status is stored before the Job is created
 		}
-		outcomes, err := r.observeJobs(ctx, jobs[:i+1]...)
+		outcomes, err := r.jobs.observe(ctx, jobs[:i+1]...)
 		if err != nil {
 			return err
 		}
@@ -110,19 +96,19 @@ func (r *run) replace(ctx context.Context) error {
 			return outcomes[i].err
 		}
 	}
-	return r.checkStopped(ctx)
+	return r.stopper.checkStopped(ctx)
 }
 
 // revert switches back. It needs the repository only for data that was overwritten.
-func (r *run) revert(ctx context.Context) error {
-	if err := r.stop(ctx); err != nil {
+func (r restoreSteps) revert(ctx context.Context) error {
+	if err := r.stopper.stop(ctx); err != nil {
 		return err
 	}
 	rec, err := r.target(ctx)
 	if err != nil {
 		return err
 	}
-	if err := r.runJobs(ctx, r.switchJobs(rec, stepRevertVolume, stepRevertDatabase, "switching back")...); err != nil {
+	if err := r.jobs.run(ctx, r.switchJobs(rec, stepRevertVolume, stepRevertDatabase, "switching back")...); err != nil {
 		return err
 	}
 	status := r.task.Status
@@ -130,7 +116,7 @@ func (r *run) revert(ctx context.Context) error {
 	if len(overwritten) == 0 {
 		return nil
 	}
-	previous, err := r.requireRecord(ctx, blobCurrent)
+	previous, err := r.blobs.requireRecord(ctx, blobCurrent)
 	if err != nil {
 		return err
 	}
@@ -140,18 +126,18 @@ func (r *run) revert(ctx context.Context) error {
 			return failf(v1alpha1.BackupUnavailable, "%s was overwritten without a backup", part)
 		}
 	}
-	return r.runJobs(ctx, r.overwriteJobs(previous)...)
+	return r.jobs.run(ctx, r.overwriteJobs(previous)...)
 }
 
 // blockedRetry is how long a restore that cannot switch back waits before it tries again.
 const blockedRetry = 10 * time.Minute
 
 // awaitExit keeps the addon stopped, since its data may be a mixture.
-func (r *run) awaitExit(ctx context.Context) error {
+func (r restoreSteps) awaitExit(ctx context.Context) error {
 	if r.task.Spec.GiveUp {
 		return failf(v1alpha1.BackupCanceled, "the restore was given up, so the addon's data may be incomplete")
 	}
-	others, err := r.otherTasks(ctx)
+	others, err := r.objects.otherTasks(ctx)
 	if err != nil {
 		return err
 	}
@@ -175,10 +161,10 @@ func (r *run) awaitExit(ctx context.Context) error {
 const schedulingGrace = 10 * time.Second
 
 // clean deletes the replaced data, or after a failure the staged data. A complete restore also deletes what earlier ones left.
-func (r *run) clean(ctx context.Context) error {
+func (r restoreSteps) clean(ctx context.Context) error {
 	rec, err := r.target(ctx)
 	if err == nil && slices.ContainsFunc(rec.Volumes, volume.exclusive) {
-		err = r.stop(ctx)
+		err = r.stopper.stop(ctx)
 	} else if err == nil {
 		err = r.resume(ctx, rec)
 	}
@@ -191,18 +177,18 @@ func (r *run) clean(ctx context.Context) error {
 	}
 	rec.Services = rec.only(r.beside).Services
 	const verb = "deleting the unused copy of"
-	return r.runJobs(ctx, jobsFor(rec,
-		func(v volume) job { return r.volumeJob(stepCleanVolume, verb, rec, v, stagePrefix+id+"*") },
-		func(s *services.Service) job { return r.superuserJob(stepCleanDatabase, verb, s.Ref(), id) })...)
+	return r.jobs.run(ctx, jobsFor(rec,
+		func(v volume) job { return r.volumes.job(stepCleanVolume, verb, rec, v, stagePrefix+id+"*") },
+		func(s *services.Service) job { return r.databases.superuserJob(stepCleanDatabase, verb, s.Ref(), id) })...)
 }
 
 // resume lets the addon start, and waits briefly for its pods to be scheduled, because a Job must mount a volume on their node.
-func (r *run) resume(ctx context.Context, rec *record) error {
-	if err := r.releaseStop(ctx); err != nil || r.addon == nil || r.elapsed() > schedulingGrace {
+func (r restoreSteps) resume(ctx context.Context, rec *record) error {
+	if err := r.stopper.release(ctx); err != nil || r.addon == nil || r.elapsed() > schedulingGrace {
 		return err
 	}
 	for _, v := range rec.Volumes {
-		if pod, err := r.podUsing(ctx, v.Name); pod == nil {
+		if pod, err := r.objects.podUsing(ctx, v.Name); pod == nil {
 			return cmp.Or(err, waitf("starting the addon"))
 		}
 	}
@@ -211,13 +197,13 @@ func (r *run) resume(ctx context.Context, rec *record) error {
 
 // adoptRestore initializes status.restore. A restore that an earlier release began starts again if it has changed no data, and
 // otherwise continues in place.
-func (r *run) adoptRestore() {
-	status := &r.task.Status
+func (t *taskState) adoptRestore() {
+	status := &t.task.Status
 	status.Restore = &v1alpha1.RestoreProgress{Aborted: status.Reason != ""}
-	if !active(r.task) {
+	if !active(t.task) {
 		return
 	}
-	status.Since = metav1.NewTime(r.now())
+	status.Since = metav1.NewTime(t.now())
 	if status.Attempt++; status.Attempt == 1 {
 		status.Phase = v1alpha1.BackupPending
 		return
@@ -226,8 +212,8 @@ func (r *run) adoptRestore() {
 	status.Restore.Overwritten = slices.Clone(status.Plan.InPlace)
 	status.Restore.Failures = 1
 	switch {
-	case r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting):
-	case r.aborted():
+	case t.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting):
+	case t.aborted():
 		status.Phase = v1alpha1.BackupReverting
 	default:
 		status.Phase = v1alpha1.BackupReplacing

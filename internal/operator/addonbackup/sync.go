@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // The API server mirrors its user names and blocks into one ConfigMap, and merges every key of another before it admits
@@ -36,24 +37,36 @@ func syncDigest(l *ledger, users []byte) string {
 	return fmt.Sprintf("%x", sha256.Sum256(append(fmt.Append(nil, l.Removed), users...)))
 }
 
+// syncSteps saves and restores what belongs to the installation rather than to an addon.
+type syncSteps struct {
+	*taskState
+	live    client.Client
+	cached  cachedState
+	ledger  ledgerStore
+	objects objectReader
+	blobs   blobStore
+	pods    podBuilder
+	jobs    jobRunner
+}
+
 // sync saves the users as a file, and the removals as tags.
-func (r *run) sync(ctx context.Context) error {
-	if err := r.runJobs(ctx, job{step: stepSync, activity: "saving the users and the removals", pod: r.syncPod}); err != nil {
+func (r syncSteps) sync(ctx context.Context) error {
+	if err := r.jobs.run(ctx, job{step: stepSync, activity: "saving the users and the removals", pod: r.syncPod}); err != nil {
 		return err
 	}
-	digest, err := r.getBlob(ctx, blobDigest)
+	digest, err := r.blobs.get(ctx, blobDigest)
 	if err != nil {
 		return err
 	}
-	return r.editLedger(ctx, r.task.Namespace, func(l *ledger) { l.Synced, l.SyncError = string(digest), "" })
+	return r.ledger.edit(ctx, func(l *ledger) { l.Synced, l.SyncError = string(digest), "" })
 }
 
-func (r *run) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
-	own, err := r.installation(ctx)
+func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
+	own, err := r.objects.installation(ctx)
 	if err != nil {
 		return nil, err
 	}
-	l, _, err := r.loadLedger(ctx, r.task.Namespace)
+	l, _, err := r.ledger.load(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -62,22 +75,22 @@ func (r *run) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 	for _, uid := range l.Removed {
 		tags = append(tags, tagRemoved+uid)
 	}
-	users := r.cachedUsers(r.task.Namespace)
+	users := r.cached.cachedUsers(r.task.Namespace)
 	if len(users) > 0 {
 		tags = append(tags, tagUsers+own)
-		if err := r.putBlob(ctx, blobUsers, users); err != nil {
+		if err := r.blobs.put(ctx, blobUsers, users); err != nil {
 			return nil, err
 		}
 	}
-	if err := r.putBlob(ctx, blobDigest, []byte(syncDigest(l, users))); err != nil {
+	if err := r.blobs.put(ctx, blobDigest, []byte(syncDigest(l, users))); err != nil {
 		return nil, err
 	}
-	pod := r.newPod(r.ownSettings(), stepSync, tags, series)
-	return pod, r.mountBlobs(ctx, pod, blobDigest, blobUsers)
+	pod := r.pods.newPod(r.pods.ownSettings(), stepSync, tags, series)
+	return pod, r.blobs.mount(ctx, pod, blobDigest, blobUsers)
 }
 
 // keepUsers stores the users of each installation for restoreUsers, starting with the backup's own.
-func (r *run) keepUsers(ctx context.Context, out result, first string) error {
+func (r syncSteps) keepUsers(ctx context.Context, out result, first string) error {
 	var installations []string
 	for _, s := range slices.Backward(out.Snapshots) {
 		switch id := s.value(tagUsers); {
@@ -101,11 +114,11 @@ func (r *run) keepUsers(ctx context.Context, out result, first string) error {
 		return nil
 	}
 	data, _ := json.Marshal(kept) // plain data
-	return r.putBlob(ctx, blobUsers, data)
+	return r.blobs.put(ctx, blobUsers, data)
 }
 
-func (r *run) restoreUsers(ctx context.Context) error {
-	data, err := r.getBlob(ctx, blobUsers)
+func (r syncSteps) restoreUsers(ctx context.Context) error {
+	data, err := r.blobs.get(ctx, blobUsers)
 	if len(data) == 0 {
 		return err
 	}
@@ -114,8 +127,8 @@ func (r *run) restoreUsers(ctx context.Context) error {
 		return err
 	}
 	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: restoredUsersName}}
-	if _, err := r.get(ctx, object.Name, object); err != nil {
+	if _, err := r.objects.get(ctx, object.Name, object); err != nil {
 		return err
 	}
-	return refused(r.writeConfigMap(ctx, object, func() { object.BinaryData, object.OwnerReferences = users, nil }), "ConfigMap "+object.Name)
+	return refused(writeConfigMap(ctx, r.live, object, func() { object.BinaryData, object.OwnerReferences = users, nil }), "ConfigMap "+object.Name)
 }

@@ -1,21 +1,17 @@
 package addonbackup
 
 import (
-	"cmp"
 	"context"
+	"crypto/rand"
 	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
 )
-
-func (r *run) otherTasks(ctx context.Context) ([]v1alpha1.ZaentrumBackupTask, error) {
-	var tasks v1alpha1.ZaentrumBackupTaskList
-	err := r.list(ctx, &tasks, nil)
-	return slices.DeleteFunc(tasks.Items, func(t v1alpha1.ZaentrumBackupTask) bool { return t.UID == r.task.UID }), err
-}
 
 // active reports whether a task has got its turn, and has not released everything yet.
 func active(t *v1alpha1.ZaentrumBackupTask) bool {
@@ -26,8 +22,20 @@ func active(t *v1alpha1.ZaentrumBackupTask) bool {
 	return !t.Status.Phase.Finished() || slices.Contains(t.Finalizers, v1alpha1.FinalizerBackupTask)
 }
 
+// turnSteps decides when a task may start.
+type turnSteps struct {
+	*taskState
+	cached   cachedState
+	options  *Options
+	objects  objectReader
+	blobs    blobStore
+	charts   chartStore
+	capturer capturer
+	planner  planner
+}
+
 // awaitRepository makes tasks take turns, because pruning and checking need the repository to themselves.
-func (r *run) awaitRepository(others []v1alpha1.ZaentrumBackupTask) error {
+func (r turnSteps) awaitRepository(others []v1alpha1.ZaentrumBackupTask) error {
 	done := []v1alpha1.BackupPhase{v1alpha1.BackupBlocked, v1alpha1.BackupStarting, v1alpha1.BackupCleaning}
 	for _, t := range others {
 		// The addon's status, on which awaitAddon relies, lags behind, and the addon may not exist.
@@ -39,10 +47,8 @@ func (r *run) awaitRepository(others []v1alpha1.ZaentrumBackupTask) error {
 	return nil
 }
 
-func (r *run) shared() []string { return cmp.Or(r.task.Spec.Shared, &v1alpha1.SharedData{}).Databases }
-
 // awaitShared waits for the restores that fill the databases in spec.shared.
-func (r *run) awaitShared(others []v1alpha1.ZaentrumBackupTask) error {
+func (r turnSteps) awaitShared(others []v1alpha1.ZaentrumBackupTask) error {
 	slices.SortFunc(others, func(a, b v1alpha1.ZaentrumBackupTask) int {
 		return b.CreationTimestamp.Compare(a.CreationTimestamp.Time)
 	})
@@ -61,7 +67,7 @@ func (r *run) awaitShared(others []v1alpha1.ZaentrumBackupTask) error {
 }
 
 // awaitAddon waits for the addon's other operations.
-func (r *run) awaitAddon() error {
+func (r turnSteps) awaitAddon() error {
 	request := operation.Backup
 	switch {
 	case r.restores():
@@ -77,4 +83,73 @@ func (r *run) awaitAddon() error {
 	default:
 		return waitf("waiting, because %v", blocker)
 	}
+}
+
+// begin checks that the task can run.
+func (r turnSteps) begin(ctx context.Context) error {
+	spec, status := r.task.Spec, &r.task.Status
+	if r.addon != nil {
+		status.AddonUID, status.Generation = r.addon.UID, r.addon.Generation
+	}
+	switch {
+	case spec.Action == v1alpha1.ActionSkip && (r.addon == nil || r.addon.BackupWait() == "" && !r.cached.upgradeIsBackingUp(r.addon)):
+		return failf(v1alpha1.BackupNotFound, "no change of addon %s is waiting for a backup", spec.Addon)
+	case spec.Action == v1alpha1.ActionSkip:
+		return nil
+	case spec.Action == v1alpha1.ActionBackup && (r.addon == nil || r.addon.Status.LastAppliedChart == nil):
+		return failf(v1alpha1.BackupNotFound, "addon %s is not installed", spec.Addon)
+	}
+	secret := &corev1.Secret{}
+	switch found, err := r.objects.get(ctx, r.options.Secret, secret); {
+	case err != nil:
+		return err
+	case !found || len(secret.Data["RESTIC_PASSWORD"]) == 0:
+		return failf(v1alpha1.BackupNotConfigured, "Secret %s in namespace %s must have the key RESTIC_PASSWORD, and the storage's credentials", r.options.Secret, r.task.Namespace)
+	case secret.Labels[v1alpha1.LabelAddon] != "":
+		return failf(v1alpha1.BackupNotConfigured, "Secret %s belongs to an addon; keep the repository's credentials in another one", r.options.Secret)
+	}
+	return r.blobs.put(ctx, blobKey, []byte(rand.Text()))
+}
+
+// awaitTurn waits until nothing else uses the repository or the addon, and then captures the addon.
+func (r turnSteps) awaitTurn(ctx context.Context) error {
+	others, err := r.objects.otherTasks(ctx)
+	if err != nil {
+		return err
+	}
+	if err := r.awaitRepository(others); err != nil || !affectsAddon(r.task) {
+		return err
+	}
+	if err := r.awaitShared(others); err != nil {
+		return err
+	}
+	if r.addonRemoved() {
+		return failf(v1alpha1.BackupInterrupted, "the addon was removed")
+	}
+	if a := r.addon; a != nil {
+		r.task.Status.AddonUID, r.task.Status.Generation = a.UID, a.Generation
+		if err := r.awaitAddon(); err != nil {
+			return err
+		}
+	}
+	target, err := r.planner.confirmedTarget(ctx)
+	if err != nil {
+		return err
+	}
+	current, err := r.capturer.capture(ctx, target, nil)
+	if err != nil {
+		return err
+	}
+	if current.Addon.UID == "" && len(current.Secrets)+len(r.task.Status.Plan.Replaces) == 0 { // a restore has nothing to save
+		return nil
+	}
+	if archive, err := r.charts.fetch(ctx, current, current.Digest); err != nil {
+		current.Backup.LeftOut = append(current.Backup.LeftOut, leftOutChart)
+	} else if err := r.blobs.put(ctx, blobChart, archive.Bytes); err != nil {
+		return err
+	}
+	if err := r.blobs.storeRecord(ctx, blobDraft, current); err != nil || current.stops() {
+		return err
+	}
+	return r.blobs.storeRecord(ctx, blobCurrent, current)
 }

@@ -132,11 +132,11 @@ func TestSwitch_InterruptedAtEachCall(t *testing.T) {
 			c.randomTree(random)
 			c.files(readOnly)
 			want[stepRevertVolume] = c.tree(false)
-			r := &run{Controller: c.controller, task: c.await(c.start(restoreNotes), v1alpha1.BackupStaging)}
-			rec, err := r.target(t.Context())
+			r := c.controller.newRun(c.await(c.start(restoreNotes), v1alpha1.BackupStaging))
+			rec, err := r.restore.target(t.Context())
 			c.must(err)
 			step := func(name string) corev1.PodPhase {
-				pod := &corev1.Pod{ObjectMeta: named(name), Spec: *r.volumePod(name, rec, rec.Volumes[0], nil)}
+				pod := &corev1.Pod{ObjectMeta: named(name), Spec: *r.restore.pods.volumePod(name, rec, rec.Volumes[0], nil)}
 				c.runPod(pod, nil)
 				return pod.Status.Phase
 			}

@@ -1,0 +1,58 @@
+package addonbackup
+
+import "zaentrum.io/zae/api/v1alpha1"
+
+// cachedState is what steps read from the controller's informers.
+type cachedState interface {
+	Summary(*v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups
+	repositoryHealth(namespace string) v1alpha1.RepositoryHealth
+	upgradeIsBackingUp(*v1alpha1.ZaentrumAddon) bool
+	cachedUsers(namespace string) []byte
+}
+
+// newRun connects the parts of one reconcile. Each gets only what it uses.
+func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
+	state := &taskState{task: task, now: c.now}
+	owner := taskOwner{namespace: task.Namespace, name: task.Name, addon: task.Spec.Addon, uid: task.UID, isRestore: state.restores()}
+	ledger := ledgerStore{live: c.live, namespace: task.Namespace}
+	objects := objectReader{live: c.live, owner: owner}
+	blobs := blobStore{live: c.live, owner: owner, objects: objects}
+	pods := podBuilder{options: &c.options, owner: owner}
+	jobs := jobRunner{
+		taskState: state, live: c.live, logs: c.logs, options: &c.options, owner: owner, objects: objects,
+		blobs: blobs,
+	}
+	stopper := stopper{taskState: state, live: c.live, owner: owner, objects: objects}
+	volumes := volumeJobs{taskState: state, objects: objects, pods: pods}
+	databases := databaseJobs{taskState: state, live: c.live, owner: owner, objects: objects, blobs: blobs, pods: pods}
+	charts := chartStore{taskState: state, live: c.live, cache: c.cache, addons: c.addons, blobs: blobs}
+	capturer := capturer{taskState: state, cached: c, addons: c.addons, objects: objects, volumes: volumes}
+	planner := planner{taskState: state, live: c.live, cache: c.cache, objects: objects, blobs: blobs, charts: charts}
+	syncer := syncSteps{
+		taskState: state, live: c.live, cached: c, ledger: ledger, objects: objects, blobs: blobs,
+		pods: pods, jobs: jobs,
+	}
+	turns := turnSteps{
+		taskState: state, cached: c, options: &c.options, objects: objects, blobs: blobs, charts: charts,
+		capturer: capturer, planner: planner,
+	}
+	reader := readSteps{
+		taskState: state, cached: c, ledger: ledger, objects: objects, blobs: blobs, pods: pods,
+		jobs: jobs, planner: planner, syncer: syncer,
+	}
+	checker := checkSteps{taskState: state, ledger: ledger, blobs: blobs, pods: pods, jobs: jobs, databases: databases}
+	backup := backupSteps{
+		taskState: state, cached: c, options: &c.options, blobs: blobs, pods: pods, jobs: jobs,
+		stopper: stopper, volumes: volumes, databases: databases, capturer: capturer, planner: planner,
+	}
+	restore := restoreSteps{
+		taskState: state, live: c.live, options: &c.options, owner: owner, objects: objects, blobs: blobs,
+		pods: pods, jobs: jobs, stopper: stopper, volumes: volumes, databases: databases, charts: charts,
+		syncer: syncer,
+	}
+	return &run{
+		taskState: state, live: c.live, cache: c.cache, tasks: c.tasks, events: c.events, options: &c.options,
+		ledger: ledger, blobs: blobs, jobs: jobs, stopper: stopper, databases: databases, planner: planner,
+		syncer: syncer, turns: turns, reader: reader, checker: checker, backup: backup, restore: restore,
+	}
+}
