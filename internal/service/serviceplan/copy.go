@@ -107,7 +107,7 @@ func (p *planner) copyData(current, desired *services.Service) {
 		return
 	}
 	p.addConsumers(Stop, current, "unavailable until the copy has finished")
-	p.add(Copy, Primary(desired), "from "+from.Ref+"; the new database must be empty")
+	p.add(Copy, Primary(desired), "from "+from.Ref+"; the new database must be empty; grants to roles that it lacks are not copied")
 	p.addConsumers(Start, current, "with the new connection, or with the old one if the copy fails")
 	p.warn("bound addons are stopped for the whole copy; stop any other client of the database yourself, or the copy fails")
 }

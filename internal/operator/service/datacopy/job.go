@@ -21,6 +21,7 @@ import (
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/pgload"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
@@ -29,6 +30,9 @@ import (
 
 //go:embed copy.sh
 var copyScript string
+
+// Script returns the script of a copy's Jobs.
+func Script() string { return pgload.Script + copyScript }
 
 // copyJob is an argument of copy.sh, and part of the name of the Job that runs it.
 type copyJob string
@@ -55,11 +59,12 @@ var copyExitCodes = map[int32]string{
 	12: "the new database is not empty; empty it (--copy-data=false switches without the data, and the deletion policy Delete then deletes the old database)",
 	13: "the old server has a newer major version than the new one",
 	14: "cannot dump the old database",
-	15: "the new database rejected the dump, for example because it lacks an extension or disk space",
+	15: "the new database rejected the dump",
 	16: "the old database changed during the copy; stop the clients that are not bound addons",
 	17: "the old server would be deleted, and has other databases that are not copied; set the deletion policy to Retain, or move and drop them",
 	18: "the new database would compare text differently; create it with the old locale, or for a managed one accept another with --locale",
 	19: "only a superuser can copy some settings; apply them to the new database with ALTER DATABASE, or reset them in the old one",
+	20: "row security hides rows from the service's user; turn it off for the copy with ALTER TABLE NAME NO FORCE ROW LEVEL SECURITY",
 }
 
 func (p Copier) copySecretName() string { return p.Service.Name + "-postgres-copy" }
@@ -103,7 +108,11 @@ func (p Copier) runCopyJob(ctx context.Context, name copyJob, activity string) e
 	}
 	if len(pods) == 0 || pods[0].Status.Phase == corev1.PodPending {
 		problem := health.PodProblem(pods)
-		if p.Now().Sub(job.CreationTimestamp.Time) > jobStartTimeout {
+		age := p.Now().Sub(job.CreationTimestamp.Time)
+		if health.PullHasFailed(pods, age) {
+			return p.failCopy(ctx, "Job %s did not start: %s", job.Name, problem)
+		}
+		if age > jobStartTimeout {
 			return p.failCopy(ctx, "Job %s did not start within %s: %s", job.Name, jobStartTimeout, cmp.Or(problem, "see the namespace's events"))
 		}
 		if problem != "" {
@@ -117,6 +126,9 @@ func copyJobFailure(pods []corev1.Pod) string {
 	for _, pod := range pods {
 		for _, container := range pod.Status.ContainerStatuses {
 			if exit := container.State.Terminated; exit != nil && exit.ExitCode != 0 {
+				if cause := pgload.Rejection(exit.Message); cause != "" {
+					return copyExitCodes[exit.ExitCode] + " (" + cause + ")"
+				}
 				if names := strings.TrimSpace(exit.Message); names != "" && exit.ExitCode >= firstReportingCode && copyExitCodes[exit.ExitCode] != "" {
 					return strings.Replace(copyExitCodes[exit.ExitCode], ";", " ("+display.Truncate(names, 400)+");", 1)
 				}
@@ -139,9 +151,10 @@ func (p Copier) createCopyJob(ctx context.Context, name copyJob) (*batchv1.Job, 
 	pod.TerminationGracePeriodSeconds = new(int64(1)) // the shell ignores SIGTERM, and a killed copy is rolled back
 	pod.Volumes = []corev1.Volume{{Name: "work", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
 	c := operator.RestrictedContainer("copy", pod.Containers[0].Image, "50m")
-	c.Command = []string{"sh", "-c", operator.EscapeVariables(copyScript), "copy", string(name)}
+	c.Command = []string{"sh", "-c", operator.EscapeVariables(Script()), "copy", string(name)}
 	c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: p.copySecretName()}}}}
 	c.Env = []corev1.EnvVar{
+		{Name: "WORK", Value: workDir},
 		{Name: "REPORT", Value: corev1.TerminationMessagePathDefault},
 		{Name: "DELETES_SOURCE", Value: strconv.FormatBool(deletesSource)},
 		{Name: "LOCALE_CHOSEN", Value: strconv.FormatBool(localeChosen)},

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"zaentrum.io/zae/internal/operator/pgload"
+	"zaentrum.io/zae/internal/operator/service/datacopy"
 	"zaentrum.io/zae/internal/service/connection"
 	"zaentrum.io/zae/internal/test/postgrestest"
 	"zaentrum.io/zae/internal/test/tier"
@@ -76,14 +78,10 @@ func (f *scriptFixture) query(database, statements string) string {
 // run returns what the script reports in the pod's status.
 func (f *scriptFixture) run(job, source, target string, wantExit int) string {
 	f.Helper()
-	script, err := filepath.Abs("copy.sh")
-	if err != nil {
-		f.Fatal(err)
-	}
-	cmd := exec.Command("sh", script, job)
+	cmd := exec.Command("sh", "-c", datacopy.Script(), "copy", job)
 	cmd.Dir, cmd.Env = f.TempDir(), []string{"PATH=" + f.path + f.bin + ":" + os.Getenv("PATH")}
 	report := filepath.Join(cmd.Dir, "report")
-	cmd.Env = slices.Concat(cmd.Env, []string{"REPORT=" + report, "DELETES_SOURCE=false", "LOCALE_CHOSEN=false"}, f.env)
+	cmd.Env = slices.Concat(cmd.Env, []string{"WORK=" + cmd.Dir, "REPORT=" + report, "DELETES_SOURCE=false", "LOCALE_CHOSEN=false"}, f.env)
 	for side, name := range map[string]string{"SOURCE": source, "TARGET": target} {
 		c, err := connection.Postgres.Parse(f.uri(name, false))
 		if err != nil {
@@ -142,7 +140,14 @@ func TestCopyScript(t *testing.T) {
 	f.path = ""
 	f.query(source, "CREATE EXTENSION pageinspect") // only a superuser can create it
 	fails("check", 15)
-	f.query(source, "DROP EXTENSION pageinspect")
+	if got := pgload.Rejection(f.run("check", source, target, 15)); !strings.HasPrefix(got, "extension pageinspect: SQLSTATE 42501") {
+		t.Errorf("the rejection is %q, want the object and the SQLSTATE", got)
+	}
+	f.query(source, "DROP EXTENSION pageinspect; ALTER TABLE notes ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY")
+	if got := f.run("check", source, target, 20); got != "notes" {
+		t.Errorf("reported %q, want the table with row security", got)
+	}
+	f.query(source, "ALTER TABLE notes NO FORCE ROW LEVEL SECURITY")
 
 	f.run("copy", source, target, 0)
 	if got, want := f.query(target, summarizeData), f.query(source, summarizeData); got != want {
