@@ -68,6 +68,9 @@ func (b *backupHarness) testRetention() {
 	b.eventually("no task is running", func() bool { return b.get("zaddon/ledger", ".status.backups.task") == "" })
 	b.runRestic("rewrite", "--forget", "--new-time", "2020-01-02 00:00:00")
 	b.runRestic("rewrite", "--forget", "--new-time", "2020-01-01 00:00:00", "--tag", "backup="+expired)
+	for _, month := range []string{"03", "06"} { // the last three backups never expire
+		b.runRestic("rewrite", "--forget", "--new-time", "2020-"+month+"-01 00:00:00", "--tag", "backup="+b.runTask(backUpLedger+", live: true", "").Backup.ID)
+	}
 	b.setEntries(2)
 	b.runTask(backUpLedger, "")
 	if left := b.runRestic("snapshots", "--json", "--tag", "backup="+expired); strings.TrimSpace(left) != "[]" || !b.hasBackup("backup="+beforeUpgrade) {

@@ -3,18 +3,25 @@ package nodetest
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/stack"
 )
 
-// TestAddonBackup_UpgradeFromRelease upgrades zae while the last release that restored in place is replacing the data.
+// TestAddonBackup_UpgradeFromRelease upgrades zae while a release is replacing the data. The first one restored in place.
 func TestAddonBackup_UpgradeFromRelease(t *testing.T) {
 	tier.Slow(t)
+	for _, release := range []string{"2b74509b", "2146646c"} {
+		t.Run(release, func(t *testing.T) { testRestoreAcrossUpgrade(t, release) })
+	}
+}
+
+func testRestoreAcrossUpgrade(t *testing.T, release string) {
 	h := newNode(t)
 	link := filepath.Join(t.TempDir(), "zae")
-	h.must(os.Symlink(filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-2b74509b", "bin", "zae"), link))
+	h.must(os.Symlink(filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-"+release, "bin", "zae"), link))
 	var err error
 	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: "released"})
 	h.must(err)
@@ -30,6 +37,9 @@ func TestAddonBackup_UpgradeFromRelease(t *testing.T) {
 	b.must(os.Remove(link))
 	b.must(os.Symlink(zae, link))
 	b.install()
+	b.eventually("the old operator has exited", func() bool {
+		return len(strings.Fields(b.kubectl("get", "pods", "-l", "app.kubernetes.io/name=zae-operator", "-o", "name"))) == 1
+	})
 	b.eventually("the new operator has the task", func() bool { return b.get(task, ".status.restore") != "" })
 	b.kubectl("label", task, "hold-")
 	status := b.awaitTask(task, "Succeeded")

@@ -42,6 +42,9 @@ func taskOf(addon *v1alpha1.ZaentrumAddon) Operation {
 	case backups.TaskPhase == v1alpha1.BackupBlocked:
 		return Operation{RestoreBlocked, "is stopped by a restore that cannot continue (" + backups.TaskMessage + ")",
 			"restore another backup, or start it on its data as it is: zae addon restore --give-up " + backups.Task}
+	case backups.TaskPhase == v1alpha1.BackupUnhealthy:
+		return Operation{RestoreUnhealthy, "is not healthy after a restore, and still has its previous data",
+			"to switch back: zae addon restore --cancel " + backups.Task + "; to delete that data: zae addon restore --accept " + backups.Task}
 	case backups.TaskAction == v1alpha1.ActionRestore:
 		return Operation{Restoring, "is being restored", cancel}
 	case backups.TaskAction == v1alpha1.ActionBackup:
@@ -115,7 +118,14 @@ func atomicOf(addon *v1alpha1.ZaentrumAddon) Operation {
 func jobsOf(addon *v1alpha1.ZaentrumAddon) Operation {
 	for _, job := range addon.Status.Jobs {
 		if !job.Deleted && job.State == v1alpha1.JobRunning {
-			return Operation{Jobs, "is running the Job " + job.Name, "this ends with the Job; for its output: zae addon logs " + addon.Name}
+			exit := "this ends with the Job; for its output: zae addon logs " + addon.Name
+			if addon.BackupWait() != "" {
+				exit += "; to end it and keep its changes: zae addon backup " + addon.Name + " --end-jobs"
+			}
+			if addon.Status.Backups != nil {
+				exit += "; to end it and discard its changes: zae addon rollback " + addon.Name + " --with-data"
+			}
+			return Operation{Jobs, "is running the Job " + job.Name, exit}
 		}
 	}
 	return Operation{}

@@ -33,18 +33,19 @@ func atomic(state string) edit {
 }
 
 var causes = map[Kind][]edit{
-	Removing:       {func(a *v1alpha1.ZaentrumAddon) { a.DeletionTimestamp = &metav1.Time{} }},
-	RestoreBlocked: {task(v1alpha1.ActionRestore, v1alpha1.BackupBlocked), ready(v1alpha1.ReasonStopped), atomic("Pending")},
-	Restoring:      {task(v1alpha1.ActionRestore, v1alpha1.BackupStaging)},
-	BackingUp:      {task(v1alpha1.ActionBackup, v1alpha1.BackupPrecopying)},
-	Stopped:        {ready(v1alpha1.ReasonStopped)},
-	Suspended:      {func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true }},
-	BackupHold:     {ready(v1alpha1.ReasonBackupFailed)},
-	ApplyFailed:    {func(a *v1alpha1.ZaentrumAddon) { a.Status.Phase = v1alpha1.PhaseFailed }},
-	AtomicQueued:   {atomic("Pending"), ready(v1alpha1.ReasonWaitingForBackup)},
-	Atomic:         {atomic("Pending")},
-	RollingBack:    {atomic("RollingBack")},
-	Jobs:           {func(a *v1alpha1.ZaentrumAddon) { a.Status.Jobs = []v1alpha1.JobRun{{State: v1alpha1.JobRunning}} }},
+	Removing:         {func(a *v1alpha1.ZaentrumAddon) { a.DeletionTimestamp = &metav1.Time{} }},
+	RestoreBlocked:   {task(v1alpha1.ActionRestore, v1alpha1.BackupBlocked), ready(v1alpha1.ReasonStopped), atomic("Pending")},
+	RestoreUnhealthy: {task(v1alpha1.ActionRestore, v1alpha1.BackupUnhealthy)},
+	Restoring:        {task(v1alpha1.ActionRestore, v1alpha1.BackupStaging)},
+	BackingUp:        {task(v1alpha1.ActionBackup, v1alpha1.BackupPrecopying)},
+	Stopped:          {ready(v1alpha1.ReasonStopped)},
+	Suspended:        {func(a *v1alpha1.ZaentrumAddon) { a.Spec.Suspend = true }},
+	BackupHold:       {ready(v1alpha1.ReasonBackupFailed)},
+	ApplyFailed:      {func(a *v1alpha1.ZaentrumAddon) { a.Status.Phase = v1alpha1.PhaseFailed }},
+	AtomicQueued:     {atomic("Pending"), ready(v1alpha1.ReasonWaitingForBackup)},
+	Atomic:           {atomic("Pending")},
+	RollingBack:      {atomic("RollingBack")},
+	Jobs:             {func(a *v1alpha1.ZaentrumAddon) { a.Status.Jobs = []v1alpha1.JobRun{{State: v1alpha1.JobRunning}} }},
 }
 
 func installed(edits ...edit) *v1alpha1.ZaentrumAddon {

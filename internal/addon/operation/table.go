@@ -25,18 +25,19 @@ type Kind string
 
 // The kinds, which are the rows of the table.
 const (
-	Removing       Kind = "Removing"
-	RestoreBlocked Kind = "RestoreBlocked"
-	Restoring      Kind = "Restoring"
-	BackingUp      Kind = "BackingUp"
-	Stopped        Kind = "Stopped"
-	Suspended      Kind = "Suspended"
-	BackupHold     Kind = "BackupHold"
-	ApplyFailed    Kind = "ApplyFailed"
-	AtomicQueued   Kind = "AtomicQueued" // an atomic install during a BackupHold
-	Atomic         Kind = "Atomic"
-	RollingBack    Kind = "RollingBack"
-	Jobs           Kind = "Jobs"
+	Removing         Kind = "Removing"
+	RestoreBlocked   Kind = "RestoreBlocked"
+	RestoreUnhealthy Kind = "RestoreUnhealthy"
+	Restoring        Kind = "Restoring"
+	BackingUp        Kind = "BackingUp"
+	Stopped          Kind = "Stopped"
+	Suspended        Kind = "Suspended"
+	BackupHold       Kind = "BackupHold"
+	ApplyFailed      Kind = "ApplyFailed"
+	AtomicQueued     Kind = "AtomicQueued" // an atomic install during a BackupHold
+	Atomic           Kind = "Atomic"
+	RollingBack      Kind = "RollingBack"
+	Jobs             Kind = "Jobs"
 )
 
 // Verdict is what happens to a request. A greater one takes precedence.
@@ -51,18 +52,19 @@ const (
 
 // table omits the requests that proceed. A restart and a rotation never wait: they would take effect at an unexpected time.
 var table = map[Kind][numRequests]Verdict{
-	Removing:       {Change: Refuse, Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Restore: Wait},
-	RestoreBlocked: {Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Copy: Refuse, Rotation: Refuse},
-	Restoring:      {Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Restore: Wait, Copy: Wait, Rotation: Refuse},
-	BackingUp:      {Backup: Wait, UpgradeBackup: Wait, Restore: Wait, Copy: Wait, Rotation: Refuse},
-	Stopped:        {Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Restore: Wait, Copy: Wait, Rotation: Refuse},
-	Suspended:      {Update: Refuse, Restart: Refuse, Copy: Refuse, Rotation: Refuse},
-	BackupHold:     {Update: Refuse, Restart: Refuse, Copy: Refuse, Rotation: Refuse},
-	ApplyFailed:    {Restart: Refuse, Copy: Refuse, Rotation: Refuse},
-	AtomicQueued:   {Change: Wait, Update: Refuse, Restart: Refuse, Copy: Refuse, Rotation: Refuse},
-	Atomic:         {Change: Wait, Update: Refuse, Backup: Wait, Restore: Wait, Copy: Wait},
-	RollingBack:    {Change: Wait, Update: Refuse, Backup: Wait, Restore: Wait, Copy: Wait},
-	Jobs:           {Backup: Wait, UpgradeBackup: Wait, Restore: Wait, Copy: Wait},
+	Removing:         {Change: Refuse, Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Restore: Wait},
+	RestoreBlocked:   {Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Copy: Refuse, Rotation: Refuse},
+	RestoreUnhealthy: {Update: Refuse, Copy: Refuse},
+	Restoring:        {Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Restore: Wait, Copy: Wait, Rotation: Refuse},
+	BackingUp:        {Backup: Wait, UpgradeBackup: Wait, Restore: Wait, Copy: Wait, Rotation: Refuse},
+	Stopped:          {Update: Refuse, Restart: Refuse, Backup: Wait, UpgradeBackup: Wait, Restore: Wait, Copy: Wait, Rotation: Refuse},
+	Suspended:        {Update: Refuse, Restart: Refuse, Copy: Refuse, Rotation: Refuse},
+	BackupHold:       {Update: Refuse, Restart: Refuse, Copy: Refuse, Rotation: Refuse},
+	ApplyFailed:      {Restart: Refuse, Copy: Refuse, Rotation: Refuse},
+	AtomicQueued:     {Change: Wait, Update: Refuse, Restart: Refuse, Copy: Refuse, Rotation: Refuse},
+	Atomic:           {Change: Wait, Update: Refuse, Backup: Wait, Restore: Wait, Copy: Wait},
+	RollingBack:      {Change: Wait, Update: Refuse, Backup: Wait, Restore: Wait, Copy: Wait},
+	Jobs:             {Backup: Wait, UpgradeBackup: Wait, Copy: Wait},
 }
 
 // Decide returns what happens to a request during an operation of this kind.

@@ -11,7 +11,9 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/operator/addon/charts"
+	"zaentrum.io/zae/internal/operator/addon/podwatch"
 	"zaentrum.io/zae/internal/operator/addonbackup"
+	"zaentrum.io/zae/internal/operator/preview"
 )
 
 // awaitBackup holds a change of chart or image until the addon is backed up. An automatic rollback must not depend on the
@@ -81,8 +83,8 @@ func (r *reconciler) heldOutcome(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 }
 
 // backupSources returns what the backup controller needs from this one. It runs concurrently, and so uses no addon state.
-func (r *reconciler) backupSources(fetcher charts.Fetcher) addonbackup.Addons {
-	return addonbackup.Addons{Fetch: fetcher.Fetch, DeployedSpec: func(ctx context.Context, a *v1alpha1.ZaentrumAddon) (spec v1alpha1.ZaentrumAddonSpec, err error) {
+func (c addonController) backupSources(r *reconciler, fetcher charts.Fetcher, pods *podwatch.Watch) addonbackup.Addons {
+	deployedSpec := func(ctx context.Context, a *v1alpha1.ZaentrumAddon) (spec v1alpha1.ZaentrumAddonSpec, err error) {
 		a = a.DeepCopy()
 		r.loadDeployedValues(ctx, a)
 		spec, known := a.DeployedSpec()
@@ -91,5 +93,17 @@ func (r *reconciler) backupSources(fetcher charts.Fetcher) addonbackup.Addons {
 		}
 		spec.Chart, err = new(charts.URLs).Restore(ctx, r.live, a, spec.Chart)
 		return spec, err
-	}}
+	}
+	plan := func(ctx context.Context, a *v1alpha1.ZaentrumAddon, spec v1alpha1.ZaentrumAddonSpec, values []client.Object) (string, error) {
+		p := &v1alpha1.ZaentrumAddonPreview{Spec: v1alpha1.PreviewSpec{Addon: a.Name, Proposed: spec}}
+		p.Namespace = a.Namespace
+		run := c.newPreviewRun(r, pods, preview.ClientWithValues(ctx, r.client, p, values), c.Fetcher, a)
+		run.restores = true
+		status, err := run.status(ctx, p.Spec)
+		if err != nil || status.Phase == v1alpha1.PhasePlanned {
+			return "", err
+		}
+		return status.Message, nil
+	}
+	return addonbackup.Addons{Fetch: fetcher.Fetch, DeployedSpec: deployedSpec, Plan: plan}
 }

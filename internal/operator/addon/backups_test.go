@@ -89,3 +89,16 @@ func TestBackupHold_CancelsBackupAfterUpdateWindow(t *testing.T) {
 		t.Error("the update was applied after its window")
 	}
 }
+
+func TestBackups_ReportMissingSecret(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, withRepository)
+	h.installTagged()
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "backups"}, StringData: map[string]string{"RESTIC_PASSWORD": canary}}
+	missing := func() bool { return h.getAddon("web").Status.Backups.Repository.SecretMissingAt != nil }
+	h.waitFor("the Secret is reported", missing)
+	h.must(h.Create(t.Context(), secret))
+	h.waitFor("the report ends", func() bool { return !missing() })
+	h.must(h.Delete(t.Context(), secret))
+	h.waitFor("its deletion is reported", missing)
+}

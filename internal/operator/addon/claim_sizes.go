@@ -6,8 +6,8 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// A PVC that is larger than rendered stays as it is if the spec returns to a recorded revision, and from then on while
-// the rendered size stays the same. Any other attempt to shrink a PVC is refused, because it is probably a mistake.
+// A PVC that is larger than rendered stays as it is if the spec returns to a recorded revision or a backup, and from then on
+// while the rendered size stays the same. Any other attempt to shrink a PVC is refused, because it is probably a mistake.
 
 // reverts reports whether the spec returns to a recorded revision.
 func reverts(a *v1alpha1.ZaentrumAddon) bool {

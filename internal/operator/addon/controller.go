@@ -157,7 +157,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 		return nil, err
 	}
 	blocking := charts.Stored{Next: c.Fetcher, Client: r.client, Live: r.live}
-	if r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, r.backupSources(blocking), c.Now); err != nil {
+	if r.backups, err = addonbackup.Setup(s, c.newBuilder(mgr, "backup-tasks", 1), c.Backups, c.backupSources(r, blocking, pods), c.Now); err != nil {
 		return nil, err
 	}
 	collector := &secretgc.Collector{Client: r.client, Live: r.live, Cache: s.Cache, Now: c.Now, Log: c.Log, References: references}

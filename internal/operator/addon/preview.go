@@ -27,6 +27,7 @@ type previewRun struct {
 	*reconciler
 	recorder *preview.Recorder
 	current  *v1alpha1.ZaentrumAddon
+	restores bool // the spec is a backup's, and needs no diff
 }
 
 // setupPreviews registers the preview controller. The returned function waits for its fetches.
@@ -44,23 +45,27 @@ func (c addonController) setupPreviews(ctx context.Context, r *reconciler, pods 
 		} else if err != nil {
 			return v1alpha1.PreviewStatus{}, err
 		}
-		recorder, e := &preview.Recorder{Worker: c.Worker}, *r.engine
-		e.Fetch = charts.Stored{Next: fetcher, Client: dryRun, Live: r.live}
-		e.Worker, e.Cluster, e.OnStep = recorder, c.newCluster(r.shard.Manager, pods), nil
-		e.Cluster.OwnerExists = func(context.Context, apply.Owner) (bool, error) { return true, nil }
-		e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
-		deployed := charts.Stored{Next: c.Fetcher, Client: dryRun, Live: r.live}
-		run := previewRun{&reconciler{
-			environment: r.environment, client: dryRun, charts: deployed, engine: &e, states: map[types.NamespacedName]*addonState{},
-		}, recorder, current}
-		r.mu.Lock()
-		if state := r.states[key]; state != nil {
-			run.state(current).derived = state.derived
-		}
-		r.mu.Unlock()
-		return run.status(ctx, p.Spec)
+		return c.newPreviewRun(r, pods, dryRun, fetcher, current).status(ctx, p.Spec)
 	}
 	return fetcher.Wait, preview.Setup(r.shard, c.Options.Options, plan)
+}
+
+func (c addonController) newPreviewRun(r *reconciler, pods *podwatch.Watch, dryRun client.Client, fetcher charts.Fetcher, current *v1alpha1.ZaentrumAddon) previewRun {
+	recorder, e := &preview.Recorder{Worker: c.Worker}, *r.engine
+	e.Fetch = charts.Stored{Next: fetcher, Client: dryRun, Live: r.live}
+	e.Worker, e.Cluster, e.OnStep = recorder, c.newCluster(r.shard.Manager, pods), nil
+	e.Cluster.OwnerExists = func(context.Context, apply.Owner) (bool, error) { return true, nil }
+	e.Cluster.Client, e.Cluster.OwnerExistsCached = dryRun, nil
+	deployed := charts.Stored{Next: c.Fetcher, Client: dryRun, Live: r.live}
+	run := previewRun{reconciler: &reconciler{
+		environment: r.environment, client: dryRun, charts: deployed, engine: &e, states: map[types.NamespacedName]*addonState{},
+	}, recorder: recorder, current: current}
+	r.mu.Lock()
+	if state := r.states[client.ObjectKeyFromObject(current)]; state != nil {
+		run.state(current).derived = state.derived
+	}
+	r.mu.Unlock()
+	return run
 }
 
 // status plans a suspended copy of the addon, and redacts the result like a stored plan.
@@ -110,9 +115,11 @@ func (r previewRun) planAndDiff(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 	if err != nil {
 		return nil, nil, err
 	}
+	request.Reverts = r.restores || reverts(a)
+	request.Established = r.restores || request.Established
 	o, previewed, err := r.planForReview(ctx, a, request, known)
-	if err != nil {
-		return nil, nil, err
+	if err != nil || r.restores {
+		return o, nil, err
 	}
 	r.reviewBindings(ctx, a, previewed.Chart.Inputs, o.plan)
 	r.listGenerated(a, o, known.Generated)

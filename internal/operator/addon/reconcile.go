@@ -269,7 +269,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
 		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, Apps: r.apps,
 		Established: a.Status.LastAppliedChart != nil || specManager(a) == v1alpha1.RestoreFieldManager, DeployedName: deployedChartName(a),
-		Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a),
+		Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a) || r.backups.Restores(a),
 	}, nil
 }
 

@@ -21,6 +21,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/kube/informer"
 )
@@ -42,14 +43,27 @@ func (c *Controller) Source() source.Source {
 		if err != nil {
 			return err
 		}
-		_, err = c.ledgers.AddEventHandler(informer.Handler[*corev1.ConfigMap](func(before, after *corev1.ConfigMap) {
+		enqueueAll := func(namespace string) {
 			var addons v1alpha1.ZaentrumAddonList
-			if !equality.Semantic.DeepEqual(healthOf(before), healthOf(after)) {
-				_ = c.cache.List(ctx, &addons, client.InNamespace(cmp.Or(after, before).Namespace)) // the next resync also reports it
-			}
+			_ = c.cache.List(ctx, &addons, client.InNamespace(namespace)) // the next resync also reports the change
 			for i := range addons.Items {
 				queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&addons.Items[i])})
 			}
+		}
+		inStatus := func(object *corev1.ConfigMap) []any {
+			l := decodeLedger(object)
+			return []any{l.health(), l.Gone, l.Trials, l.Retained}
+		}
+		_, err = c.ledgers.AddEventHandler(informer.Handler[*corev1.ConfigMap](func(before, after *corev1.ConfigMap) {
+			if !equality.Semantic.DeepEqual(inStatus(before), inStatus(after)) {
+				enqueueAll(cmp.Or(after, before).Namespace)
+			}
+		}))
+		if err != nil {
+			return err
+		}
+		_, err = c.secrets.AddEventHandler(informer.Handler[*corev1.Secret](func(before, after *corev1.Secret) {
+			enqueueAll(cmp.Or(after, before).Namespace)
 		}))
 		return err
 	})
@@ -59,10 +73,18 @@ func affectsAddon(t *v1alpha1.ZaentrumBackupTask) bool {
 	return slices.Contains([]v1alpha1.BackupAction{v1alpha1.ActionBackup, v1alpha1.ActionRestore, v1alpha1.ActionSkip}, t.Spec.Action)
 }
 
-func healthOf(object *corev1.ConfigMap) v1alpha1.RepositoryHealth {
-	l := decodeLedger(object)
-	l.Health.Error = cmp.Or(l.Health.Error, l.SyncError)
-	return l.Health
+func (l *ledger) health() v1alpha1.RepositoryHealth {
+	health := l.Health
+	health.Error = cmp.Or(health.Error, l.SyncError)
+	return health
+}
+
+// Restores reports whether the addon's spec is one that a restore has written.
+func (c *Controller) Restores(a *v1alpha1.ZaentrumAddon) bool {
+	return c.enabled() && slices.ContainsFunc(c.tasksOf(a), func(t *v1alpha1.ZaentrumBackupTask) bool {
+		wroteSpec := t.Status.Restore != nil && t.Status.Restore.Started && t.Status.Generation == a.Generation
+		return wroteSpec || t.Status.Phase == v1alpha1.BackupApplying || t.Status.Phase == v1alpha1.BackupStarting
+	})
 }
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -76,74 +98,6 @@ func (c *Controller) tasksOf(a *v1alpha1.ZaentrumAddon) []*v1alpha1.ZaentrumBack
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	})
 	return tasks
-}
-
-// Summary returns the next status.backups. It builds on the stored one, which outlives the tasks.
-func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
-	if !c.enabled() {
-		return nil
-	}
-	s := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).DeepCopy()
-	s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = "", "", "", ""
-	if object := c.ledgers.Get(a.Namespace, ledgerName); object != nil {
-		s.Repository = healthOf(object)
-	}
-	keepNewer := func(kept **v1alpha1.Backup, b *v1alpha1.Backup) {
-		if *kept == nil || (*kept).Time.Before(&b.Time) {
-			*kept = b.DeepCopy()
-		}
-	}
-	for _, t := range c.tasksOf(a) {
-		switch status := t.Status; {
-		case t.Spec.Action == v1alpha1.ActionBackup && status.Backup != nil:
-			if keepNewer(&s.Last, status.Backup); status.Backup.Cause == v1alpha1.CauseUpgrade {
-				keepNewer(&s.BeforeUpgrade, status.Backup)
-			}
-		case t.Spec.Action == v1alpha1.ActionRestore && status.Phase == v1alpha1.BackupSucceeded:
-			keepNewer(&s.Last, &status.Plan.Backup)
-			if status.Plan.Backup.AddonUID != a.UID {
-				s.RestoredFrom = status.Plan.Backup.ID
-			}
-		case t.Spec.Action == v1alpha1.ActionBackup && status.Phase == v1alpha1.BackupFailed && !status.Since.Before(s.FailedAt):
-			s.FailedAt, s.Error = status.Since.DeepCopy(), status.Error
-		}
-		if urgency(t.Status.Phase) > 0 && (s.Task == "" || urgency(t.Status.Phase) > urgency(s.TaskPhase)) {
-			s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = t.Name, t.Spec.Action, t.Status.Phase, ""
-			if t.Status.Phase == v1alpha1.BackupBlocked && t.Status.Restore != nil {
-				s.TaskMessage = t.Status.Restore.LastError
-			}
-		}
-	}
-	if s.Last != nil && s.FailedAt != nil && !s.Last.Time.Before(s.FailedAt) {
-		s.FailedAt, s.Error = nil, ""
-	}
-	switch next := nextRun(c.options.Schedule, c.now()); {
-	case s.Last != nil:
-		s.DueAt = nextRun(c.options.Schedule, later(s.Last.Time, a.CreationTimestamp))
-	case next == nil || s.DueAt == nil || next.Before(s.DueAt):
-		s.DueAt = next
-	}
-	return s
-}
-
-// urgency decides which task an addon's status names. It names none with 0.
-func urgency(phase v1alpha1.BackupPhase) int {
-	switch phase {
-	case v1alpha1.BackupReading, v1alpha1.BackupPlanned, v1alpha1.BackupSucceeded, v1alpha1.BackupFailed:
-		return 0
-	case "", v1alpha1.BackupPending:
-		return 1
-	case v1alpha1.BackupBlocked:
-		return 2
-	}
-	return 3
-}
-
-func later(a, b metav1.Time) time.Time {
-	if a.Before(&b) {
-		return b.Time
-	}
-	return a.Time
 }
 
 // Hold is why a change of chart version may not be applied yet.
@@ -160,6 +114,9 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 		return nil
 	}
 	hold := &Hold{v1alpha1.ReasonWaitingForBackup, "the new version is applied once the addon is backed up"}
+	if blocker := operation.Check(a, operation.UpgradeBackup); blocker != nil && blocker.Kind == operation.Jobs {
+		hold.Message += ", which waits because it " + blocker.State + "; " + blocker.Exit
+	}
 	var running bool
 	var failed *v1alpha1.ZaentrumBackupTask
 	for _, t := range c.tasksOf(a) {
@@ -170,8 +127,7 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 		case t.Spec.Action == v1alpha1.ActionSkip && current && status.Phase == v1alpha1.BackupSucceeded:
 			return nil
 		case t.Spec.Action != v1alpha1.ActionBackup:
-		case current && status.Backup != nil && status.Backup.Revision == a.Status.History[0].Revision &&
-			(status.Backup.Cause == v1alpha1.CauseUpgrade || status.Backup.Cause == v1alpha1.CauseDowngrade):
+		case current && precedesChange(status.Backup, a):
 			return nil
 		case !status.Phase.Finished():
 			running = true
@@ -190,6 +146,14 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 		}
 	}
 	return hold
+}
+
+// precedesChange reports whether a backup was taken for a change of the deployed revision.
+func precedesChange(b *v1alpha1.Backup, a *v1alpha1.ZaentrumAddon) bool {
+	if b == nil || b.Revision != a.Status.History[0].Revision {
+		return false
+	}
+	return b.Cause == v1alpha1.CauseUpgrade || b.Cause == v1alpha1.CauseDowngrade
 }
 
 // Effects describes the backup before a change of chart, for its plan.
@@ -272,7 +236,9 @@ func (c *Controller) runSchedule(ctx context.Context) error {
 		for _, t := range c.tasks.List() {
 			// A task that waits for its own addon must not delay the others.
 			blocked := t.Status.Phase == v1alpha1.BackupPending && c.now().Sub(t.Status.Since.Time) > time.Minute
-			busy[t.Namespace] = busy[t.Namespace] || t.Spec.Cause == v1alpha1.CauseSchedule && !t.Status.Phase.Finished() && !blocked
+			if t.Spec.Cause == v1alpha1.CauseSchedule && !t.Status.Phase.Finished() && !blocked {
+				busy[t.Namespace] = true
+			}
 		}
 		for i := range addons.Items {
 			a := &addons.Items[i]
@@ -289,7 +255,9 @@ func (c *Controller) runSchedule(ctx context.Context) error {
 
 // dueAt returns the scheduled time for which a backup must start now, or nil. A failed one waits for the next such time.
 func (c *Controller) dueAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
-	if a.Status.Backups == nil || a.Status.Backups.DueAt == nil || a.Status.Backups.DueAt.After(c.now()) || a.Status.LastAppliedChart == nil || a.DeletionTimestamp != nil {
+	passed := func(t *metav1.Time) bool { return t != nil && !t.After(c.now()) }
+	installed := a.Status.LastAppliedChart != nil && a.DeletionTimestamp == nil
+	if !installed || a.Status.Backups == nil || !passed(a.Status.Backups.DueAt) {
 		return nil
 	}
 	s := c.Summary(a)
@@ -297,12 +265,13 @@ func (c *Controller) dueAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
 	if s.FailedAt != nil && !s.FailedAt.Before(due) {
 		due = nextRun(c.options.Schedule, s.FailedAt.Time)
 	}
-	if due == nil || due.After(c.now()) || s.Task != "" {
+	busy := s.Task != "" && s.TaskPhase != v1alpha1.BackupUnhealthy
+	if busy || !passed(due) {
 		return nil
 	}
 	return due
 }
 
 func (c *Controller) repositoryHealth(namespace string) v1alpha1.RepositoryHealth {
-	return healthOf(c.ledgers.Get(namespace, ledgerName))
+	return decodeLedger(c.ledgers.Get(namespace, ledgerName)).health()
 }

@@ -3,14 +3,17 @@ package addonbackup
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 const leftOutChart = "chart archive"
@@ -18,14 +21,16 @@ const leftOutChart = "chart archive"
 // backupSteps takes a backup, which may be a restore's safety backup.
 type backupSteps struct {
 	*taskState
-	cached    cachedState
 	options   *Options
+	ledger    ledgerStore
+	objects   objectReader
 	blobs     blobStore
 	pods      podBuilder
 	jobs      jobRunner
 	stopper   stopper
 	volumes   volumeJobs
 	databases databaseJobs
+	surveyor  surveyor
 	capturer  capturer
 	planner   planner
 }
@@ -105,15 +110,8 @@ func (r backupSteps) save(ctx context.Context) error {
 			r.warn("the files of %s are read and restored as user %d; set runAsUser in the chart to use the workload's", v.part(), *v.Pod.SecurityContext.RunAsUser)
 		}
 	}
-	jobs := jobsFor(rec,
-		func(v volume) job {
-			return r.volumes.job(stepSaveVolume, "saving", rec, v).withIf(r.readsFirstPass(), "FIRST_PASS", strings.Join(rec.tags(partPrecopy), ","))
-		},
-		func(s *services.Service) job {
-			return r.databases.dumpJob(stepSaveDump, stepDump, "dumping", rec, s.Ref())
-		})
 	// The Jobs are read first, so that the check covers all of their time.
-	err = r.runSaveJobs(ctx, jobs)
+	err = r.runSaveJobs(ctx, rec)
 	if rec.stops() {
 		if err := r.stopper.checkStopped(ctx); err != nil {
 			return err
@@ -127,29 +125,53 @@ func (r backupSteps) save(ctx context.Context) error {
 
 // runSaveJobs reads a restore's safety backup back, since it may share damaged data with earlier backups. With
 // spec.allowUnsaved, it notes the failures in the status.
-func (r backupSteps) runSaveJobs(ctx context.Context, jobs []job) error {
-	if !r.restores() {
-		return r.jobs.run(ctx, jobs...)
+func (r backupSteps) runSaveJobs(ctx context.Context, rec *record) error {
+	mayBePartial := r.restores() && r.task.Spec.AllowUnsaved
+	configure := func(j job) job {
+		return j.withIf(r.restores(), "READ_BACK", "true").withIf(mayBePartial, "ALLOW_PARTIAL", "true")
 	}
-	for i := range jobs {
-		if jobs[i] = jobs[i].with("READ_BACK", "true"); r.task.Spec.AllowUnsaved {
-			jobs[i] = jobs[i].with("ALLOW_PARTIAL", "true")
+	readers := map[string]job{}
+	jobs := jobsFor(rec, func(v volume) job {
+		return configure(r.volumes.job(stepSaveVolume, "saving", rec, v)).withIf(r.readsFirstPass(), "FIRST_PASS", strings.Join(rec.tags(partPrecopy), ","))
+	}, func(s *services.Service) job {
+		if canStage(s) {
+			readers[s.Ref().String()] = configure(r.databases.readerJob(rec, s.Ref()))
 		}
-	}
+		return configure(r.databases.dumpJob(stepSaveDump, stepDump, "dumping", rec, s.Ref())).withIf(canStage(s), "HAS_READER", "true")
+	})
 	outcomes, err := r.jobs.observe(ctx, jobs...)
-	for i, o := range outcomes {
-		if !isFailure(o.err) || !r.task.Spec.AllowUnsaved {
+	for i := range outcomes {
+		o, part := &outcomes[i], jobs[i].part
+		r.noteUsage(part, o.pods)
+		if reader, ok := readers[part]; ok && exitedWith(o.err, exitRowSecurity) {
+			o.err = r.jobs.run(ctx, reader.as(fmt.Sprint("dump-as-reader-", i)))
+		}
+		if !isFailure(o.err) || !mayBePartial {
 			continue
 		}
 		parts := &r.task.Status.Restore.Unsaved
-		if exit := decisiveExit(o.pods); exit != nil && exit.ExitCode == exitPartial {
+		if exitedWith(o.err, exitPartial) {
 			parts = &r.task.Status.Restore.PartlySaved
 		}
-		*parts = distinct(append(*parts, jobs[i].part))
+		*parts = distinct(append(*parts, part))
 		r.warn("the safety backup is incomplete: %v", o.err)
-		outcomes[i].err = nil
+		o.err = nil
 	}
 	return cmp.Or(err, combine(outcomes))
+}
+
+// noteUsage adds what a Job has reported about its volume to the status.
+func (r backupSteps) noteUsage(part string, pods []corev1.Pod) {
+	var f filesystem
+	name, status := strings.TrimPrefix(part, claimPrefix), &r.task.Status
+	noted := slices.ContainsFunc(status.Volumes, func(v v1alpha1.VolumeUsage) bool { return v.Name == name })
+	if noted || !f.scan(pods) || f.blocks <= 0 {
+		return
+	}
+	used := (f.blocks - f.free) * f.blockSize
+	status.Volumes = append(status.Volumes, v1alpha1.VolumeUsage{
+		Name: name, UsedBytes: used, TotalBytes: used + f.available*f.blockSize, MeasuredAt: metav1.NewTime(r.now()),
+	})
 }
 
 // record completes the backup.
@@ -174,6 +196,12 @@ func (r backupSteps) record(ctx context.Context) error {
 		err := r.blobs.mount(ctx, pod, blobCurrent, blobChart)
 		if r.restores() {
 			setEnv(&pod.Containers[0], "READ_BACK", "true")
+		} else {
+			var parts []string
+			for _, part := range rec.Backup.Data {
+				parts = append(parts, strings.Join(rec.tags(part), ","))
+			}
+			setEnv(&pod.Containers[0], "PARTS", strings.Join(parts, " "))
 		}
 		setEnv(&pod.Containers[0], "TIME", rec.Backup.Time.UTC().Format(time.DateTime))
 		return r.pods.withResult(pod), err
@@ -186,27 +214,53 @@ func (r backupSteps) record(ctx context.Context) error {
 	if i < 0 {
 		return failf(v1alpha1.BackupInterrupted, "snapshots of the backup were deleted before it was complete")
 	}
-	if !r.restores() && !r.addonRemoved() {
+	if err := r.surveyor.compare(ctx, out); err != nil {
+		return err
+	}
+	switch {
+	case r.restores():
+		rec.Contents = complete[i].contents
+		err = r.blobs.storeRecord(ctx, blobSafety, rec)
+	case !r.addonRemoved():
 		r.warnOfLimits(complete[i], rec)
-		if r.cached.repositoryHealth(r.task.Namespace).DamagedAt != nil {
-			r.warn("the repository is damaged, and this backup may be too; try it with zae addon backups %s --verify", r.addon.Name)
-		}
-		expired := expiredSnapshots(out.Snapshots, r.addon, r.options.expiry(r.now()), r.now())
-		if err := r.blobs.put(ctx, blobExpired, []byte(strings.Join(expired[:min(len(expired), maxPruned)], " "))); err != nil {
-			return err
-		}
+		r.warnOfExceededVolumes(complete[i])
+		err = r.selectExpired(ctx, out.Snapshots)
+	}
+	if err != nil {
+		return err
 	}
 	r.task.Status.Backup = &complete[i].Backup
 	return nil
 }
 
-// maxPruned limits the size of a Job. The next backup deletes the rest.
-const maxPruned = 1000
+// selectExpired decides what the next phase deletes: nothing, while newer backups may be damaged.
+func (r backupSteps) selectExpired(ctx context.Context, snapshots []snapshot) error {
+	known, _, err := r.ledger.load(ctx)
+	if err != nil {
+		return err
+	}
+	if known.Health.DamagedAt != nil {
+		r.warn("the repository is damaged, so no backup expires, and this one may be damaged too; try it with zae addon backups %s --verify", r.addon.Name)
+		return nil
+	}
+	others, err := r.objects.otherTasks(ctx)
+	if err != nil {
+		return err
+	}
+	policy := retention{addon: r.addon, period: r.options.retentionPeriod(), now: r.now(), verified: known.Verified, inUse: backupsInUse(others)}
+	var ids []string
+	r.task.Status.Expired, ids = policy.unneeded(snapshots)
+	return r.blobs.put(ctx, blobExpired, []byte(strings.Join(ids, " ")))
+}
 
 func (r backupSteps) prune(ctx context.Context) error {
-	expired, err := r.blobs.get(ctx, blobExpired)
-	if len(expired) > 0 {
-		err = r.jobs.run(ctx, r.pods.simpleJob(stepPrune, "deleting unneeded snapshots", nil, strings.Fields(string(expired))...))
+	ids, err := r.blobs.get(ctx, blobExpired)
+	if len(ids) == 0 {
+		return err
 	}
-	return err
+	activity := "deleting snapshots that belong to no backup"
+	if expired := r.task.Status.Expired; len(expired) > 0 {
+		activity = "deleting the expired backups " + display.JoinFirst(expired, 10)
+	}
+	return r.jobs.run(ctx, r.pods.simpleJob(stepPrune, activity, nil, strings.Fields(string(ids))...))
 }

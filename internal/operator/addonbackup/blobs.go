@@ -14,6 +14,7 @@ const (
 	blobDraft       = "draft.json"  // the record from before the addon was stopped
 	blobCurrent     = "record.json" // the record that the task saves
 	blobTarget      = "target.json" // the record that it restores
+	blobSafety      = "safety.json" // blobCurrent with the contents of its snapshots
 	blobChart       = "chart.tgz"
 	blobExpired     = "expired" // the snapshots to delete
 	blobKey         = "key"     // encrypts the results of Jobs
@@ -21,6 +22,8 @@ const (
 	blobUsers       = "users"
 	blobDigest      = "digest"    // of what a Sync saves
 	blobPassword    = "password-" // followed by the name of a service
+	blobReader      = "reader-"   // likewise
+	blobSettings    = "settings-" // likewise
 	blobPasswd      = "passwd"
 
 	chunkSize = 900 << 10

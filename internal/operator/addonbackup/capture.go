@@ -22,6 +22,7 @@ type capturer struct {
 	*taskState
 	cached  cachedState
 	addons  Addons
+	ledger  ledgerStore
 	objects objectReader
 	volumes volumeJobs
 }
@@ -36,6 +37,10 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 	if rec.Backup.Installation, err = r.objects.installation(ctx); err != nil {
 		return nil, err
 	}
+	remembered, _, err := r.ledger.load(ctx)
+	if err != nil {
+		return nil, err
+	}
 	var claims []string
 	var refs []services.Ref
 	if a := r.addon; a != nil && a.Status.LastAppliedChart != nil {
@@ -47,7 +52,9 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		rec.Addon.UID, rec.Addon.Generation, rec.Digest = a.UID, a.Generation, a.Status.LastAppliedChart.Digest
 		rec.Backup.Version, rec.Backup.Revision = a.DeployedVersion(), a.Status.History[0].Revision
 		rec.Backup.Live = !r.restores() && (r.task.Spec.Live || a.Annotations[v1alpha1.AnnotationLiveBackup] == "true")
-		rec.RestoredFrom = r.cached.Summary(a).RestoredFrom
+		summary := r.cached.Summary(a)
+		rec.RestoredFrom = summary.RestoredFrom
+		rec.Backup.Sequence = max(remembered.Sequence, cmp.Or(summary.Last, &v1alpha1.Backup{}).Sequence) + 1
 		claims = slices.Clone(a.Status.VolumeClaims)
 	} else {
 		rec.Addon, rec.Digest, rec.Backup.Version = *target.Addon.DeepCopy(), target.Digest, target.Backup.Version
@@ -89,7 +96,8 @@ var settings = []string{
 func portable(o metav1.Object) metav1.ObjectMeta {
 	annotations := maps.Clone(o.GetAnnotations())
 	maps.DeleteFunc(annotations, func(key, _ string) bool {
-		return key == corev1.LastAppliedConfigAnnotation || strings.Contains(key, "zaentrum.io/") && !slices.Contains(settings, key)
+		describesPast := strings.Contains(key, "zaentrum.io/") && !slices.Contains(settings, key)
+		return describesPast || key == corev1.LastAppliedConfigAnnotation
 	})
 	return metav1.ObjectMeta{Name: o.GetName(), Labels: o.GetLabels(), Annotations: annotations}
 }
@@ -124,7 +132,8 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 		}
 	}
 	for _, src := range rec.Addon.Spec.ValuesFrom {
-		if id := string(src.Kind) + "/" + src.Name; !r.restores() && !src.Optional && reads(src.Kind, src.Name) && !slices.Contains(found, id) {
+		required := !r.restores() && !src.Optional && reads(src.Kind, src.Name)
+		if id := string(src.Kind) + "/" + src.Name; required && !slices.Contains(found, id) {
 			return failf(v1alpha1.BackupUnavailable, "%s, which has values of the addon, does not exist", id)
 		}
 	}
@@ -134,10 +143,11 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []string, known []volume) error {
 	for _, name := range claims {
 		claim, err := r.objects.getClaim(ctx, name)
+		gone := claim == nil || (terminating(claim) && r.addon == nil)
 		switch {
 		case err != nil:
 			return err
-		case r.restores() && claim == nil, r.creates(claimPrefix + name), r.restores() && terminating(claim) && r.addon == nil:
+		case r.restores() && gone, r.creates(claimPrefix + name):
 			continue
 		case claim == nil, terminating(claim):
 			return failf(v1alpha1.BackupUnavailable, "PVC %s does not exist or is being deleted", name)
@@ -188,3 +198,5 @@ func (r capturer) captureServices(ctx context.Context, rec *record, refs []servi
 	}
 	return nil
 }
+
+func usable(claim *corev1.PersistentVolumeClaim) bool { return claim != nil && !terminating(claim) }

@@ -62,7 +62,11 @@ func (r chartStore) ensure(ctx context.Context, target *record) error {
 // check reports a chart that the operator could not install, before any data is replaced.
 func (r chartStore) check(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
 	err := r.ensure(ctx, target)
-	if _, waits := errors.AsType[waiting](err); err == nil || waits || ctx.Err() != nil {
+	if err == nil {
+		r.checkSpec(ctx, target, p)
+		return nil
+	}
+	if _, waits := errors.AsType[waiting](err); waits || ctx.Err() != nil {
 		return err
 	}
 	need := fmt.Sprintf("its chart (%v)", err)
@@ -71,4 +75,30 @@ func (r chartStore) check(ctx context.Context, target *record, p *v1alpha1.Resto
 	}
 	p.Needs = append(p.Needs, display.Fit(need, maxMessage))
 	return nil
+}
+
+// checkSpec renders the backup's chart with its values, and checks the result as the operator will after the switch. While the
+// addon or some of its data is missing, that is only an estimate, which must not prevent a recovery.
+func (r chartStore) checkSpec(ctx context.Context, target *record, p *v1alpha1.RestorePlan) {
+	addon := &v1alpha1.ZaentrumAddon{ObjectMeta: portable(&target.Addon)}
+	addon.Namespace, addon.UID = r.task.Namespace, r.task.UID
+	spec := restoredSpec(target, r.addon)
+	spec.Chart.Digest = target.Digest
+	var values []client.Object
+	for i := range target.Secrets {
+		values = append(values, &target.Secrets[i])
+	}
+	for i := range target.ConfigMaps {
+		values = append(values, &target.ConfigMaps[i])
+	}
+	refusal, err := r.addons.Plan(ctx, cmp.Or(r.addon, addon), spec, values)
+	switch {
+	case err != nil:
+		r.warn("the backup's chart could not be checked: %v", err)
+	case refusal == "":
+	case r.addon == nil, len(p.Creates) > 0:
+		r.warn("the operator may refuse the backup's chart and values: %s", refusal)
+	default:
+		p.Needs = append(p.Needs, display.Fit("a chart and values that the operator accepts: "+refusal, maxMessage))
+	}
 }

@@ -1,13 +1,16 @@
 package addonbackup
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -15,11 +18,14 @@ import (
 // checkSteps checks the repository and tries backups.
 type checkSteps struct {
 	*taskState
+	live      client.Client
+	cache     client.Reader
 	ledger    ledgerStore
 	blobs     blobStore
 	pods      podBuilder
 	jobs      jobRunner
 	databases databaseJobs
+	surveyor  surveyor
 }
 
 // check checks the repository, or verifies one backup.
@@ -32,18 +38,67 @@ func (r checkSteps) check(ctx context.Context) error {
 		return err
 	}
 	subset := fmt.Sprintf("%d/%d", known.Checks%r.shares()+1, r.shares())
-	if err := r.jobs.run(ctx, r.pods.simpleJob(stepCheck, "checking the repository", nil, subset)); err != nil {
+	checked := r.jobs.run(ctx, r.pods.simpleJob(stepCheck, "checking the repository", nil, subset).withIf(r.task.Spec.Accept, "MAY_CREATE", "true"))
+	var listing result
+	switch {
+	case exitedWith(checked, exitNoRepository):
+	case checked != nil && !exitedWith(checked, exitDamaged):
+		return checked
+	default:
+		if listing, err = r.jobs.runForResult(ctx, r.pods.readJob(nil)); isFailure(err) {
+			return cmp.Or(checked, err)
+		} else if err != nil {
+			return err
+		}
+	}
+	if err := r.surveyor.compare(ctx, listing); err != nil || checked != nil {
+		return cmp.Or(err, checked)
+	}
+	if err := r.startTrial(ctx, known, listing.Snapshots); err != nil {
 		return err
 	}
-	return r.ledger.edit(ctx, func(l *ledger) {
+	return r.notePassed(ctx)
+}
+
+// notePassed records a check that found no damage. It still fails while a loss has not been accepted.
+func (r checkSteps) notePassed(ctx context.Context) error {
+	var loss string
+	err := r.ledger.edit(ctx, func(l *ledger) {
 		if l.Health.DamagedAt == nil || r.shares() == 1 {
-			l.Health = v1alpha1.RepositoryHealth{}
+			l.Health.DamagedAt, l.Health.Error = nil, ""
 		} else {
 			r.warn("damage was found earlier, and only a check of all data clears that")
 		}
 		l.Health.CheckedAt = new(metav1.NewTime(r.now()))
 		l.Checks++
+		loss = l.loss()
 	})
+	if err == nil && loss != "" {
+		return failf(v1alpha1.BackupNotFound, "%s", loss)
+	}
+	return err
+}
+
+// startTrial creates a task that tries the last backup of the addon whose trial is oldest.
+func (r checkSteps) startTrial(ctx context.Context, known *ledger, snapshots []snapshot) error {
+	var addons v1alpha1.ZaentrumAddonList
+	if err := r.cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return err
+	}
+	backups, _ := completeBackups(snapshots, r.task.Namespace)
+	backups = slices.DeleteFunc(backups, func(b stored) bool {
+		installed := slices.ContainsFunc(addons.Items, func(a v1alpha1.ZaentrumAddon) bool { return a.UID == b.AddonUID })
+		return !installed || b.Cause == v1alpha1.CauseRestore
+	})
+	if len(backups) == 0 {
+		return nil
+	}
+	triedAt := func(b stored) time.Time { return cmp.Or(known.Trials[b.AddonUID], &v1alpha1.BackupTrial{}).Time.Time }
+	due := slices.MinFunc(backups, func(a, b stored) int { return triedAt(a).Compare(triedAt(b)) }) // the first is the newest
+	return client.IgnoreAlreadyExists(r.live.Create(ctx, &v1alpha1.ZaentrumBackupTask{
+		ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: "trial-" + r.id()},
+		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionVerify, Addon: due.Addon, Backup: due.ID, Cause: v1alpha1.CauseSchedule},
+	}))
 }
 
 func (r checkSteps) verify(ctx context.Context) error {
@@ -51,7 +106,7 @@ func (r checkSteps) verify(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	jobs := r.pods.readJobs(rec.only(func(part string) bool { return strings.HasPrefix(part, claimPrefix) }))
+	jobs := r.pods.readJobs(rec.only(isClaim))
 	for i := range rec.Services {
 		jobs = append(jobs, r.databases.trialJob(rec, &rec.Services[i]))
 	}
@@ -61,6 +116,7 @@ func (r checkSteps) verify(ctx context.Context) error {
 	now := new(metav1.NewTime(r.now()))
 	r.task.Status.Plan.Backup.VerifiedAt = now
 	return r.ledger.edit(ctx, func(l *ledger) {
+		r.surveyor.noteTrial(l, "")
 		if l.Verified[rec.Backup.ID] = now; len(l.Verified) > maxRemembered {
 			byTime := func(a, b string) int { return l.Verified[a].Compare(l.Verified[b].Time) }
 			delete(l.Verified, slices.MinFunc(slices.Collect(maps.Keys(l.Verified)), byTime))
@@ -71,6 +127,9 @@ func (r checkSteps) verify(ctx context.Context) error {
 // warnOfLimits reports what a restore of a backup cannot bring back.
 func (t *taskState) warnOfLimits(b stored, rec *record) {
 	for _, s := range rec.Services {
+		for _, limit := range b.contents[s.Ref().String()].Properties.limits() {
+			t.warn("%s: %s", s.Ref(), limit)
+		}
 		if b.contents[s.Ref().String()].NeedsEmpty && !canStage(&s) {
 			t.warn("%s has many large objects, or another user's extension in its own schema, so a restore in place may be rejected; "+
 				"in that case, load the dump into a new database", s.Ref())
@@ -87,6 +146,16 @@ func (t *taskState) warnOfLimits(b stored, rec *record) {
 		if others := b.contents[part].privileged(false); len(others) > 0 {
 			t.warn("%s has extensions that zae does not create: %s; a restore fails unless a superuser has created them in the database",
 				part, strings.Join(others, ", "))
+		}
+	}
+}
+
+// warnOfExceededVolumes warns of backups that are larger than their volume, as those of sparse files can be.
+func (t *taskState) warnOfExceededVolumes(b stored) {
+	for _, usage := range t.task.Status.Volumes {
+		if part := claimPrefix + usage.Name; b.contents[part].Bytes > usage.TotalBytes {
+			t.warn("the files of %s are %s long, and its volume has %s, so a restore may need a larger one; to find out: zae addon restore %s --dry-run",
+				part, mebibytes(b.contents[part].Bytes), mebibytes(usage.TotalBytes), b.Addon)
 		}
 	}
 }

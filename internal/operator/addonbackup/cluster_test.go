@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -77,6 +78,7 @@ func withInformers(c *Controller) *Controller {
 		return []string{addonKey(t.(*task)).String()}, nil
 	}}})
 	c.ledgers = informer.New(nil, informer.Options[*corev1.ConfigMap]{})
+	c.secrets = informer.New(nil, informer.Options[*corev1.Secret]{})
 	c.users = informer.New(nil, informer.Options[*corev1.ConfigMap]{})
 	return c
 }
@@ -202,7 +204,7 @@ func (c *fakeCluster) superSQL(statements string) string {
 // files runs a script in the volume of notes.
 func (c *fakeCluster) files(script string) string {
 	c.Helper()
-	return c.shell(`cd "$1"; `+script+`
+	return c.shell(`cd "$1"; chmod -f u+rwx .zae-restore-???????? || :; `+script+`
 		[ "$(id -u)" != 0 ] || find . -mindepth 1 -user 0 -exec chown -h "$2" {} +`, c.volume("notes"), fmt.Sprint(appUser, ":", sharedGroup))
 }
 
@@ -231,7 +233,7 @@ func (c *fakeCluster) settle() {
 			c.must(store.Add(o))
 		}
 	}
-	var conditions []metav1.Condition
+	conditions := []metav1.Condition{{Type: v1alpha1.ConditionReady}}
 	for _, s := range items[*corev1.Secret](c, &corev1.SecretList{}) {
 		if IsStopRequest(s) {
 			s.Annotations[v1alpha1.AnnotationStopped] = s.Annotations[v1alpha1.AnnotationStop]
@@ -243,6 +245,11 @@ func (c *fakeCluster) settle() {
 		a.Status = v1alpha1.ZaentrumAddonStatus{
 			LastAppliedChart: &v1alpha1.AppliedChart{}, History: []v1alpha1.Installation{{Revision: 1, ChartVersion: "1.0.0"}},
 			VolumeClaims: []string{a.Name}, Backups: c.controller.Summary(a), Conditions: conditions, ObservedGeneration: a.Generation,
+			Phase: v1alpha1.PhaseReady, Jobs: slices.DeleteFunc(a.Status.Jobs, func(j v1alpha1.JobRun) bool { return !c.get(j.Name, &batchv1.Job{}) }),
+		}
+		// Like an application with a torn file, it does not start while one named corrupt exists.
+		if _, err := os.Stat(filepath.Join(c.volume(a.Name), "corrupt")); err == nil {
+			a.Status.Phase, a.Status.Message = v1alpha1.PhaseDegraded, "CrashLoopBackOff"
 		}
 		c.must(c.api.Update(c.Context(), a))
 	}

@@ -36,6 +36,8 @@ type Addons struct {
 	// DeployedSpec returns the spec of the deployed revision, with its complete values and chart URL.
 	DeployedSpec func(context.Context, *v1alpha1.ZaentrumAddon) (v1alpha1.ZaentrumAddonSpec, error)
 	Fetch        func(context.Context, v1alpha1.ChartSource) (*chart.Archive, error)
+	// Plan returns why the operator would refuse a restored spec with these values objects, or "". The addon need not exist.
+	Plan func(context.Context, *v1alpha1.ZaentrumAddon, v1alpha1.ZaentrumAddonSpec, []client.Object) (string, error)
 }
 
 // Controller runs the tasks of one shard.
@@ -49,6 +51,7 @@ type Controller struct {
 	logs    func(context.Context, *corev1.Pod, *corev1.PodLogOptions) ([]byte, error)
 	ledgers *informer.Informer[*corev1.ConfigMap]
 	users   *informer.Informer[*corev1.ConfigMap]
+	secrets *informer.Informer[*corev1.Secret] // only the repository's
 	tasks   *informer.Informer[*v1alpha1.ZaentrumBackupTask]
 	now     func() time.Time
 }
@@ -65,13 +68,14 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 	c.logs = func(ctx context.Context, pod *corev1.Pod, options *corev1.PodLogOptions) ([]byte, error) {
 		return pods.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 	}
-	watchConfigMap := func(name string) *informer.Informer[*corev1.ConfigMap] {
-		named := toolscache.NewListWatchFromClient(pods.RESTClient(), "configmaps", s.Namespace, fields.OneTermEqualSelector("metadata.name", name))
-		return informer.New(named, informer.Options[*corev1.ConfigMap]{Name: name})
+	watch := func(resource, name string) *toolscache.ListWatch {
+		return toolscache.NewListWatchFromClient(pods.RESTClient(), resource, s.Namespace, fields.OneTermEqualSelector("metadata.name", name))
 	}
-	c.ledgers, c.users = watchConfigMap(ledgerName), watchConfigMap(usersName)
+	c.ledgers = informer.New(watch("configmaps", ledgerName), informer.Options[*corev1.ConfigMap]{Name: ledgerName})
+	c.users = informer.New(watch("configmaps", usersName), informer.Options[*corev1.ConfigMap]{Name: usersName})
+	c.secrets = informer.New(watch("secrets", o.Secret), informer.Options[*corev1.Secret]{Name: o.Secret})
 	if c.enabled() {
-		err = errors.Join(s.Manager.Add(c.ledgers), s.Manager.Add(c.users))
+		err = errors.Join(s.Manager.Add(c.ledgers), s.Manager.Add(c.users), s.Manager.Add(c.secrets))
 	}
 	c.tasks = informer.New(lenient.ListWatch(s.Live, s.Namespace, &v1alpha1.ZaentrumBackupTaskList{}), informer.Options[*v1alpha1.ZaentrumBackupTask]{
 		Name: "zaentrumbackuptasks",

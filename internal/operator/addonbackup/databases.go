@@ -3,9 +3,10 @@ package addonbackup
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -96,7 +97,7 @@ func (b podBuilder) addPostgres(pod *corev1.PodSpec, name string, s server, args
 	if s.pod != nil {
 		image = s.pod.Containers[0].Image
 	}
-	c := b.addScript(pod, name, image, postgresScript, args...)
+	c := b.addScript(pod, name, image, postgresScript(), args...)
 	setEnv(c, "DATABASE", s.conninfo, "NAME", s.name, "OWNER", s.owner)
 	return c
 }
@@ -126,7 +127,7 @@ func (r databaseJobs) dumpJob(resticStep, postgresStep, verb string, rec *record
 		if postgresStep == stepStageDump {
 			c := r.pods.addSuperuser(pod, s, stepCreateDatabase)
 			held := rec.Contents[j.part]
-			setEnv(c, "EXTENSIONS", strings.Join(held.Extensions, " "), "PERMITTED", strings.Join(held.privileged(true), " "))
+			setEnv(c, "EXTENSIONS", strings.Join(held.Extensions, " "), "PERMITTED", strings.Join(held.privileged(true), " "), "POLICY_ROLES", held.policyRoles())
 			if !r.creates(j.part) {
 				setEnv(c, "NEEDED_BYTES", fmt.Sprint(cmp.Or(held.DatabaseBytes, held.Bytes)))
 			}
@@ -134,9 +135,41 @@ func (r databaseJobs) dumpJob(resticStep, postgresStep, verb string, rec *record
 		}
 		c := r.pods.addPipe(pod, s, resticStep, postgresStep, rec, ref)
 		c.Env = append(c.Env, r.owner.fromBlob("PGPASSWORD", blobPassword+ref.Name))
-		return pod, nil
+		return pod, r.passProperties(ctx, c, ref, rec.Contents[j.part].Properties)
 	}
 	return j
+}
+
+// passProperties gives the container that loads a dump its user and its settings.
+func (r databaseJobs) passProperties(ctx context.Context, c *corev1.Container, ref services.Ref, p *properties) error {
+	if p == nil {
+		return nil
+	}
+	setEnv(c, "DUMP_USER", p.User)
+	c.Env = append(c.Env, r.owner.fromBlob("SETTINGS", blobSettings+ref.Name))
+	return r.blobs.put(ctx, blobSettings+ref.Name, base64.StdEncoding.AppendEncode(nil, jsonArray(p.Settings)))
+}
+
+// readerJob dumps a managed database as zae_reader, a member of the application's role that bypasses row security. Only this
+// task knows its password.
+func (r databaseJobs) readerJob(rec *record, ref services.Ref) job {
+	return job{part: ref.String(), activity: "dumping " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+		if err := r.awaitSuperuser(ctx, ref); err != nil {
+			return nil, err
+		}
+		s, err := r.connect(ctx, ref)
+		if err != nil {
+			return nil, err
+		}
+		pod, password := r.pods.databasePod(s), blobReader+ref.Name
+		c := r.pods.addSuperuser(pod, s, stepCreateReader)
+		c.Env = append(c.Env, r.owner.fromBlob("READER_PASSWORD", password))
+		runFirst(pod)
+		s.conninfo += "&user=zae_reader"
+		c = r.pods.addPipe(pod, s, stepSaveDump, stepDump, rec, ref)
+		c.Env = append(c.Env, r.owner.fromBlob("PGPASSWORD", password))
+		return pod, r.blobs.put(ctx, password, []byte(rand.Text()))
+	}}
 }
 
 // trialJob loads a dump into a server that exists only in the Job's pod.
@@ -148,10 +181,17 @@ func (r databaseJobs) trialJob(rec *record, recorded *services.Service) job {
 			return nil, err
 		}
 		was := cmp.Or(cmp.Or(recorded.Status.Datastore, &services.Datastore{}).Database, &services.Database{})
-		s.owner = cmp.Or(was.Owner, "app")
+		held := rec.Contents[ref.String()]
+		s.owner = cmp.Or(cmp.Or(held.Properties, &properties{}).User, was.Owner, "app")
 		pod := r.pods.databasePod(s)
 		c := r.pods.addPipe(pod, s, stepReadDump, stepTryDump, rec, ref)
-		setEnv(c, "EXTENSIONS", strings.Join(rec.Contents[ref.String()].Extensions, " "), "ENCODING", cmp.Or(was.Encoding, "UTF8"))
+		setEnv(c, "EXTENSIONS", strings.Join(held.Extensions, " "), "ENCODING", cmp.Or(was.Encoding, "UTF8"), "POLICY_ROLES", held.policyRoles())
+		if held.Superuser {
+			setEnv(c, "IS_SUPERUSER", "true")
+		}
+		if err := r.passProperties(ctx, c, ref, held.Properties); err != nil {
+			return nil, err
+		}
 		if s.pod != nil {
 			return pod, nil
 		}
@@ -187,7 +227,7 @@ func (b podBuilder) addSuperuser(pod *corev1.PodSpec, s server, args ...string) 
 
 // awaitSuperuser asks the services controller to give the superuser a password until the task ends, and waits for it.
 func (r databaseJobs) awaitSuperuser(ctx context.Context, ref services.Ref) error {
-	if err := r.setSuperuserAccess(ctx, ref, true); err != nil {
+	if err := r.requestSuperuser(ctx, ref); err != nil {
 		return err
 	}
 	s, err := r.findServer(ctx, ref)
@@ -200,28 +240,36 @@ func (r databaseJobs) awaitSuperuser(ctx context.Context, ref services.Ref) erro
 	return r.failAfter(shortTimeout, "waiting for the services controller to enable superuser access to "+ref.String())
 }
 
-func (r databaseJobs) setSuperuserAccess(ctx context.Context, ref services.Ref, enabled bool) error {
+func (r databaseJobs) requestSuperuser(ctx context.Context, ref services.Ref) error {
 	secret := &corev1.Secret{}
 	found, err := r.objects.get(ctx, ref.ConnectionSecretName(), secret)
-	if requested := secret.Annotations[services.AnnotationSuperuserAccess] == r.id(); !found || requested == enabled {
+	if !found || secret.Annotations[services.AnnotationSuperuserAccess] == r.id() {
 		return err
 	}
 	before := operator.OptimisticPatch(secret)
-	if enabled {
-		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, services.AnnotationSuperuserAccess, r.id())
-	} else {
-		delete(secret.Annotations, services.AnnotationSuperuserAccess)
-	}
+	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, services.AnnotationSuperuserAccess, r.id())
 	return r.live.Patch(ctx, secret, before)
 }
 
+// releaseSuperusers withdraws the task's requests. It searches for them, because the task's records may have been deleted.
 func (r databaseJobs) releaseSuperusers(ctx context.Context) error {
-	plan := cmp.Or(r.task.Status.Plan, &v1alpha1.RestorePlan{})
-	for _, part := range slices.Concat(plan.Replaces, plan.Creates) {
-		if kind, name, _ := strings.Cut(part, "/"); kind+"/" != claimPrefix {
-			if err := r.setSuperuserAccess(ctx, services.Ref{Kind: services.KindPostgres, Name: name}, false); err != nil {
-				return err
-			}
+	if !changesData(r.task) {
+		return nil
+	}
+	var secrets metav1.PartialObjectMetadataList
+	secrets.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("SecretList"))
+	if err := r.objects.list(ctx, &secrets, nil); err != nil {
+		return err
+	}
+	for _, item := range secrets.Items {
+		if item.Annotations[services.AnnotationSuperuserAccess] != r.id() {
+			continue
+		}
+		secret := &corev1.Secret{ObjectMeta: item.ObjectMeta}
+		before := operator.OptimisticPatch(secret)
+		delete(secret.Annotations, services.AnnotationSuperuserAccess)
+		if err := r.live.Patch(ctx, secret, before); client.IgnoreNotFound(err) != nil {
+			return err
 		}
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/operator/pgload"
 )
 
 // A step returns nil when it is done, a waiting error while it makes progress, and a failure if it cannot succeed. Any
@@ -20,12 +21,15 @@ func (w waiting) Error() string { return string(w) }
 
 func waitf(format string, args ...any) error { return waiting(fmt.Sprintf(format, args...)) }
 
-type failure struct{ reason, message string }
+type failure struct {
+	reason, message string
+	exitCode        int32 // of the Job that failed, if any
+}
 
 func (f *failure) Error() string { return f.message }
 
 func failf(reason, format string, args ...any) *failure {
-	return &failure{reason, fmt.Sprintf(format, args...)}
+	return &failure{reason: reason, message: fmt.Sprintf(format, args...)}
 }
 
 func isFailure(err error) bool {
@@ -33,42 +37,16 @@ func isFailure(err error) bool {
 	return failed
 }
 
+func exitedWith(err error, code int32) bool {
+	failed, ok := errors.AsType[*failure](err)
+	return ok && failed.exitCode == code
+}
+
+// unfinished reports whether a step has neither succeeded nor failed.
+func unfinished(err error) bool { return err != nil && !isFailure(err) }
+
 // text returns the message for a status.
 func (f *failure) text() string { return display.Fit(display.OneLine(f.message), maxMessage) }
-
-// Exit codes of the scripts that the controller acts on.
-const (
-	exitPartial      = 4
-	exitNoSnapshot   = 23
-	exitNoConnection = 30
-	exitRejected     = 32
-)
-
-// exitCodes explains the exit codes of the scripts. Their output is never copied, since an error can quote data.
-var exitCodes = map[int32]failure{
-	3:                {v1alpha1.BackupUnreadableFile, "a file cannot be read by the workload's user; the log names it"},
-	exitPartial:      {v1alpha1.BackupUnreadableFile, "only what can be read was saved; the log names the rest"},
-	10:               {v1alpha1.BackupNotFound, "the repository does not exist; the first backup creates it, or else check addonBackups.repository"},
-	11:               {v1alpha1.BackupLocked, "the repository is locked; wait for the other restic, whose lock expires 30 minutes after it has exited"},
-	12:               {v1alpha1.BackupWrongPassword, "RESTIC_PASSWORD is not the repository's password"},
-	20:               {v1alpha1.BackupWrongCredentials, "the repository's storage rejected the credentials"},
-	21:               {v1alpha1.BackupFull, "the repository's storage is full"},
-	22:               {v1alpha1.BackupUnreachable, "the repository is unreachable"},
-	exitNoSnapshot:   {v1alpha1.BackupNotFound, "the repository has no such backup of this addon; list them with zae addon backups, and restore one with --backup"},
-	24:               {v1alpha1.BackupDamaged, "the repository is damaged; docs/reference/backups.md describes the repair"},
-	exitNoConnection: {v1alpha1.BackupDatabaseFailed, "cannot connect to the database"},
-	31:               {v1alpha1.BackupDatabaseFailed, "cannot dump the database, for example because the service's user may not read a table"},
-	exitRejected:     {v1alpha1.BackupDatabaseFailed, "the database rejected the dump, for example because it lacks an extension or disk space"},
-	33:               {v1alpha1.BackupJobFailed, "the connection to the database was lost"},
-	34:               {v1alpha1.BackupDatabaseFailed, "cannot create an extension: the server lacks it, or a superuser must create it first"},
-	35:               {v1alpha1.BackupJobFailed, "cannot create, rename or drop a database"},
-	36:               {v1alpha1.BackupJobFailed, "cannot start a temporary PostgreSQL server"},
-	37:               {v1alpha1.BackupVolumeFull, "the server has no room for a second copy of the database; expand it with zae service update --storage"},
-	40:               {v1alpha1.BackupVolumeFull, "the volume has no room for the backup's files; expand it"},
-	41:               {v1alpha1.BackupJobFailed, "the workload's user cannot create or rename entries at the top of the volume"},
-	42:               {v1alpha1.BackupInterrupted, "the addon changed the restored files before the switch; restore with --in-place"},
-	43:               {v1alpha1.BackupUnavailable, "the workload's users cannot delete all of " + stagePrefix + "* on the volume"},
-}
 
 // precedence finds the cause when both ends of a pipe fail: the repository, or else the database. restic reports an empty
 // dump as an unreadable file.
@@ -110,15 +88,20 @@ func (j job) explain(pods []corev1.Pod) *failure {
 		return failf(v1alpha1.BackupJobFailed, "%s: the pod was deleted or evicted", j.activity)
 	}
 	cause, known := exitCodes[exit.ExitCode]
-	switch {
+	switch rejection := pgload.Rejection(exit.Message); {
 	case exit.Reason == "OOMKilled":
-		cause = failure{v1alpha1.BackupUnavailable, "the pod ran out of memory; raise addonBackups.resources.limits.memory"}
-	case cause.reason == v1alpha1.BackupVolumeFull && j.step == stepStageVolume:
-		cause.message += ", or delete the current files first with --in-place"
+		cause.reason, cause.message = v1alpha1.BackupUnavailable, "the pod ran out of memory; raise addonBackups.resources.limits.memory"
 	case exit.ExitCode == exitNoSnapshot && j.step == stepRead:
-		return &cause
+		return failf(cause.reason, "%s", cause.message)
+	case rejection != "":
+		cause.message = exitCodes[exitRejected].message + " at " + rejection
+	case exit.ExitCode == exitRowSecurity:
+		cause.message += " for " + display.JoinFirst(reported(pods, "hidden"), 5)
 	case !known:
-		cause = failure{v1alpha1.BackupJobFailed, fmt.Sprintf("the pod exited with code %d (%s)", exit.ExitCode, cmp.Or(pods[0].Status.Reason, exit.Reason))}
+		cause.reason = v1alpha1.BackupJobFailed
+		cause.message = fmt.Sprintf("the pod exited with code %d (%s)", exit.ExitCode, cmp.Or(pods[0].Status.Reason, exit.Reason))
 	}
-	return failf(cause.reason, "%s: %s (see kubectl logs -n %s %s --all-containers)", j.activity, cause.message, pods[0].Namespace, pods[0].Name)
+	failed := failf(cause.reason, "%s: %s (see kubectl logs -n %s %s --all-containers)", j.activity, cause.message, pods[0].Namespace, pods[0].Name)
+	failed.exitCode = exit.ExitCode
+	return failed
 }

@@ -1,5 +1,5 @@
-# Runs one step with restic; the first argument names it. failure.go explains the exit codes. The variables WORK, IN,
-# PIPE and DATA are directories, TAGS selects or marks a snapshot, and HOST is the namespace.
+# Runs one step with restic; the first argument names it. exit_codes.go defines the exit codes. The variables WORK, IN,
+# PIPE and DATA are directories, TAGS selects or marks a snapshot, HOST is the namespace, and REPORT is the termination message.
 set -u
 export LC_ALL=C TMPDIR="$WORK" RESTIC_CACHE_DIR="$WORK/cache" RESTIC_PROGRESS_FPS=0.5
 [ ! -s "${SECRET:-}/ca.crt" ] || export RESTIC_CACERT="$SECRET/ca.crt"
@@ -42,21 +42,35 @@ reported() { grep -Eiq "$1" "$WORK/errors"; }
 # fail exits with the code for restic's last error.
 fail() {
 	case $code in 3 | 10 | 11 | 12) exit $code ;; esac
-	! reported "$corrupt" || exit 24
-	! reported 'access ?denied|access ?key|signature|no credentials|unauthorized|forbidden|AuthenticationFailed' || exit 20
-	! reported 'no space left|quota|insufficient storage|storage ?full|minimum free' || exit 21
-	! reported 'did not respond|dial tcp|connection re|timeout|certificate|unavailable|bad gateway|internal (server )?error' || exit 22
-	! reported "$missing" || exit 24
-	! reported 'no snapshot found' || exit 23
+	! reported "$corrupt" || exit $EXIT_DAMAGED
+	! reported 'access ?denied|access ?key|signature|no credentials|unauthorized|forbidden|AuthenticationFailed' || exit $EXIT_WRONG_CREDENTIALS
+	! reported 'no space left|quota|insufficient storage|storage ?full|minimum free' || exit $EXIT_REPOSITORY_FULL
+	! reported 'did not respond|dial tcp|connection re|timeout|certificate|unavailable|bad gateway|internal (server )?error' || exit $EXIT_UNREACHABLE
+	! reported "$missing" || exit $EXIT_DAMAGED
+	! reported 'no snapshot found' || exit $EXIT_NO_SNAPSHOT
 	exit 1
 }
 
 run() { attempt "$@" || fail; }
 save() { attempt backup --json --retry-lock 1m --host "$HOST" --tag "$TAGS" "$@"; }
-list() { run snapshots --json --no-lock --tag "$LISTED" --tag part=installation >"$WORK/result/snapshots.json"; }
+
+# restic names its cache after the repository's ID, which saves opening the repository once more.
+list() {
+	run snapshots --json --no-lock --tag "$LISTED" --tag part=installation >"$WORK/result/snapshots.json"
+	for cache in "$RESTIC_CACHE_DIR"/*/; do printf '"%s"' "$(basename "$cache")" >"$WORK/result/repository.json"; done
+}
 
 # read_back reads a whole snapshot from the storage. restic checks the hash of everything that it reads.
 read_back() { run dump --no-lock --no-cache --host "$HOST" --tag "$TAGS" "$@" latest / >/dev/null; }
+
+# check_parts fails unless the objects exist that the snapshots in PARTS refer to. restic trusts its index when it saves, and
+# a check compares that with a listing. Only if anything is missing does it take a download to learn whose it is.
+check_parts() {
+	! attempt check --no-lock --with-cache --quiet || return 0
+	record=$TAGS
+	for TAGS in $PARTS; do read_back; done
+	TAGS=$record READ_BACK=true
+}
 
 # prepare creates the repository, unless an argument is passed, and removes abandoned locks.
 prepare() {
@@ -119,6 +133,7 @@ read)
 	;;
 read-back) read_back ;;
 record)
+	[ -z "${PARTS+set}" ] || check_parts
 	save_blobs --time "$TIME"
 	[ -z "${READ_BACK:-}" ] || read_back
 	list
@@ -129,7 +144,7 @@ sync)
 	attempt forget --quiet --host "$HOST" --tag "$2" --keep-last 10 # a repository may be append-only
 	;;
 check)
-	prepare existing
+	if [ -n "${MAY_CREATE:-}" ]; then prepare; else prepare existing; fi
 	run check --retry-lock 1m --read-data-subset "$2"
 	;;
 prune)
@@ -139,7 +154,7 @@ prune)
 	;;
 save-dump)
 	pipe && exec 3<"$PIPE/dump" || exit 1
-	read -r found <&3 || exit 3
+	read -r found <&3 || exit $EXIT_UNREADABLE_FILE
 	TAGS=$TAGS$found
 	save --stdin --stdin-filename "$DATA" || fail
 	[ -z "${READ_BACK:-}" ] || read_back

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/operator"
 )
@@ -53,6 +54,12 @@ func (j job) withIf(condition bool, name, value string) job {
 	if condition {
 		return j.with(name, value)
 	}
+	return j
+}
+
+// as returns the Job under another name, for a task that runs its step more than once.
+func (j job) as(step string) job {
+	j.step = step
 	return j
 }
 
@@ -140,6 +147,9 @@ func (r jobRunner) observe(ctx context.Context, jobs ...job) (outcomes []jobOutc
 				o.err = waiting(j.activity)
 			}
 		case slices.ContainsFunc(o.pods, succeeded):
+			if skipped := reported(o.pods, "skipped"); len(skipped) > 0 && j.part != "" {
+				r.warn("%s differs from the backup, because a role is missing or its user lacks a privilege; not applied: %s", j.part, display.JoinFirst(skipped, 10))
+			}
 		case slices.ContainsFunc(o.pods, operator.HasExited), existing.Items[n].Status.Failed+existing.Items[n].Status.Succeeded > 0:
 			o.err = j.explain(o.pods)
 		default:
@@ -165,10 +175,10 @@ func podsOf(jobName string, pods []corev1.Pod) []corev1.Pod {
 // succeeded does not wait for the pod's phase, which the kubelet reports only after it has removed the sandbox.
 func succeeded(pod corev1.Pod) bool {
 	statuses := pod.Status.ContainerStatuses
-	unfinished := func(c corev1.ContainerStatus) bool {
+	incomplete := func(c corev1.ContainerStatus) bool {
 		return c.State.Terminated == nil || c.State.Terminated.ExitCode != 0
 	}
-	return pod.Status.Phase == corev1.PodSucceeded || (len(statuses) > 0 && !slices.ContainsFunc(statuses, unfinished))
+	return pod.Status.Phase == corev1.PodSucceeded || (len(statuses) > 0 && !slices.ContainsFunc(statuses, incomplete))
 }
 
 // refusal returns why the cluster has refused a Job's pod, which only an event records, and whether waiting cannot help.
@@ -221,6 +231,8 @@ func (r jobRunner) progress(ctx context.Context, j *batchv1.Job, pods []corev1.P
 	switch {
 	case final:
 		return "", failf(v1alpha1.BackupUnavailable, "the cluster refuses the pod: %s; addonBackups.resources sets its resources", problem)
+	case health.PullHasFailed(pods, age):
+		return "", failf(v1alpha1.BackupUnavailable, "%s", problem)
 	case !started && age > startTimeout:
 		return "", failf(v1alpha1.BackupTimedOut, "the Job %s did not start within %s: %s",
 			j.Name, startTimeout, cmp.Or(problem, "see the namespace's events"))
@@ -282,6 +294,9 @@ func (r jobRunner) runForResult(ctx context.Context, jobs ...job) (result, error
 const keptAttempts = 4 * maxFailures
 
 func (r jobRunner) keepsLog(j *batchv1.Job, pods []corev1.Pod) bool {
+	if exit := decisiveExit(podsOf(j.Name, pods)); exit != nil && exit.ExitCode == exitRowSecurity && r.in(v1alpha1.BackupSucceeded) {
+		return false // another Job has dumped the database
+	}
 	failed := slices.ContainsFunc(podsOf(j.Name, pods), func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	return failed && r.task.Status.Attempt-attemptOf(j.Name) <= keptAttempts
 }

@@ -90,6 +90,7 @@ func (k *fakeKubelet) runPod(pod *corev1.Pod, secret secretReader) (result strin
 			k.must(err)
 			return func() corev1.ContainerStatus { return status }
 		}
+		env["REPORT"] = filepath.Join(root, c.Name+".report")
 		shell := filepath.Join(k.dir, "bin", "sh")
 		env["PATH"] = filepath.Join(k.dir, "faults") + ":" + filepath.Dir(shell)
 		if c.Image == "postgres" {
@@ -112,6 +113,8 @@ func (k *fakeKubelet) runPod(pod *corev1.Pod, secret secretReader) (result strin
 				k.Logf("%s/%s: %v: %.1500s", pod.Name, c.Name, err, &log)
 				pod.Status.Phase = corev1.PodFailed
 			}
+			report, _ := os.ReadFile(env["REPORT"]) // most steps report nothing
+			status.State.Terminated.Message = string(report)
 			status.State.Terminated.ExitCode = int32(cmd.ProcessState.ExitCode())
 			return status
 		}

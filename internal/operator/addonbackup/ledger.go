@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -33,12 +34,22 @@ type ledger struct {
 	Addons  []string `json:"addons,omitempty"`
 	Removed []string `json:"removed,omitempty"`
 	// Synced is the digest of what the last Sync saved, and SyncError why a later one failed.
-	Synced    string `json:"synced,omitempty"`
-	SyncError string `json:"syncError,omitempty"`
+	Synced     string             `json:"synced,omitempty"`
+	SyncError  string             `json:"syncError,omitempty"`
+	Repository repositoryIdentity `json:"repository,omitzero"`
+	// Sequence is that of the last backup of any addon.
+	Sequence int64 `json:"sequence,omitempty"`
+	// Gone and Trials are by the UID of the addon. Retained is by its name, since a service can outlive it.
+	Gone     map[types.UID][]goneBackup             `json:"gone,omitempty"`
+	Trials   map[types.UID]*v1alpha1.BackupTrial    `json:"trials,omitempty"`
+	Retained map[string][]v1alpha1.RetainedDatabase `json:"retained,omitempty"`
 }
 
 func decodeLedger(object *corev1.ConfigMap) *ledger {
-	l := &ledger{Verified: map[string]*metav1.Time{}}
+	l := &ledger{
+		Verified: map[string]*metav1.Time{}, Gone: map[types.UID][]goneBackup{}, Trials: map[types.UID]*v1alpha1.BackupTrial{},
+		Retained: map[string][]v1alpha1.RetainedDatabase{},
+	}
 	if object != nil {
 		_ = json.Unmarshal([]byte(object.Data[ledgerKey]), l) // what cannot be read is learned again
 	}
@@ -64,7 +75,18 @@ func (s ledgerStore) edit(ctx context.Context, edit func(*ledger)) error {
 	}
 	edit(l)
 	data, _ := json.Marshal(l) // plain data
+	if string(data) == cmp.Or(object.Data[ledgerKey], "{}") {
+		return nil
+	}
 	return writeConfigMap(ctx, s.live, object, func() { object.Data = map[string]string{ledgerKey: string(data)} })
+}
+
+// note is edit for a task that must end even if a quota, or the deletion of the namespace, forbids the write.
+func (s ledgerStore) note(ctx context.Context, edit func(*ledger)) error {
+	if err := s.edit(ctx, edit); !apierrors.IsForbidden(err) {
+		return err
+	}
+	return nil
 }
 
 // writeConfigMap edits a ConfigMap that was just read, and creates it if it was not found.
@@ -75,34 +97,6 @@ func writeConfigMap(ctx context.Context, live client.Client, object *corev1.Conf
 		return live.Create(ctx, object)
 	}
 	return live.Patch(ctx, object, before)
-}
-
-// noteFailure records what a failed step has shown about the repository.
-func (r *run) noteFailure(ctx context.Context, failed *failure) error {
-	action, damaged := r.task.Spec.Action, failed.reason == v1alpha1.BackupDamaged
-	ownTask := action == v1alpha1.ActionCheck || action == v1alpha1.ActionSync
-	if r.options.Repository == "" || (!damaged && !ownTask) {
-		return nil
-	}
-	now := new(metav1.NewTime(r.now()))
-	err := r.ledger.edit(ctx, func(l *ledger) {
-		if action == v1alpha1.ActionCheck {
-			l.Health.CheckedAt = now
-		}
-		switch {
-		case damaged:
-			l.Health.DamagedAt, l.Health.Error = cmp.Or(l.Health.DamagedAt, now), failed.text()
-			l.Verified = nil // any backup may share the damaged data
-		case action == v1alpha1.ActionSync:
-			l.SyncError = failed.text()
-		case l.Health.DamagedAt == nil:
-			l.Health.Error = failed.text()
-		}
-	})
-	if apierrors.IsForbidden(err) { // a quota, or the deletion of the namespace, must not keep the task from ending
-		return nil
-	}
-	return err
 }
 
 // maintain records removals, and starts the checks and the syncs that are due. It sends no request while nothing is.

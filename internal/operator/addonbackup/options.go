@@ -78,9 +78,10 @@ func (o Options) Check() error {
 	return nil
 }
 
-// expiry returns the time before which backups have expired.
-func (o Options) expiry(now time.Time) time.Time {
+func (o Options) retentionPeriod() time.Duration {
 	match := retentionPattern().FindStringSubmatch(o.Retention)
 	n, _ := strconv.Atoi(match[1]) // the pattern allows only digits
-	return now.AddDate(0, 0, -n*map[string]int{"d": 1, "w": 7, "m": 31, "y": 366}[match[2]])
+	days := n * map[string]int{"d": 1, "w": 7, "m": 31, "y": 366}[match[2]]
+	const longest = 100_000 // a Duration ends after 292 years
+	return time.Duration(min(days, longest)) * 24 * time.Hour
 }

@@ -43,13 +43,15 @@ func candidates(backups []stored, addon, origin string) (newest []stored) {
 	for _, b := range backups {
 		selected := origin == "" || origin == b.Installation || origin == shortID(b.AddonUID)
 		seen := slices.ContainsFunc(newest, func(other stored) bool { return other.AddonUID == b.AddonUID })
-		if b.Addon != addon || b.Cause == v1alpha1.CauseRestore || !selected || seen {
+		eligible := b.Addon == addon && b.Cause != v1alpha1.CauseRestore
+		if !eligible || !selected || seen {
 			continue
 		}
 		newest = append(newest, b)
 		// Another installation's copy may be a drill, unless the original was in that installation too.
 		i := slices.IndexFunc(backups, func(original stored) bool { return original.ID == b.restoredFrom })
-		if i >= 0 && (!b.Foreign || continued[b.ID] || backups[i].Installation == b.Installation) {
+		inUseHere := !b.Foreign || continued[b.ID]
+		if i >= 0 && (inUseHere || backups[i].Installation == b.Installation) {
 			continued[b.restoredFrom] = true
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -45,12 +44,8 @@ func (r planner) plan(ctx context.Context, target *record) (*v1alpha1.RestorePla
 		case err != nil:
 			return nil, err
 		case !v.Empty:
-			exists := claim != nil && !terminating(claim)
-			add(v.part(), exists, true)
-			if exists && !r.task.Spec.InPlace && smallerThan(claim, 2*target.Contents[v.part()].Bytes) {
-				r.warn("%s may have no room for the backup beside its current files; if so, the restore changes nothing and needs --in-place", v.part())
-			}
-		case claim != nil && !terminating(claim) && claim.Spec.VolumeName != "":
+			add(v.part(), usable(claim), true)
+		case usable(claim) && claim.Spec.VolumeName != "":
 			r.warn("%s is not replaced, because the backup has no files of it", v.part())
 		}
 	}
@@ -112,6 +107,9 @@ func (r planner) plan(ctx context.Context, target *record) (*v1alpha1.RestorePla
 			r.warn("the passwords of other clients are not restored; users create new ones on the home page")
 		}
 	}
+	if err := r.checkOperations(ctx, p); err != nil {
+		return nil, err
+	}
 	if target.Backup.Live {
 		r.warn("the addon was running during this backup, so its files and rows may not agree")
 	}
@@ -119,9 +117,21 @@ func (r planner) plan(ctx context.Context, target *record) (*v1alpha1.RestorePla
 	return p, nil
 }
 
-func smallerThan(claim *corev1.PersistentVolumeClaim, bytes int64) bool {
-	capacity := claim.Status.Capacity.Storage().Value()
-	return capacity > 0 && capacity < bytes
+// checkOperations adds what the restore means for the addon's running Jobs, and for a restore that has not been accepted.
+func (r planner) checkOperations(ctx context.Context, p *v1alpha1.RestorePlan) error {
+	for _, run := range cmp.Or(r.addon, &v1alpha1.ZaentrumAddon{}).Status.Jobs {
+		if run.State == v1alpha1.JobRunning && !run.Deleted {
+			r.warn("the restore ends the running Job %s", run.Name)
+		}
+	}
+	others, err := r.objects.otherTasks(ctx)
+	for _, t := range others {
+		keepsPreviousData := t.Spec.Addon == r.task.Spec.Addon && t.Status.Phase == v1alpha1.BackupUnhealthy
+		if keepsPreviousData && r.task.Spec.InPlace {
+			p.Needs = append(p.Needs, "the end of the restore "+t.Name+", whose previous data it would delete; use zae addon restore with --accept or --cancel")
+		}
+	}
+	return err
 }
 
 // checkNotShared fails if another addon was bound to a database while its replacement was staged.

@@ -11,6 +11,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/operator/pgload"
 )
 
 // cpuRequest is small, so that a backup can start on a node that is nearly full.
@@ -18,12 +19,16 @@ const cpuRequest = "20m"
 
 var (
 	//go:embed job.sh
-	resticScript string
+	jobFile string
 	//go:embed volume.sh
-	volumeScript string
+	volumeFile string
 	//go:embed postgres.sh
-	postgresScript string
+	postgresFile string
 )
+
+func resticScript() string { return joinScripts(jobFile, volumeFile) }
+
+func postgresScript() string { return joinScripts(pgload.Script, postgresFile) }
 
 // The steps of the three scripts.
 const (
@@ -38,6 +43,8 @@ const (
 	stepReadDump = "read-dump"
 
 	stepPlace           = "place"
+	stepMeasure         = "measure"
+	stepSealVolume      = "seal-volume"
 	stepPrecopy         = "precopy"
 	stepSaveVolume      = "save-volume"
 	stepStageVolume     = "stage-volume"
@@ -48,6 +55,7 @@ const (
 	stepCleanVolume     = "clean-volume"
 
 	stepDump           = "dump"
+	stepCreateReader   = "create-reader"
 	stepCreateDatabase = "create-database"
 	stepStageDump      = "stage-dump"
 	stepSwitchDatabase = "switch-database"
@@ -107,7 +115,7 @@ func (b podBuilder) newPod(s podSettings, step string, tags []string, args ...st
 
 // addRestic adds the container that has the repository's credentials.
 func (b podBuilder) addRestic(pod *corev1.PodSpec, tags []string, args ...string) *corev1.Container {
-	c := b.addScript(pod, containerRestic, b.options.ResticImage, resticScript+volumeScript, args...)
+	c := b.addScript(pod, containerRestic, b.options.ResticImage, resticScript(), args...)
 	c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: b.options.Secret}}}}
 	listed := tagAll
 	if b.owner.addon != "" {
@@ -137,7 +145,7 @@ func (b podBuilder) addScript(pod *corev1.PodSpec, name, image, script string, a
 	c := b.newContainer(name, image)
 	c.Command = append([]string{"sh", "-c", operator.EscapeVariables(script), "zae"}, args...)
 	c.VolumeMounts = []corev1.VolumeMount{{Name: name, MountPath: "/tmp"}}
-	setEnv(&c, "WORK", "/tmp", "ID", shortID(b.owner.uid))
+	setEnv(&c, "WORK", "/tmp", "REPORT", corev1.TerminationMessagePathDefault, "ID", shortID(b.owner.uid))
 	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: emptyDir()})
 	pod.Containers = append(pod.Containers, c)
 	return &pod.Containers[len(pod.Containers)-1]
@@ -182,10 +190,10 @@ func claimSource(name string, readOnly bool) corev1.VolumeSource {
 func (b podBuilder) volumePod(step string, rec *record, v volume, deletes []string) *corev1.PodSpec {
 	pod := b.emptyPod(v.Pod)
 	addFiles := func(name, step string) *corev1.Container {
-		return b.addScript(pod, name, b.options.ResticImage, resticScript+volumeScript, append([]string{step}, deletes...)...)
+		return b.addScript(pod, name, b.options.ResticImage, resticScript(), append([]string{step}, deletes...)...)
 	}
 	// A read-only claim also keeps the kubelet from changing the files' group and modes.
-	source := claimSource(v.Name, step == stepPrecopy || step == stepSaveVolume)
+	source := claimSource(v.Name, slices.Contains([]string{stepMeasure, stepPrecopy, stepSaveVolume}, step))
 	mountData := func(c *corev1.Container) { mount(pod, c, "DATA", "/data/"+v.Name, source) }
 	if len(deletes) > 0 && len(v.Pod.Users) > 1 {
 		mountData(addFiles(stepUnlock, stepUnlock))
@@ -197,14 +205,16 @@ func (b podBuilder) volumePod(step string, rec *record, v volume, deletes []stri
 		runFirst(pod)
 	}
 	switch step {
-	case stepSwitchVolume, stepRevertVolume, stepCleanVolume:
+	case stepSealVolume, stepSwitchVolume, stepRevertVolume, stepCleanVolume:
 		mountData(addFiles(containerFiles, step))
 	case stepPrecopy:
 		mountData(b.addRestic(pod, rec.tags(partPrecopy), step))
 	default:
 		c := b.addRestic(pod, rec.tags(v.part()), append([]string{step}, deletes...)...)
 		mountData(c)
-		if held, known := rec.Contents[v.part()]; held.OtherOwners || !known || rec.Backup.Installation == "" { // older backups lack the tag
+		held, known := rec.Contents[v.part()]
+		lacksTag := !known || rec.Backup.Installation == "" // as older backups do
+		if held.OtherOwners || lacksTag {
 			setEnv(c, "OTHER_OWNERS", "true")
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -27,7 +28,8 @@ func (r restoreSteps) provision(ctx context.Context) error {
 	if err := r.syncer.restoreUsers(ctx); err != nil {
 		return err
 	}
-	if plan := r.task.Status.Plan; plan.DeployedVersion == "" || len(plan.Creates) > 0 || slices.ContainsFunc(rec.Volumes, volume.exclusive) {
+	lacksData := r.task.Status.Plan.DeployedVersion == "" || len(r.task.Status.Plan.Creates) > 0
+	if lacksData || slices.ContainsFunc(rec.Volumes, volume.exclusive) {
 		if err := r.stopper.stop(ctx); err != nil {
 			return err
 		}
@@ -47,12 +49,16 @@ func (r restoreSteps) provision(ctx context.Context) error {
 	if err := combine(outcomes); err != nil {
 		return err
 	}
+	// The plan may be hours old.
+	if err := r.room.require(ctx, stepMeasure, rec); err != nil {
+		return err
+	}
 	return r.place(ctx, rec)
 }
 
 // ensureClaim creates a missing PVC as kept data, which the addon takes back once it renders it.
 func (r restoreSteps) ensureClaim(ctx context.Context, v volume) error {
-	if claim, err := r.objects.getClaim(ctx, v.Name); claim != nil && !terminating(claim) || err != nil {
+	if claim, err := r.objects.getClaim(ctx, v.Name); usable(claim) || err != nil {
 		return err
 	}
 	claim := &corev1.PersistentVolumeClaim{Spec: v.Spec}
@@ -102,7 +108,7 @@ func (r restoreSteps) ensureService(ctx context.Context, recorded *services.Serv
 	case live != nil && live.Status.Binding != nil && !r.creates(ref.String()): // its database may be what is broken
 		return nil
 	case live != nil:
-		return waitf("waiting for service %s: %s", ref, cmp.Or(live.Status.Message, "it is new"))
+		return r.failAfter(shortTimeout, fmt.Sprintf("waiting for service %s: %s", ref, cmp.Or(live.Status.Message, "it is new")))
 	}
 	u, err := emptyCopy(recorded).Unstructured()
 	if err != nil {
@@ -128,8 +134,7 @@ func emptyCopy(recorded *services.Service) *services.Service {
 	if was.Storage != nil && overrides["storage"] == nil {
 		managed.Storage = cmp.Or(managed.Storage, was.Storage.Size)
 	}
-	standard := services.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale}
-	if d := was.Database; d != nil && (d.Name != "app" || d.Owner != "app" || managed.Locale == "" && d.Locale != standard) {
+	if d := was.Database; d != nil && needsBootstrap(d, managed) {
 		overrides = maps.Collect(maps.All(overrides))
 		initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(map[string]any)
 		merged := upstream.InitDB(*d)
@@ -139,4 +144,12 @@ func emptyCopy(recorded *services.Service) *services.Service {
 		managed.Overrides = &runtime.RawExtension{Raw: raw}
 	}
 	return s
+}
+
+// needsBootstrap reports whether a spec alone would create a database that differs from a recorded one.
+func needsBootstrap(d *services.Database, managed *services.Managed) bool {
+	standard := services.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale}
+	otherNames := d.Name != "app" || d.Owner != "app"
+	otherLocale := managed.Locale == "" && d.Locale != standard
+	return otherNames || otherLocale
 }

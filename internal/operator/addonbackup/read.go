@@ -23,12 +23,26 @@ type readSteps struct {
 	blobs   blobStore
 	pods    podBuilder
 	jobs    jobRunner
+	room    roomChecker
 	planner planner
 	syncer  syncSteps
 }
 
 // read lists the repository and, for a restore, plans it.
 func (r readSteps) read(ctx context.Context) error {
+	if r.task.Status.Plan == nil {
+		if err := r.readBackups(ctx); err != nil || !r.restores() {
+			return err
+		}
+	}
+	target, err := r.blobs.requireRecord(ctx, blobTarget)
+	if err != nil {
+		return err
+	}
+	return r.room.require(ctx, stepMeasure+"-plan", target)
+}
+
+func (r readSteps) readBackups(ctx context.Context) error {
 	spec := r.task.Spec
 	if r.addon == nil && (spec.BeforeUpgrade || spec.Revision > 0) {
 		return failf(v1alpha1.BackupNotFound, "addon %s is not installed", spec.Addon)
@@ -51,7 +65,8 @@ func (r readSteps) read(ctx context.Context) error {
 		return err
 	}
 	id := target.Backup.ID
-	if named := spec.Backup != "" || spec.BeforeUpgrade || spec.Revision > 0; !named && !slices.Contains(damaged, id) {
+	named := spec.Backup != "" || spec.BeforeUpgrade || spec.Revision > 0
+	if !named && !slices.Contains(damaged, id) {
 		if id, err = r.chooseOrigin(complete); err != nil {
 			return err
 		}
@@ -97,12 +112,15 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, out result) error
 	if plan.Route != nil && b.Removed {
 		r.warn("the route is that of the backup; a restriction that was added later does not return")
 	}
+	if err := r.blobs.storeRecord(ctx, blobTarget, target); err != nil {
+		return err
+	}
 	plan.Backup = b.Backup
 	r.task.Status.Plan = plan
 	if len(plan.Needs) > 0 {
 		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", strings.Join(plan.Needs, "; and "))
 	}
-	return r.blobs.storeRecord(ctx, blobTarget, target)
+	return nil
 }
 
 // selection returns the tags of the record to restore. restic takes the newest match.

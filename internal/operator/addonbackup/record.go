@@ -66,6 +66,8 @@ type volume struct {
 
 const claimPrefix = "pvc/"
 
+func isClaim(part string) bool { return strings.HasPrefix(part, claimPrefix) }
+
 func (v volume) part() string { return claimPrefix + v.Name }
 
 // exclusive reports whether a Job can mount the volume only while the addon is stopped.
@@ -83,9 +85,10 @@ func decodeRecord(data []byte, addon string) (*record, error) {
 		return nil, failf(v1alpha1.BackupUnavailable, "the backup's record.json is damaged, or was written by a newer zae")
 	}
 	foreign := func(name string) bool { return !strings.HasPrefix(name, v1alpha1.ValuesObjectPrefix(addon)) }
-	if rec.Addon.Name != addon || slices.ContainsFunc(rec.Secrets, func(s corev1.Secret) bool { return foreign(s.Name) }) ||
-		slices.ContainsFunc(rec.ConfigMaps, func(c corev1.ConfigMap) bool { return foreign(c.Name) }) ||
-		slices.ContainsFunc(rec.Services, func(s services.Service) bool { return s.Kind != services.KindPostgres }) {
+	foreignValues := slices.ContainsFunc(rec.Secrets, func(s corev1.Secret) bool { return foreign(s.Name) }) ||
+		slices.ContainsFunc(rec.ConfigMaps, func(c corev1.ConfigMap) bool { return foreign(c.Name) })
+	otherKinds := slices.ContainsFunc(rec.Services, func(s services.Service) bool { return s.Kind != services.KindPostgres })
+	if rec.Addon.Name != addon || foreignValues || otherKinds {
 		return nil, failf(v1alpha1.BackupUnavailable, "the backup's record.json has objects that do not belong to addon %s", addon)
 	}
 	return rec, nil

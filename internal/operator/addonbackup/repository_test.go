@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -35,7 +36,9 @@ func TestCheck_DamageIsReportedAndLosesNothing(t *testing.T) {
 			c.clock = c.clock.Add(24 * time.Hour)
 			c.maintain()
 			c.contains(health().Error, "the repository is damaged")
-			c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "damaged")
+			if name == "changed" { // a listing cannot show this
+				c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "damaged")
+			}
 			c.do(v1alpha1.ActionVerify, taskSpec{}, v1alpha1.BackupDamaged)
 			c.restore(taskSpec{}, v1alpha1.BackupDamaged)
 			c.contains(c.restore(taskSpec{Backup: small}, v1alpha1.BackupDamaged).Message, "safety backup")
@@ -72,14 +75,112 @@ func TestRestore_ReadsBackWhatChangedAfterTheFirstPass(t *testing.T) {
 	}
 }
 
-func TestPrune_ReportsMissingPack(t *testing.T) {
+func TestBackup_NeedsTheObjectsThatItRefersTo(t *testing.T) {
 	c := newCluster(t)
 	c.files("head -c 500000 /dev/urandom >photo")
-	c.backUp()
+	first := c.backUp()
 	c.shell(`rm -f "$(ls -S "$1"/repository/data/*/* | head -n 1)"`, c.dir)
-	c.clock = c.clock.AddDate(0, 2, 0)
-	c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, v1alpha1.BackupDamaged)
+	c.do(v1alpha1.ActionBackup, taskSpec{Cause: v1alpha1.CauseUpgrade}, v1alpha1.BackupDamaged)
+	c.contains(c.controller.AwaitBackup(t.Context(), c.addon("notes")), "waits for a backup, which failed")
 	c.contains(c.addon("notes").Status.Backups.Repository.Error, "damaged")
+	c.equal("the backups", c.listed(), []string{first})
+
+	// Damage to other backups does not fail a whole one.
+	c.diverge()
+	c.restore(taskSpec{}, "")
+	c.expect("saved")
+}
+
+func (c *fakeCluster) listed() (ids []string) {
+	for _, b := range c.do(v1alpha1.ActionList, taskSpec{}, "").Backups {
+		ids = append(ids, b.ID)
+	}
+	return ids
+}
+
+func (c *fakeCluster) summary(addon string) *v1alpha1.AddonBackups {
+	return c.addon(addon).Status.Backups
+}
+
+func (c *fakeCluster) check(accept bool, reason string) string {
+	c.Helper()
+	defer c.maintain() // runs the trial
+	return c.finish(c.start(taskSpec{Action: v1alpha1.ActionCheck, Accept: accept}), reason).Message
+}
+
+func TestBackup_GapKeepsTheGoodBackup(t *testing.T) {
+	c := newCluster(t)
+	good := c.diverge()
+	c.files("rm ./*")
+	backUpAfter := func(days int) []string {
+		c.clock = c.clock.AddDate(0, 0, days)
+		return c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Expired
+	}
+	c.equal("expired", slices.Concat(backUpAfter(40), backUpAfter(1), backUpAfter(1), backUpAfter(1)), "[]")
+	c.equal("the larger backup", c.summary("notes").ShrunkFrom.ID, good)
+	c.restore(taskSpec{Backup: good}, "")
+	c.expect("saved")
+	c.equal("expired", slices.Concat(backUpAfter(14), backUpAfter(13), backUpAfter(14)), []string{good})
+	c.equal("listed, or reported as larger", slices.Contains(c.listed(), good) || c.summary("notes").ShrunkFrom != nil, false)
+}
+
+func TestCheck_ReportsVanishedBackups(t *testing.T) {
+	c := newCluster(t)
+	c.controller.options.Schedule = "0 0 29 2 *"
+	older, deleted := c.diverge(), c.backUp()
+	c.do(v1alpha1.ActionDelete, taskSpec{Backup: deleted}, "")
+	c.equal("after a deletion", []any{c.listed(), c.summary("notes").Last.ID, c.summary("notes").Missing}, []any{[]string{older}, older, "[]"})
+
+	vanished := c.backUp()
+	c.shell(`rm -f "$(ls -t "$1"/repository/snapshots/* | head -n 1)"`, c.dir)
+	c.contains(c.check(false, v1alpha1.BackupNotFound), vanished)
+	s := c.summary("notes")
+	c.equal("the status", []any{s.Last.ID, s.Missing, s.Repository.Error}, []any{older, []string{vanished}, ""})
+	c.equal("due", c.controller.dueAt(c.addon("notes")) != nil, true)
+	c.backUp()
+	c.equal("due, and reported", []any{c.controller.dueAt(c.addon("notes")) != nil, len(c.summary("notes").Missing)}, "[false 1]")
+	c.check(true, "")
+	c.equal("reported", c.summary("notes").Missing, "[]")
+}
+
+func TestCheck_ReportsLostRepository(t *testing.T) {
+	c := newCluster(t)
+	c.addAddon("wiki")
+	lost := c.diverge()
+	c.shell(`mv "$1/repository" "$1/moved"; mkdir -m 777 "$1/repository"`, c.dir)
+	c.do(v1alpha1.ActionList, taskSpec{}, v1alpha1.BackupNotFound)
+	c.equal("lost", c.summary("notes").Repository.LostAt != nil, true)
+	c.shell(`mv -T "$1/moved" "$1/repository"`, c.dir)
+	c.check(false, "")
+
+	c.shell(`rm -rf "$1"/repository/*`, c.dir)
+	c.intercept = func(*corev1.Pod) int32 { // storage has no owners
+		c.shell(`chmod -R a+rwX "$1/repository"`, c.dir)
+		return 0
+	}
+	c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Addon: "wiki", Live: true}, "").Warnings, "no longer at this address")
+	s := c.summary("notes")
+	c.equal("the other addon", []any{s.Last == nil, s.Missing, s.Repository.LostAt != nil}, []any{true, []string{lost}, true})
+	if tier.Pick(true, false) { // the new repository's key is slow to derive
+		return
+	}
+	c.contains(c.check(false, v1alpha1.BackupNotFound), "--accept-loss")
+	c.check(true, "")
+	s = c.summary("notes")
+	c.equal("once accepted", []any{s.Last == nil, s.Missing, s.Repository.LostAt != nil, c.summary("wiki").Last != nil}, "[true [] false true]")
+}
+
+func TestCheck_TriesEachAddonInTurn(t *testing.T) {
+	tier.Slow(t)
+	c := withPostgres(t, managed)
+	c.sql(unloadable)
+	c.backUp()
+	c.addAddon("wiki")
+	c.do(v1alpha1.ActionBackup, taskSpec{Addon: "wiki", Live: true}, "")
+	c.check(false, "")
+	c.check(false, "")
+	c.equal("the trial of wiki", c.summary("wiki").Trial.Error, "")
+	c.contains(c.summary("notes").Trial.Error, "public.bookings")
 }
 
 func (c *fakeCluster) setUsers(data string) {

@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -24,6 +22,7 @@ type restoreSteps struct {
 	live      client.Client
 	options   *Options
 	owner     taskOwner
+	ledger    ledgerStore
 	objects   objectReader
 	blobs     blobStore
 	pods      podBuilder
@@ -31,6 +30,7 @@ type restoreSteps struct {
 	stopper   stopper
 	volumes   volumeJobs
 	databases databaseJobs
+	room      roomChecker
 	charts    chartStore
 	syncer    syncSteps
 }
@@ -87,14 +87,18 @@ func (r restoreSteps) apply(ctx context.Context) error {
 		return nil
 	}
 	for i := range rec.Secrets {
-		err = cmp.Or(err, r.writeSecret(ctx, &rec.Secrets[i]))
+		if err := r.writeSecret(ctx, &rec.Secrets[i]); err != nil {
+			return err
+		}
 	}
 	for i := range rec.ConfigMaps {
-		err = cmp.Or(err, r.recreate(ctx, &rec.ConfigMaps[i]))
+		if err := r.recreate(ctx, &rec.ConfigMaps[i]); err != nil {
+			return err
+		}
 	}
 	specIntact := rec.Addon.UID == "" || (r.addon != nil && r.addon.Generation == rec.Addon.Generation)
-	if err != nil || (r.aborted() && specIntact) {
-		return err
+	if r.aborted() && specIntact {
+		return nil
 	}
 	if err := r.writeSpec(ctx, rec); err != nil {
 		return refused(err, "the addon")
@@ -147,18 +151,31 @@ func (r restoreSteps) recreate(ctx context.Context, o client.Object) error {
 	return err
 }
 
-// writeSpec creates the addon, or returns it to the recorded chart and values. An existing addon keeps its route, so that a
-// restore never undoes a restriction.
-func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
+// restoredSpec returns the recorded spec. An existing addon keeps its route, so that a restore never undoes a restriction.
+func restoredSpec(rec *record, existing *v1alpha1.ZaentrumAddon) v1alpha1.ZaentrumAddonSpec {
 	spec := rec.Addon.Spec
 	spec.Suspend = false
+	if existing == nil {
+		return spec
+	}
+	if existing.Status.LastAppliedChart != nil {
+		spec.Route = existing.DeployedRoute()
+	}
+	spec.RevisionHistoryLimit = existing.Spec.RevisionHistoryLimit
+	return spec
+}
+
+// writeSpec creates the addon, or returns it to the recorded chart and values.
+func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
+	spec := restoredSpec(rec, r.addon)
 	if !r.aborted() { // the archive that the plan has stored may have expired
 		if err := r.charts.ensure(ctx, rec); err != nil {
 			return err
 		}
 	}
 	archive, err := r.charts.fetch(ctx, rec, spec.Chart.Digest)
-	reviewedOther := r.addon != nil && r.addon.Status.Reviewed != nil && r.addon.Status.Reviewed.Version == spec.Chart.Version && r.addon.Status.Reviewed.Digest != rec.Digest
+	reviewed := cmp.Or(r.addon, &v1alpha1.ZaentrumAddon{}).Status.Reviewed
+	reviewedOther := reviewed != nil && reviewed.Version == spec.Chart.Version && reviewed.Digest != rec.Digest
 	if err != nil || archive.Digest != rec.Digest || reviewedOther {
 		spec.Chart.Digest = rec.Digest
 	}
@@ -169,10 +186,6 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 		err = r.live.Create(ctx, a, client.FieldOwner(fieldManager))
 	} else {
 		before := operator.OptimisticPatch(a)
-		if a.Status.LastAppliedChart != nil {
-			spec.Route = a.DeployedRoute()
-		}
-		spec.RevisionHistoryLimit = a.Spec.RevisionHistoryLimit
 		a.Spec = spec
 		err = r.live.Patch(ctx, a, before, client.FieldOwner(fieldManager))
 	}
@@ -184,27 +197,3 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 
 // fieldManager is shown in the history as the author of a restored revision.
 const fieldManager = "zae-restore"
-
-// start lets the operator apply the restored spec, and waits until it has.
-func (r restoreSteps) start(ctx context.Context) error {
-	if err := r.stopper.release(ctx); err != nil {
-		return err
-	}
-	if status := &r.task.Status; status.StoppedAt != nil && status.DowntimeSeconds == 0 {
-		status.DowntimeSeconds = int32(r.now().Sub(status.StoppedAt.Time) / time.Second)
-	}
-	a := r.addon
-	switch {
-	case a == nil, r.addonRemoved():
-		return nil
-	case a.Generation != r.task.Status.Generation && !r.aborted():
-		r.warn("the addon's spec was changed after the restore had written it, for example by GitOps")
-		return nil
-	case a.Status.ObservedGeneration != a.Generation, a.Stopped():
-	case a.Status.Phase == v1alpha1.PhaseFailed && meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionStalled):
-		return r.failAfter(time.Minute, "waiting for the restored spec to be applied: "+a.Status.Message)
-	case a.Status.LastAppliedChart != nil && a.Status.Phase != v1alpha1.PhaseFailed:
-		return nil
-	}
-	return waitf("starting the addon")
-}

@@ -69,6 +69,12 @@ func TestRestore_NewestPostgres(t *testing.T) {
 	t.Run("managed", func(t *testing.T) {
 		testOrdinaryDatabases(newCluster(t).withDatabase(postgrestest.StartFrom(t, k.dir+"/bin"), managed))
 	})
+	t.Run("awkward", func(t *testing.T) {
+		testAwkwardDatabase(newCluster(t).withDatabase(postgrestest.StartFrom(t, k.dir+"/bin"), managed))
+	})
+	t.Run("row security", func(t *testing.T) {
+		testRowSecurity(newCluster(t).withDatabase(postgrestest.StartFrom(t, k.dir+"/bin"), managed))
+	})
 	t.Run("external", func(t *testing.T) {
 		testExternalDatabase(newCluster(t).withDatabase(postgrestest.StartFrom(t, k.dir+"/bin"), external))
 	})
@@ -159,13 +165,24 @@ func testExternalDatabase(c *fakeCluster) {
 }
 
 func TestRestore_BackupOfEarlierRelease(t *testing.T) {
+	t.Parallel()
+	repositories, _ := filepath.Glob("../../test/compat/testdata/*/repository") // the pattern is valid
+	if len(repositories) == 0 {
+		t.Fatal("no release has recorded a repository")
+	}
+	for _, dir := range repositories {
+		t.Run(filepath.Base(filepath.Dir(dir)), func(t *testing.T) { testRecordedRepository(t, dir) })
+	}
+}
+
+func testRecordedRepository(t *testing.T, repository string) {
 	c := withPostgres(t, managed).successor()
 	// Its snapshot has the path at which a real kubelet mounts the volume.
 	const restic = `#!/bin/sh
 		for arg; do shift; case $arg in latest:*) arg=latest:/data/ledger ;; esac; set -- "$@" "$arg"; done
 		RESTIC_PASSWORD=c4n4ry-restic-password exec "${0%/*}/../bin/restic" "$@"`
 	c.must(os.WriteFile(filepath.Join(c.mkdir(c.dir, "faults"), "restic"), []byte(restic), 0o755))
-	c.shell(`rm -r "$1/repository"; cp -r ../../test/compat/testdata/2b74509b/repository "$1"; chmod -R a+rX "$1/repository"`, c.dir)
+	c.shell(`rm -r "$1/repository"; cp -r "$2" "$1"; chmod -R a+rX "$1/repository"`, c.dir, repository)
 	c.restore(taskSpec{Addon: "ledger"}, "")
 	c.equal("the files", c.shell(`cat "$1"/entries/*`, c.volume("ledger")), "1\n2\n3")
 	c.equal("the rows", c.sql("SELECT n FROM entries ORDER BY n"), "1\n2\n3")
@@ -209,6 +226,7 @@ func TestRestore_BrokenCurrentData(t *testing.T) {
 	c.expect("current")
 	c.files("touch unreadable; chmod 0 unreadable")
 	safety := c.restore(taskSpec{AllowUnsaved: true}, "").Backup
+	c.do(v1alpha1.ActionDelete, taskSpec{Database: replacedPrefix + safety.ID}, "")
 	c.expect("saved")
 	c.equal("left out", safety.LeftOut, "[unreadable parts of postgres/ledger unreadable parts of pvc/notes]")
 	c.restore(taskSpec{Backup: safety.ID}, "")

@@ -2,6 +2,7 @@ package addonbackup
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"crypto/aes"
 	"crypto/cipher"
@@ -9,8 +10,14 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/internal/base/display"
 )
 
 // A Job has no access to the Kubernetes API, so it returns files through its log. They can hold an addon's secrets, and
@@ -60,10 +67,11 @@ func Seal(dir fs.FS, key string) (string, error) {
 
 // result holds the files that job.sh leaves for Seal.
 type result struct {
-	Snapshots []snapshot        `json:"snapshots.json"`
-	Record    json.RawMessage   `json:"record.json"`
-	Chart     []byte            `json:"chart.json"`
-	Users     map[string][]byte `json:"users.json"` // by installation
+	Snapshots  []snapshot        `json:"snapshots.json"`
+	Repository string            `json:"repository.json"` // its ID
+	Record     json.RawMessage   `json:"record.json"`
+	Chart      []byte            `json:"chart.json"`
+	Users      map[string][]byte `json:"users.json"` // by installation
 }
 
 func unseal(line []byte, key string) (out result, _ error) {
@@ -81,4 +89,25 @@ func unseal(line []byte, key string) (out result, _ error) {
 	}
 	err = json.NewDecoder(io.LimitReader(r, maxResult)).Decode(&out)
 	return out, err
+}
+
+// reported returns the rest of each line of the termination messages that starts with a word. The scripts report numbers and
+// names there, which need no encryption.
+func reported(pods []corev1.Pod, word string) (values []string) {
+	for _, pod := range pods {
+		for _, c := range pod.Status.ContainerStatuses {
+			for line := range strings.Lines(cmp.Or(c.State.Terminated, &corev1.ContainerStateTerminated{}).Message) {
+				if value, ok := strings.CutPrefix(line, word+" "); ok {
+					values = append(values, display.OneLine(strings.TrimSpace(value)))
+				}
+			}
+		}
+	}
+	return values
+}
+
+// scanReport reads the numbers of such a line, and reports whether it has all of them.
+func scanReport(pods []corev1.Pod, word string, numbers ...any) bool {
+	_, err := fmt.Sscan(strings.Join(reported(pods, word), " "), numbers...)
+	return err == nil
 }

@@ -28,11 +28,11 @@ type run struct {
 	tasks     *informer.Informer[*v1alpha1.ZaentrumBackupTask]
 	events    events.EventRecorder
 	options   *Options
-	ledger    ledgerStore
 	blobs     blobStore
 	jobs      jobRunner
 	stopper   stopper
 	databases databaseJobs
+	surveyor  surveyor
 	planner   planner
 	syncer    syncSteps
 	turns     turnSteps
@@ -40,6 +40,7 @@ type run struct {
 	checker   checkSteps
 	backup    backupSteps
 	restore   restoreSteps
+	deleter   deleteSteps
 }
 
 // step is the work of a phase. See failure.go for its results.
@@ -56,21 +57,28 @@ const (
 )
 
 func (r *run) steps() map[v1alpha1.BackupPhase]step {
+	recordTimeout := copyTimeout // it may have to read the backup back
+	if r.restores() {
+		recordTimeout = shortTimeout
+	}
 	return map[v1alpha1.BackupPhase]step{
 		"":                          {r.turns.begin, shortTimeout},
-		v1alpha1.BackupReading:      {r.reader.read, shortTimeout},
+		v1alpha1.BackupReading:      {r.reader.read, time.Hour},
 		v1alpha1.BackupPlanned:      {r.planner.awaitConfirmation, time.Hour},
 		v1alpha1.BackupPending:      {r.turns.awaitTurn, copyTimeout},
 		v1alpha1.BackupPreparing:    {r.backup.prepare, shortTimeout},
 		v1alpha1.BackupPrecopying:   {r.backup.precopy, copyTimeout},
 		v1alpha1.BackupStopping:     {r.backup.stopAndCapture, shortTimeout},
 		v1alpha1.BackupSaving:       {r.backup.save, copyTimeout},
-		v1alpha1.BackupRecording:    {r.backup.record, shortTimeout},
+		v1alpha1.BackupRecording:    {r.backup.record, recordTimeout},
 		v1alpha1.BackupPruning:      {r.backup.prune, 2 * time.Hour},
-		v1alpha1.BackupProvisioning: {r.restore.provision, shortTimeout},
+		v1alpha1.BackupProvisioning: {r.restore.provision, time.Hour},
 		v1alpha1.BackupReplacing:    {r.restore.replace, copyTimeout},
 		v1alpha1.BackupStaging:      {r.restore.stage, copyTimeout},
 		v1alpha1.BackupReverting:    {r.restore.revert, copyTimeout},
+		v1alpha1.BackupProving:      {r.restore.prove, copyTimeout},
+		v1alpha1.BackupUnhealthy:    {r.restore.awaitDecision, math.MaxInt64},
+		v1alpha1.BackupDeleting:     {r.deleter.delete, 2 * time.Hour},
 		v1alpha1.BackupBlocked:      {r.restore.awaitExit, math.MaxInt64},
 		v1alpha1.BackupCleaning:     {r.restore.clean, 2 * time.Hour},
 		v1alpha1.BackupChecking:     {r.checker.check, copyTimeout},
@@ -129,8 +137,8 @@ func (r *run) advance(ctx context.Context) error {
 // runStep runs the current step, unless the task is canceled, and applies the deadlines.
 func (r *run) runStep(ctx context.Context) error {
 	status, current := &r.task.Status, r.steps()[r.task.Status.Phase]
-	finishing := r.aborted() || r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting, v1alpha1.BackupCleaning)
-	if r.task.DeletionTimestamp != nil && !finishing {
+	finishing := r.aborted() || r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting, v1alpha1.BackupUnhealthy, v1alpha1.BackupCleaning)
+	if r.canceled() && !finishing {
 		return failf(v1alpha1.BackupCanceled, "the task was canceled")
 	}
 	if current.do == nil {
@@ -178,14 +186,10 @@ func (r *run) loadAddon(ctx context.Context) error {
 func (r *run) transition(ctx context.Context, failed *failure) error {
 	status := &r.task.Status
 	progress := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{})
-	s := state{
-		action: r.task.Spec.Action, phase: status.Phase, stops: r.restores(), allowUnsaved: r.task.Spec.AllowUnsaved,
-		wasInstalled: status.Plan != nil && status.Plan.DeployedVersion != "",
-		failures:     int(progress.Failures), hasFailed: status.Reason != "", aborted: progress.Aborted,
-	}
+	s := r.observe()
 	if failed != nil {
 		s.reason = failed.reason
-		if err := r.noteFailure(ctx, failed); err != nil {
+		if err := r.surveyor.noteFailure(ctx, failed); err != nil {
 			return err
 		}
 		failed = r.explainSafetyBackup(failed)
@@ -199,6 +203,9 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 		s.stops = s.stops || (draft != nil && draft.stops())
 	}
 	phase, verdict := next(s)
+	if failed == nil && verdict != proceed {
+		failed = failf(v1alpha1.BackupUnavailable, "%s", unproved(s, afterSuccess(s)))
+	}
 	switch verdict {
 	case retry:
 		progress.Failures++
@@ -212,10 +219,8 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 			status.Backup = nil
 		}
 	}
-	if phase == v1alpha1.BackupFailed && progress.Aborted && r.in(v1alpha1.BackupProvisioning, v1alpha1.BackupCleaning) {
-		if err := r.restore.deleteCreatedClaims(ctx); err != nil {
-			return err
-		}
+	if err := r.leave(ctx, phase, failed != nil); err != nil {
+		return err
 	}
 	if phase != status.Phase {
 		progress.Failures = 0
@@ -225,10 +230,25 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 	return nil
 }
 
+// leave does what a restore owes when it moves from the current phase to another.
+func (r *run) leave(ctx context.Context, to v1alpha1.BackupPhase, failed bool) error {
+	switch {
+	case to == v1alpha1.BackupUnhealthy: // which can last for days
+		return r.databases.releaseSuperusers(ctx)
+	case !to.Finished():
+	case r.aborted() && r.in(v1alpha1.BackupProvisioning, v1alpha1.BackupCleaning):
+		return r.restore.deleteCreatedClaims(ctx)
+	case failed && r.in(v1alpha1.BackupUnhealthy, v1alpha1.BackupCleaning):
+		return r.restore.retainReplaced(ctx)
+	}
+	return nil
+}
+
 // explainSafetyBackup adds to a failure that it is the backup of the current state that has failed.
 func (r *run) explainSafetyBackup(f *failure) *failure {
 	saving := r.in(v1alpha1.BackupPreparing, v1alpha1.BackupPrecopying, v1alpha1.BackupSaving, v1alpha1.BackupRecording)
-	if !r.restores() || !saving || f.reason == v1alpha1.BackupCanceled || f.reason == v1alpha1.BackupInterrupted {
+	interrupted := f.reason == v1alpha1.BackupCanceled || f.reason == v1alpha1.BackupInterrupted
+	if !r.restores() || !saving || interrupted {
 		return f
 	}
 	f = failf(f.reason, "the safety backup of the current state failed: %s", f.message)
@@ -258,6 +278,8 @@ func (r *run) describeResult(s state, phase v1alpha1.BackupPhase) string {
 		return fmt.Sprintf("found no damage in the repository's structure and %d%% of its data", 100/r.shares())
 	case s.action == v1alpha1.ActionVerify:
 		return "backup " + status.Plan.Backup.ID + " passed the trial restore"
+	case s.action == v1alpha1.ActionDelete:
+		return "deleted " + cmp.Or(r.task.Spec.Database, "backup "+r.task.Spec.Backup)
 	case s.action == v1alpha1.ActionSync:
 		return "saved the users and the removals"
 	case s.action == v1alpha1.ActionSkip:
@@ -268,7 +290,8 @@ func (r *run) describeResult(s state, phase v1alpha1.BackupPhase) string {
 
 // recordResult records an event on the addon once a task has finished.
 func (r *run) recordResult() {
-	if !r.task.Status.Phase.Finished() || r.addon == nil || (r.task.Status.Reason == v1alpha1.BackupCanceled && r.task.Status.StoppedAt == nil) {
+	withdrawn := r.task.Status.Reason == v1alpha1.BackupCanceled && r.task.Status.StoppedAt == nil
+	if !r.task.Status.Phase.Finished() || r.addon == nil || withdrawn {
 		return
 	}
 	kind, action := corev1.EventTypeNormal, string(r.task.Spec.Action)

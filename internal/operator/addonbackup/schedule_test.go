@@ -41,7 +41,7 @@ func TestNextRun(t *testing.T) {
 
 func TestExpiry_KeepsWholeYears(t *testing.T) {
 	now := time.Date(2028, time.June, 1, 0, 0, 0, 0, time.UTC)
-	if got := (Options{Retention: "1y"}).expiry(now); !got.Equal(now.AddDate(-1, 0, 0)) {
+	if got := now.Add(-(Options{Retention: "1y"}).retentionPeriod()); !got.Equal(now.AddDate(-1, 0, 0)) {
 		t.Errorf("got %s", got)
 	}
 }

@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,6 +38,7 @@ const (
 	tagCause        = "cause="
 	tagVersion      = "version="
 	tagRevision     = "revision="
+	tagSequence     = "sequence="
 	tagData         = "data="
 	tagLeftOut      = "left-out="
 	tagLive         = "live"
@@ -53,6 +55,7 @@ const (
 	tagOtherOwners   = "other-owners"
 	tagSuperuser     = "superuser"
 	tagDatabaseBytes = "database-bytes="
+	tagProperties    = "properties="
 	tagNeedsEmpty    = "needs-empty-database"
 
 	partInstallation = "installation"
@@ -84,7 +87,7 @@ func recordTags(rec *record) []string {
 	b := rec.Backup
 	tags := append(partTags(b.Addon, b.ID, partRecord), tagUID+string(rec.Addon.UID), tagCause+string(b.Cause),
 		tagVersion+strings.ReplaceAll(b.Version, ",", " "), tagRevision+strconv.FormatInt(b.Revision, 10))
-	tags = append(tags, tagInstallation+b.Installation)
+	tags = append(tags, tagInstallation+b.Installation, tagSequence+strconv.FormatInt(b.Sequence, 10))
 	if rec.RestoredFrom != "" {
 		tags = append(tags, tagRestoredFrom+rec.RestoredFrom)
 	}
@@ -116,11 +119,16 @@ type content struct {
 	OtherOwners bool  `json:"otherOwners,omitempty"`
 	// DatabaseBytes includes the indexes, unlike the size of the dump.
 	DatabaseBytes int64 `json:"databaseBytes,omitempty"`
-	Superuser     bool  `json:"-"` // the application's user was one
+	Superuser     bool  `json:"superuser,omitempty"` // the application's user was one
 	// NeedsEmpty is true if the application's user may be unable to replace the database in one transaction.
-	NeedsEmpty bool `json:"-"`
+	NeedsEmpty bool        `json:"-"`
+	Properties *properties `json:"properties,omitempty"`
 	// Extensions are as postgres.sh prints them.
 	Extensions []string `json:"extensions,omitempty"`
+}
+
+func (c content) policyRoles() string {
+	return string(jsonArray(cmp.Or(c.Properties, &properties{}).PolicyRoles))
 }
 
 // privileged returns the extensions that only a superuser can create: either the permitted ones, or the others.
@@ -144,6 +152,7 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 			contents[[2]string{s.value(tagBackup), s.value(tagPart)}] = content{
 				Bytes: s.Summary.Bytes, OtherOwners: slices.Contains(s.Tags, tagOtherOwners), Extensions: s.values(tagExtension),
 				NeedsEmpty: slices.Contains(s.Tags, tagNeedsEmpty), DatabaseBytes: size, Superuser: slices.Contains(s.Tags, tagSuperuser),
+				Properties: decodeProperties(s.value(tagProperties)),
 			}
 		}
 	}
@@ -158,6 +167,7 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 			Installation: s.value(tagInstallation), AddonUID: types.UID(s.value(tagUID)),
 		}}
 		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown
+		b.Sequence, _ = strconv.ParseInt(s.value(tagSequence), 10, 64)
 		whole := true
 		for _, part := range b.Data {
 			held, found := contents[[2]string{id, part}]
@@ -175,49 +185,20 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 			damaged = append(damaged, id)
 		}
 	}
-	slices.SortStableFunc(complete, func(a, b stored) int { return b.Time.Compare(a.Time.Time) })
+	sortNewestFirst(complete)
 	return complete, damaged
 }
 
-// abandonedAfter is how long data without a record stays. Another cluster may be about to write that record.
-const abandonedAfter = 48 * time.Hour
-
-// maxPrecopies is how many first passes may accumulate. They hold little data of their own, and are not worth a Job each.
-const maxPrecopies = 7
-
-// expiredSnapshots returns the snapshots of an addon to delete. Only backups of this installation of the addon expire, so
-// an empty successor never displaces the data of a removed addon or a lost cluster.
-func expiredSnapshots(snapshots []snapshot, a *v1alpha1.ZaentrumAddon, expiry, now time.Time) (ids []string) {
-	complete, damaged := completeBackups(snapshots, a.Namespace)
-	own := slices.DeleteFunc(slices.Clone(complete), func(b stored) bool { return b.AddonUID != a.UID })
-	expired := map[string]bool{}
-	for _, b := range own {
-		expired[b.ID] = b.Time.Time.Before(expiry)
+// sortNewestFirst sorts by time, except that the backups of each origin follow their sequence, since a clock may have been wrong.
+func sortNewestFirst(backups []stored) {
+	slices.SortStableFunc(backups, func(a, b stored) int { return b.Time.Compare(a.Time.Time) })
+	origins := map[types.UID][]stored{}
+	for _, b := range slices.SortedStableFunc(slices.Values(backups), func(a, b stored) int { return cmp.Compare(b.Sequence, a.Sequence) }) {
+		origins[b.AddonUID] = append(origins[b.AddonUID], b)
 	}
-	keepNewest := func(matches func(stored) bool) {
-		if i := slices.IndexFunc(own, matches); i >= 0 {
-			expired[own[i].ID] = false
+	for i, b := range backups {
+		if b.Sequence > 0 {
+			backups[i], origins[b.AddonUID] = origins[b.AddonUID][0], origins[b.AddonUID][1:]
 		}
 	}
-	keepNewest(func(b stored) bool { return b.Cause != v1alpha1.CauseRestore })
-	keepNewest(func(b stored) bool { return b.Cause == v1alpha1.CauseUpgrade })
-	if earlier := a.Status.History[min(1, len(a.Status.History)):]; len(earlier) > 0 {
-		if i := slices.IndexFunc(earlier, func(r v1alpha1.Installation) bool { return r.Ready }); i >= 0 {
-			keepNewest(func(b stored) bool { return b.Revision == earlier[i].Revision })
-		}
-	}
-	due := false
-	for _, s := range snapshots {
-		id := s.value(tagBackup)
-		recorded := slices.Contains(damaged, id) || slices.ContainsFunc(complete, func(b stored) bool { return b.ID == id })
-		unused := (recorded && s.value(tagPart) == partPrecopy) || (!recorded && now.Sub(s.Time) > abandonedAfter)
-		if s.Host == a.Namespace && s.value(tagAddon) == a.Name && (expired[id] || unused) {
-			ids = append(ids, s.ID)
-			due = due || s.value(tagPart) != partPrecopy || len(ids) > maxPrecopies
-		}
-	}
-	if !due {
-		return nil
-	}
-	return ids
 }

@@ -1,12 +1,12 @@
 package addonbackup
 
 import (
+	"encoding/base64"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -42,20 +42,11 @@ func TestCompleteBackups(t *testing.T) {
 	}
 }
 
-func TestExpiredSnapshots(t *testing.T) {
-	a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: "media", Name: "notes", UID: "now"}}
-	a.Status.History = []v1alpha1.Installation{{Revision: 5, Ready: true}, {Revision: 4}, {Revision: 3, Ready: true}}
-	snapshots := slices.Concat(
-		backupOf("before-restore", 40, "now", "Restore", 5)[1:], backupOf("last", 50, "now", "Schedule", 5),
-		backupOf("expired", 51, "now", "Schedule", 5)[1:], backupOf("rollback-target", 60, "now", "Request", 3)[1:],
-		backupOf("expired-target", 61, "now", "Request", 3)[1:], backupOf("before-upgrade", 70, "now", "Upgrade", 2)[1:],
-		backupOf("expired-upgrade", 80, "now", "Upgrade", 1)[1:], backupOf("lost-cluster", 400, "earlier", "Schedule", 9)[1:],
-		backupOf("recent", 29, "now", "Restore", 5)[1:], backupOf("running", 1, "now", "Request", 5)[:2], backupOf("abandoned", 3, "now", "Request", 5)[:2],
-	)
-	got := strings.Join(expiredSnapshots(snapshots, a, Options{Retention: "30d"}.expiry(today), today), " ")
-	want := "before-restore/pvc/files before-restore/record last/precopy expired/pvc/files expired/record expired-target/pvc/files expired-target/record " +
-		"expired-upgrade/pvc/files expired-upgrade/record abandoned/precopy abandoned/pvc/files"
-	if got != want {
-		t.Errorf("got  %s\nwant %s", got, want)
-	}
+func FuzzDecodeProperties(f *testing.F) {
+	f.Add([]byte(`{"user": "app", "settings": [{"name": "a.b", "privileged": true}], "owners": ["a\nb"]}`))
+	f.Fuzz(func(t *testing.T, data []byte) {
+		if limits := decodeProperties(base64.StdEncoding.EncodeToString(data)).limits(); strings.Contains(strings.Join(limits, ""), "\n") {
+			t.Errorf("a warning has several lines: %q", limits)
+		}
+	})
 }

@@ -2,8 +2,10 @@ package addonbackup
 
 import (
 	"context"
+	"slices"
 	"strings"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -42,6 +44,11 @@ func (r stopper) stop(ctx context.Context) error {
 	if r.task.Status.StoppedAt == nil {
 		r.task.Status.StoppedAt = new(metav1.NewTime(r.now()))
 	}
+	if r.restores() || r.task.Spec.EndJobs {
+		if err := r.endJobs(ctx); err != nil {
+			return err
+		}
+	}
 	if stopped, err := r.isStopped(ctx); stopped || err != nil {
 		return err
 	}
@@ -49,6 +56,37 @@ func (r stopper) stop(ctx context.Context) error {
 		return err
 	}
 	return waitf("stopping the addon")
+}
+
+// endJobs deletes the addon's unfinished Jobs, once the operator no longer creates them again.
+func (r stopper) endJobs(ctx context.Context) error {
+	if acknowledged, err := r.acknowledged(ctx); !acknowledged || r.addon == nil {
+		return err
+	}
+	var jobs batchv1.JobList
+	if err := r.objects.list(ctx, &jobs, map[string]string{v1alpha1.LabelAddon: r.addon.Name}); err != nil {
+		return err
+	}
+	for _, j := range jobs.Items {
+		finished := slices.ContainsFunc(j.Status.Conditions, func(c batchv1.JobCondition) bool {
+			return c.Status == corev1.ConditionTrue && c.Type != batchv1.JobSuspended
+		})
+		if finished || !metav1.IsControlledBy(&j, r.addon) {
+			continue
+		}
+		if err := r.live.Delete(ctx, &j, client.PropagationPolicy(metav1.DeletePropagationBackground)); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r stopper) acknowledged(ctx context.Context) (bool, error) {
+	s := &corev1.Secret{}
+	if found, err := r.objects.get(ctx, r.request().Name, s); !found {
+		return false, err
+	}
+	return r.addon == nil || s.Annotations[v1alpha1.AnnotationStopped] == s.Annotations[v1alpha1.AnnotationStop], nil
 }
 
 // checkStopped fails if the addon could have written since it was stopped.
@@ -61,12 +99,8 @@ func (r stopper) checkStopped(ctx context.Context) error {
 
 // isStopped reports whether the operator has acknowledged the request, and the addon's pods are gone.
 func (r stopper) isStopped(ctx context.Context) (bool, error) {
-	s := &corev1.Secret{}
-	if found, err := r.objects.get(ctx, r.request().Name, s); !found {
+	if acknowledged, err := r.acknowledged(ctx); !acknowledged {
 		return false, err
-	}
-	if r.addon != nil && s.Annotations[v1alpha1.AnnotationStopped] != s.Annotations[v1alpha1.AnnotationStop] {
-		return false, nil
 	}
 	pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
 	return len(pods) == 0 && err == nil, err

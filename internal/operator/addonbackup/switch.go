@@ -3,7 +3,6 @@ package addonbackup
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -37,11 +36,7 @@ func (r restoreSteps) stage(ctx context.Context) error {
 		return err
 	}
 	jobs := jobsFor(rec.only(r.beside), func(v volume) job {
-		j := r.volumes.job(stepStageVolume, "restoring", rec, v)
-		if r.creates(v.part()) {
-			return j
-		}
-		return j.with("NEEDED_KIB", fmt.Sprint(rec.Contents[v.part()].Bytes>>10))
+		return r.volumes.job(stepStageVolume, "restoring", rec, v)
 	}, func(s *services.Service) job {
 		return r.databases.dumpJob(stepReadDump, stepStageDump, "restoring", rec, s.Ref())
 	})
@@ -50,7 +45,9 @@ func (r restoreSteps) stage(ctx context.Context) error {
 
 func (r restoreSteps) switchJobs(rec *record, volumeStep, databaseStep, verb string) []job {
 	return jobsFor(rec.only(r.beside),
-		func(v volume) job { return r.volumes.job(volumeStep, verb, rec, v) },
+		func(v volume) job {
+			return r.volumes.job(volumeStep, verb, rec, v).withIf(r.task.Status.Restore.Started, "SWITCHED", "true")
+		},
 		func(s *services.Service) job { return r.databases.superuserJob(databaseStep, verb, s.Ref()) })
 }
 
@@ -116,7 +113,7 @@ func (r restoreSteps) revert(ctx context.Context) error {
 	if len(overwritten) == 0 {
 		return nil
 	}
-	previous, err := r.blobs.requireRecord(ctx, blobCurrent)
+	previous, err := r.safetyBackup(ctx, rec)
 	if err != nil {
 		return err
 	}
@@ -124,6 +121,11 @@ func (r restoreSteps) revert(ctx context.Context) error {
 	for _, part := range previous.parts() {
 		if status.Backup == nil || !slices.Contains(status.Backup.Data, part) {
 			return failf(v1alpha1.BackupUnavailable, "%s was overwritten without a backup", part)
+		}
+	}
+	if status.Restore.Started { // the data is whole, and the safety backup may have been read days ago
+		if err := r.jobs.run(ctx, r.pods.readJobs(previous)...); err != nil {
+			return err
 		}
 	}
 	return r.jobs.run(ctx, r.overwriteJobs(previous)...)
@@ -144,6 +146,7 @@ func (r restoreSteps) awaitExit(ctx context.Context) error {
 	for _, t := range others {
 		switch {
 		case t.Spec.Addon != r.task.Spec.Addon, t.Status.Restore == nil, !active(&t), t.Status.Phase == v1alpha1.BackupBlocked:
+		case t.Status.Phase == v1alpha1.BackupUnhealthy: // it is an earlier one, and waits for this one
 		case t.Status.Phase != v1alpha1.BackupStarting || t.Status.Restore.Aborted:
 			return waitf("waiting for the restore %s", t.Name)
 		default:
@@ -160,7 +163,8 @@ func (r restoreSteps) awaitExit(ctx context.Context) error {
 // schedulingGrace is how long clean waits to learn the node of the addon's new pod.
 const schedulingGrace = 10 * time.Second
 
-// clean deletes the replaced data, or after a failure the staged data. A complete restore also deletes what earlier ones left.
+// clean deletes the replaced data, or after a failure the staged data. A complete restore also deletes what earlier ones left,
+// except for replaced databases: only one whose safety dump has loaded is dropped.
 func (r restoreSteps) clean(ctx context.Context) error {
 	rec, err := r.target(ctx)
 	if err == nil && slices.ContainsFunc(rec.Volumes, volume.exclusive) {
@@ -177,9 +181,28 @@ func (r restoreSteps) clean(ctx context.Context) error {
 	}
 	rec.Services = rec.only(r.beside).Services
 	const verb = "deleting the unused copy of"
-	return r.jobs.run(ctx, jobsFor(rec,
-		func(v volume) job { return r.volumes.job(stepCleanVolume, verb, rec, v, stagePrefix+id+"*") },
-		func(s *services.Service) job { return r.databases.superuserJob(stepCleanDatabase, verb, s.Ref(), id) })...)
+	outcomes, err := r.jobs.observe(ctx, jobsFor(rec, func(v volume) job {
+		return r.volumes.job(stepCleanVolume, verb, rec, v, stagePrefix+id+"*")
+	}, func(s *services.Service) job {
+		names := stagedPrefix + id
+		if part := s.Ref().String(); mayDrop(r.task.Status.Restore, part) || (r.creates(part) && !r.aborted()) {
+			names += "|" + replacedPrefix + r.id()
+		}
+		return r.databases.superuserJob(stepCleanDatabase, verb, s.Ref(), names)
+	})...)
+	if err = cmp.Or(err, combine(outcomes)); err != nil || r.aborted() {
+		return err
+	}
+	return r.ledger.note(ctx, func(l *ledger) {
+		for i, part := range rec.parts() {
+			retained := reported(outcomes[i].pods, "retained")
+			l.retain(r.task.Spec.Addon, part, retained, r.now())
+			for _, name := range retained {
+				r.warn("%s keeps the previous database %s, because no backup is known to restore it; to delete it: zae addon backups %s --delete-database %[2]s",
+					part, name, r.task.Spec.Addon)
+			}
+		}
+	})
 }
 
 // resume lets the addon start, and waits briefly for its pods to be scheduled, because a Job must mount a volume on their node.

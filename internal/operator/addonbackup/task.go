@@ -75,3 +75,46 @@ func (t *taskState) shared() []string {
 
 // shares is the number of checks like this one that together read all data.
 func (t *taskState) shares() int { return 100 / int(cmp.Or(t.task.Spec.ReadPercent, 100)) }
+
+func (t *taskState) replaces(part string) bool {
+	return t.task.Status.Plan != nil && slices.Contains(t.task.Status.Plan.Replaces, part)
+}
+
+func (t *taskState) replacesData() bool {
+	return t.task.Status.Plan != nil && len(t.task.Status.Plan.Replaces) > 0
+}
+
+// overwrites reports whether existing data is deleted before the backup's is written.
+func (t *taskState) overwrites(part string) bool { return t.replaces(part) && t.inPlace(part) }
+
+// setsAside reports whether the part is a database that the switch renames.
+func (t *taskState) setsAside(part string) bool {
+	return t.replaces(part) && t.beside(part) && !isClaim(part)
+}
+
+func (t *taskState) canceled() bool { return t.task.DeletionTimestamp != nil }
+
+// changesData reports whether a task stops its addon, or writes to its volumes or servers.
+func changesData(t *v1alpha1.ZaentrumBackupTask) bool {
+	return slices.Contains([]v1alpha1.BackupAction{v1alpha1.ActionBackup, v1alpha1.ActionRestore, v1alpha1.ActionDelete}, t.Spec.Action)
+}
+
+// observe returns what the transition function needs of the task.
+func (t *taskState) observe() state {
+	status := &t.task.Status
+	progress, plan := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{}), cmp.Or(status.Plan, &v1alpha1.RestorePlan{})
+	s := state{
+		action: t.task.Spec.Action, phase: status.Phase, stops: t.restores(), allowUnsaved: t.task.Spec.AllowUnsaved,
+		wasInstalled: plan.DeployedVersion != "", failures: int(progress.Failures), hasFailed: status.Reason != "", aborted: progress.Aborted,
+		replacesData: t.replacesData(), setsAside: slices.ContainsFunc(plan.Replaces, t.setsAside),
+		proofs: proofs{saved: status.Backup != nil, fits: true, recoverable: true, accepted: progress.Accepted},
+	}
+	for _, part := range plan.Replaces {
+		if t.inPlace(part) {
+			s.overwrites = true
+			s.fits = s.fits && (!isClaim(part) || slices.Contains(progress.Fits, part))
+			s.recoverable = s.recoverable && slices.Contains(progress.Recoverable, part)
+		}
+	}
+	return s
+}

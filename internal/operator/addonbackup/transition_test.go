@@ -17,6 +17,15 @@ func walk(t *testing.T, s state, fails func(state) bool) (phases []v1alpha1.Back
 		}
 		if s.reason = ""; fails(s) {
 			s.reason = v1alpha1.BackupJobFailed
+			if s.phase == v1alpha1.BackupUnhealthy {
+				s.reason = v1alpha1.BackupCanceled
+			}
+		} else {
+			s.saved = s.saved || s.phase == v1alpha1.BackupRecording
+			s.accepted = s.accepted || (!s.aborted && (s.phase == v1alpha1.BackupStarting || s.phase == v1alpha1.BackupUnhealthy))
+			if s.phase == v1alpha1.BackupProving {
+				s.fits, s.recoverable = true, true
+			}
 		}
 		phase, verdict := next(s)
 		if s.failures++; phase != s.phase {
@@ -54,7 +63,9 @@ func TestNext_RestoreNeverEndsOnAMixture(t *testing.T) {
 	for seed := range uint64(5000) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		data, spec, saved := old, old, false
-		phases := walk(t, state{action: v1alpha1.ActionRestore, stops: true, hasState: true, wasInstalled: true}, func(s state) bool {
+		start := state{action: v1alpha1.ActionRestore, stops: true, hasState: true, wasInstalled: true, replacesData: true}
+		start.overwrites, start.setsAside, start.recoverable = seed%2 == 0, seed%3 == 0, seed%2 != 0
+		phases := walk(t, start, func(s state) bool {
 			failed := random.IntN(12) == 0 || s.phase == v1alpha1.BackupReplacing && random.IntN(2) == 0
 			result := map[bool]string{false: restored, true: old}[s.aborted]
 			if failed {
@@ -85,5 +96,30 @@ func TestNext_RestoreNeverEndsOnAMixture(t *testing.T) {
 	}
 	if outcomes[old] < 100 || outcomes[restored] < 100 {
 		t.Errorf("the outcomes are one-sided: %v", outcomes)
+	}
+}
+
+// Whatever a step returns, and in any state, no phase that deletes data begins without its proofs.
+func TestNext_DeletesNothingUnproved(t *testing.T) {
+	others := []v1alpha1.BackupPhase{v1alpha1.BackupProving, v1alpha1.BackupUnhealthy, v1alpha1.BackupReverting, v1alpha1.BackupBlocked}
+	for _, phase := range slices.Concat(phasesOf[v1alpha1.ActionRestore], others) {
+		for _, reason := range []string{"", "JobFailed", "Canceled", "TimedOut", "Unavailable", "NotHealthy", "VolumeFull"} {
+			for bits := range 1 << 9 {
+				set := func(n int) bool { return bits>>n&1 == 1 }
+				s := state{
+					action: v1alpha1.ActionRestore, phase: phase, reason: reason, failures: maxFailures, replacesData: true,
+					allowUnsaved: set(0), overwrites: set(1), setsAside: set(2), hasState: set(3), wasInstalled: set(4),
+					proofs: proofs{saved: set(5), fits: set(6), recoverable: set(7), accepted: set(8)},
+				}
+				to, result := next(s)
+				hasWayBack := s.allowUnsaved || (s.saved && s.recoverable)
+				if to == v1alpha1.BackupReplacing && (!hasWayBack || (s.overwrites && !s.fits)) {
+					t.Fatalf("replaces the data after %+v", s)
+				}
+				if to == v1alpha1.BackupCleaning && result != abort && !s.accepted {
+					t.Fatalf("deletes the previous data after %+v", s)
+				}
+			}
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/operation"
@@ -25,6 +26,7 @@ func active(t *v1alpha1.ZaentrumBackupTask) bool {
 // turnSteps decides when a task may start.
 type turnSteps struct {
 	*taskState
+	cache    client.Reader
 	cached   cachedState
 	options  *Options
 	objects  objectReader
@@ -34,17 +36,47 @@ type turnSteps struct {
 	planner  planner
 }
 
-// awaitRepository makes tasks take turns, because pruning and checking need the repository to themselves.
-func (r turnSteps) awaitRepository(others []v1alpha1.ZaentrumBackupTask) error {
-	done := []v1alpha1.BackupPhase{v1alpha1.BackupBlocked, v1alpha1.BackupStarting, v1alpha1.BackupCleaning}
+// awaitRepository makes tasks take turns, because pruning and checking need the repository to themselves. Restores go first.
+func (r turnSteps) awaitRepository(ctx context.Context, others []v1alpha1.ZaentrumBackupTask) error {
 	for _, t := range others {
-		// The addon's status, on which awaitAddon relies, lags behind, and the addon may not exist.
-		sameData := affectsAddon(r.task) && t.Spec.Addon == r.task.Spec.Addon && t.Status.Phase != v1alpha1.BackupBlocked
-		if active(&t) && (sameData || !slices.Contains(done, t.Status.Phase)) {
-			return waitf("waiting for the %s task %s", strings.ToLower(string(t.Spec.Action)), t.Name)
+		if r.conflictsWith(&t) || (!r.restores() && r.isReadyRestore(ctx, &t)) {
+			return waitFor(&t)
 		}
 	}
 	return nil
+}
+
+func waitFor(t *v1alpha1.ZaentrumBackupTask) error {
+	command := "backup"
+	if t.Spec.Action == v1alpha1.ActionRestore {
+		command = "restore"
+	}
+	return waitf("waiting for the %s task %s; to cancel that: zae addon %s --cancel %[2]s", strings.ToLower(string(t.Spec.Action)), t.Name, command)
+}
+
+func (r turnSteps) conflictsWith(t *v1alpha1.ZaentrumBackupTask) bool {
+	switch t.Status.Phase {
+	case v1alpha1.BackupBlocked, v1alpha1.BackupUnhealthy:
+		return false
+	case v1alpha1.BackupStarting, v1alpha1.BackupCleaning:
+		// The addon's status, on which awaitAddon relies, lags behind, and the addon may not exist.
+		return changesData(r.task) && t.Spec.Addon == r.task.Spec.Addon
+	}
+	neitherPrunes := r.restores() && t.Spec.Action == v1alpha1.ActionVerify
+	return active(t) && !neitherPrunes
+}
+
+// isReadyRestore reports whether a task is a restore that waits only for its turn.
+func (r turnSteps) isReadyRestore(ctx context.Context, t *v1alpha1.ZaentrumBackupTask) bool {
+	if t.Spec.Action != v1alpha1.ActionRestore || t.Status.Phase != v1alpha1.BackupPending || t.Spec.Shared != nil {
+		return false
+	}
+	addon := &v1alpha1.ZaentrumAddon{}
+	if r.cache.Get(ctx, addonKey(t), addon) != nil {
+		return true
+	}
+	blocker := operation.Check(addon, operation.Restore)
+	return blocker == nil || blocker.Kind == operation.BackingUp || blocker.Kind == operation.Stopped
 }
 
 // awaitShared waits for the restores that fill the databases in spec.shared.
@@ -76,7 +108,7 @@ func (r turnSteps) awaitAddon() error {
 		request = operation.UpgradeBackup
 	}
 	switch blocker := operation.Check(r.addon, request); {
-	case blocker == nil:
+	case blocker == nil, blocker.Kind == operation.Jobs && r.task.Spec.EndJobs:
 		return nil
 	case blocker.Kind == operation.Jobs:
 		return r.failAfter(time.Hour, "waiting, because "+blocker.Error())
@@ -85,6 +117,8 @@ func (r turnSteps) awaitAddon() error {
 	}
 }
 
+const passwordKey = "RESTIC_PASSWORD"
+
 // begin checks that the task can run.
 func (r turnSteps) begin(ctx context.Context) error {
 	spec, status := r.task.Spec, &r.task.Status
@@ -92,7 +126,7 @@ func (r turnSteps) begin(ctx context.Context) error {
 		status.AddonUID, status.Generation = r.addon.UID, r.addon.Generation
 	}
 	switch {
-	case spec.Action == v1alpha1.ActionSkip && (r.addon == nil || r.addon.BackupWait() == "" && !r.cached.upgradeIsBackingUp(r.addon)):
+	case spec.Action == v1alpha1.ActionSkip && !r.changeWaits():
 		return failf(v1alpha1.BackupNotFound, "no change of addon %s is waiting for a backup", spec.Addon)
 	case spec.Action == v1alpha1.ActionSkip:
 		return nil
@@ -103,7 +137,7 @@ func (r turnSteps) begin(ctx context.Context) error {
 	switch found, err := r.objects.get(ctx, r.options.Secret, secret); {
 	case err != nil:
 		return err
-	case !found || len(secret.Data["RESTIC_PASSWORD"]) == 0:
+	case !found || len(secret.Data[passwordKey]) == 0:
 		return failf(v1alpha1.BackupNotConfigured, "Secret %s in namespace %s must have the key RESTIC_PASSWORD, and the storage's credentials", r.options.Secret, r.task.Namespace)
 	case secret.Labels[v1alpha1.LabelAddon] != "":
 		return failf(v1alpha1.BackupNotConfigured, "Secret %s belongs to an addon; keep the repository's credentials in another one", r.options.Secret)
@@ -117,7 +151,7 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := r.awaitRepository(others); err != nil || !affectsAddon(r.task) {
+	if err := r.awaitRepository(ctx, others); err != nil || !affectsAddon(r.task) {
 		return err
 	}
 	if err := r.awaitShared(others); err != nil {
@@ -152,4 +186,9 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 		return err
 	}
 	return r.blobs.storeRecord(ctx, blobCurrent, current)
+}
+
+// changeWaits reports whether a change of the addon is waiting for a backup.
+func (r turnSteps) changeWaits() bool {
+	return r.addon != nil && (r.addon.BackupWait() != "" || r.cached.upgradeIsBackingUp(r.addon))
 }

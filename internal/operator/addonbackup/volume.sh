@@ -24,15 +24,15 @@ hide() {
 # show replaces the second side by the first.
 show() {
 	if [ -e "$stage/shows-$2" ]; then
-		hide "$2" && sync -f "$DATA" && mv "$stage/shows-$2" "$stage/shows-$1" && sync -f "$DATA" || exit 41
+		hide "$2" && sync -f "$DATA" && mv "$stage/shows-$2" "$stage/shows-$1" && sync -f "$DATA" || exit $EXIT_CANNOT_RENAME
 	fi
-	[ -e "$stage/shows-$1" ] || exit 42
-	move_entries "$stage/$1" "$DATA" && [ -z "$(entries "$stage/$1")" ] || exit 41
+	[ -e "$stage/shows-$1" ] || exit $EXIT_STAGE_CHANGED
+	move_entries "$stage/$1" "$DATA" && [ -z "$(entries "$stage/$1")" ] || exit $EXIT_CANNOT_RENAME
 	for path in "$stage.$1".*; do
 		[ -e "$path" ] || [ -L "$path" ] || continue
-		mv -T "$path" "$DATA/${path#"$stage.$1".}" || exit 41
+		mv -T "$path" "$DATA/${path#"$stage.$1".}" || exit $EXIT_CANNOT_RENAME
 	done
-	sync -f "$DATA" || exit 41
+	sync -f "$DATA" || exit $EXIT_CANNOT_RENAME
 }
 
 # unlock lets every user of the volume empty this user's directories, below the entries that match a pattern.
@@ -63,15 +63,24 @@ share_with_group() {
 	done | xargs -0r chmod g+u
 }
 
-# build restores and verifies the new side. It does not start unless NEEDED_KIB are free, so as not to fill the addon's volume.
+# The addon has the same user, and may serve its whole volume. Some file systems have no modes.
+seal() { chmod a-rwx "$stage" 2>/dev/null || :; }
+unseal() { chmod u+rwx "$stage" 2>/dev/null || :; }
+
+# build restores and verifies the new side. restic reaches it through its working directory, so that it can be sealed meanwhile.
 build() {
-	[ "$(df -Pk "$DATA" | awk 'END { print $4 }')" -ge "${NEEDED_KIB:-0}" ] || exit 40
-	(umask 077 && mkdir -p "$stage/new" "$stage/old") 2>"$WORK/errors" || volume_failure
-	if ! attempt restore --json --no-lock --host "$HOST" --tag "$TAGS" --sparse --verify --target "$stage/new" "latest:$DATA"; then
+	(umask 077 && mkdir -p "$stage/work/new" "$stage/old") 2>"$WORK/errors" || volume_failure
+	cd "$stage/work" || exit $EXIT_CANNOT_RENAME
+	seal
+	attempt restore --json --no-lock --host "$HOST" --tag "$TAGS" --sparse --verify --target /proc/self/cwd/new "latest:$DATA"
+	unseal
+	cd "$WORK" || exit 1
+	if [ $code -ne 0 ]; then
 		delete "$reserved$ID*"
-		! reported "$no_space" || exit 40
+		! reported "$no_space" || exit $EXIT_VOLUME_FULL
 		fail
 	fi
+	mv "$stage/work/new" "$stage/new" 2>"$WORK/errors" || volume_failure
 	[ -z "${OTHER_OWNERS:-}" ] || share_with_group
 	entries "$stage/new" -type d ! -perm -200 -exec sh -c '
 		for path; do
@@ -83,8 +92,8 @@ build() {
 no_space='no space left|disk quota'
 volume_failure() {
 	cat "$WORK/errors" >&2
-	! reported "$no_space" || exit 40
-	exit 41
+	! reported "$no_space" || exit $EXIT_VOLUME_FULL
+	exit $EXIT_CANNOT_RENAME
 }
 
 # After a repair of the repository, restic reports the files that it has stored again as unreadable.
@@ -110,7 +119,35 @@ read_changes() {
 	done <"$WORK/changed"
 }
 
+# CephFS has -1 free inodes, which BusyBox prints as unsigned.
+report_filesystem() { stat -f -c 'filesystem %S %b %f %a %c %d' "$DATA" | sed -E 's/[0-9]{19,}/-1/g' >>"$REPORT"; }
+
+# report_current reports the KiB and the inodes that deleting the current files frees.
+report_current() {
+	kib=$(du -skx "$DATA" 2>/dev/null | cut -f 1)
+	kept=$(du -skx "$DATA/lost+found" 2>/dev/null | cut -f 1)
+	inodes=$(find "$DATA" -xdev -mindepth 1 -path "$DATA/lost+found" -prune -o -exec stat -c %i {} + 2>/dev/null | sort -u | wc -l)
+	echo "current $((${kib:-0} - ${kept:-0})) $inodes" >>"$REPORT"
+}
+
+# This blob is 512 KiB of zeros, which restic restores as a hole.
+zeros=07854d2fef297a06ba81685e660c332de36d5d18d546927d30daad6d7fda1541
+
+# report_snapshot reports a snapshot's entries, their blocks of 4 KiB, the blocks of repeated hard links, and the holes.
+report_snapshot() {
+	run ls --json --no-lock --host "$HOST" --tag "$TAGS" latest >"$WORK/files"
+	run find --json --no-lock --host "$HOST" --tag "$TAGS" --snapshot latest --blob $zeros >"$WORK/holes"
+	holes=$(tr , '\n' <"$WORK/holes" | grep -cx "\"id\":\"$zeros\"")
+	awk -v holes="$holes" '/"struct_type":"node"/ {
+		n = match($0, /,"size":[0-9]+/) ? int((substr($0, RSTART + 8, RLENGTH - 8) + 4095) / 4096) : 1
+		if (n > 16 && /,"inode":/ && seen[substr($0, RSTART)]++) linked += n
+		entries++
+		blocks += n
+	} END { printf "snapshot %.0f %.0f %.0f %.0f\n", entries, blocks, linked, holes }' "$WORK/files" >>"$REPORT"
+}
+
 case $1 in
+measure) report_snapshot && report_current && report_filesystem ;;
 precopy)
 	[ -z "${PREPARE:-}" ] || prepare
 	# Files vanish while the addon runs, so only the second pass must be complete.
@@ -118,11 +155,12 @@ precopy)
 	[ -z "${READ_BACK:-}" ] || read_back --path "$DATA"
 	;;
 save-volume)
+	report_filesystem
 	foreign=$(find "$DATA" -mindepth 1 -path "$DATA/$reserved*" -prune -o ! -user "$(id -u)" ! -user 0 -print 2>/dev/null | head -n 1)
 	outcome=0
 	if ! save_files --no-scan ${foreign:+--tag other-owners}; then
 		[ $code -eq 3 ] && [ -n "${ALLOW_PARTIAL:-}" ] || fail
-		outcome=4
+		outcome=$EXIT_PARTIAL
 	fi
 	if [ -z "${FIRST_PASS:-}" ] || ! read_changes; then
 		[ -z "${READ_BACK:-}" ] || read_back
@@ -132,12 +170,18 @@ save-volume)
 stage-volume)
 	delete "$reserved$ID*"
 	build
+	seal
 	;;
+seal-volume) seal ;;
 switch-volume)
-	[ -e "$stage/shows-new" ] || [ "$(fingerprint)" = "$(cat "$stage/fingerprint")" ] || exit 42
+	unseal
+	[ -e "$stage/shows-new" ] || [ "$(fingerprint)" = "$(cat "$stage/fingerprint")" ] || exit $EXIT_STAGE_CHANGED
 	show new old
+	seal
 	;;
 revert-volume)
+	unseal
+	[ -z "${SWITCHED:-}" ] || [ -d "$stage/old" ] || exit $EXIT_STAGE_DELETED
 	# If the switch has not begun, the addon may even have deleted $stage.
 	if [ -e "$stage/shows-new" ] || [ -n "$(entries "$stage/old" 2>/dev/null; ls -d "$stage".old.* 2>/dev/null)" ]; then
 		show old new
@@ -153,5 +197,5 @@ unlock)
 	shift
 	for pattern; do unlock "$pattern"; done
 	;;
-clean-volume) delete "$2" || exit 43 ;;
+clean-volume) delete "$2" || exit $EXIT_CANNOT_DELETE ;;
 esac

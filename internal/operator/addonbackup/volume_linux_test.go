@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -51,6 +52,7 @@ func (c *fakeCluster) randomTree(random *rand.Rand) {
 func (c *fakeCluster) tree(asRestored bool) string {
 	var out strings.Builder
 	root := c.volume("notes")
+	c.files(":") // unseals a restore's directory
 	c.must(filepath.Walk(root, func(path string, info fs.FileInfo, err error) error {
 		if err != nil || path == root {
 			return err
@@ -100,7 +102,7 @@ func TestRestore_RandomTrees(t *testing.T) {
 			c.equal("warned of other owners", len(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings) > 0, twoOwners)
 			c.randomTree(random)
 			// The first attempt of each step is interrupted at a random call.
-			tried := map[string]bool{stepRead: true, stepPrecopy: true, stepSaveVolume: true, stepRecord: true}
+			tried := map[string]bool{stepRead: true, stepMeasure: true, stepPrecopy: true, stepSaveVolume: true, stepRecord: true}
 			c.intercept = func(pod *corev1.Pod) int32 {
 				c.interruptAt(0)
 				if command := pod.Spec.Containers[0].Command; len(command) > 0 && !tried[command[4]] {
@@ -158,14 +160,7 @@ func TestSwitch_InterruptedAtEachCall(t *testing.T) {
 
 func TestRestore_FullVolume(t *testing.T) {
 	c, random := newCluster(t), rand.New(rand.NewPCG(1, 3))
-	// Only this thread and its children see the mount, and the thread ends with the test.
-	runtime.LockOSThread()
-	if err := syscall.Unshare(syscall.CLONE_NEWNS); err != nil {
-		t.Skip("needs root for a mount namespace:", err)
-	}
-	c.must(syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_PRIVATE, ""))
-	c.must(syscall.Mount("tmpfs", c.volume("notes"), "tmpfs", 0, "size=1m,mode=777"))
-	defer func() { c.must(syscall.Unmount(c.volume("notes"), 0)) }()
+	defer c.limitVolume("size=1m")()
 	// The size of the first backup shows that it does not fit. The small files of the second need more than their size.
 	for _, fill := range []string{"yes $$ | head -c 600000 >large", "for n in $(seq 150); do echo $$ >$n; done"} {
 		c.randomTree(random)
@@ -178,7 +173,111 @@ func TestRestore_FullVolume(t *testing.T) {
 		c.contains(c.restore(taskSpec{}, v1alpha1.BackupVolumeFull).Message, "--in-place")
 		c.equal("untouched", c.tree(false) == before, true)
 		c.files("yes >rest 2>&1 || :")
-		c.restore(taskSpec{InPlace: true}, "")
+		c.contains(c.restore(taskSpec{InPlace: true}, v1alpha1.BackupVolumeFull).Message, "--allow-unsaved") // nothing could undo it
+		c.restore(taskSpec{InPlace: true, AllowUnsaved: true}, "")
 		c.equal("restored", c.tree(false) == want, true)
 	}
+}
+
+// limitVolume mounts a tmpfs as the volume. Only this thread and its children see it, and the thread ends with the test.
+func (c *fakeCluster) limitVolume(options string) (unmount func()) {
+	runtime.LockOSThread()
+	if err := syscall.Unshare(syscall.CLONE_NEWNS); err != nil {
+		c.Skip("needs root for a mount namespace:", err)
+	}
+	c.must(syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_PRIVATE, ""))
+	c.must(syscall.Mount("tmpfs", c.volume("notes"), "tmpfs", 0, "mode=777,"+options))
+	return func() { c.must(syscall.Unmount(c.volume("notes"), 0)) }
+}
+
+// shortHoles occupies 80 KiB. restic restores only long holes, so it returns as 5 MiB.
+const shortHoles = "for i in $(seq 20); do dd if=/dev/urandom of=index bs=4k count=1 seek=$((i*64)) conv=notrunc status=none; done"
+
+func TestRestore_MeasuresRoomFirst(t *testing.T) {
+	c := newCluster(t)
+	defer c.limitVolume("size=2m,nr_inodes=200")()
+	refused := func(spec taskSpec, want string) v1alpha1.BackupTaskStatus {
+		t.Helper()
+		before := c.tree(false)
+		status := c.restore(spec, v1alpha1.BackupVolumeFull)
+		c.contains(status.Message, want)
+		c.equal("untouched", c.tree(false) == before && c.countPods(stepStageVolume)+c.countPods(stepOverwriteVolume) == 0, true)
+		return status
+	}
+	c.files("touch $(seq 120)")
+	small := c.backUp()
+	refused(taskSpec{}, "inodes")
+
+	c.files("rm ./*; echo keep >letter; " + shortHoles)
+	c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Warnings, "a restore may need a larger one")
+	usage := c.addon("notes").Status.Backups.Volumes[0]
+	c.equal("the usage", []any{usage.Name, usage.UsedBytes, usage.TotalBytes}, []any{"notes", 84 << 10, 2 << 20})
+	c.equal("advises --in-place", strings.Contains(refused(taskSpec{}, "expand").Message, "--in-place"), false)
+	c.equal("stopped", refused(taskSpec{InPlace: true, AllowUnsaved: true}, "does not fit").StoppedAt != nil, false)
+	refused(taskSpec{InPlace: true, Backup: small}, "the safety backup could not be restored")
+
+	// Long holes and hard links take no room.
+	for _, fill := range []string{"truncate -s 8M disk", "yes | head -c 600000 >a; ln a b; ln a c; ln a d"} {
+		want := c.files("rm ./*; " + fill + "; cksum ./*")
+		c.backUp()
+		c.write("current")
+		c.restore(taskSpec{}, "")
+		c.equal("the files", c.files("cksum ./*"), want)
+	}
+}
+
+// The model is the content of a small volume and of each backup. Whatever a restore meets, the addon ends with one of the two.
+func TestRestore_DataModel(t *testing.T) {
+	tier.Slow(t)
+	for seed := range uint64(3) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			c, random := withPostgres(t, managed), rand.New(rand.NewPCG(seed, 4))
+			defer c.limitVolume("size=2m,nr_inodes=500")()
+			fills := []string{":", shortHoles, "truncate -s 4M disk", "for n in $(seq 280); do echo $n >$n; done", "yes | head -c 1200000 >large", "touch corrupt"}
+			content := func() string { return c.files("ls -A; cksum ./*") + c.sql("TABLE words") }
+			fill := func(script string) string {
+				c.write(fmt.Sprint("word", random.Int()))
+				c.files(script)
+				return content()
+			}
+			for _, script := range fills {
+				want := fill(script)
+				c.backUp()
+				spec, before := restoreNotes, fill(fills[random.IntN(len(fills))])
+				spec.InPlace = random.IntN(2) == 0
+				restore := c.await(c.start(spec), v1alpha1.BackupUnhealthy)
+				if !over(restore) {
+					c.decide(restore, seed%2 == 1)
+				}
+				if c.await(restore, "none"); restore.Status.Reason != "" {
+					c.contains("VolumeFull Canceled", restore.Status.Reason)
+					want = before
+				}
+				t.Logf("%.20s, in place: %t: %s", script, spec.InPlace, restore.Status.Message)
+				c.equal("the files and rows", content(), want)
+			}
+		})
+	}
+}
+
+func TestRestore_HidesItsCopyFromTheAddon(t *testing.T) {
+	c := newCluster(t)
+	c.write("corrupt")
+	c.backUp()
+	c.write("current")
+	visible := func() string {
+		cmd := exec.Command("find", ".", "-type", "f")
+		if cmd.Dir = c.volume("notes"); os.Getuid() == 0 {
+			cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: appUser, Gid: sharedGroup}}
+		}
+		out, _ := cmd.Output() // it cannot enter the directory
+		return string(out)
+	}
+	restore := c.await(c.start(restoreNotes), v1alpha1.BackupPrecopying)
+	c.equal("before the switch", visible(), "./current\n")
+	c.await(restore, v1alpha1.BackupStarting)
+	c.equal("after the switch", visible(), "./corrupt\n")
+	c.files("chmod -R ug+rwX .") // as the kubelet does for an fsGroup
+	c.await(restore, v1alpha1.BackupUnhealthy)
+	c.equal("while the task waits", visible(), "./corrupt\n")
 }

@@ -25,34 +25,45 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 	stopper := stopper{taskState: state, live: c.live, owner: owner, objects: objects}
 	volumes := volumeJobs{taskState: state, objects: objects, pods: pods}
 	databases := databaseJobs{taskState: state, live: c.live, owner: owner, objects: objects, blobs: blobs, pods: pods}
+	room := roomChecker{taskState: state, objects: objects, jobs: jobs, volumes: volumes}
+	surveyor := surveyor{taskState: state, cache: c.cache, cached: c, options: &c.options, ledger: ledger}
 	charts := chartStore{taskState: state, live: c.live, cache: c.cache, addons: c.addons, blobs: blobs}
-	capturer := capturer{taskState: state, cached: c, addons: c.addons, objects: objects, volumes: volumes}
+	capturer := capturer{taskState: state, cached: c, addons: c.addons, ledger: ledger, objects: objects, volumes: volumes}
 	planner := planner{taskState: state, live: c.live, cache: c.cache, objects: objects, blobs: blobs, charts: charts}
 	syncer := syncSteps{
 		taskState: state, live: c.live, cached: c, ledger: ledger, objects: objects, blobs: blobs,
 		pods: pods, jobs: jobs,
 	}
 	turns := turnSteps{
-		taskState: state, cached: c, options: &c.options, objects: objects, blobs: blobs, charts: charts,
-		capturer: capturer, planner: planner,
+		taskState: state, cache: c.cache, cached: c, options: &c.options, objects: objects, blobs: blobs,
+		charts: charts, capturer: capturer, planner: planner,
 	}
 	reader := readSteps{
 		taskState: state, cached: c, ledger: ledger, objects: objects, blobs: blobs, pods: pods,
-		jobs: jobs, planner: planner, syncer: syncer,
+		jobs: jobs, room: room, planner: planner, syncer: syncer,
 	}
-	checker := checkSteps{taskState: state, ledger: ledger, blobs: blobs, pods: pods, jobs: jobs, databases: databases}
+	checker := checkSteps{
+		taskState: state, live: c.live, cache: c.cache, ledger: ledger, blobs: blobs, pods: pods,
+		jobs: jobs, databases: databases, surveyor: surveyor,
+	}
 	backup := backupSteps{
-		taskState: state, cached: c, options: &c.options, blobs: blobs, pods: pods, jobs: jobs,
-		stopper: stopper, volumes: volumes, databases: databases, capturer: capturer, planner: planner,
+		taskState: state, options: &c.options, ledger: ledger, objects: objects, blobs: blobs, pods: pods,
+		jobs: jobs, stopper: stopper, volumes: volumes, databases: databases, surveyor: surveyor, capturer: capturer,
+		planner: planner,
 	}
 	restore := restoreSteps{
-		taskState: state, live: c.live, options: &c.options, owner: owner, objects: objects, blobs: blobs,
-		pods: pods, jobs: jobs, stopper: stopper, volumes: volumes, databases: databases, charts: charts,
-		syncer: syncer,
+		taskState: state, live: c.live, options: &c.options, owner: owner, ledger: ledger, objects: objects,
+		blobs: blobs, pods: pods, jobs: jobs, stopper: stopper, volumes: volumes, databases: databases,
+		room: room, charts: charts, syncer: syncer,
+	}
+	deleter := deleteSteps{
+		taskState: state, ledger: ledger, objects: objects, pods: pods, jobs: jobs, databases: databases,
+		surveyor: surveyor,
 	}
 	return &run{
 		taskState: state, live: c.live, cache: c.cache, tasks: c.tasks, events: c.events, options: &c.options,
-		ledger: ledger, blobs: blobs, jobs: jobs, stopper: stopper, databases: databases, planner: planner,
+		blobs: blobs, jobs: jobs, stopper: stopper, databases: databases, surveyor: surveyor, planner: planner,
 		syncer: syncer, turns: turns, reader: reader, checker: checker, backup: backup, restore: restore,
+		deleter: deleter,
 	}
 }

@@ -50,6 +50,7 @@ spec:
             # Each start logs the rows and the files that it finds. While /data/write exists, it adds to both.
             - |
               trap 'stop=1' TERM
+              [ ! -e /data/corrupt ] || exit 1
               mkdir -p /data/entries
               until rows=$(psql -Atc 'SELECT count(*) FROM entries' "$DATABASE"); do [ -z "$stop" ] || exit; sleep 1; done
               echo "rows=$rows files=$(ls /data/entries | wc -l)"

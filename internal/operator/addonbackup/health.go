@@ -1,0 +1,144 @@
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// This file has the phases in which a restore waits for the addon to work, while the previous data still exists.
+
+const (
+	// settleTime is how long the addon must stay Ready. Without a readiness probe, a container is ready until it crashes.
+	settleTime = 10 * time.Second
+	// failingTimeout and startingTimeout end the wait for an addon that is Degraded or Failed, and for one that is neither.
+	failingTimeout  = time.Minute
+	startingTimeout = 10 * time.Minute
+)
+
+// observed reports whether an addon's status describes its current spec, rather than a stop.
+func observed(a *v1alpha1.ZaentrumAddon) bool {
+	return a.Status.ObservedGeneration == a.Generation && !a.Stopped()
+}
+
+func (r restoreSteps) healthy() bool {
+	ready := meta.FindStatusCondition(r.addon.Status.Conditions, v1alpha1.ConditionReady)
+	if !observed(r.addon) || r.addon.Status.Phase != v1alpha1.PhaseReady || ready == nil {
+		return false
+	}
+	return min(r.elapsed(), r.now().Sub(ready.LastTransitionTime.Time)) >= settleTime
+}
+
+// start lets the operator apply the restored spec. If the restore has replaced data, it waits until the addon is healthy.
+func (r restoreSteps) start(ctx context.Context) error {
+	if err := r.stopper.release(ctx); err != nil {
+		return err
+	}
+	status := &r.task.Status
+	if status.StoppedAt != nil && status.DowntimeSeconds == 0 {
+		status.DowntimeSeconds = int32(r.now().Sub(status.StoppedAt.Time) / time.Second)
+	}
+	if r.aborted() {
+		return r.awaitStart(ctx, false)
+	}
+	status.Restore.Started = true
+	err := r.awaitStart(ctx, r.replacesData())
+	status.Restore.Accepted = err == nil
+	return err
+}
+
+func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
+	a := r.addon
+	if removed := a == nil || r.addonRemoved(); removed && needsHealth {
+		return failf(v1alpha1.BackupNotHealthy, "the addon was removed")
+	} else if removed {
+		return nil
+	}
+	changed := a.Generation != r.task.Status.Generation && !r.aborted()
+	if changed {
+		r.warn("the addon's spec was changed after the restore had written it, for example by GitOps")
+	}
+	failed := observed(a) && a.Status.Phase == v1alpha1.PhaseFailed
+	applied := observed(a) && !failed && a.Status.LastAppliedChart != nil
+	stalled := failed && meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionStalled)
+	timeout := startingTimeout
+	if failed || a.Status.Phase == v1alpha1.PhaseDegraded {
+		timeout = failingTimeout
+	}
+	switch {
+	case needsHealth && r.canceled():
+		return failf(v1alpha1.BackupCanceled, "the task was canceled")
+	case r.healthy(), !needsHealth && (applied || changed):
+		return nil
+	case r.elapsed() < timeout, a.Status.Phase == v1alpha1.PhaseReady:
+	case stalled && !changed:
+		// Without pods, nothing was written that switching back would lose.
+		pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: a.Name})
+		if len(pods) == 0 || !needsHealth {
+			return cmp.Or[error](err, failf(v1alpha1.BackupUnavailable, "the spec cannot be applied: %s", a.Status.Message))
+		}
+		return failf(v1alpha1.BackupNotHealthy, "%s", a.Status.Message)
+	case needsHealth:
+		return failf(v1alpha1.BackupNotHealthy, "%s", a.Status.Message)
+	}
+	return waitf("starting the addon")
+}
+
+// awaitDecision keeps both copies of the data until the addon is healthy, or an admin has chosen one. zae does not switch back
+// by itself, since the addon may have accepted writes. Other tasks run meanwhile.
+func (r restoreSteps) awaitDecision(ctx context.Context) error {
+	if r.addon == nil || r.addonRemoved() {
+		return failf(v1alpha1.BackupInterrupted, "the addon was removed before it became healthy")
+	}
+	if err := r.awaitLaterTasks(ctx); err != nil {
+		return err
+	}
+	switch {
+	case r.canceled():
+		return failf(v1alpha1.BackupCanceled, "the task was canceled")
+	case r.task.Spec.Accept, r.healthy():
+		r.task.Status.Restore.Accepted = true
+		return nil
+	case r.elapsed() < time.Minute:
+		r.sealPreviousFiles(ctx)
+	}
+	return waitf("the restored addon is not healthy, so its previous data is kept; to switch back, which discards what it has written since: "+
+		"zae addon restore --cancel %[1]s; to delete the previous data: zae addon restore --accept %[1]s; the cause: %[2]s",
+		r.task.Name, r.task.Status.Restore.LastError)
+}
+
+// awaitLaterTasks waits for the tasks that have begun on the restored data, and fails once one has replaced it.
+func (r restoreSteps) awaitLaterTasks(ctx context.Context) error {
+	others, err := r.objects.otherTasks(ctx)
+	for _, t := range others {
+		earlier := t.Status.StoppedAt.Before(r.task.Status.StoppedAt)
+		switch {
+		case t.Spec.Addon != r.task.Spec.Addon, !changesData(&t), earlier:
+		case t.Status.Restore != nil && t.Status.Restore.Accepted:
+			return failf(v1alpha1.BackupInterrupted, "the restore %s has replaced the data", t.Name)
+		case active(&t):
+			err = waitFor(&t)
+		}
+	}
+	return err
+}
+
+// sealPreviousFiles hides them again, because the kubelet resets the modes on a volume when it applies an fsGroup.
+func (r restoreSteps) sealPreviousFiles(ctx context.Context) {
+	rec, err := r.target(ctx)
+	if err == nil {
+		var jobs []job
+		for _, v := range slices.DeleteFunc(rec.only(r.beside).Volumes, volume.exclusive) {
+			jobs = append(jobs, r.volumes.job(stepSealVolume, "hiding the previous files of", rec, v))
+		}
+		err = r.jobs.run(ctx, jobs...)
+	}
+	if isFailure(err) {
+		r.warn("%v", err)
+	}
+}

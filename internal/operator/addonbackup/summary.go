@@ -1,0 +1,171 @@
+package addonbackup
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
+
+// Summary returns the next status.backups. It builds on the stored one, which outlives the tasks.
+func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
+	if !c.enabled() {
+		return nil
+	}
+	s := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).DeepCopy()
+	s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = "", "", "", ""
+	secretMissingAt := c.secretMissingAt(a.Namespace, s.Repository.SecretMissingAt)
+	object := c.ledgers.Get(a.Namespace, ledgerName)
+	known := decodeLedger(object)
+	gone := known.Gone[a.UID]
+	for _, t := range c.tasksOf(a) {
+		addTask(s, a, t, gone)
+	}
+	if object != nil {
+		s.Repository, s.Trial, s.RetainedDatabases = known.health(), known.Trials[a.UID], known.Retained[a.Name]
+		withdraw(s, gone)
+	}
+	s.Repository.SecretMissingAt = secretMissingAt
+	s.Volumes = slices.DeleteFunc(s.Volumes, func(v v1alpha1.VolumeUsage) bool { return !slices.Contains(a.Status.VolumeClaims, v.Name) })
+	s.DueAt = c.nextDue(s, a, gone)
+	if c.plausible(s.Last) && s.FailedAt != nil && !s.Last.Time.Before(s.FailedAt) {
+		s.FailedAt, s.Error = nil, ""
+	}
+	return s
+}
+
+// plausible reports whether a backup exists, and was not dated by a clock that was ahead.
+func (c *Controller) plausible(b *v1alpha1.Backup) bool {
+	return b != nil && b.Time.Sub(c.now()) < time.Hour
+}
+
+func (c *Controller) secretMissingAt(namespace string, stored *metav1.Time) *metav1.Time {
+	switch secret := c.secrets.Get(namespace, c.options.Secret); {
+	case secret != nil && len(secret.Data[passwordKey]) > 0:
+		return nil
+	case stored == nil && c.secrets.Current():
+		return new(metav1.NewTime(c.now().Truncate(time.Second)))
+	}
+	return stored
+}
+
+// nextDue returns status.backups.dueAt. An addon that has lost its last backup is due at once.
+func (c *Controller) nextDue(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, gone []goneBackup) *metav1.Time {
+	next := nextRun(c.options.Schedule, c.now())
+	if next == nil {
+		return nil
+	}
+	due := cmp.Or(s.DueAt, next)
+	if c.plausible(s.Last) {
+		due = nextRun(c.options.Schedule, later(s.Last.Time, a.CreationTimestamp))
+	} else if next.Before(due) {
+		due = next
+	}
+	for _, g := range slices.Backward(gone) {
+		if s.Last == nil || (s.Last.Time.Before(&g.TakenAt) && s.Last.Time.Before(&g.Since)) {
+			return &g.Since
+		}
+	}
+	return due
+}
+
+func isNewer(b, than *v1alpha1.Backup) bool {
+	if than == nil {
+		return true
+	}
+	if ordered := b.AddonUID == than.AddonUID && min(b.Sequence, than.Sequence) > 0; ordered && b.Sequence != than.Sequence {
+		return b.Sequence > than.Sequence
+	}
+	return than.Time.Before(&b.Time)
+}
+
+// addTask adds a task's result or progress to a summary.
+func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.ZaentrumBackupTask, gone []goneBackup) {
+	status, isBackup := &t.Status, t.Spec.Action == v1alpha1.ActionBackup
+	replaces := func(b, kept *v1alpha1.Backup) bool { return isNewer(b, kept) && findGone(gone, b) == nil }
+	switch {
+	case isBackup && status.Backup != nil:
+		if replaces(status.Backup, s.Last) {
+			compareSize(s, status.Backup)
+			s.Last = status.Backup.DeepCopy()
+		}
+		if status.Backup.Cause == v1alpha1.CauseUpgrade && replaces(status.Backup, s.BeforeUpgrade) {
+			s.BeforeUpgrade = status.Backup.DeepCopy()
+		}
+	case t.Spec.Action == v1alpha1.ActionRestore && status.Phase == v1alpha1.BackupSucceeded:
+		restored := &status.Plan.Backup
+		if replaces(restored, s.Last) {
+			s.Last = restored.DeepCopy()
+		}
+		if restored.AddonUID != a.UID {
+			s.RestoredFrom = restored.ID
+		}
+	case isBackup && status.Phase == v1alpha1.BackupFailed && !status.Since.Before(s.FailedAt):
+		s.FailedAt, s.Error = status.Since.DeepCopy(), status.Error
+	}
+	if isBackup && len(status.Volumes) > 0 { // during a restore, a volume holds two copies
+		s.Volumes = slices.Clone(status.Volumes)
+	}
+	waitsForAdmin := status.Phase == v1alpha1.BackupBlocked || status.Phase == v1alpha1.BackupUnhealthy
+	moreUrgent := s.Task == "" || urgency(status.Phase) > urgency(s.TaskPhase)
+	if (urgency(status.Phase) > 0 && moreUrgent) || (waitsForAdmin && s.TaskPhase == v1alpha1.BackupUnhealthy) {
+		s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = t.Name, t.Spec.Action, status.Phase, ""
+		if waitsForAdmin && status.Restore != nil {
+			s.TaskMessage = status.Restore.LastError
+		}
+	}
+}
+
+// compareSize notes whether a new backup is much smaller than the last one of ordinary size.
+func compareSize(s *v1alpha1.AddonBackups, b *v1alpha1.Backup) {
+	const negligible, remembered = 1 << 20, 7 * 24 * time.Hour
+	if s.ShrunkAt != nil && b.Time.Sub(s.ShrunkAt.Time) > remembered {
+		s.ShrunkFrom, s.ShrunkAt = nil, nil
+	}
+	earlier := cmp.Or(s.ShrunkFrom, s.Last, b)
+	significant := b.Bytes == 0 || earlier.Bytes-b.Bytes > negligible
+	if 2*b.Bytes < earlier.Bytes && significant {
+		s.ShrunkFrom, s.ShrunkAt = earlier, cmp.Or(s.ShrunkAt, b.Time.DeepCopy())
+	} else {
+		s.ShrunkFrom, s.ShrunkAt = nil, nil
+	}
+}
+
+// withdraw removes the backups that no longer exist from a summary, and lists those whose loss was not accepted.
+func withdraw(s *v1alpha1.AddonBackups, gone []goneBackup) {
+	if last := findGone(gone, s.Last); last != nil {
+		s.Last, s.ShrunkFrom, s.ShrunkAt = last.Fallback, nil, nil
+	}
+	if findGone(gone, s.BeforeUpgrade) != nil {
+		s.BeforeUpgrade = nil
+	}
+	s.Missing, s.MissingAt = nil, nil
+	for _, g := range gone {
+		if !g.Accepted {
+			s.Missing, s.MissingAt = append(s.Missing, g.ID), cmp.Or(s.MissingAt, &g.Since)
+		}
+	}
+}
+
+// urgency decides which task an addon's status names. It names none with 0.
+func urgency(phase v1alpha1.BackupPhase) int {
+	switch phase {
+	case v1alpha1.BackupReading, v1alpha1.BackupPlanned, v1alpha1.BackupSucceeded, v1alpha1.BackupFailed:
+		return 0
+	case "", v1alpha1.BackupPending:
+		return 1
+	case v1alpha1.BackupBlocked, v1alpha1.BackupUnhealthy:
+		return 2
+	}
+	return 3
+}
+
+func later(a, b metav1.Time) time.Time {
+	if a.Before(&b) {
+		return b.Time
+	}
+	return a.Time
+}

@@ -1,0 +1,203 @@
+package addonbackup
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
+)
+
+// repositoryIdentity is the repository that was last found at an address.
+type repositoryIdentity struct {
+	Address string `json:"address,omitempty"`
+	ID      string `json:"id,omitempty"` // empty if there was none
+	// Lost is the ID of the one that was there before, until an admin accepts its loss.
+	Lost string `json:"lost,omitempty"`
+}
+
+// goneBackup is a backup that an addon's status named, and that the repository no longer has.
+type goneBackup struct {
+	ID      string      `json:"id"`
+	TakenAt metav1.Time `json:"takenAt"`
+	Since   metav1.Time `json:"since"`
+	// Accepted is true if an admin has deleted it, or accepted its loss.
+	Accepted bool `json:"accepted,omitempty"`
+	// Fallback is the addon's newest backup that did exist.
+	Fallback *v1alpha1.Backup `json:"fallback,omitempty"`
+}
+
+// maxGone limits these for each addon.
+const maxGone = 10
+
+// identify records the repository at an address, and reports whether the previous one there has just been lost.
+func (l *ledger) identify(address, id string, now metav1.Time) (lost bool) {
+	known := &l.Repository
+	returned := id != "" && id == known.Lost
+	switch {
+	case address != known.Address, returned:
+		known.Lost, l.Health.LostAt = "", nil
+	case id != known.ID:
+		known.Lost = cmp.Or(known.Lost, known.ID)
+		if lost = known.Lost != ""; lost {
+			l.Health.LostAt = cmp.Or(l.Health.LostAt, &now)
+		}
+	}
+	known.Address, known.ID = address, id
+	return lost
+}
+
+// compare records which of the backups that an addon's status names do not exist.
+func (l *ledger) compare(uid types.UID, named *v1alpha1.AddonBackups, existing []stored, now metav1.Time) {
+	exists := func(id string) bool { return slices.ContainsFunc(existing, func(b stored) bool { return b.ID == id }) }
+	var fallback *v1alpha1.Backup
+	if i := slices.IndexFunc(existing, func(b stored) bool { return b.AddonUID == uid && b.Cause != v1alpha1.CauseRestore }); i >= 0 {
+		fallback = &existing[i].Backup
+	}
+	// Until it expires, a backup's task would name it again.
+	gone := slices.DeleteFunc(l.Gone[uid], func(g goneBackup) bool { return exists(g.ID) || (g.Accepted && now.Sub(g.Since.Time) > 2*taskTTL) })
+	for _, b := range []*v1alpha1.Backup{named.Last, named.BeforeUpgrade} {
+		if b != nil && !exists(b.ID) && findGone(gone, b) == nil {
+			gone = append(gone, goneBackup{ID: b.ID, TakenAt: b.Time, Since: now})
+		}
+	}
+	for i := range gone {
+		gone[i].Fallback = fallback
+	}
+	if l.Gone[uid] = gone[max(0, len(gone)-maxGone):]; len(gone) == 0 {
+		delete(l.Gone, uid)
+	}
+}
+
+func findGone(gone []goneBackup, b *v1alpha1.Backup) *goneBackup {
+	for i := range gone {
+		if b != nil && gone[i].ID == b.ID {
+			return &gone[i]
+		}
+	}
+	return nil
+}
+
+func (l *ledger) acceptGone(matches func(id string) bool) {
+	for _, gone := range l.Gone {
+		for i := range gone {
+			gone[i].Accepted = gone[i].Accepted || matches(gone[i].ID)
+		}
+	}
+}
+
+// loss describes what has vanished and was not accepted, or is empty.
+func (l *ledger) loss() string {
+	const accept = "; to accept that: zae addon backups --check --accept-loss"
+	var ids []string
+	for _, gone := range l.Gone {
+		for _, g := range gone {
+			if !g.Accepted {
+				ids = append(ids, g.ID)
+			}
+		}
+	}
+	switch {
+	case l.Health.LostAt != nil:
+		return fmt.Sprintf("the repository %.8s is no longer at this address, and neither are its backups%s", l.Repository.Lost, accept)
+	case len(ids) > 0:
+		return "these backups have vanished from the repository: " + display.JoinFirst(distinct(ids), 10) + accept
+	}
+	return ""
+}
+
+// surveyor records in the ledger what tasks have found in the repository.
+type surveyor struct {
+	*taskState
+	cache   client.Reader
+	cached  cachedState
+	options *Options
+	ledger  ledgerStore
+}
+
+// compare compares a listing with what zae remembers. The task must have its turn, so that no backup completes meanwhile. If
+// it has an addon, the listing has no other addon's backups.
+func (r surveyor) compare(ctx context.Context, listing result) error {
+	var addons v1alpha1.ZaentrumAddonList
+	if err := r.cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return err
+	}
+	existing, _ := completeBackups(listing.Snapshots, r.task.Namespace)
+	spec, now := r.task.Spec, metav1.NewTime(r.now())
+	return r.ledger.note(ctx, func(l *ledger) {
+		lost := l.identify(r.options.Repository, listing.Repository, now)
+		installed := map[types.UID]bool{}
+		for i := range addons.Items {
+			a := &addons.Items[i]
+			installed[a.UID] = true
+			if listed := spec.Addon == "" || spec.Addon == a.Name; listed || lost {
+				l.compare(a.UID, r.cached.Summary(a), existing, now)
+			}
+		}
+		maps.DeleteFunc(l.Gone, func(uid types.UID, _ []goneBackup) bool { return !installed[uid] })
+		maps.DeleteFunc(l.Trials, func(uid types.UID, _ *v1alpha1.BackupTrial) bool { return !installed[uid] })
+		for _, b := range existing {
+			l.Sequence = max(l.Sequence, b.Sequence)
+		}
+		switch {
+		case spec.Action == v1alpha1.ActionDelete:
+			l.acceptGone(func(id string) bool { return id == spec.Backup })
+		case spec.Action == v1alpha1.ActionCheck && spec.Accept:
+			l.Repository.Lost, l.Health.LostAt = "", nil
+			l.acceptGone(func(string) bool { return true })
+		case spec.Action != v1alpha1.ActionCheck && l.loss() != "":
+			r.warn("%s", l.loss())
+		}
+	})
+}
+
+// noteFailure records what a failed step has shown about the repository, or about a backup.
+func (r surveyor) noteFailure(ctx context.Context, failed *failure) error {
+	if r.options.Repository == "" {
+		return nil
+	}
+	action, now := r.task.Spec.Action, metav1.NewTime(r.now())
+	return r.ledger.note(ctx, func(l *ledger) {
+		if failed.exitCode == exitNoRepository {
+			l.identify(r.options.Repository, "", now)
+		}
+		if action == v1alpha1.ActionCheck {
+			l.Health.CheckedAt = &now
+		}
+		if action == v1alpha1.ActionVerify && failed.reason != v1alpha1.BackupCanceled {
+			r.noteTrial(l, failed.text())
+		}
+		reportedAsLoss := failed.reason == v1alpha1.BackupNotFound && l.loss() != ""
+		switch {
+		case failed.reason == v1alpha1.BackupDamaged:
+			l.Health.DamagedAt, l.Health.Error = cmp.Or(l.Health.DamagedAt, &now), failed.text()
+			l.Verified = nil // any backup may share the damaged data
+		case action == v1alpha1.ActionSync:
+			l.SyncError = failed.text()
+		case action == v1alpha1.ActionCheck && l.Health.DamagedAt == nil && !reportedAsLoss:
+			l.Health.Error = failed.text()
+		}
+	})
+}
+
+// noteTrial records the result of a trial restore, unless an admin has chosen an older backup. cause is empty if it passed.
+func (r surveyor) noteTrial(l *ledger, cause string) {
+	id := r.task.Spec.Backup
+	if plan := r.task.Status.Plan; plan != nil {
+		id = plan.Backup.ID
+	}
+	if r.addon == nil {
+		return
+	}
+	last := r.cached.Summary(r.addon).Last
+	if r.task.Spec.Cause == v1alpha1.CauseSchedule || (last != nil && last.ID == id) {
+		l.Trials[r.addon.UID] = &v1alpha1.BackupTrial{Backup: id, Time: metav1.NewTime(r.now()), Error: cause}
+	}
+}

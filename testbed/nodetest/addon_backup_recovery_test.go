@@ -1,0 +1,93 @@
+package nodetest
+
+import (
+	"testing"
+
+	"zaentrum.io/zae/testbed/internal/tier"
+)
+
+// TestAddonBackup_Recovery restores addons that are broken in ways that involve the other controllers.
+func TestAddonBackup_Recovery(t *testing.T) {
+	tier.Slow(t)
+	b := withBackups(newNode(t), t.TempDir())
+	b.addLedger()
+	b.runCases([]backupCase{
+		{"hung migration", (*backupHarness).testHungMigration},
+		{"unhealthy restore", (*backupHarness).testUnhealthyRestore},
+		{"expanded volume", (*backupHarness).testExpandedVolume},
+		{"refused chart", (*backupHarness).testRefusedChart},
+	})
+}
+
+func (b *backupHarness) checkEntries(want int) {
+	b.Helper()
+	if got := b.entries(); got != want {
+		b.Fatalf("the ledger has %d entries, want %d", got, want)
+	}
+}
+
+// testHungMigration also has a table that only the reader role can dump.
+func (b *backupHarness) testHungMigration() {
+	b.setEntries(3)
+	b.psql("ledger", "set role app; create table pages as select 7; alter table pages enable row level security, force row level security")
+	b.pushLedger("version: 1.0.0", "version: 1.1.0", "migration: CREATE TABLE IF NOT EXISTS entries (n int PRIMARY KEY, tag text DEFAULT 'kept')",
+		"migration: DELETE FROM entries; DROP TABLE pages; SELECT pg_sleep(86400)")
+	b.run(0, "addon upgrade ledger --version 1.1.0 --yes")
+	b.eventually("the migration has begun", func() bool { return b.psql("ledger", "select count(*) from entries") == "0" })
+	b.Log(b.run(0, "addon rollback ledger --with-data --yes", "ends the running Job ledger-migrate", "to return to the replaced state"))
+	b.checkEntries(3)
+	if got := b.psql("ledger", "table pages"); got != "7" {
+		b.Errorf("the table with row security has %q", got)
+	}
+	b.psql("ledger", "drop table pages")
+	if b.get("zaddon/ledger", ".status.backups.volumes[0].totalBytes") == "" {
+		b.Error("the status lacks the volume's usage")
+	}
+}
+
+func (b *backupHarness) testUnhealthyRestore() {
+	b.exec(b.ledgerPod(), "touch /data/corrupt")
+	b.run(0, "addon backup ledger --live")
+	b.exec(b.ledgerPod(), "rm /data/corrupt")
+	b.setEntries(5)
+	b.Log(b.run(1, "addon restore ledger --yes", "is not healthy", "--accept"))
+	b.stopS3()
+	defer b.startS3Server()
+	b.run(0, "addon restore --cancel "+b.get("zaddon/ledger", ".status.backups.task"))
+	b.checkEntries(5)
+}
+
+func (b *backupHarness) testExpandedVolume() {
+	b.setEntries(2)
+	b.kubectl("patch", "storageclass", b.get("pvc/ledger", ".spec.storageClassName"), "-p", `{"allowVolumeExpansion": true}`)
+	b.kubectl("patch", "pvc/ledger", "-p", `{"spec": {"resources": {"requests": {"storage": "5Gi"}}}}`)
+	b.kubectl("patch", "pvc/ledger", "--subresource=status", "-p", `{"status": {"capacity": {"storage": "5Gi"}}}`)
+	b.run(0, "addon backup ledger --live")
+	b.kubectl("delete", "zaddon/ledger")
+	b.kubectl("wait", "--for=delete", "pvc/ledger", "--timeout=4m")
+	b.Log(b.run(0, "addon restore ledger --yes"))
+	b.checkEntries(2)
+
+	// The backup's revision is no longer in the history.
+	b.kubectl("patch", "zaddon/ledger", "--type=merge", "-p", `{"spec": {"revisionHistoryLimit": 2, "values": {"migration": "SELECT"}}}`)
+	b.eventually("the values are applied", func() bool { return b.get("zaddon/ledger", ".status.history[0].revision") == "2" })
+	id := b.get("zaddon/ledger", ".status.backups.last.id")
+	b.pushLedger("version: 1.0.0", "version: 1.2.0", "storage: 2Gi", "storage: 5Gi")
+	b.run(0, "addon upgrade ledger --version 1.2.0 --yes --wait --timeout 15m")
+	b.setEntries(4)
+	b.run(0, "addon restore ledger --yes --backup "+id)
+	b.checkEntries(2)
+	if got := b.get("pvc/ledger", ".spec.resources.requests.storage"); got != "5Gi" {
+		b.Errorf("the PVC requests %s, want 5Gi", got)
+	}
+}
+
+// testRefusedChart restores a chart with an object whose name has been taken since.
+func (b *backupHarness) testRefusedChart() {
+	pod := b.ledgerPod()
+	b.kubectl("patch", "service/ledger", "--type=merge", "-p", `{"metadata": {"labels": null, "annotations": null, "ownerReferences": null}}`)
+	b.Log(b.run(1, "addon restore ledger --yes --backup "+b.get("zaddon/ledger", ".status.backups.last.id"), "that the operator accepts", "Service/ledger"))
+	if b.get("pod/"+pod, ".status.phase}{.metadata.deletionTimestamp") != "Running" {
+		b.Error("the refused restore stopped the addon")
+	}
+}
