@@ -34,6 +34,16 @@ func (c *Client) VerifyAddonBackup(ctx context.Context, body apitype.VerifyBacku
 	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/verify", body)
 }
 
+// DeleteAddonBackup starts deleting a backup or a retained database.
+func (c *Client) DeleteAddonBackup(ctx context.Context, body apitype.DeleteBackupRequest) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, apitype.PathAddonBackups+"/delete", body)
+}
+
+// AcceptRestore finishes a restore whose addon is not healthy.
+func (c *Client) AcceptRestore(ctx context.Context, name string) (*apitype.BackupTask, error) {
+	return c.backupTask(ctx, http.MethodPost, backupTaskPath(name)+"/accept", nil)
+}
+
 // GiveUpRestore ends a blocked restore.
 func (c *Client) GiveUpRestore(ctx context.Context, name string) (*apitype.BackupTask, error) {
 	return c.backupTask(ctx, http.MethodPost, backupTaskPath(name)+"/give-up", nil)

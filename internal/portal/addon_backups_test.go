@@ -56,6 +56,9 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 		{"skip", `{"addon":"example"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "example"}},
 		{"check", `{"readPercent":5}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: 5}},
 		{"verify", `{"addon":"gone"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionVerify, Addon: "gone"}},
+		{"check", `{"acceptLoss":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, Accept: true}},
+		{"backup", `{"addon":"example","endJobs":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: "example", EndJobs: true}},
+		{"delete", `{"addon":"gone","backup":"4f2a91c0"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionDelete, Addon: "gone", Backup: "4f2a91c0"}},
 		{"list", `{}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList}},
 		{"restore", `{"addon":"gone","backup":"4f2a91c0"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Backup: "4f2a91c0"}},
 		{"restore", `{"addon":"gone","beforeUpgrade":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", BeforeUpgrade: true}},
@@ -66,6 +69,8 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 		}
 	}
 	for _, tc := range []struct{ action, body, code string }{
+		{"delete", `{"addon":"example"}`, "invalid"},
+		{"delete", `{"addon":"example","database":"app"}`, "invalid"},
 		{"backup", `{}`, "invalid"},
 		{"check", `{"readPercent":101}`, "invalid"},
 		{"restore", `{"addon":"example","origin":"prod"}`, "invalid"},
@@ -131,6 +136,19 @@ func TestAddonBackups_GivesUpOnlyBlockedRestore(t *testing.T) {
 	var out apitype.BackupTask
 	if b.expect("POST", taskPath(task.Name)+"/give-up", nil, 202, &out); !out.Spec.GiveUp {
 		t.Errorf("got %+v, want giveUp", out.Spec)
+	}
+}
+
+func TestAddonBackups_AcceptsOnlyUnhealthyRestore(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	task := b.plannedRestore()
+	b.expectProblem(b.do("POST", taskPath(task.Name)+"/accept", nil), 400, "invalid")
+	task.Status.Phase = v1alpha1.BackupUnhealthy
+	b.must(b.cluster.Status().Update(t.Context(), task))
+	var out apitype.BackupTask
+	if b.expect("POST", taskPath(task.Name)+"/accept", nil, 202, &out); !out.Spec.Accept {
+		t.Errorf("got %+v, want accept", out.Spec)
 	}
 }
 

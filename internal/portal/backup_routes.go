@@ -34,13 +34,17 @@ func (s *Server) backupRoutes() []route {
 			summary: "Start a trial restore, which does not affect the addon.", codes: refused,
 		}, h.Verify),
 		endpoint(s, route{
+			method: "POST", path: base + "/delete", id: "deleteAddonBackup", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Start deleting a backup, or a database that a restore has retained.", codes: refused,
+		}, h.DeleteBackup),
+		endpoint(s, route{
 			method: "POST", path: base + "/restore", id: "planAddonRestore", access: chartAdmin, status: http.StatusAccepted, readOnly: true,
 			summary: "Start planning a restore of an addon.", codes: refused,
 			detail: "The task stops in the phase Planned with status.plan, and changes nothing until it is confirmed.",
 		}, h.PlanRestore),
 		endpoint(s, route{
 			method: "GET", path: task, id: "getBackupTask", access: chartAdmin, status: http.StatusOK,
-			summary: "Get a backup task's progress and result.", detail: "Poll it until status.phase is Succeeded or Failed.",
+			summary: "Get a backup task's progress and result.", detail: "Poll it until status.phase is Succeeded or Failed. Blocked and Unhealthy wait for an admin.",
 		}, h.Get),
 		endpoint(s, route{
 			method: "POST", path: task + "/confirm", id: "restoreAddon", access: chartAdmin, status: http.StatusAccepted,
@@ -56,6 +60,10 @@ func (s *Server) backupRoutes() []route {
 			method: "POST", path: task + "/give-up", id: "giveUpRestore", access: chartAdmin, status: http.StatusAccepted,
 			summary: "End a blocked restore, and start the addon on its data as it is.", codes: append(refused, fault.NotJSON, fault.TooLarge),
 		}, h.GiveUp),
+		endpoint(s, route{
+			method: "POST", path: task + "/accept", id: "acceptRestore", access: chartAdmin, status: http.StatusAccepted,
+			summary: "Finish a restore whose addon is not healthy, and delete the previous data.", codes: append(refused, fault.NotJSON, fault.TooLarge),
+		}, h.Accept),
 		endpoint(s, route{
 			method: "DELETE", path: task, id: "deleteBackupTask", access: chartAdmin, status: http.StatusOK, readOnly: true,
 			summary: "Delete a list task or an unconfirmed restore.", codes: refused,

@@ -15,7 +15,7 @@ import (
 
 type backupOptions struct {
 	Flags
-	live, skip bool
+	live, skip, endJobs bool
 }
 
 func newBackup(a *cmdutil.App) *cobra.Command {
@@ -35,6 +35,7 @@ command, or pass --skip to let the change proceed without one.`,
 	}
 	cmd.Flags().BoolVar(&o.live, "live", false, "keep the addon running; its files and rows may not agree")
 	cmd.Flags().BoolVar(&o.skip, "skip", false, "let a waiting change of version proceed without a backup")
+	cmd.Flags().BoolVar(&o.endJobs, "end-jobs", false, "delete the addon's running Jobs instead of waiting for them")
 	o.register(cmd.Flags(), DefaultTimeout)
 	addCancel(a, cmd, &o.Flags)
 	return cmd
@@ -43,6 +44,9 @@ command, or pass --skip to let the change proceed without one.`,
 func runBackup(ctx context.Context, a *cmdutil.App, name string, o *backupOptions) error {
 	if o.live && o.skip {
 		return fault.New(fault.Usage, "--live and --skip are mutually exclusive")
+	}
+	if o.endJobs && (o.live || o.skip) {
+		return fault.New(fault.Usage, "--end-jobs stops the addon, and cannot be combined with --live or --skip")
 	}
 	r, err := o.connect(ctx, a)
 	if err != nil {
@@ -55,7 +59,7 @@ func runBackup(ctx context.Context, a *cmdutil.App, name string, o *backupOption
 	if o.skip {
 		task, err = send(ctx, r, r.c.SkipAddonBackup, name)
 	} else {
-		task, err = send(ctx, r, r.c.BackUpAddon, apitype.AddonBackupRequest{Addon: name, Live: o.live})
+		task, err = send(ctx, r, r.c.BackUpAddon, apitype.AddonBackupRequest{Addon: name, Live: o.live, EndJobs: o.endJobs})
 	}
 	if err != nil {
 		return err
@@ -75,6 +79,7 @@ func runBackup(ctx context.Context, a *cmdutil.App, name string, o *backupOption
 		t.Field("left out", strings.Join(backup.LeftOut, ", "))
 		t.Row("size", formatBytes(backup.Bytes))
 		t.Row("downtime", (time.Duration(task.Status.DowntimeSeconds) * time.Second).String())
+		t.Field("expired", strings.Join(task.Status.Expired, ", "))
 		t.Print(a.Out)
 	})
 }

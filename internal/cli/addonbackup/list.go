@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -17,27 +18,35 @@ import (
 
 type listOptions struct {
 	Flags
-	check, verify bool
-	backup        string
-	percent       int32
+	check, verify   bool
+	backup          string
+	percent         int32
+	acceptLoss, yes bool
+	deletion        apitype.DeleteBackupRequest
 }
 
 func newList(a *cmdutil.App) *cobra.Command {
 	var o listOptions
 	cmd := &cobra.Command{
 		Use:   "backups [NAME]",
-		Short: "list, check and verify the backups of addons",
+		Short: "list, check, verify and delete the backups of addons",
 		Long: `List the backups in the installation's repository, newest first, including those of addons that are
 not installed. This takes a few seconds, because a Job reads the repository.
 
---check reads the repository and reports damage. --verify tries one backup: it reads every file and
-loads each dump into a temporary server. Neither affects an addon.`,
+--check reads the repository and reports damage and lost backups. --verify tries one backup: it reads
+every file and loads each dump into a temporary server. Neither affects an addon.`,
 		Example: `  zae addon backups
   zae addon backups example -o json
   zae addon backups --check
   zae addon backups example --verify`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch changed := cmd.Flags().Changed; {
+			case changed("delete") || changed("delete-database"):
+				if o.check || o.verify || (o.deletion.Backup == "") == (o.deletion.Database == "") {
+					return fault.New(fault.Usage, "pass either --delete ID or --delete-database DATABASE, without --check and --verify")
+				}
+			case o.acceptLoss && !o.check:
+				return fault.New(fault.Usage, "--accept-loss needs --check")
 			case o.check && (o.verify || len(args) > 0):
 				return fault.New(fault.Usage, "--check covers the whole repository, and cannot be combined with NAME or --verify")
 			case changed("read-percent") && (!o.check || o.percent < 1 || o.percent > 100):
@@ -50,32 +59,53 @@ loads each dump into a temporary server. Neither affects an addon.`,
 			return cmdutil.AddonArg(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if !o.check && !o.verify {
+			if !o.check && !o.verify && !o.deletes() {
 				return runList(cmd.Context(), a, strings.Join(args, ""), &o.Flags)
 			}
 			if !cmd.Flags().Changed("timeout") {
 				o.Timeout = DefaultTimeout
 			}
-			return runCheck(cmd.Context(), a, strings.Join(args, ""), &o)
+			return runTask(cmd.Context(), a, strings.Join(args, ""), &o)
 		},
 	}
 	cmd.Flags().BoolVar(&o.check, "check", false, "check the repository for damage")
 	cmd.Flags().Int32Var(&o.percent, "read-percent", 100, "with --check, read only this `PERCENT` of the data")
 	cmd.Flags().BoolVar(&o.verify, "verify", false, "run a trial restore of the addon's last backup")
 	cmd.Flags().StringVar(&o.backup, "backup", "", "with --verify, try the backup with this `ID`")
+	cmd.Flags().BoolVar(&o.acceptLoss, "accept-loss", false, "with --check, stop reporting a repository or backups that have vanished")
+	cmd.Flags().StringVar(&o.deletion.Backup, "delete", "", "permanently delete the addon's backup with this `ID`")
+	cmd.Flags().StringVar(&o.deletion.Database, "delete-database", "", "permanently delete a `DATABASE` that a restore has retained")
+	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "skip the confirmation prompt")
 	o.register(cmd.Flags(), 10*time.Minute)
 	return cmd
 }
 
-func runCheck(ctx context.Context, a *cmdutil.App, name string, o *listOptions) error {
+func (o *listOptions) deletes() bool { return o.deletion.Backup != "" || o.deletion.Database != "" }
+
+// runTask runs a check, a trial restore or a deletion.
+func runTask(ctx context.Context, a *cmdutil.App, name string, o *listOptions) error {
+	if err := a.RequireConfirmable(o.yes || !o.deletes()); err != nil {
+		return err
+	}
 	r, err := o.connect(ctx, a)
 	if err != nil {
 		return err
 	}
 	var task *apitype.BackupTask
-	if o.check {
-		task, err = send(ctx, r, r.c.CheckBackupRepository, apitype.CheckRepositoryRequest{ReadPercent: o.percent})
-	} else {
+	switch {
+	case o.deletes():
+		o.deletion.Addon = name
+		server, _ := a.Instance() // connect has checked it
+		a.Err.Printf("deleting %s of %s on %s\n", cmp.Or(o.deletion.Database, "backup "+o.deletion.Backup), name, server.String())
+		if !o.yes {
+			if err := a.ConfirmDataLoss(ctx, name); err != nil {
+				return err
+			}
+		}
+		task, err = send(ctx, r, r.c.DeleteAddonBackup, o.deletion)
+	case o.check:
+		task, err = send(ctx, r, r.c.CheckBackupRepository, apitype.CheckRepositoryRequest{ReadPercent: o.percent, AcceptLoss: o.acceptLoss})
+	default:
 		task, err = send(ctx, r, r.c.VerifyAddonBackup, apitype.VerifyBackupRequest{Addon: name, Backup: o.backup})
 	}
 	if err != nil {

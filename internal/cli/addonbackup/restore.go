@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -38,7 +39,8 @@ is Ready. The addon need not be installed. The default is its newest backup that
 before a restore. If several clusters or addons of that name have backups, you choose one.
 
 zae first shows the plan. If that replaces data, you must type the addon's name to confirm. The data
-is restored beside the current data, which is backed up before zae switches.
+is restored beside the current data, which is backed up before zae switches, and kept until the addon
+is healthy. If it does not become healthy, --cancel switches back and --accept keeps the result.
 
 --all restores every addon that has a backup and is not installed, for example on a new cluster. It
 skips removed addons, asks once, and continues after a failure.`,
@@ -78,6 +80,9 @@ skips removed addons, asks once, and continues after a failure.`,
 	addCancel(a, cmd, &o.Flags)
 	addTaskFlag(cmd, "give-up", "end the blocked `TASK`, and start the addon on its data as it is", func(ctx context.Context, name string) error {
 		return runGiveUp(ctx, a, name, &o.Flags)
+	})
+	addTaskFlag(cmd, "accept", "finish the `TASK` although its addon is not healthy, and delete the previous data", func(ctx context.Context, name string) error {
+		return runAccept(ctx, a, name, &o.Flags)
 	})
 	return cmd
 }
@@ -241,8 +246,22 @@ func (r *restorer) finish(ctx context.Context, task *apitype.BackupTask) error {
 	if r.Output == cmdutil.FormatTable {
 		r.a.Out.Printf("%s was restored from backup %s\n", name, restored)
 	}
-	if replaced := task.Status.Backup; replaced != nil {
+	if replaced := task.Status.Backup; replaced != nil && !recoverable(&task.Status) {
+		r.a.Err.Printf("backup %s does not restore all of the replaced state\n", replaced.ID)
+	} else if replaced != nil {
 		r.a.Err.Printf("to return to the replaced state: zae addon restore %s --backup %s\n", name, replaced.ID)
 	}
 	return r.o.WaitReady(ctx, r.a, r.c, name, task.Status.Generation, r.Flags)
+}
+
+// recoverable reports whether the safety backup has all replaced data, and its dumps have loaded.
+func recoverable(status *v1alpha1.BackupTaskStatus) bool {
+	progress := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{})
+	untried := func(part string) bool {
+		return !strings.HasPrefix(part, "pvc/") && !slices.Contains(progress.Recoverable, part)
+	}
+	if progress.Accepted && slices.ContainsFunc(status.Plan.Replaces, untried) { // earlier releases set neither field
+		return false
+	}
+	return len(progress.Unsaved)+len(progress.PartlySaved) == 0
 }

@@ -116,11 +116,15 @@ var phaseTexts = map[v1alpha1.BackupPhase]string{
 	v1alpha1.BackupSyncing:      "saving the users",
 	v1alpha1.BackupBlocked:      "cannot switch back to the previous data",
 	v1alpha1.BackupApplying:     "restoring the values and the spec",
+	v1alpha1.BackupProving:      "trying the safety backup",
+	v1alpha1.BackupUnhealthy:    "the restored addon is not healthy",
+	v1alpha1.BackupDeleting:     "deleting",
 	v1alpha1.BackupStarting:     "starting the addon",
 }
 
 func progressText(task *apitype.BackupTask) string {
-	if task.Status.Phase == v1alpha1.BackupPlanned { // its message asks for the confirmation that this command gives
+	// These messages ask for the decision that this command sends.
+	if task.Status.Phase == v1alpha1.BackupPlanned || task.Status.Phase == v1alpha1.BackupUnhealthy {
 		return phaseTexts[task.Status.Phase]
 	}
 	return cmp.Or(task.Status.Message, phaseTexts[task.Status.Phase], string(task.Status.Phase))
@@ -135,6 +139,8 @@ func describe(task *apitype.BackupTask) string {
 		return strings.ToLower(string(task.Spec.Action)) + " of the repository"
 	case v1alpha1.ActionVerify:
 		return "trial restore of " + task.Spec.Addon
+	case v1alpha1.ActionDelete:
+		return "deletion of " + cmp.Or(task.Spec.Database, "backup "+task.Spec.Backup)
 	case v1alpha1.ActionSkip:
 		return "request to skip the backup of " + task.Spec.Addon
 	}
@@ -149,7 +155,9 @@ func isReadOnly(task *apitype.BackupTask) bool {
 // wait updates task until it has finished or needs confirmation. It returns an error if the task has failed.
 func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
 	err := r.poll(ctx, task, func() bool {
-		return task.Status.Phase.Finished() || blocked(task) || (task.Status.Phase == v1alpha1.BackupPlanned && !task.Spec.Confirmed)
+		unconfirmed := task.Status.Phase == v1alpha1.BackupPlanned && !task.Spec.Confirmed
+		waitsForAdmin := unconfirmed || blocked(task) || undecided(task)
+		return waitsForAdmin || task.Status.Phase.Finished()
 	})
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
@@ -158,6 +166,8 @@ func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
 		return fault.From(err).WithHint("%s", continueHint(task))
 	case err != nil:
 		return err
+	case undecided(task):
+		return fault.New(fault.NotReady, "%s", task.Status.Message)
 	case task.Status.Phase == v1alpha1.BackupFailed, blocked(task):
 		return failure(task)
 	}
@@ -166,6 +176,12 @@ func (r *taskRunner) wait(ctx context.Context, task *apitype.BackupTask) error {
 
 func blocked(task *apitype.BackupTask) bool {
 	return task.Status.Phase == v1alpha1.BackupBlocked && task.Status.Message != ""
+}
+
+// undecided reports whether a restore waits for an admin to accept it or to switch back.
+func undecided(task *apitype.BackupTask) bool {
+	decided := task.Spec.Accept || task.Deleting
+	return task.Status.Phase == v1alpha1.BackupUnhealthy && task.Status.Message != "" && !decided
 }
 
 func continueHint(task *apitype.BackupTask) string {
@@ -271,4 +287,21 @@ func runGiveUp(ctx context.Context, a *cmdutil.App, name string, f *Flags) error
 	return a.Print(f.Output, task, []string{name}, func() {
 		a.Out.Printf("the %s was given up; the addon starts on data that may be incomplete\n", describe(task))
 	})
+}
+
+func runAccept(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
+	r, err := f.connect(ctx, a)
+	if err != nil {
+		return err
+	}
+	task, err := send(ctx, r, r.c.AcceptRestore, name)
+	if err != nil {
+		return err
+	}
+	err = r.wait(ctx, task)
+	r.printWarnings(task.Status.Warnings)
+	if err != nil {
+		return err
+	}
+	return a.Print(f.Output, task, []string{name}, func() { a.Out.Printf("the %s was accepted\n", describe(task)) })
 }

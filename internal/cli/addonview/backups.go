@@ -2,6 +2,7 @@ package addonview
 
 import (
 	"fmt"
+	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -11,10 +12,17 @@ import (
 
 // LastBackupText describes an addon's last complete backup.
 func LastBackupText(a *cmdutil.App, backups *v1alpha1.AddonBackups) string {
-	if backups.Last == nil {
-		return "none"
+	text := "none"
+	if backups.Last != nil {
+		text = a.Since(&backups.Last.Time) + " (" + backups.Last.ID + ")"
 	}
-	return a.Since(&backups.Last.Time) + " (" + backups.Last.ID + ")"
+	switch {
+	case len(backups.Missing) > 0:
+		text += "; vanished from the repository: " + strings.Join(backups.Missing, ", ")
+	case backups.Repository.LostAt != nil:
+		text += "; the repository was lost " + a.Since(backups.Repository.LostAt)
+	}
+	return text
 }
 
 func addBackupRows(a *cmdutil.App, t *ui.Table, doc *apitype.AddonChart) {
@@ -33,12 +41,24 @@ func addBackupRows(a *cmdutil.App, t *ui.Table, doc *apitype.AddonChart) {
 		t.Row("backup overdue", ui.Style(ui.Changed, "scheduled "+a.Since(backups.DueAt)))
 	}
 	switch repository := backups.Repository; {
+	case repository.SecretMissingAt != nil:
+		t.Row("repository", ui.Style(ui.Bad, "its Secret is missing, or has no RESTIC_PASSWORD"))
+	case repository.LostAt != nil:
+		t.Row("repository", ui.Style(ui.Bad, "missing or replaced; to accept that: zae addon backups --check --accept-loss"))
 	case repository.DamagedAt != nil:
 		t.Row("repository", ui.Style(ui.Bad, "damage found "+a.Since(repository.DamagedAt)+": "+repository.Error))
 	case repository.Error != "":
 		t.Row("repository", ui.Style(ui.Changed, "cannot be checked: "+repository.Error))
 	case repository.CheckedAt != nil:
 		t.Row("repository", "checked "+a.Since(repository.CheckedAt))
+	}
+	if trial := backups.Trial; trial != nil && trial.Error != "" {
+		t.Row("trial restore", ui.Style(ui.Bad, "failed "+a.Since(&trial.Time)+": "+trial.Error))
+	} else if trial != nil {
+		t.Row("trial restore", "passed "+a.Since(&trial.Time)+" ("+trial.Backup+")")
+	}
+	for _, d := range backups.RetainedDatabases {
+		t.Row("old database", d.Name+" on "+d.Service+"; to delete it: zae addon backups "+doc.Name+" --delete-database "+d.Name)
 	}
 	t.Field("running task", backups.Task)
 }

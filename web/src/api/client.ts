@@ -243,6 +243,7 @@ export class Api {
   planRestore = (body: RestoreRequest) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/restore`, body })
   checkRepository = () => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/check`, body: {} })
   verifyBackup = (addon: string, backup: string) => this.write<BackupTask>({ method: 'POST', path: `${root}/addon-backups/verify`, body: { addon, backup } })
+  acceptRestore = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/accept` })
   giveUpRestore = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/give-up` })
   backupTask = (name: string) => this.read<BackupTask>(backupTaskPath(name))
   confirmRestore = (name: string) => this.write<BackupTask>({ method: 'POST', path: `${backupTaskPath(name)}/confirm` })

@@ -29,7 +29,7 @@ type Handlers struct {
 
 // BackUp serves POST /api/portal/addon-backups/backup.
 func (h *Handlers) BackUp(c *httpx.Call, in apitype.AddonBackupRequest) (apitype.BackupTask, error) {
-	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: in.Addon, Live: in.Live})
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: in.Addon, Live: in.Live, EndJobs: in.EndJobs})
 }
 
 // Skip serves POST /api/portal/addon-backups/skip.
@@ -47,7 +47,7 @@ func (h *Handlers) Check(c *httpx.Call, in apitype.CheckRepositoryRequest) (none
 	if in.ReadPercent < 0 || in.ReadPercent > 100 {
 		return none, httpx.Invalid("readPercent must be between 1 and 100")
 	}
-	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: in.ReadPercent})
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: in.ReadPercent, Accept: in.AcceptLoss})
 }
 
 // Verify serves POST /api/portal/addon-backups/verify.
@@ -56,6 +56,19 @@ func (h *Handlers) Verify(c *httpx.Call, in apitype.VerifyBackupRequest) (apityp
 }
 
 var backupID = lazy.Regexp(`^[0-9a-f]{8}$`)
+
+var retainedDatabase = lazy.Regexp(`^zae_replaced_[0-9a-f]{8}$`)
+
+// DeleteBackup serves POST /api/portal/addon-backups/delete.
+func (h *Handlers) DeleteBackup(c *httpx.Call, in apitype.DeleteBackupRequest) (none apitype.BackupTask, _ error) {
+	switch {
+	case (in.Backup == "") == (in.Database == ""):
+		return none, httpx.Invalid("set either backup or database")
+	case in.Database != "" && !retainedDatabase().MatchString(in.Database):
+		return none, httpx.Invalid("invalid database: only one that a restore has retained, named zae_replaced_ID, can be deleted")
+	}
+	return h.create(c, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionDelete, Addon: in.Addon, Backup: in.Backup, Database: in.Database})
+}
 
 // PlanRestore serves POST /api/portal/addon-backups/restore.
 func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none apitype.BackupTask, _ error) {
@@ -137,6 +150,17 @@ func (h *Handlers) GiveUp(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, err
 	})
 }
 
+// Accept serves POST /api/portal/addon-backups/tasks/{name}/accept.
+func (h *Handlers) Accept(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, error) {
+	return h.modify(c, func(task *v1alpha1.ZaentrumBackupTask) error {
+		if task.Status.Phase != v1alpha1.BackupUnhealthy || task.DeletionTimestamp != nil {
+			return httpx.Invalid("task %s is not a restore that waits for an unhealthy addon", task.Name)
+		}
+		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"accept":true}}`))
+		return clusterFault(h.Cluster.API.Patch(c.WriteCtx, task, patch, cluster.FieldManager), "patch backup tasks")
+	})
+}
+
 // Cancel serves POST /api/portal/addon-backups/tasks/{name}/cancel.
 func (h *Handlers) Cancel(c *httpx.Call, _ httpx.Empty) (apitype.BackupTask, error) {
 	return h.modify(c, func(task *v1alpha1.ZaentrumBackupTask) error {
@@ -202,6 +226,12 @@ func recordTask(c *httpx.Call, task *v1alpha1.ZaentrumBackupTask) {
 		if len(plan.Deletes) > 0 {
 			note += ", deletes " + strings.Join(plan.Deletes, ", ")
 		}
+	}
+	if task.Spec.Action == v1alpha1.ActionDelete {
+		note += ", deletes " + task.Spec.Backup + task.Spec.Database
+	}
+	if task.Spec.Action == v1alpha1.ActionCheck && task.Spec.Accept {
+		note += ", accepts the loss of backups"
 	}
 	if task.Spec.AllowUnsaved {
 		note += ", allows unsaved data"

@@ -56,3 +56,18 @@ it('reports damage, and gives up a blocked restore', async () => {
   await click('Give up')
   await waitFor(() => expect(server.writes().map(([route]) => route)).toEqual(['POST /addon-backups/tasks/restore/give-up']))
 })
+
+it.each([
+  ['Switch back', 'cancel'],
+  ['Accept the restore', 'accept'],
+])('ends an unhealthy restore with %s', async (button, action) => {
+  const route = `POST /addon-backups/tasks/restore/${action}`
+  serveTask('restore', { action: 'Restore', confirmed: true }, { phase: 'Unhealthy', restore: { lastError: 'the pod crashes' } })
+  server.always(route, () => json({ name: 'restore', spec: { action: 'Restore' }, status: {} }))
+  server.put('example', { backups: { task: 'restore' } })
+  visit(server, { page: 'addon', name: 'example' })
+  await screen.findByText('The pod crashes')
+  fireEvent.click(screen.getByLabelText('Delete the other copy of the data'))
+  await click(button)
+  await waitFor(() => expect(server.writes().map(([sent]) => sent)).toEqual([route]))
+})

@@ -34,9 +34,10 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
     setSkipping(false)
     run(request, (task) => setFollowed(task.name))
   }
+  const busy = running && backups.taskPhase !== 'Unhealthy'
   const actions = (
     <>
-      <Button disabledReason={running ? 'A backup or restore is in progress' : disabledReason} onClick={() => start(api.backUpAddon(name))}>
+      <Button disabledReason={busy ? 'A backup or restore is in progress' : disabledReason} onClick={() => start(api.backUpAddon(name))}>
         Back up now
       </Button>
       <Link className="button" to={{ page: 'backups', name }}>
@@ -61,10 +62,18 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
                 <Ago at={backups.failedAt} now={now} />: {sanitize(backups.error ?? '')}
               </span>
             ),
+            Vanished: backups.missing && <span className="bad-text">{backups.missing.join(', ')}</span>,
+            'Trial restore': backups.trial && (
+              <span className={backups.trial.error ? 'bad-text' : undefined}>
+                <Ago at={backups.trial.time} now={now} />: {sanitize(backups.trial.error ?? 'passed')}
+              </span>
+            ),
+            'Old databases': backups.retainedDatabases?.map((database) => `${database.name} on ${database.service}`).join(', '),
             'Repository checked': repository.checkedAt && <Ago at={repository.checkedAt} now={now} />,
             'In progress': !isAdmin && running,
           }}
         />
+        {repository.lostAt ? <Notice kind="bad" title="The repository is missing or was replaced, and its backups are gone" /> : null}
         {repository.damagedAt || repository.error ? (
           <Notice
             kind={repository.damagedAt ? 'bad' : 'warn'}

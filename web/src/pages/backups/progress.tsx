@@ -58,6 +58,30 @@ function BlockedNotice({ task, cause }: { task: string; cause: string }) {
   )
 }
 
+/** Offers the choice between the previous data and the restored data. */
+function UnhealthyNotice({ task, cause }: { task: string; cause: string }) {
+  const { api } = useServices()
+  const { run, error, disabledReason } = useAction()
+  const [confirmed, setConfirmed] = useState(false)
+  const disabled = confirmed ? disabledReason : 'Select the checkbox to confirm'
+  return (
+    <Notice live kind="bad" title="The restored addon is not healthy, so its previous data is kept">
+      <p>{capitalize(sanitize(cause))}</p>
+      <p className="soft">Switching back discards what the addon has written since the restore. Accepting deletes the previous data.</p>
+      <Checkbox label="Delete the other copy of the data" checked={confirmed} onChange={(e) => setConfirmed(e.target.checked)} />
+      {error ? <ErrorNotice error={error} /> : null}
+      <div className="row">
+        <Button small disabledReason={disabled} onClick={() => run(api.cancelBackupTask(task))}>
+          Switch back
+        </Button>
+        <Button small variant="danger" disabledReason={disabled} onClick={() => run(api.acceptRestore(task))}>
+          Accept the restore
+        </Button>
+      </div>
+    </Notice>
+  )
+}
+
 function TaskNotice({ state: { task, deleted } }: { state: TaskState }) {
   const { api } = useServices()
   const { run, error, disabledReason } = useAction()
@@ -78,7 +102,8 @@ function TaskNotice({ state: { task, deleted } }: { state: TaskState }) {
   }
   if (status.phase === 'Planned' && !spec.confirmed) return null
   if (status.phase === 'Blocked' && !spec.giveUp) return <BlockedNotice task={task.name} cause={status.message ?? ''} />
-  const cancelable = spec.action === 'Backup' || spec.confirmed
+  if (status.phase === 'Unhealthy' && !spec.accept && !task.deleting) return <UnhealthyNotice task={task.name} cause={status.restore?.lastError ?? ''} />
+  const cancelable = spec.action === 'Backup' || (spec.confirmed && !status.restore?.accepted)
   const title = spec.action === 'Restore' && !spec.confirmed ? 'Planning the restore' : `${subject} is ${task.deleting ? 'being canceled' : 'in progress'}`
   return (
     <Notice live title={title}>
