@@ -196,4 +196,4 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 }
 
 // fieldManager is shown in the history as the author of a restored revision.
-const fieldManager = "zae-restore"
+const fieldManager = v1alpha1.RestoreFieldManager

@@ -245,8 +245,12 @@ func TestRestore_DataModel(t *testing.T) {
 				c.backUp()
 				spec, before := restoreNotes, fill(fills[random.IntN(len(fills))])
 				spec.InPlace = random.IntN(2) == 0
+				doesNotStart := script == "touch corrupt"
+				if doesNotStart {
+					before, spec.InPlace = fill(":"), seed == 0
+				}
 				restore := c.await(c.start(spec), v1alpha1.BackupUnhealthy)
-				if !over(restore) {
+				if c.equal("the task waits", !over(restore), doesNotStart); doesNotStart {
 					c.decide(restore, seed%2 == 1)
 				}
 				if c.await(restore, "none"); restore.Status.Reason != "" {
