@@ -123,7 +123,7 @@ generate: ## generate CRDs, deep copies and roles
 
 .PHONY: need
 need:
-	@hack/need gcc libc6-dev git ca-certificates postgresql redis-server bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox
+	@hack/need gcc libc6-dev git ca-certificates postgresql redis-server bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox shellcheck
 
 .PHONY: need-linux
 need-linux:
