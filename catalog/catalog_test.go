@@ -41,7 +41,7 @@ func newEngine(t *testing.T) (*engine.Engine, *chart.Fetcher) {
 	return &engine.Engine{Fetch: fetcher, Worker: pool}, fetcher
 }
 
-var isolated = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, OIDCCallbacks: []string{"/callback"}}
+var isolated = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, OIDCCallbacks: []string{"/callback"}}
 
 func request(name, version string, route *v1alpha1.Route) engine.Request {
 	platform := values.DefaultPlatform()
@@ -104,6 +104,22 @@ func TestCharts_HaveInputsForImageAndLimits(t *testing.T) {
 			if !strings.Contains(objects, field) {
 				t.Errorf("%s does not render %s", m.Name, field)
 			}
+		}
+	}
+}
+
+func TestCharts_RefusePassThroughWithoutOwnSignIn(t *testing.T) {
+	e, fetcher := newEngine(t)
+	checksRequests := map[string]bool{"actual": true, "gitea": true, "miniflux": true, "radicale": true, "webdav": true}
+	route := *isolated
+	route.PassThrough = true
+	for _, m := range fetcher.ListBuiltin() {
+		got, err := e.Check(t.Context(), request(m.Name, m.Version, &route))
+		if err != nil {
+			t.Fatalf("%s: %v", m.Name, err)
+		}
+		if got.Blocked() == checksRequests[m.Name] || strings.Contains(fmt.Sprint(got.Warnings), "annotation") {
+			t.Errorf("%s: blocked is %t: %v %q", m.Name, got.Blocked(), got.Findings, got.Warnings)
 		}
 	}
 }

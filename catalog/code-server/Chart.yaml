@@ -14,3 +14,4 @@ annotations:
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated
   zaentrum.io/roles: zaentrum-admin # its users can run any command in the pod
+  zaentrum.io/pass-through: never # it has no sign-in of its own

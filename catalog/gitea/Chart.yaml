@@ -14,6 +14,11 @@ annotations:
   # The tile signs in through OpenID Connect, which updates the admin role.
   zaentrum.io/manifest: '{"ui": {"tiles": [{"key": "open", "title": "Gitea", "description": "Git repositories", "target": "/user/oauth2/zae"}]}}'
   zaentrum.io/mode: isolated
+  zaentrum.io/sign-out-path: /user/logout
   zaentrum.io/oidc-callbacks: /user/oauth2/zae/callback
   zaentrum.io/passwords: "true"
   zaentrum.io/client-help: Open Gitea once, which creates your account. Then clone a repository's HTTPS address, and enter these details when Git asks.
+  artifacthub.io/changes: |
+    - {kind: security, description: "In Gitea 1.25, any user could run commands on the server"}
+    - {kind: changed, description: "Gitea migrates its database. A rollback cannot undo that, so take a backup first"}
+    - {kind: changed, description: "Public repositories need a sign-in, unless you set anonymousAccess=true"}

@@ -15,6 +15,7 @@ annotations:
   zaentrum.io/any-user: "true"
   zaentrum.io/manifest: "{}"
   zaentrum.io/mode: isolated
+  zaentrum.io/sign-out-path: /logout
   zaentrum.io/oidc-callbacks: /oauth2/oidc/callback
   # Its own API, and the Fever and Google Reader APIs. Miniflux checks their credentials itself.
   # /js has only static files. Browsers request the service worker there without cookies, because it is a module.

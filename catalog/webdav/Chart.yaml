@@ -17,3 +17,5 @@ annotations:
   zaentrum.io/mode: isolated
   zaentrum.io/passwords: "true"
   zaentrum.io/client-help: Connect to a WebDAV server with these details in your file manager, or add a remote of the type webdav in rclone.
+  artifacthub.io/changes: |
+    - {kind: fixed, description: "An interrupted upload keeps the old file. Apache replaces rclone, with the same files and passwords"}

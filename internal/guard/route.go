@@ -49,6 +49,8 @@ func validRoute(s *scope) []hit {
 		failIf(host != "" && host == hostname("//"+r.PortalHost), "the addon's host would be the portal's host, "+host+"; choose another name"),
 		failIf(host != "" && host == hostname(r.Issuer), "the addon's host would be the identity provider's host, "+host+"; choose another name"),
 		failIf(slices.ContainsFunc(r.Spec.OIDCCallbacks, invalidCallback), "an OpenID Connect callback is invalid; "+values.CallbackHint),
+		failIf(r.Spec.PassThrough && route.ForbidsPassThrough(s.Chart.Annotations),
+			"the application has no sign-in of its own, so pass-through would admit everyone; turn it off, or list public paths"),
 		failIf(!ValidPeers(r.Spec.Peers), "a peer has an invalid label name or value"),
 		failIf(primary.raw != nil && primary.at("spec", "selector").blank(), "the primary Service of an isolated addon must have a selector"),
 	)

@@ -49,7 +49,7 @@ func Suggested(annotations map[string]string) (*v1alpha1.Route, []InvalidSuggest
 	s.readList(v1alpha1.ChartAnnotationPublicPaths, &s.route.PublicPaths, paths)
 	s.readList(v1alpha1.ChartAnnotationSignInPaths, &s.route.SignInPaths, paths)
 	s.readList(v1alpha1.ChartAnnotationOIDCCallbacks, &s.route.OIDCCallbacks, "list 1 to 64 callbacks, separated by commas; "+values.CallbackHint)
-	s.route.PassThrough = s.enabled(v1alpha1.ChartAnnotationPassThrough)
+	s.route.PassThrough = !ForbidsPassThrough(annotations) && s.enabled(v1alpha1.ChartAnnotationPassThrough)
 	s.route.Passwords = s.enabled(v1alpha1.ChartAnnotationPasswords)
 	header := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationUserHeader])
 	if s.check(v1alpha1.ChartAnnotationUserHeader, userHeader().MatchString(header), "name a header that starts with X-, such as X-Remote-User") {
