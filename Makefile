@@ -264,11 +264,12 @@ test-versions: bin/zae ## run the main end-to-end tests on the oldest and the ne
 test-upgrade: $(call releases,$(RELEASED) $(OLD_RELEASES)) bin/zae ## upgrade from the released binaries to this one
 	export ZAE_TEST_ALL=1 && $(E2E) -run TestUpgradeFromRelease
 
+# No test opens a release's page, but zae install refuses a binary without one.
 $(CACHE)/zae-%/bin/zae:
 	@git cat-file -e '$*^{commit}' || { echo "the upgrade tests need commit $*: run git fetch --unshallow"; exit 1; }
 	@echo "building the released zae $*, once"
 	@mkdir -p $(CACHE)/zae-$* && git archive $* | tar -x -C $(CACHE)/zae-$*
-	@cd $(CACHE)/zae-$* && go build -buildvcs=false -o $@ ./cmd/zae
+	@cd $(CACHE)/zae-$* && cp web/index.html web/dist/ && go build -buildvcs=false -o $@ ./cmd/zae
 
 $(RESTIC):
 	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/restic-0.18.1 restic=0.18.1,$(error install micromamba or set RESTIC to a restic binary))
