@@ -204,7 +204,11 @@ func (app catalogApp) check(h *harness, chart string) {
 
 // checkRestore reads the saved text after a backup, a removal and a restore.
 func (app catalogApp) checkRestore(h *harness, text string) {
-	h.run(0, "addon backup "+app.name)
+	// An earlier addon of this name may have left backups, so the restore must name this one.
+	created := regexp.MustCompile(`backup (\w+) of`).FindStringSubmatch(h.run(0, "addon backup "+app.name).String())
+	if created == nil {
+		h.Fatal("zae addon backup printed no ID")
+	}
 	h.run(0, "addon remove "+app.name+" --yes")
 	if h.get("postgresclusters/"+app.name, ".metadata.uid") != "" {
 		h.run(0, "service delete postgres/"+app.name+" --yes --wait")
@@ -213,7 +217,7 @@ func (app catalogApp) checkRestore(h *harness, text string) {
 	h.eventually("the data is deleted", func() bool {
 		return len(h.list("pvc", "zaentrum.io/addon="+app.name))+len(h.list("pvc", "cnpg.io/cluster="+app.name)) == 0
 	})
-	h.run(0, "addon restore "+app.name+" --yes")
+	h.run(0, "addon restore "+app.name+" --yes --backup "+created[1])
 	app.signIn(h).find(app.read, text)
 }
 
