@@ -7,7 +7,7 @@ metadata:
 rules:
   - apiGroups: [services.zaentrum.io]
     resources: [capabilities]
-    verbs: [list, patch] # only zae capability claim needs patch
+    verbs: [list, watch, patch] # only zae capability claim needs patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -36,7 +36,7 @@ rules:
   - {apiGroups: [redis.redis.opstreelabs.in], resources: [redis, redisreplications], verbs: [get]}
   - apiGroups: [services.zaentrum.io]
     resources: [postgresclusters, clickhouseinstances, redisinstances, meilisearchinstances, gateways, chatuis]
-    verbs: [get, list, create, patch, delete]
+    verbs: [get, list, watch, create, patch, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -44,7 +44,7 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     resourceNames: [zae-operator] # to check that the operator is running
-    verbs: [get]
+    verbs: [get, list, watch]
   - apiGroups: [events.k8s.io]
     resources: [events] # to show an addon's events and record automatic updates
     verbs: [list, create]
@@ -60,11 +60,18 @@ rules:
     resourceNames: [zae-oidc, zae-people] # without this rule, they are polled
     verbs: [list, watch]
   - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [zaentrum-addon-health] # silences, and which problems were sent
+    verbs: [list, watch, update]
+  - apiGroups: [metrics.k8s.io]
+    resources: [pods] # to show an addon's use of memory
+    verbs: [list]
+  - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs
     verbs: [get]
   - apiGroups: [""]
     resources: [pods]
-    verbs: [list]
+    verbs: [list, watch] # the watch finds containers that are killed for memory
   - apiGroups: [apps]
     resources: [deployments, replicasets]
     verbs: [list]

@@ -249,6 +249,10 @@ components:
           description: WaitingForBackup or BackupFailed while a change of chart version
             waits for a backup. The message has the details.
           type: string
+        backupWarning:
+          description: Set if the addon has or plans data, and the installation has
+            no backup repository.
+          type: string
         backups:
           $ref: '#/components/schemas/AddonBackups'
           description: Omitted unless the installation has a backup repository.
@@ -409,6 +413,12 @@ components:
           description: 'Where users open the addon: a URL, or a path on the portal''s
             origin. Omitted until it is registered with a tile.'
           type: string
+        usage:
+          description: What the addon's volumes and containers use. Only getAddonChart
+            returns it, on request.
+          items:
+            $ref: '#/components/schemas/Usage'
+          type: array
         values:
           type: object
         valuesFrom:
@@ -1631,12 +1641,17 @@ components:
           type: integer
       type: object
     Checks:
-      description: Checks is the response to GET /api/portal/check, in the order charts,
-        operator, registry.
+      description: Checks is the response to GET /api/portal/check. It starts with
+        charts, operator, registry.
       properties:
         checks:
           items:
             $ref: '#/components/schemas/PartCheck'
+          type: array
+        problems:
+          description: The problems that the checks summarize.
+          items:
+            $ref: '#/components/schemas/HealthProblem'
           type: array
       required:
       - checks
@@ -1929,6 +1944,32 @@ components:
       - name
       - events
       type: object
+    ExecRequest:
+      additionalProperties: false
+      description: ExecRequest is the body of POST /api/portal/addon-charts/{name}/exec.
+      properties:
+        component:
+          description: The default is the only component, or the one that is named
+            like the addon.
+          type: string
+      type: object
+    ExecTarget:
+      description: ExecTarget identifies a component for a client that connects to
+        Kubernetes itself.
+      properties:
+        addonUID:
+          description: The UID of the ZaentrumAddon. A Deployment that it does not
+            control belongs to another cluster.
+          type: string
+        component:
+          type: string
+        namespace:
+          type: string
+      required:
+      - namespace
+      - addonUID
+      - component
+      type: object
     FieldChange:
       description: FieldChange is a change to one field of a spec.
       properties:
@@ -2008,6 +2049,56 @@ components:
       required:
       - path
       - required
+      type: object
+    HealthProblem:
+      description: HealthProblem is something that needs an admin's attention.
+      properties:
+        detail:
+          description: The cause, from the object's status. Notifications omit it.
+          type: string
+        id:
+          description: KIND/NAME, such as addon-degraded/notes. It is the same whenever
+            the problem occurs.
+          type: string
+        kind:
+          type: string
+        next:
+          $ref: '#/components/schemas/NextStep'
+        object:
+          $ref: '#/components/schemas/ProblemObject'
+        severity:
+          type: string
+        silencedUntil:
+          description: Set while the problem is silenced.
+          format: date-time
+          type: string
+        since:
+          description: When the problem began or, if its object does not record that,
+            when the server first found it.
+          format: date-time
+          type: string
+        summary:
+          description: One sentence. Apart from the object's name, it quotes nothing.
+          type: string
+      required:
+      - id
+      - kind
+      - severity
+      - object
+      - since
+      - summary
+      - next
+      type: object
+    HealthProblems:
+      description: HealthProblems is the response to GET /api/portal/problems.
+      properties:
+        problems:
+          description: Sorted by severity, then by ID.
+          items:
+            $ref: '#/components/schemas/HealthProblem'
+          type: array
+      required:
+      - problems
       type: object
     History:
       description: History is the response to GET /api/portal/addon-charts/{name}/history,
@@ -2584,6 +2675,21 @@ components:
       required:
       - token
       - expiresAt
+      type: object
+    NextStep:
+      description: NextStep is what an admin does about a problem.
+      properties:
+        command:
+          type: string
+        text:
+          type: string
+        view:
+          description: 'The view of the settings page that corresponds to the command,
+            if any: status, logs, values or upgrade.'
+          type: string
+      required:
+      - text
+      - command
       type: object
     ObjectDiff:
       description: ObjectDiff is the change to one object.
@@ -3360,6 +3466,19 @@ components:
       - title
       - status
       - code
+      type: object
+    ProblemObject:
+      description: ProblemObject is what a problem is about.
+      properties:
+        kind:
+          description: One of addon, service, capability, template, registry, host,
+            token and zae.
+          type: string
+        name:
+          type: string
+      required:
+      - kind
+      - name
       type: object
     Readiness:
       description: Readiness is the JSON response to GET /readyz. The status is 200
@@ -4893,6 +5012,34 @@ components:
       required:
       - signIns
       type: object
+    Silence:
+      description: Silence is the response to a silence or unsilence request.
+      properties:
+        id:
+          type: string
+        until:
+          description: Set if the problem is silenced for a time.
+          format: date-time
+          type: string
+      required:
+      - id
+      type: object
+    SilenceRequest:
+      additionalProperties: false
+      description: SilenceRequest is the body of POST /api/portal/problems/silence.
+      properties:
+        forever:
+          description: 'Instead of seconds, for the kind no-backup only: records that
+            the addon needs no backup.'
+          type: boolean
+        id:
+          type: string
+        seconds:
+          description: For how long, at most a year.
+          type: integer
+      required:
+      - id
+      type: object
     Slot:
       description: Slot is an entry that an app adds to an extension point in another
         user interface.
@@ -5081,6 +5228,18 @@ components:
       - object
       - value
       type: object
+    TestNotification:
+      description: TestNotification is the response to POST /api/portal/problems/test-notification.
+      properties:
+        delivered:
+          description: 'The destinations that accepted the request: webhook, slack,
+            ntfy or heartbeat.'
+          items:
+            type: string
+          type: array
+      required:
+      - delivered
+      type: object
     Tile:
       description: Tile is one tile on the launchpad.
       properties:
@@ -5202,6 +5361,15 @@ components:
       required:
       - tokens
       type: object
+    UnsilenceRequest:
+      additionalProperties: false
+      description: UnsilenceRequest is the body of POST /api/portal/problems/unsilence.
+      properties:
+        id:
+          type: string
+      required:
+      - id
+      type: object
     Update:
       description: Update is a chart version that is newer than the deployed one.
       properties:
@@ -5240,6 +5408,31 @@ components:
           type: array
       required:
       - addons
+      type: object
+    Usage:
+      description: Usage is what a volume or a container uses.
+      properties:
+        limitBytes:
+          description: The size of the volume's file system, or the container's limit.
+            Omitted if it is unknown or there is none.
+          type: integer
+        measuredAt:
+          format: date-time
+          type: string
+        name:
+          description: The PVC, or COMPONENT/CONTAINER. Of several replicas, the one
+            that uses the most memory is reported.
+          type: string
+        resource:
+          description: disk or memory.
+          type: string
+        unknown:
+          description: Why there is no measurement.
+          type: string
+        usedBytes:
+          type: integer
+      required:
+      - resource
       type: object
     User:
       description: User is a person's account, with their latest identity.
@@ -9212,6 +9405,11 @@ paths:
         required: true
         schema:
           type: string
+      - description: If true, include the use of disk and memory.
+        in: query
+        name: usage
+        schema:
+          type: string
       responses:
         "200":
           content:
@@ -10813,6 +11011,234 @@ paths:
       security:
       - bearer: []
       summary: Stream a chart addon's current state and changes as server-sent events.
+      x-access: an admin's token
+  /api/portal/addon-charts/{name}/exec:
+    post:
+      description: The server runs nothing. The client connects to Kubernetes with
+        its own credentials.
+      operationId: execInAddon
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ExecRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ExecTarget'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'conflict: modified concurrently; in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Record that the caller is about to run a command in a component, and
+        identify it.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/history:
     get:
@@ -15454,9 +15880,9 @@ paths:
       x-access: an admin's token
   /api/portal/check:
     get:
-      description: 'Only the cluster is queried: the operator is checked through its
-        Lease, and a registry through the operator''s last pull. A check that cannot
-        be determined has the state unknown.'
+      description: A controller is checked through its Lease, and a registry through
+        the operator's last pull. A check that cannot be determined has the state
+        unknown.
       operationId: getCheck
       responses:
         "200":
@@ -15562,7 +15988,7 @@ paths:
                 type: string
       security:
       - bearer: []
-      summary: Check chart addon support, the operator and the chart registries.
+      summary: List the problems, and summarize them for each part of the installation.
       x-access: an admin's token
   /api/portal/cli/discovery:
     get:
@@ -16592,6 +17018,726 @@ paths:
       summary: Create a password with which a client uses one isolated addon as the
         caller.
       x-access: any valid token
+  /api/portal/problems:
+    get:
+      description: What cannot be examined is a problem with the severity unknown.
+      operationId: listProblems
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/HealthProblems'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: List the problems of addons, backups, services, templates and zae itself.
+      x-access: an admin's token
+  /api/portal/problems/silence:
+    post:
+      operationId: silenceProblem
+      parameters:
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SilenceRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Silence'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Silence a problem for a time, or record that an addon needs no backup.
+      x-access: an admin's token
+  /api/portal/problems/test-notification:
+    post:
+      operationId: testNotification
+      parameters:
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/TestNotification'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'conflict: modified concurrently; in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Send a test message and a heartbeat.
+      x-access: an admin's token
+  /api/portal/problems/unsilence:
+    post:
+      operationId: unsilenceProblem
+      parameters:
+      - description: A unique key for this request. Retries with the same key are
+          applied only once.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/UnsilenceRequest'
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Silence'
+          description: OK.
+          headers:
+            Idempotent-Replayed:
+              description: Set to true when the response is replayed from an earlier
+                request with the same key.
+              schema:
+                type: string
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - invalid
+                    - malformed
+                  status:
+                    const: 400
+          description: 'invalid: invalid request; malformed: malformed request'
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "409":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - being-deleted
+                    - conflict
+                    - in-flight
+                  status:
+                    const: 409
+          description: 'being-deleted: being deleted; conflict: modified concurrently;
+            in-flight: request in flight'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "413":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - too-large
+                  status:
+                    const: 413
+          description: 'too-large: too large'
+        "415":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-json
+                  status:
+                    const: 415
+          description: 'not-json: not JSON'
+        "422":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - key-reused
+                    - refused-by-cluster
+                  status:
+                    const: 422
+          description: 'key-reused: idempotency key reused; refused-by-cluster: refused
+            by the cluster'
+        "429":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - rate-limited
+                  status:
+                    const: 429
+          description: 'rate-limited: too many requests'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: End the silence of a problem.
+      x-access: an admin's token
   /api/portal/services:
     get:
       operationId: listServices

@@ -227,6 +227,13 @@ backup:
   # Without a schedule, it runs only on demand.
   schedule: ""
 
+# Messages about problems; see docs/operate/problems.md.
+notifications:
+  # A Secret with a URL under the key webhook, slack or ntfy, and optionally under heartbeat. Without one, nothing is sent.
+  secretName: ""
+  # How long a problem lasts before it is sent. The default is 3m.
+  delay: ""
+
 # PodMonitors and alerts for the Prometheus Operator, and a ConfigMap with the Grafana dashboard.
 monitoring:
   enabled: false

@@ -2,6 +2,13 @@
 groups:
   - name: zae
     rules:
+      - alert: ZaeProblem
+        expr: max by (namespace, kind, name) (zae_problem{severity!="info",silenced="false"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: zae reports the problem {{ $labels.kind }}/{{ $labels.name }}
+          description: Run zae problem list for its cause and the next step.
       - alert: ZaeNoOperatorWorks
         expr: max by (namespace) (zae_operator_leading) == 0 or absent(zae_operator_leading)
         for: 5m

@@ -36,7 +36,9 @@ var manifests = []plainManifest{
 		comment: "A cluster-wide operator, instead of operator.yaml. Set the image, and apply it in the namespace zaentrum-system."},
 	{name: "apiserver-endpoints.yaml",
 		comment: "Lets the operator block chart pulls from the Kubernetes API endpoints. Each platform needs its own RoleBinding."},
-	{name: "api.yaml", comment: "The zae API server. Set the image, --issuer and --public-origin."},
+	// The API server's flags must not assume which other manifests are applied.
+	{name: "api.yaml", values: "operator: {enabled: false}\nservices: {enabled: false}\ntemplates: {enabled: false}",
+		comment: "The zae API server. Set the image, --issuer and --public-origin."},
 	{name: "portal-service.yaml", comment: "Exposes the zae API under the Service name that the platform uses. Do not apply this over the platform's own Service."},
 	{name: "platform.yaml", comment: "Only for a namespace without a Zaentrum resource. Set the hostname, and the same issuer as in api.yaml."},
 	{name: "backup.yaml", comment: "Set the image and the backup PVC, then run: kubectl create job NAME --from=cronjob/zae-backup"},

@@ -247,6 +247,10 @@ type AddonChart struct {
 	Certificate *CertificateStatus `json:"certificate,omitempty"`
 	// Omitted unless the installation has a backup repository.
 	Backups *v1alpha1.AddonBackups `json:"backups,omitempty"`
+	// Set if the addon has or plans data, and the installation has no backup repository.
+	BackupWarning string `json:"backupWarning,omitempty"`
+	// What the addon's volumes and containers use. Only getAddonChart returns it, on request.
+	Usage []Usage `json:"usage,omitempty"`
 	// WaitingForBackup or BackupFailed while a change of chart version waits for a backup. The message has the details.
 	BackupWait string `json:"backupWait,omitempty"`
 	// What the addon is doing or waiting for, the most significant first.

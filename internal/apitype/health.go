@@ -18,9 +18,11 @@ type Check struct {
 // PathCheck is the diagnostics endpoint.
 const PathCheck = "/api/portal/check"
 
-// Checks is the response to GET /api/portal/check, in the order charts, operator, registry.
+// Checks is the response to GET /api/portal/check. It starts with charts, operator, registry.
 type Checks struct {
 	Checks []PartCheck `json:"checks"`
+	// The problems that the checks summarize.
+	Problems []HealthProblem `json:"problems,omitempty"`
 }
 
 // PartCheck is the result of checking one component.
@@ -40,6 +42,7 @@ type CheckState string
 // The states of a check.
 const (
 	CheckOK      CheckState = "ok"
+	CheckWarning CheckState = "warning"
 	CheckFailed  CheckState = "failed"
 	CheckUnknown CheckState = "unknown"
 )

@@ -299,7 +299,7 @@ func TestGet_OmitsSecretValues(t *testing.T) {
 			"a.first": {Name: "zaentrum-addon-example-a", Key: "values.yaml"}, "z.last": {Name: "zaentrum-addon-example-a", Key: "k"},
 		},
 		Registered: true, RegistrationError: "did not answer", RegistrationState: apitype.RegistrationPending,
-		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback},
+		ValuesFrom: a.Spec.ValuesFrom, Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage},
 		DeployedVersion: "1.2.0", DesiredVersion: "1.2.0", PlanDigest: apitype.PlanDigest(a.Status.Plan), PlanSummary: &plan.Summary{},
 		Operations: []operation.Operation{{Kind: "Suspended", State: "is suspended", Exit: "to resume it: zae addon resume example"}},
 	}

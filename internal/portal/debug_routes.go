@@ -8,7 +8,7 @@ import (
 	"zaentrum.io/zae/internal/portal/api/logs"
 )
 
-// debugRoutes returns the endpoints for logs, restarts and reruns.
+// debugRoutes returns the endpoints for logs, restarts, reruns and commands.
 func (s *Server) debugRoutes() []route {
 	const chart = apitype.PathAddonCharts + "/{name}"
 	h := &logs.Service{Cluster: s.cluster, Pods: s.o.Pods}
@@ -49,5 +49,10 @@ func (s *Server) debugRoutes() []route {
 			summary: "Run a finished Job again.", codes: refused,
 			detail: "The spec, its generation and the revision stay the same. The addon must not be suspended or Failed.",
 		}, s.addons.Rerun),
+		endpoint(s, route{
+			method: "POST", path: chart + "/exec", id: "execInAddon", access: chartAdmin, status: http.StatusOK,
+			summary: "Record that the caller is about to run a command in a component, and identify it.", codes: []fault.Code{fault.Conflict, fault.Invalid},
+			detail: "The server runs nothing. The client connects to Kubernetes with its own credentials.",
+		}, s.addons.Exec),
 	}
 }

@@ -301,7 +301,7 @@ func TestRole_LeasePermissions(t *testing.T) {
 		}
 	}
 	if len(verbs) != 3 || strings.Join(verbs[""], ",") != "create" || strings.Join(verbs[registration.LeaseName], ",") != "get,update" ||
-		strings.Join(verbs["zae-operator"], ",") != "get" { // the operator's Lease is read-only
+		strings.Join(verbs["zae-operator"], ",") != "get,list,watch" { // the operator's Lease is read-only
 		t.Errorf("%v", verbs)
 	}
 }

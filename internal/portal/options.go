@@ -27,6 +27,7 @@ import (
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/controller/registration"
 	"zaentrum.io/zae/internal/portal/gateway/proxy"
+	"zaentrum.io/zae/internal/portal/health"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/values"
@@ -90,6 +91,8 @@ type Options struct {
 	// UpdateInterval is how often registries are checked for newer chart versions. Zero turns off the check and automatic
 	// updates.
 	UpdateInterval time.Duration
+	// Health configures the list of problems and its notifications.
+	Health health.Config
 	// SeparateMetrics removes /metrics from Handler, for use with MetricsServer.
 	SeparateMetrics bool
 	Proxy           proxy.Limits

@@ -9,7 +9,7 @@ import (
 )
 
 func (s *Server) previewRoutes() []route {
-	h := &previews.Handlers{Cluster: s.cluster, Addons: s.addons, AdminRole: s.auth.Config.AdminRole}
+	h := &previews.Handlers{BackupsOff: s.o.Health.BackupsOff, Cluster: s.cluster, Addons: s.addons, AdminRole: s.auth.Config.AdminRole}
 	return []route{
 		endpoint(s, route{
 			method: "POST", path: apitype.PathPreviews, id: "previewAddonChart", access: chartAdmin, status: http.StatusOK, readOnly: true,

@@ -182,7 +182,7 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	app := newPrimary(t, `{"service":"example"}`)
 	var withLogs *portal.Options
 	b, _ := newLogsFixture(t, func(o *portal.Options) { withLogs = o })
-	b = b.replica(resolving(map[string]*primary{"example": app}), func(o *portal.Options) {
+	b = b.replica(resolving(map[string]*primary{"example": app}), b.withMetricsAPI, func(o *portal.Options) {
 		o.Pods = withLogs.Pods
 		o.Apps.Scheme, o.Apps.Domain, o.Apps.Issuer = "https", appsDomain, appsIssuer
 		o.Election = &portal.Election{
@@ -199,12 +199,13 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 		if strings.HasPrefix(permissionFor(r), "watch zaentrumaddonpreviews") {
 			return failure(http.StatusInternalServerError, "InternalError") // no operator would answer
 		}
-		if strings.HasPrefix(permissionFor(r), "watch configmaps") && r.URL.Query().Has("sendInitialEvents") {
+		if !strings.HasPrefix(permissionFor(r), "watch zaentrumaddons") && r.URL.Query().Has("sendInitialEvents") {
 			return failure(http.StatusUnprocessableEntity, "Invalid") // as on a cluster without streaming lists
 		}
 		return nil
 	})
 	b.do("GET", apitype.PathAddons, nil) // before the watch starts
+	b.do("GET", apitype.PathCheck, nil)
 	stop := b.run()
 	var out apitype.WriteAnswer
 	create := `{"chart":"` + exampleRef + `:1.2.0","secretValues":{"database.url":"` + canary + `"}}`
@@ -223,6 +224,13 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	b.do("GET", chartPath("example")+"/event-log", nil)
 	b.createPod("example-1", b.createReplicaSet(b.addon("example"), "example"), runningContainer("app"))
 	b.do("GET", chartPath("example")+"/logs", nil)
+	b.runPods()
+	b.do("GET", chartPath("example")+"?usage=true", nil)
+	for _, name := range []string{"one", "two"} { // the first creates the ConfigMap
+		b.createDegraded(name)
+		b.eventually(name+" is a problem", func() error { return b.bodyContains(apitype.PathProblems, "addon-degraded/"+name) })
+		b.silence("addon-degraded/" + name)
+	}
 	b.readStoredValues("example")
 	b.uploadChart("example")
 	interrupted := `{"metadata":{"annotations":{"` + v1alpha1.AnnotationAutoUpdateStatus + `":"{\"last\":{\"outcome\":\"Started\"}}"}}}`
@@ -254,7 +262,8 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 	mu.Lock()
 	defer mu.Unlock()
 	for perm := range used {
-		if !shipped[perm] && !strings.Contains(perm, "selfsubjectaccessreviews") {
+		optional := strings.HasSuffix(perm, ".services.zaentrum.io") || strings.HasSuffix(perm, ".templates.zaentrum.io") // in other Roles
+		if !shipped[perm] && !optional && !strings.Contains(perm, "selfsubjectaccessreviews") {
 			t.Errorf("%s is used, and not in the Role", perm)
 		}
 	}
@@ -287,10 +296,10 @@ func permissionFor(r *http.Request) string {
 		resource += "/" + parts[2]
 	}
 	name := ""
-	scopedByName := group == "coordination.k8s.io" || (resource == "configmaps" && verb == "patch")
+	scopedByName := group == "coordination.k8s.io" || (resource == "configmaps" && verb != "get")
 	if scopedByName && len(parts) > 1 {
 		name = parts[1]
-	} else if resource == "configmaps" {
+	} else if scopedByName {
 		name = strings.TrimPrefix(r.URL.Query().Get("fieldSelector"), "metadata.name=")
 	}
 	return permission(verb, group, resource, name)

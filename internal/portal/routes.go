@@ -11,7 +11,7 @@ import (
 
 // routes returns all endpoints of the API.
 func (s *Server) routes() []route {
-	return slices.Concat(s.coreRoutes(), s.revisionRoutes(), s.removalRoutes(), s.debugRoutes(), s.previewRoutes(), s.backupRoutes(),
+	return slices.Concat(s.coreRoutes(), s.revisionRoutes(), s.removalRoutes(), s.debugRoutes(), s.previewRoutes(), s.backupRoutes(), s.problemRoutes(),
 		s.catalogRoutes(), s.serviceRoutes(), s.templateRoutes(), s.passwordRoutes(), s.sessionRoutes(), s.userRoutes())
 }
 
@@ -33,6 +33,7 @@ func (s *Server) coreRoutes() []route {
 		endpoint(s, route{
 			method: "GET", path: chart, id: "getAddonChart", access: chartAdmin, status: http.StatusOK,
 			summary:         "Get a chart addon's desired state, plan and deployed state.",
+			query:           []parameter{{"usage", "If true, include the use of disk and memory."}},
 			responseHeaders: []parameter{{"ETag", "Identifies the plan. Pass it in If-Match when installing."}},
 		}, s.addons.Get),
 		endpoint(s, route{
@@ -83,13 +84,6 @@ func (s *Server) coreRoutes() []route {
 			summary: "List the Kubernetes events that zae recorded for an addon, oldest first.",
 			detail:  "By default, a cluster keeps events for one hour.",
 		}, s.addons.EventLog),
-		endpoint(s, route{
-			method: "GET", path: apitype.PathCheck, id: "getCheck", access: admin, status: http.StatusOK,
-			summary: "Check chart addon support, the operator and the chart registries.",
-			detail: "Only the cluster is queried: the operator is checked through its Lease, and a registry through the operator's last pull. " +
-				"A check that cannot be determined has the state unknown.",
-			codes: []fault.Code{fault.Malformed},
-		}, s.addons.Check),
 		endpoint(s, route{
 			method: "GET", path: apitype.PathAddons, id: "listAddons", access: admin, status: http.StatusOK,
 			summary: "List all addons, whether installed from a chart or registered by address.",

@@ -20,6 +20,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/portal/api/addons"
 	"zaentrum.io/zae/internal/portal/api/catalog"
+	"zaentrum.io/zae/internal/portal/api/logs"
 	"zaentrum.io/zae/internal/portal/api/previews"
 	"zaentrum.io/zae/internal/portal/api/sse"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -34,6 +35,7 @@ import (
 	"zaentrum.io/zae/internal/portal/gateway/people"
 	"zaentrum.io/zae/internal/portal/gateway/proxy"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
+	"zaentrum.io/zae/internal/portal/health"
 	"zaentrum.io/zae/internal/portal/idempotency"
 	"zaentrum.io/zae/internal/telemetry"
 )
@@ -52,6 +54,7 @@ type Server struct {
 	addons       *addons.Service
 	catalog      *catalog.Service
 	registration *registration.Service
+	monitor      *health.Monitor
 	events       *sse.Hub
 	passwords    *passwords.Service
 	people       *people.Service
@@ -109,6 +112,7 @@ func New(o Options) (*Server, error) {
 		return nil, err
 	}
 	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Apps: o.Apps, Now: o.Now}
+	s.addons.Usage = (&logs.Service{Cluster: s.cluster}).Usage
 	s.catalog.Installed = s.addons.Installed
 	s.events = sse.NewHub(sse.Options{
 		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
@@ -148,6 +152,9 @@ func New(o Options) (*Server, error) {
 		Store: db, Auth: s.auth, CrossOrigin: s.crossOrigin, Origin: origin, Limits: o.Proxy, AnonymousReads: o.PlatformCompat,
 		RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Tracing: o.Tracing, Log: o.Log, Now: o.Now,
 	})
+	if s.monitor, err = s.newMonitor(origin); err != nil {
+		return nil, err
+	}
 	handler := s.router(s.mux(s.routes()))
 	if o.PlatformCompat {
 		handler = s.withPlatformShapes(handler)
@@ -210,6 +217,7 @@ func (s *Server) RunAndDrain(ctx context.Context, drain func()) error {
 		Addons: s.addons, Previews: &previews.Handlers{Cluster: s.cluster, Addons: s.addons}, Audit: s.audit, Metrics: s.metrics,
 	}
 	group.Go(func() { updates.Run(ctx, watch) })
+	group.Go(func() { s.monitor.Run(ctx) })
 	return s.registration.Run(ctx, watch)
 }
 

@@ -17,7 +17,7 @@ import (
 type testTransport struct {
 	mu     sync.Mutex
 	writes []string
-	// watching holds the open watches, and watched counts all of them.
+	// watching holds the open watches of addons and previews, and watched counts all of them.
 	watching []io.Closer
 	watched  int
 	// before can replace the API server's response to a request.
@@ -52,7 +52,7 @@ func (w *testTransport) wrap(next http.RoundTripper) http.RoundTripper {
 			_ = response.Body.Close()
 			return nil, errors.New("connection lost")
 		}
-		if err == nil && r.URL.Query().Has("watch") {
+		if err == nil && r.URL.Query().Has("watch") && strings.Contains(r.URL.Path, "/zaentrumaddon") {
 			response.Body = &watchBody{Closer: response.Body, w: w, events: bufio.NewReader(response.Body)}
 			w.mu.Lock()
 			w.watching = append(w.watching, response.Body)

@@ -22,6 +22,7 @@ type Portal struct {
 	proxying      *prometheus.GaugeVec
 	registering   prometheus.Gauge
 	updates       *updateMetrics
+	problems      *problemMetrics
 }
 
 // Results of a proxied request.
@@ -62,7 +63,7 @@ func NewPortal() *Portal {
 		Name: "zae_portal_registering", Help: "1 if this replica is the leader for addon registration, otherwise 0.",
 	})
 	registry.MustRegister(p.registering, p.requests, p.seconds, p.registrations, p.streams, p.streamEnds, p.proxied, p.proxying)
-	p.updates = newUpdateMetrics(registry)
+	p.updates, p.problems = newUpdateMetrics(registry), newProblemMetrics(registry)
 	registry.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	for _, result := range []string{RegistrationNew, RegistrationUnchanged, RegistrationFailed} {
 		p.registrations.WithLabelValues(result)

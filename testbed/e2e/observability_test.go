@@ -131,7 +131,9 @@ func TestMonitoring_MatchesMetrics(t *testing.T) {
 		for _, name := range names {
 			// The services controller does not run here; TestBackup_Lifecycle checks its metrics against the alerts.
 			// There is no backup repository either; TestAddons_BackupMetrics checks those metrics.
-			if named[name] = true; !measured[name] && !strings.HasPrefix(name, "zae_service_") && !strings.HasPrefix(name, "zae_addon_backup_") {
+			// zae_problem needs a problem, as in TestNotifications_TwoReplicasSendOnce.
+			elsewhere := strings.HasPrefix(name, "zae_service_") || strings.HasPrefix(name, "zae_addon_backup_") || name == "zae_problem"
+			if named[name] = true; !measured[name] && !elsewhere {
 				t.Errorf("%s uses %s, which is not exported", where, name)
 			}
 		}

@@ -10,6 +10,7 @@ Arguments: root, component (its key in the values), namespace, container, args, 
 {{- $sqlite := and $api (not $all.postgresql.url) }}
 {{- $drain := $all.api.drainSeconds | default (ternary 10 60 $sqlite) | int }}
 {{- $trust := ternary (toYaml $all.trust) "" (not (empty $all.trust.rules)) }}
+{{- $notifications := and $api ($all.notifications).secretName }}
 {{- $probes := ternary "http" "probes" $api -}}
 apiVersion: v1
 kind: ServiceAccount
@@ -172,6 +173,9 @@ spec:
             {{- if $trust }}
             - {name: trust, mountPath: /etc/zae/trust, readOnly: true}
             {{- end }}
+            {{- if $notifications }}
+            - {name: notifications, mountPath: /etc/zae/notifications, readOnly: true}
+            {{- end }}
       volumes:
         {{- if $sqlite }}
         - name: registry
@@ -198,6 +202,12 @@ spec:
         - name: trust
           configMap:
             name: {{ $name }}-trust
+        {{- end }}
+        {{- with $notifications }}
+        - name: notifications
+          secret:
+            secretName: {{ quote . }}
+            optional: true # a missing Secret is reported, and must not stop the server
         {{- end }}
         {{- with $all.registrySecret }}
         - name: registry-config

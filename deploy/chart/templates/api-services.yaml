@@ -15,7 +15,7 @@ rules:
   - {apiGroups: [redis.redis.opstreelabs.in], resources: [redis, redisreplications], verbs: [get]}
   - apiGroups: [services.zaentrum.io]
     resources: [postgresclusters, clickhouseinstances, redisinstances, meilisearchinstances, gateways, chatuis]
-    verbs: [get, list{{ if not .Values.services.apiReadOnly }}, create, patch, delete{{ end }}]
+    verbs: [get, list, watch{{ if not .Values.services.apiReadOnly }}, create, patch, delete{{ end }}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -37,7 +37,7 @@ metadata:
 rules:
   - apiGroups: [services.zaentrum.io]
     resources: [capabilities]
-    verbs: [list{{ if not .Values.services.apiReadOnly }}, patch{{ end }}] # only zae capability claim needs patch
+    verbs: [list, watch{{ if not .Values.services.apiReadOnly }}, patch{{ end }}] # only zae capability claim needs patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

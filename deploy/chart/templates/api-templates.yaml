@@ -8,7 +8,7 @@ metadata:
 rules:
   - apiGroups: [templates.zaentrum.io]
     resources: [templateinstances]
-    verbs: [get, list]
+    verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -28,7 +28,7 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     resourceNames: [zae-operator] # to check that the operator is running
-    verbs: [get]
+    verbs: [get, list, watch]
   - apiGroups: [events.k8s.io]
     resources: [events] # to show an addon's events and record automatic updates
     verbs: [list, create]
@@ -43,13 +43,20 @@ rules:
     resources: [configmaps]
     resourceNames: [zae-oidc, zae-people] # without this rule, they are polled
     verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [zaentrum-addon-health] # silences, and which problems were sent
+    verbs: [list, watch, update]
 {{- if .Values.api.logs }}
+  - apiGroups: [metrics.k8s.io]
+    resources: [pods] # to show an addon's use of memory
+    verbs: [list]
   - apiGroups: [""]
     resources: [pods/log] # this rule and the next three are for zae addon logs
     verbs: [get]
   - apiGroups: [""]
     resources: [pods]
-    verbs: [list]
+    verbs: [list, watch] # the watch finds containers that are killed for memory
   - apiGroups: [apps]
     resources: [deployments, replicasets]
     verbs: [list]
@@ -118,6 +125,24 @@ subjects:
 {{- end }}
 {{- with toString .Values.catalog.updateInterval }}
 {{- $args = append $args (print "--update-interval=" (include "zae.duration" .)) }}
+{{- end }}
+{{- if .Values.services.enabled }}
+{{- $args = append $args (print "--monitor-services=" .Values.services.namespace) }}
+{{- end }}
+{{- if .Values.templates.enabled }}
+{{- $args = append $args "--monitor-templates" }}
+{{- end }}
+{{- if include "zae.certificateHosts" . }}
+{{- $args = append $args "--monitor-certificates" }}
+{{- end }}
+{{- if and .Values.operator.enabled (not (.Values.addonBackups).repository) }}
+{{- $args = append $args "--backups-off" }}
+{{- end }}
+{{- if (.Values.notifications).secretName }}
+{{- $args = append $args "--notification-dir=/etc/zae/notifications" }}
+{{- end }}
+{{- with (.Values.notifications).delay }}
+{{- $args = append $args (print "--notification-delay=" .) }}
 {{- end }}
 {{- $ports := dict "http" 8080 "metrics" 9090 }}
 {{ include "zae.component" (dict "root" . "component" "api" "namespace" $ns "container" "api" "args" $args "ports" $ports) }}

@@ -165,6 +165,7 @@ cluster the server still starts, but chart addons are unavailable.`,
 	o.BuiltinCharts = catalog.Charts
 	flags.BoolVar(&o.NoBuiltinCatalog, "no-builtin-catalog", false, "do not offer the built-in charts or their updates")
 	flags.DurationVar(&o.UpdateInterval, "update-interval", 15*time.Minute, "`DURATION` between checks for newer chart versions; 0 also turns off automatic updates")
+	registerHealth(flags, &o.Health)
 	registerTrustPolicy(flags, &o.Trust)
 	cmdutil.RegisterLoopback(flags, &o.LoopbackRegistries)
 	cmdutil.RegisterRegistryConfig(flags, &o.RegistryConfig)

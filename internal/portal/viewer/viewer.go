@@ -13,7 +13,7 @@ import (
 // operations lists the operations that a viewer may call, so a new one is for admins until it is added here. If its
 // response can contain a value or a URL with a query, add it to Redact too.
 var operations = []string{
-	"getAvailability", "listAudit",
+	"getAvailability", "listAudit", "listProblems",
 	"searchCatalog", "getCatalogChart", "listUpdates",
 	"listAddons", "watchAddons", "getAddonChart", "watchAddonChart", "getAddonHistory", "getChartVersions", "getAddonEventLog",
 	"listServices", "getService", "listBackups", "listCapabilities", "getCapability",

@@ -33,6 +33,9 @@ func (s *Service) Get(c *httpx.Call, _ httpx.Empty) (apitype.AddonChart, error) 
 	if doc.Suspended {
 		WarnLockout(&doc, c.PersonRoles)
 	}
+	if c.Request.URL.Query().Get("usage") == "true" {
+		doc.Usage = s.Usage(c.Ctx, &r.Addon)
+	}
 	return doc, err
 }
 
@@ -48,12 +51,12 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], PendingPrune: a.Status.PendingPrune,
 		ValuesFrom: a.Spec.ValuesFrom, KeepSuspended: keepSuspended(a), Atomic: atomicStatus(a),
-		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback}, Replanning: replanning(a),
+		Features: []string{apitype.FeatureAtomic, apitype.FeatureRestore, apitype.FeatureRollback, apitype.FeatureUsage}, Replanning: replanning(a),
 		AutoUpdate: AutoUpdateOf(a), ReleaseNotes: plannedReleaseNotes(a), AppVersion: appVersion(a),
 		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, URL: registered.URL, HasSetup: registered.HasSetup,
-		NetworkWarning: networkWarning(a), IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: certificateOf(a),
+		NetworkWarning: networkWarning(a), IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: CertificateOf(a),
 	}
-	out.Backups, out.BackupWait = a.Status.Backups, a.BackupWait()
+	out.Backups, out.BackupWait, out.BackupWarning = a.Status.Backups, a.BackupWait(), backupWarning(a)
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
 	out.Operations = operation.Current(a)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential
@@ -89,7 +92,7 @@ func (s *Service) Resource(c *httpx.Call, _ httpx.Empty) (apitype.Resource, erro
 		},
 	}
 	out.Metadata.Annotations = map[string]string{}
-	for _, key := range []string{v1alpha1.AnnotationKeepValues, v1alpha1.AnnotationKeepData} {
+	for _, key := range []string{v1alpha1.AnnotationKeepValues, v1alpha1.AnnotationKeepData, AnnotationNeedsNoBackup} {
 		if keep, ok := a.Annotations[key]; ok {
 			out.Metadata.Annotations[key] = keep
 		}

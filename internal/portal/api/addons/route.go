@@ -9,9 +9,6 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
-	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -58,22 +55,4 @@ func conditionWarning(a *v1alpha1.ZaentrumAddon, condition string) string {
 		return ""
 	}
 	return c.Message
-}
-
-// networkChecks reports whether the NetworkPolicies of the isolated addons, if there are any, are enforced.
-func networkChecks(addons []*v1alpha1.ZaentrumAddon) []apitype.PartCheck {
-	open := namesOf(addons, func(a *v1alpha1.ZaentrumAddon) bool { return networkWarning(a) != "" })
-	unverified := namesOf(addons, func(a *v1alpha1.ZaentrumAddon) bool {
-		return access.Isolated(a) && !meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionNetworkIsolated)
-	})
-	check := apitype.PartCheck{Name: "network", State: apitype.CheckOK, Note: "other pods cannot connect to isolated addons"}
-	switch {
-	case len(open) > 0:
-		check.State, check.Note = apitype.CheckFailed, "other pods can connect, and claim to be any user, to "+fault.JoinFirst(open)
-	case len(unverified) > 0:
-		check.State, check.Note = apitype.CheckUnknown, "the isolation has not been verified for "+fault.JoinFirst(unverified)
-	case !slices.ContainsFunc(addons, access.Isolated):
-		return nil
-	}
-	return []apitype.PartCheck{check}
 }

@@ -3,8 +3,10 @@
 package addons
 
 import (
+	"context"
 	"time"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -22,6 +24,8 @@ type Service struct {
 	VersionCache *VersionCache
 	// UpdateInterval is how often the update controller checks for newer versions. Zero turns off automatic updates.
 	UpdateInterval time.Duration
+	// Usage measures an addon's volumes and containers.
+	Usage func(context.Context, *v1alpha1.ZaentrumAddon) []apitype.Usage
 	// Apps is where isolated addons are served.
 	Apps values.Apps
 	Now  func() time.Time

@@ -1,5 +1,5 @@
-// Package logs serves the container logs of an addon's pods. Logs can contain anything that an addon prints, so they
-// are only passed to the caller and never stored or logged.
+// Package logs serves the container logs and the resource usage of an addon's pods. Logs can contain anything that an
+// addon prints, so they are only passed to the caller and never stored or logged.
 package logs
 
 import (
@@ -18,7 +18,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-// Limits, which docs/addons/troubleshoot.md lists.
+// Limits of log requests.
 const (
 	maxLineBytes     = 8 << 10
 	maxResponseBytes = 4 << 20

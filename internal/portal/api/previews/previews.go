@@ -30,6 +30,9 @@ const deleteTimeout = 5 * time.Second
 
 // Handlers holds the endpoint's dependencies.
 type Handlers struct {
+	// BackupsOff is true if the operator is known to have no backup repository.
+	BackupsOff bool
+
 	Cluster *cluster.Client
 	Addons  *addons.Service
 	// AdminRole replaces the default admin role in the route that a chart suggests.
@@ -88,7 +91,12 @@ func (h *Handlers) plan(ctx, writeCtx context.Context, caller string, in apitype
 		return zero, err
 	}
 	h.suggestAdminRole(result.Plan)
-	return response(addon, result)
+	reconciled := addon.Status.Phase != ""
+	preview, err := response(addon, result)
+	if !reconciled && !h.BackupsOff { // its status does not show whether there is a repository
+		preview.Addon.BackupWarning = ""
+	}
+	return preview, err
 }
 
 // suggestAdminRole lets a chart admit only admins, without knowing the name of their role.

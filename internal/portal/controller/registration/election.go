@@ -61,6 +61,9 @@ func (s *Service) Run(ctx context.Context, informer *cluster.Watch) error {
 	return nil
 }
 
+// IsLeader reports whether this replica leads. The result can be out of date, so it must not guard a write alone.
+func (s *Service) IsLeader() bool { return s.Election == nil || s.leading.Load() }
+
 // runTerm waits for leadership and registers addons until it is lost or ctx is done.
 func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election Election, lock *fence.Lock) error {
 	elected := make(chan context.Context, 1)
@@ -94,7 +97,9 @@ func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election
 	case leading := <-elected:
 		s.Log.Info("registering addons", "lease", LeaseName, "identity", election.Identity)
 		s.Metrics.Registering(true)
+		s.leading.Store(true)
 		defer func() {
+			s.leading.Store(false)
 			s.Metrics.Registering(false)
 			s.Log.Info("stopped registering addons", "lease", LeaseName, "identity", election.Identity)
 		}()

@@ -55,6 +55,8 @@ type Service struct {
 	Now          func() time.Time
 
 	RefreshInterval, RetryInterval, NameInterval time.Duration
+
+	leading atomic.Bool
 }
 
 // registrar reconciles the database with the ZaentrumAddons in the namespace for one leadership term.

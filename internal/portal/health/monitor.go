@@ -1,0 +1,159 @@
+// Package health collects the input of package problem from watches, serves the resulting list, and sends its changes
+// through package notify.
+package health
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/async"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/api/addons"
+	"zaentrum.io/zae/internal/portal/health/problem"
+	"zaentrum.io/zae/internal/telemetry"
+)
+
+const (
+	// DefaultDelay is the default of Config.Delay.
+	DefaultDelay = 3 * time.Minute
+	minDelay     = time.Second
+	// The list is computed this many times per delay, but at least every maxInterval.
+	passesPerDelay, maxInterval = 12, 15 * time.Second
+	readTimeout                 = 8 * time.Second
+)
+
+// Config is what the installation's flags set.
+type Config struct {
+	// ServicesNamespace, Templates and Certificates name the optional parts that must be running. Services and template
+	// instances are examined without them too, if they can be read.
+	ServicesNamespace       string
+	Templates, Certificates bool
+	// BackupsOff is true if the operator is known to have no repository. An addon that exists has that in its status.
+	BackupsOff bool
+	// PinnedAt is when the versions that this release installs were chosen.
+	PinnedAt time.Time
+	// SecretDir is where the Secret with the destinations is mounted. Without it, nothing is sent.
+	SecretDir string
+	// Delay is how long a problem lasts before it is sent.
+	Delay time.Duration
+}
+
+// Options holds a Monitor's dependencies.
+type Options struct {
+	Config
+	Addons  *addons.Service
+	Metrics *telemetry.Portal
+	// Installation names the installation in messages.
+	Installation string
+	// Provider sends requests to the bundled provider. It is nil without one.
+	Provider http.RoundTripper
+	// IsLeader reports whether this replica sends the notifications.
+	IsLeader func() bool
+}
+
+// Monitor computes the list of problems.
+type Monitor struct {
+	o        Options
+	sources  *sources
+	state    *stateStore
+	provider *providerProbe
+	notifier *notifier
+	probing  rate.Sometimes
+
+	mu    sync.Mutex
+	found map[string]time.Time // the start of each problem in the last list
+}
+
+// New returns a Monitor. Until Run is called, it reads from the Kubernetes API server.
+func New(o Options) (*Monitor, error) {
+	if o.Delay = cmp.Or(o.Delay, DefaultDelay); o.Delay < minDelay {
+		return nil, errors.New("portal: the notification delay must be at least 1s")
+	}
+	c := o.Addons.Cluster
+	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c), probing: rate.Sometimes{Interval: time.Minute}}
+	m.provider = &providerProbe{transport: o.Provider}
+	m.notifier = &notifier{dir: o.SecretDir, delay: o.Delay, installation: o.Installation, state: m.state, log: c.Log}
+	return m, nil
+}
+
+// Run watches the cluster, updates the metric and sends notifications until ctx is done. Call it once.
+func (m *Monitor) Run(ctx context.Context) {
+	var group sync.WaitGroup
+	defer group.Wait()
+	group.Go(func() { m.state.watch.Run(ctx) })
+	for _, watch := range m.sources.all {
+		group.Go(func() { watch.Run(ctx) })
+	}
+	for async.Sleep(ctx, min(m.o.Delay/passesPerDelay, maxInterval)) {
+		m.provider.refresh(ctx)
+		in, problems, err := m.examine(ctx)
+		if ctx.Err() != nil {
+			return
+		}
+		m.o.Metrics.Problems(problems)
+		// Without the cluster nothing can be recorded. The missing heartbeat reports that.
+		if err == nil && m.o.IsLeader() {
+			m.notifier.pass(ctx, in, problems)
+		}
+	}
+}
+
+// examine returns the current problems. If the addons cannot be read, it also returns that error.
+func (m *Monitor) examine(ctx context.Context) (*problem.Input, []apitype.HealthProblem, error) {
+	c := m.o.Addons.Cluster
+	in := &problem.Input{Namespace: c.Namespace, PinnedAt: m.o.PinnedAt, Unread: map[problem.Source]string{}, Provider: m.provider.last(ctx)}
+	if err := m.readDatabase(ctx, in); err != nil {
+		in.Unread[problem.Database] = "the API server cannot read its database"
+	}
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	stored, err := m.state.read(ctx)
+	if err != nil {
+		in.Unread[problem.State] = err.Error()
+	}
+	in.Silences = stored.Silences
+	in.Notifications, in.Heartbeat = m.notifier.status(stored)
+	if in.Addons, err = c.List(ctx); err != nil {
+		in.Unread[problem.Addons] = fault.From(err).Message
+	}
+	m.sources.fill(ctx, in)
+	in.Now = c.Now().UTC()
+	problems := problem.Find(in)
+	m.fillStarts(problems, stored, in.Now)
+	return in, problems, err
+}
+
+func (m *Monitor) readDatabase(ctx context.Context, in *problem.Input) (err error) {
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	defer cancel()
+	if in.Registrations, err = m.o.Addons.Store.Failures(ctx); err != nil {
+		return err
+	}
+	in.Tokens, err = m.o.Addons.Store.APITokens(ctx)
+	return err
+}
+
+// fillStarts sets each problem's start to the earliest time at which it is known to have existed. A status may record none,
+// or only the last of several failures.
+func (m *Monitor) fillStarts(problems []apitype.HealthProblem, stored *state, now time.Time) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	found := make(map[string]time.Time, len(problems))
+	for i, p := range problems {
+		start := now
+		for _, known := range []time.Time{p.Since, m.found[p.ID], stored.Ledger.Found(p.ID)} {
+			if !known.IsZero() && known.Before(start) {
+				start = known
+			}
+		}
+		found[p.ID], problems[i].Since = start, start.Truncate(time.Second)
+	}
+	m.found = found
+}

@@ -1,0 +1,169 @@
+package notify
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/internal/apitype"
+)
+
+// simulation advances a ledger every 15 seconds. It stores and reloads it each time, like a server that keeps restarting.
+type simulation struct {
+	t                        *testing.T
+	stored                   []byte
+	elapsed                  time.Duration
+	down, undecided, silence bool
+	attempts                 int
+	// sent has one entry for each message, such as "+started -ended".
+	sent []string
+}
+
+func (s *simulation) run(duration time.Duration, ids ...string) {
+	s.t.Helper()
+	for end := s.elapsed + duration; s.elapsed < end; s.elapsed += 15 * time.Second {
+		o := Observation{Now: time.Unix(1e9, 0).Add(s.elapsed), Delay: 3 * time.Minute, Undecided: func(string) bool { return s.undecided }}
+		for _, id := range ids {
+			p := apitype.HealthProblem{ID: id}
+			if s.silence {
+				p.SilencedUntil = o.Now.Add(time.Hour)
+			}
+			o.Problems = append(o.Problems, p)
+		}
+		var ledger Ledger
+		if err := json.Unmarshal(s.stored, &ledger); err != nil && s.stored != nil {
+			s.t.Fatal(err)
+		}
+		if m := ledger.Advance(o); m != nil {
+			s.deliver(&ledger, m)
+		}
+		s.stored, _ = json.Marshal(ledger)
+	}
+}
+
+func (s *simulation) deliver(ledger *Ledger, m *Message) {
+	if s.attempts++; s.down {
+		return
+	}
+	ledger.Delivered(m)
+	var events []string
+	for _, p := range m.Started {
+		events = append(events, "+"+p.ID)
+	}
+	for _, end := range m.Ended {
+		events = append(events, "-"+end.ID)
+	}
+	s.sent = append(s.sent, strings.Join(events, " "))
+}
+
+func TestLedger(t *testing.T) {
+	flap := func(present, absent time.Duration) func(*simulation) {
+		return func(s *simulation) {
+			for range 30 {
+				s.run(present, "a")
+				s.run(absent)
+			}
+		}
+	}
+	for name, tc := range map[string]struct {
+		run  func(*simulation)
+		want string
+	}{
+		"brief":         {func(s *simulation) { s.run(2*time.Minute, "a") }, ""},
+		"lasting":       {func(s *simulation) { s.run(30*time.Hour, "a") }, "+a, -a"},
+		"together":      {func(s *simulation) { s.run(time.Minute, "a"); s.run(time.Hour, "a", "b"); s.run(time.Minute, "b") }, "+a +b, -a -b"},
+		"a crash loop":  {flap(time.Minute, 30*time.Second), "+a, -a"},
+		"slow flapping": {flap(10*time.Minute, 10*time.Minute), "+a, -a, +a, -a"},
+		"silenced":      {func(s *simulation) { s.silence = true; s.run(time.Hour, "a") }, ""},
+		"silenced later": {func(s *simulation) {
+			for _, s.silence = range []bool{false, true, false} {
+				s.run(time.Hour, "a")
+			}
+		}, "+a, -a"},
+		"unreadable for a while": {func(s *simulation) {
+			s.run(time.Hour, "a")
+			s.undecided = true
+			s.run(time.Hour)
+			s.undecided = false
+			s.run(time.Hour, "a")
+		}, "+a, -a"},
+		"the receiver is down": {func(s *simulation) {
+			s.down = true
+			s.run(time.Hour, "a", "b")
+			s.run(time.Hour, "a")
+			if s.attempts < 5 || s.attempts > 15 {
+				s.t.Errorf("%d attempts in two hours", s.attempts)
+			}
+			s.down = false
+			s.run(20*time.Minute, "a")
+		}, "+a -b, -a"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := &simulation{t: t}
+			tc.run(s)
+			s.run(25 * time.Hour)
+			if got := strings.Join(s.sent, ", "); got != tc.want || string(s.stored) != "{}" {
+				t.Errorf("sent %q, want %q; a day later, the ledger is %s", got, tc.want, s.stored)
+			}
+		})
+	}
+}
+
+func TestLedger_200AddonsFailWithinFiveMinutes(t *testing.T) {
+	s := &simulation{t: t}
+	var ids []string
+	for i := range 200 {
+		if ids = append(ids, fmt.Sprint("addon-degraded/", i)); i%10 == 9 {
+			s.run(15*time.Second, ids...)
+		}
+	}
+	s.run(15*time.Minute, ids...)
+	if reported := strings.Count(strings.Join(s.sent, " "), "+"); len(s.sent) > 3 || reported != 200 {
+		t.Errorf("%d messages reported %d problems", len(s.sent), reported)
+	}
+}
+
+func TestLedger_ReceiverEndsUpWithTheTruth(t *testing.T) {
+	for seed := range uint64(30) {
+		random, s := rand.New(rand.NewPCG(seed, 0)), &simulation{t: t}
+		var ids []string
+		for range 40 {
+			ids = slices.DeleteFunc([]string{"a", "b", "c"}, func(string) bool { return random.IntN(2) == 0 })
+			s.down = random.IntN(3) == 0
+			s.run(time.Duration(random.IntN(600))*time.Second, ids...)
+		}
+		s.down = false
+		s.run(90*time.Minute, ids...)
+		open := map[string]bool{}
+		for event := range strings.FieldsSeq(strings.Join(s.sent, " ")) {
+			started, id := event[0] == '+', event[1:]
+			if started && open[id] {
+				t.Errorf("seed %d: the start of %s was repeated: %q", seed, id, s.sent)
+			}
+			open[id] = started
+		}
+		for _, id := range []string{"a", "b", "c"} {
+			if open[id] != slices.Contains(ids, id) {
+				t.Errorf("seed %d: the problems are %q after the messages %q", seed, ids, s.sent)
+			}
+		}
+	}
+}
+
+func TestLedger_FitsIntoAConfigMap(t *testing.T) {
+	o := Observation{Now: time.Now(), Delay: time.Minute}
+	for i := range 10_000 {
+		o.Problems = append(o.Problems, apitype.HealthProblem{ID: fmt.Sprintf("template-failed/%0100d", i)})
+	}
+	var ledger Ledger
+	ledger.Advance(o)
+	o.Now = o.Now.Add(o.Delay)
+	m := ledger.Advance(o)
+	if stored, _ := json.Marshal(ledger); len(stored) > maxLedgerBytes || len(m.Started)+m.Omitted != 10_000 {
+		t.Errorf("%d bytes, %d problems sent and %d counted", len(stored), len(m.Started), m.Omitted)
+	}
+}

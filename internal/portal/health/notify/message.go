@@ -1,0 +1,105 @@
+package notify
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/portal/health/problem"
+)
+
+// maxText leaves room for a title within Discord's 2,000 characters. ntfy and Slack allow about twice as much.
+const maxText = 1500
+
+// Message is a notification, and the body of the JSON webhook.
+type Message struct {
+	// Installation is the portal's host, or else its namespace.
+	Installation string                  `json:"installation"`
+	Test         bool                    `json:"test,omitempty"`
+	Started      []apitype.HealthProblem `json:"started,omitempty"`
+	Ended        []End                   `json:"ended,omitempty"`
+	// Omitted counts the problems that are not reported because there are thousands of others.
+	Omitted int `json:"omitted,omitempty"`
+}
+
+// End is the end of a problem.
+type End struct {
+	ID      string    `json:"id"`
+	Summary string    `json:"summary"`
+	EndedAt time.Time `json:"endedAt"`
+}
+
+func newEnd(id string, at time.Time) End { return End{id, problem.Summary(id), at} }
+
+func (m *Message) title() string {
+	var parts []string
+	if m.Test {
+		parts = append(parts, "test message")
+	}
+	if len(m.Started) > 0 {
+		parts = append(parts, display.Count(len(m.Started), "new problem"))
+	}
+	if len(m.Ended) > 0 {
+		parts = append(parts, display.Count(len(m.Ended), "problem")+" resolved")
+	}
+	return "zae at " + m.Installation + ": " + strings.Join(parts, ", ")
+}
+
+func (m *Message) text() string {
+	if m.Test {
+		return "Notifications work."
+	}
+	var entries []string
+	for _, p := range m.Started {
+		entries = append(entries, fmt.Sprintf("%s: %s\n  %s: %s", p.Severity, display.Visible(p.Summary), p.Next.Text, display.Visible(p.Next.Command)))
+	}
+	for _, end := range m.Ended {
+		entries = append(entries, "resolved: "+display.Visible(end.Summary))
+	}
+	shown, size := 0, 0
+	for ; shown < len(entries) && size+len(entries[shown]) < maxText; shown++ {
+		size += len(entries[shown]) + 1
+	}
+	if more := len(entries) - shown + m.Omitted; more > 0 {
+		entries = append(entries[:shown], display.More(more)+"; run zae problem list")
+	}
+	return strings.Join(entries, "\n")
+}
+
+// formats has the encoder of each format, under the name of its key in the Secret.
+var formats = map[string]func(*Message) (http.Header, []byte){"webhook": webhook, "slack": slack, "ntfy": ntfy}
+
+func jsonBody(value any) (http.Header, []byte) {
+	body, _ := json.Marshal(value) // plain data always encodes
+	return http.Header{"Content-Type": {"application/json"}}, body
+}
+
+func webhook(m *Message) (http.Header, []byte) {
+	return jsonBody(struct {
+		Title string `json:"title"`
+		Text  string `json:"text"`
+		*Message
+	}{m.title(), m.text(), m})
+}
+
+// slack puts the text in a code block, since compatible services ignore Slack's switch for plain text. They also treat a
+// bare @name as a mention, which a zero-width space prevents.
+func slack(m *Message) (http.Header, []byte) {
+	escape := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "@", "@\u200b", "`", "'").Replace
+	return jsonBody(map[string]string{"text": escape(m.title()) + "\n```\n" + escape(m.text()) + "\n```"})
+}
+
+func ntfy(m *Message) (http.Header, []byte) {
+	header := http.Header{"Content-Type": {"text/plain; charset=utf-8"}, "X-Title": {m.title()}, "X-Tags": {"white_check_mark"}}
+	if len(m.Started) > 0 {
+		header.Set("X-Tags", "warning")
+		if m.Started[0].Severity == apitype.SeverityFailure {
+			header.Set("X-Priority", "high")
+		}
+	}
+	return header, []byte(m.text())
+}

@@ -1,0 +1,158 @@
+package problem
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/api/addons"
+)
+
+// maxBackup is how long after its scheduled time a backup may still be running.
+const maxBackup = 6 * time.Hour
+
+func eachBackup(examine func(*Input, *v1alpha1.AddonBackups) *finding) finder {
+	return eachAddon(func(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+		if addon.Status.Backups == nil {
+			return nil
+		}
+		return examine(in, addon.Status.Backups)
+	})
+}
+
+// theRepository reports a finding once, although every addon's status has a copy of the repository's health.
+func theRepository(examine func(v1alpha1.RepositoryHealth) *finding) finder {
+	return finder{Addons, "zae", func(in *Input, report func(string, *finding)) {
+		for _, addon := range in.Addons {
+			if addon.Status.Backups == nil {
+				continue
+			}
+			if f := examine(addon.Status.Backups.Repository); f != nil {
+				report("repository", f)
+				return
+			}
+		}
+	}}
+}
+
+// foundAt returns a finding if since is set.
+func foundAt(since *metav1.Time, detail string) *finding {
+	if since == nil {
+		return nil
+	}
+	return &finding{since: since.Time, detail: detail}
+}
+
+func timeOf(t *metav1.Time) time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	return t.Time
+}
+
+func taskRunning(backups *v1alpha1.AddonBackups) bool {
+	return backups != nil && backups.TaskAction == v1alpha1.ActionBackup && backups.TaskPhase != v1alpha1.BackupPending
+}
+
+func noBackup(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	if addon.Status.LastAppliedChart == nil || !addons.LacksBackup(addon) {
+		return nil
+	}
+	if len(addon.Status.VolumeClaims) == 0 && !slices.ContainsFunc(addons.Databases(addon), in.lacksOwnBackups) {
+		return nil
+	}
+	f := &finding{since: addon.CreationTimestamp.Time}
+	switch backups := addon.Status.Backups; {
+	case backups == nil:
+		f.detail = "backups are off; if it needs none, run zae problem silence " + KindNoBackup + "/" + addon.Name + " --forever"
+		f.next = step("Create the Secret zae-backups, and turn on backups", "zae install -n NAMESPACE --set addonBackups.repository=REPOSITORY", "")
+	case backups.DueAt == nil:
+		f.detail = "no backup is scheduled"
+	default: // other rules report a backup that fails or is late
+		f.severity, f.detail = apitype.SeverityInfo, "the first backup is due at "+backups.DueAt.UTC().Format(time.RFC3339)
+	}
+	return f
+}
+
+func (in *Input) lacksOwnBackups(database servicesv1.Ref) bool {
+	return !slices.ContainsFunc(in.Services, func(s *servicesv1.Service) bool { return s.Ref() == database && s.Status.Backup != nil })
+}
+
+func backupFailed(_ *Input, backups *v1alpha1.AddonBackups) *finding {
+	return foundAt(backups.FailedAt, backups.Error)
+}
+
+func backupOverdue(in *Input, backups *v1alpha1.AddonBackups) *finding {
+	grace := apitype.BackupGrace
+	if backups.Task != "" {
+		grace = maxBackup
+	}
+	if backups.FailedAt != nil || !in.older(timeOf(backups.DueAt), grace) {
+		return nil
+	}
+	return foundAt(backups.DueAt, "")
+}
+
+func backupMissing(_ *Input, backups *v1alpha1.AddonBackups) *finding {
+	if backups.Repository.LostAt != nil {
+		return nil // reported once for all addons
+	}
+	return foundAt(backups.MissingAt, fault.JoinFirst(backups.Missing))
+}
+
+func backupShrunk(_ *Input, backups *v1alpha1.AddonBackups) *finding {
+	earlier, last := backups.ShrunkFrom, backups.Last
+	if earlier == nil || last == nil {
+		return nil
+	}
+	detail := fmt.Sprintf("backup %s has %d%% of the size of backup %s", last.ID, 100*last.Bytes/max(earlier.Bytes, 1), earlier.ID)
+	return &finding{since: timeOf(backups.ShrunkAt), detail: detail}
+}
+
+func trialFailed(_ *Input, backups *v1alpha1.AddonBackups) *finding {
+	if trial := backups.Trial; trial != nil && trial.Error != "" {
+		return foundAt(&trial.Time, "backup "+trial.Backup+": "+trial.Error)
+	}
+	return nil
+}
+
+func restoreWaiting(_ *Input, backups *v1alpha1.AddonBackups) *finding {
+	if backups.TaskPhase == v1alpha1.BackupBlocked || backups.TaskPhase == v1alpha1.BackupUnhealthy {
+		return &finding{detail: backups.TaskMessage}
+	}
+	return nil
+}
+
+func databaseRetained(_ *Input, backups *v1alpha1.AddonBackups) *finding {
+	if len(backups.RetainedDatabases) == 0 {
+		return nil
+	}
+	database := backups.RetainedDatabases[0]
+	return &finding{
+		since: database.Since.Time, detail: database.Name + " in " + database.Service,
+		next: step("Delete it once you no longer need its rows", "zae addon backups NAME --delete-database "+database.Name, ""),
+	}
+}
+
+func checkFailed(health v1alpha1.RepositoryHealth) *finding {
+	explained := health.LostAt != nil || health.SecretMissingAt != nil
+	switch {
+	case health.DamagedAt != nil:
+		return foundAt(health.DamagedAt, "damage was found: "+health.Error)
+	case health.Error != "" && !explained:
+		return &finding{since: timeOf(health.CheckedAt), detail: "the repository cannot be checked: " + health.Error}
+	}
+	return nil
+}
+
+func repositoryLost(health v1alpha1.RepositoryHealth) *finding { return foundAt(health.LostAt, "") }
+
+func secretMissing(health v1alpha1.RepositoryHealth) *finding {
+	return foundAt(health.SecretMissingAt, "")
+}

@@ -1,0 +1,58 @@
+package problem
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+const (
+	maxPinAge = 90 * 24 * time.Hour
+	// tokenNotice is how long before and after its expiry a token is reported. A short-lived one gets a quarter of its life.
+	tokenNotice = 14 * 24 * time.Hour
+)
+
+// patchedVersions has, for each release line, the oldest version without a serious flaw that the default has fixed. Review it
+// when a default changes. The first line of Redis also stands for older ones.
+var patchedVersions = map[servicesv1.Kind][]string{
+	servicesv1.KindPostgres: {"18.7"},
+	servicesv1.KindRedis:    {"7.2.11", "7.4.6", "8.0.4", "8.2.2"},
+}
+
+func datastoreOutdated(_ *Input, service *servicesv1.Service) *finding {
+	datastore := service.Status.Datastore
+	if datastore == nil || service.Mode() != servicesv1.ModeManaged {
+		return nil
+	}
+	for i, patched := range patchedVersions[service.Kind] {
+		line := patched[:strings.LastIndex(patched, ".")+1]
+		coversOlderLines := i == 0 && service.Kind == servicesv1.KindRedis
+		applies := coversOlderLines || strings.HasPrefix(datastore.Version, line)
+		if applies && serviceplan.Older(datastore.Version, patched, 3) {
+			return &finding{
+				detail: "it runs version " + datastore.Version,
+				next:   step("Upgrade it to this version or a later one", "zae service update NAME --version "+patched, ""),
+			}
+		}
+	}
+	return nil
+}
+
+func releaseOld(in *Input, report func(string, *finding)) {
+	if in.older(in.PinnedAt, maxPinAge) {
+		report("zae", &finding{since: in.PinnedAt.Add(maxPinAge), detail: "they were chosen on " + in.PinnedAt.Format(time.DateOnly)})
+	}
+}
+
+func tokensExpiring(in *Input, report func(string, *finding)) {
+	for _, token := range in.Tokens {
+		notice := min(tokenNotice, token.Expires.Sub(token.Created)/4)
+		if in.Now.Sub(token.Expires).Abs() < notice {
+			detail := fmt.Sprintf("%q is valid until %s", token.Name, token.Expires.UTC().Format(time.RFC3339))
+			report(token.ID, &finding{since: token.Expires.Add(-notice), detail: detail})
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package problem
+
+import (
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+// Source names a part of the Input that is read as a whole. The source of a controller's Lease has the controller's name.
+type Source string
+
+// The sources.
+const (
+	Addons       Source = "addons"
+	Pods         Source = "pods"
+	Services     Source = "services"
+	Capabilities Source = "capabilities"
+	Templates    Source = "templates"
+	Certificates Source = "certificates"
+	Database     Source = "database"
+	State        Source = "notifications"
+)
+
+// The components. Each name is that of a Deployment and, for a controller, of its Lease.
+const (
+	Operator            = "zae-operator"
+	ServicesController  = "zae-services"
+	TemplatesController = "zae-templates"
+	Provider            = "zae-dex"
+)
+
+// Input is a snapshot of an installation. Its objects come from caches, and must not be modified.
+type Input struct {
+	Now       time.Time
+	Namespace string
+
+	Addons       []*v1alpha1.ZaentrumAddon
+	Pods         []*corev1.Pod
+	Services     []*servicesv1.Service
+	Capabilities []*servicesv1.Capability
+	Templates    []*templatesv1.TemplateInstance
+	Controllers  []Controller
+	// Renewals has the time at which the certificate of each host is to be issued or renewed.
+	Renewals map[string]time.Time
+	// Registrations has the failures by addon.
+	Registrations map[string]store.Failure
+	Tokens        []store.Credential
+	// Provider is nil without the bundled provider, and Notifications and Heartbeat unless they are configured.
+	Provider, Notifications, Heartbeat *Endpoint
+	// PinnedAt is when the versions that this release installs were chosen.
+	PinnedAt time.Time
+
+	// Silences has the end of each silence, by problem ID.
+	Silences map[string]time.Time
+	// Unread has the cause for each source that could not be read.
+	Unread map[Source]string
+	// PodsHidden is true if the installation does not let the API server read pods.
+	PodsHidden bool
+}
+
+// Controller is one of zae's controllers.
+type Controller struct {
+	Name string
+	// Lease is nil if it does not exist or could not be read.
+	Lease *coordinationv1.Lease
+}
+
+// Endpoint is the result of the last request to an HTTP server.
+type Endpoint struct {
+	// Error is empty unless the request failed.
+	Error string
+}
+
+// older reports whether t is known and more than age ago.
+func (in *Input) older(t time.Time, age time.Duration) bool {
+	return !t.IsZero() && in.Now.Sub(t) > age
+}

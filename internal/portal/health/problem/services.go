@@ -1,0 +1,108 @@
+package problem
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/service/capability"
+)
+
+// maxProgress is how long a service, an operator or a template instance may take to become ready.
+const maxProgress = 15 * time.Minute
+
+func eachService(examine func(*Input, *servicesv1.Service) *finding) finder {
+	return finder{Services, "service", func(in *Input, report func(string, *finding)) {
+		for _, service := range in.Services {
+			report(service.Ref().String(), examine(in, service))
+		}
+	}}
+}
+
+// unreadySince returns when an object stopped being ready, or was created or deleted.
+func unreadySince(object metav1.Object, conditions []metav1.Condition) time.Time {
+	return slices.MaxFunc([]time.Time{
+		object.GetCreationTimestamp().Time, timeOf(object.GetDeletionTimestamp()), condition(conditions, "Ready").LastTransitionTime.Time,
+	}, time.Time.Compare)
+}
+
+func (in *Input) servicesInProgress() (names []string) {
+	for _, service := range in.Services {
+		if phase := service.Status.Phase; phase != servicesv1.PhaseReady && phase != servicesv1.PhaseBlocked {
+			names = append(names, service.Ref().String())
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
+	status := &service.Status
+	if status.Copy != nil && status.Copy.Phase == servicesv1.CopyFailed {
+		return foundAt(&status.Copy.Since, "the copy failed: "+status.Copy.Message)
+	}
+	limit := maxProgress
+	if status.Copy != nil {
+		limit = maxStop
+	}
+	since := unreadySince(service, status.Conditions)
+	stuck := status.Phase != servicesv1.PhaseReady && in.older(since, limit)
+	if stuck || status.Phase == servicesv1.PhaseBlocked {
+		return &finding{since: since, detail: cmp.Or(status.Message, "no controller has reconciled it")}
+	}
+	return nil
+}
+
+func serviceCondition(_ *Input, service *servicesv1.Service) *finding {
+	except := []string{
+		servicesv1.ConditionReady, servicesv1.ConditionCapabilitiesReady, servicesv1.ConditionDatastoreReady,
+		servicesv1.ConditionMigrating, servicesv1.ConditionDeleting, servicesv1.ConditionBackedUp,
+	}
+	if condition(service.Status.Conditions, servicesv1.ConditionPasswordRotated).Reason == servicesv1.ReasonRotating {
+		except = append(except, servicesv1.ConditionPasswordRotated)
+	}
+	return firstFalse(service.Status.Conditions, except...)
+}
+
+func serviceBackupFailed(in *Input, service *servicesv1.Service) *finding {
+	c := condition(service.Status.Conditions, servicesv1.ConditionBackedUp)
+	awaitingFirst := c.Reason == servicesv1.ReasonNoBackupYet && !in.older(c.LastTransitionTime.Time, maxBackup)
+	if c.Status != metav1.ConditionFalse || awaitingFirst {
+		return nil
+	}
+	return fromCondition(c)
+}
+
+func capabilitiesFailed(in *Input, report func(string, *finding)) {
+	for _, c := range in.Capabilities {
+		if c.Status.Consumers > 0 || c.Status.Provenance == servicesv1.ProvenanceOwned {
+			report(c.Name, capabilityFailed(in, &c.Status))
+		}
+	}
+}
+
+// The reasons that an operator passes through in an ordinary install, upgrade or uninstall.
+var (
+	// The status does not record when these began. If they last, the service that waits is reported.
+	capabilityQueued   = []string{capability.ReasonNotInstalled, capability.ReasonWaitingForPrerequisite, capability.ReasonInstalling}
+	capabilityProgress = []string{
+		capability.ReasonUninstalling, capability.ReasonCRDsNotEstablished, capability.ReasonWorkloadNotReady, capability.ReasonWebhookNotServing,
+	}
+)
+
+func capabilityFailed(in *Input, status *servicesv1.CapabilityStatus) *finding {
+	for _, c := range status.Conditions {
+		if c.Type != servicesv1.ConditionReady && c.Status == metav1.ConditionTrue { // all others are warnings
+			return fromCondition(c)
+		}
+	}
+	since := timeOf(status.LastTransitionTime)
+	progressing := slices.Contains(capabilityProgress, status.Reason) && !in.older(since, maxProgress)
+	if status.Ready || progressing || slices.Contains(capabilityQueued, status.Reason) {
+		return nil
+	}
+	return &finding{since: since, detail: cmp.Or(status.Message, status.Reason)}
+}
