@@ -23,7 +23,7 @@ var taskGroups = []commandGroup{
 	{"tenants", "Tenants (through your kubeconfig)", []string{"template", "extension"}},
 	{"installation", "Installing zae (through your kubeconfig)", []string{"install", "uninstall"}},
 	{"access", "Signing in", []string{"login", "logout", "whoami", "token", "context"}},
-	{"diagnosis", "Troubleshooting", []string{"check", "doctor"}},
+	{"diagnosis", "Troubleshooting", []string{"check", "problem", "doctor"}},
 }
 
 var addonGroups = []commandGroup{
@@ -31,7 +31,7 @@ var addonGroups = []commandGroup{
 	{"inspect", "Inspect", []string{"list", "status", "open", "history", "export"}},
 	{"update", "Update", []string{"upgrade", "values", "diff", "discard", "rollback", "outdated", "auto-update", "refresh"}},
 	{"backup", "Back up", []string{"backup", "backups", "restore"}},
-	{"debug", "Debug", []string{"logs", "events", "restart", "rerun", "suspend", "resume"}},
+	{"debug", "Debug", []string{"logs", "exec", "events", "restart", "rerun", "suspend", "resume"}},
 	{cmdutil.GroupCharts, "Develop charts (no server needed)", []string{"init", "inputs", "lint", "explain", "plan", "render", "package", "push"}},
 }
 

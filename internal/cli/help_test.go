@@ -104,7 +104,7 @@ func TestHelp_ConsistentStyle(t *testing.T) {
 }
 
 // withoutFormats matches the commands that have no structured result.
-var withoutFormats = regexp.MustCompile(`^zae (completion .*|extension values|help|require|serve-api|serve-operator)$`)
+var withoutFormats = regexp.MustCompile(`^zae (addon exec|completion .*|extension values|help|require|serve-api|serve-operator)$`)
 
 func TestExitCodes_MatchDocs(t *testing.T) {
 	t.Parallel()
@@ -169,6 +169,8 @@ func exampleScript(example string) string {
 	}
 	mode := "exec sh -c '" + run + "'"
 	switch {
+	case strings.HasPrefix(run, "zae addon exec"): // needs a pod
+		mode = strings.Replace(mode, " -- ", " --help -- ", 1)
 	case testedElsewhere.MatchString(run):
 		mode = "exec sh -c '" + run + " --help'"
 	case dialogue.Len() > 0, run == "zae addon values example": // the test editor changes nothing
@@ -232,6 +234,10 @@ serves /api/portal/addon-charts/example/history history.json
 serves /api/portal/addon-charts/example/resource resource.json
 serves /api/portal/addon-charts/example/values-secrets none.json
 serves /api/portal/services/postgres/main service.json
+responds GET /problems none.json
+responds POST /problems/silence none.json
+responds POST /problems/unsilence none.json
+responds POST /problems/test-notification none.json
 responds GET /users none.json
 responds GET /tokens none.json
 responds POST /tokens none.json

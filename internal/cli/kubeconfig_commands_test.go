@@ -16,7 +16,7 @@ func TestKubeconfigCommands_RefuseURL(t *testing.T) {
 	}
 	for _, c := range allCommands(t) {
 		name := strings.TrimPrefix(c.CommandPath(), "zae ")
-		if c.Flags().Lookup("kubeconfig") == nil || name == "install" { // there, --url is the public URL
+		if c.Flags().Lookup("kubeconfig") == nil || name == "install" || name == "addon exec" { // these use --url too
 			continue
 		}
 		var out strings.Builder

@@ -62,6 +62,10 @@ func run(p Process, timing cmdutil.Timing) int {
 		a.Err.Flush()
 		return 0
 	}
+	if status, ok := errors.AsType[cmdutil.ExitStatus](err); ok {
+		a.Err.Flush()
+		return int(status)
+	}
 	return reportError(ctx, a, cmd, diagnoseURL(ctx, a, err))
 }
 

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/cli/discovery"
 	"zaentrum.io/zae/internal/cli/extension"
 	"zaentrum.io/zae/internal/cli/install"
+	"zaentrum.io/zae/internal/cli/problemcmd"
 	"zaentrum.io/zae/internal/cli/serve"
 	"zaentrum.io/zae/internal/cli/service"
 	"zaentrum.io/zae/internal/cli/template"
@@ -71,7 +72,7 @@ Addons can declare commands: list them with zae discover, and run one as zae SER
 	}
 	root.AddCommand(
 		newAddon(a), service.New(a), service.NewCapability(a), template.New(a), extension.New(a), audit.New(a), user.New(a),
-		check.New(a), check.NewDoctor(a), discovery.NewDiscover(a), discovery.NewRequire(a),
+		check.New(a), check.NewDoctor(a), problemcmd.New(a), discovery.NewDiscover(a), discovery.NewRequire(a),
 		install.NewInstall(a), install.NewUninstall(a), config.NewContext(a), newVersion(a),
 		auth.NewLogin(a), auth.NewLogout(a), auth.NewWhoami(a), auth.NewToken(a),
 		serve.NewAPI(a), serve.NewOperator(a), serve.NewRegistry(a),
@@ -88,7 +89,8 @@ func newAddon(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "addon COMMAND",
 		Short: "manage addons and develop their charts",
-		Long:  `Manage addons through the zae server, or develop, check and publish addon charts locally.`,
+		Long:  `Manage addons through the zae server, or develop, check and publish addon charts locally.
+Only zae addon exec also needs your kubeconfig.`,
 		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 --set-secret database.url
   zae addon status example`,
 	})

@@ -119,3 +119,16 @@ func (c *Client) FollowLogs(ctx context.Context, name string, o LogOptions, onLo
 
 // maxLogFailures is the number of consecutive reconnects, which together outlast a restart of the server.
 const maxLogFailures = 7
+
+// GetWithUsage is Get for a server with apitype.FeatureUsage.
+func (c *Client) GetWithUsage(ctx context.Context, name string) (*Response[apitype.AddonChart], error) {
+	query := setParameters(map[string]any{"usage": new(true)})
+	return call[apitype.AddonChart](ctx, c, request{method: http.MethodGet, path: addonPath(name), query: query})
+}
+
+// Exec records in the audit log that a command is about to run, and returns where to run it.
+func (c *Client) Exec(ctx context.Context, name, component string) (*Response[apitype.ExecTarget], error) {
+	body := apitype.ExecRequest{Component: component}
+	got, err := call[apitype.ExecTarget](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/exec", body: body})
+	return got, explainMissingEndpoint(err, "zae addon exec", upgradeHint+", or use kubectl exec")
+}

@@ -1,4 +1,4 @@
-// Package addondebug implements the zae addon commands that act on a running addon's pods: logs, restart and rerun.
+// Package addondebug implements the zae addon commands that act on a running addon's pods: logs, exec, restart and rerun.
 package addondebug
 
 import (
@@ -10,7 +10,7 @@ import (
 
 // Commands returns the commands.
 func Commands(a *cmdutil.App) []*cobra.Command {
-	return []*cobra.Command{newLogs(a), newRestart(a), newRerun(a)}
+	return []*cobra.Command{newLogs(a), newExec(a), newRestart(a), newRerun(a)}
 }
 
 // nameAndOptional accepts an addon's name and an optional second argument.

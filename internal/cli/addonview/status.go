@@ -29,7 +29,8 @@ func NewStatus(a *cmdutil.App) *cobra.Command {
 		Use:     "status NAME",
 		Aliases: []string{"get", "describe"},
 		Short:   "show an addon's status",
-		Long: `Show an addon's desired and deployed chart, plan, components, Jobs and registration.
+		Long: `Show an addon's desired and deployed chart, plan, components, Jobs, registration and its use of
+disk and memory.
 
 With --watch, print each change until the addon is removed or you press Ctrl-C. With -o json, each
 change is a single line.`,
@@ -64,6 +65,11 @@ func runStatus(ctx context.Context, a *cmdutil.App, name string, o *viewOptions)
 	}
 	if err != nil {
 		return err
+	}
+	if got.Doc.Supports(apitype.FeatureUsage) {
+		if got, err = c.GetWithUsage(ctx, name); err != nil {
+			return err
+		}
 	}
 	return a.Print(o.output, document(o, got), []string{got.Doc.Name}, func() {
 		printStatus(a, &got.Doc)
@@ -105,6 +111,10 @@ func printStatus(a *cmdutil.App, doc *apitype.AddonChart) {
 		AddAutoUpdateRows(&t, doc.AutoUpdate)
 	}
 	addBackupRows(a, &t, doc)
+	if doc.BackupWarning != "" {
+		t.Row("backup", ui.Style(ui.Changed, "warning: "+doc.BackupWarning))
+	}
+	addUsageRows(a, &t, doc.Usage)
 	t.Row("plan", planText(doc))
 	t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))
 	if doc.LastAppliedChart != nil {

@@ -21,29 +21,32 @@ import (
 // New returns the zae check command.
 func New(a *cmdutil.App) *cobra.Command {
 	var out cmdutil.Format
-	timeout := defaultFetch
+	k := &checker{a: a}
 	cmd := &cobra.Command{
 		Use:   "check [REF]",
-		Short: "check the server, your sign-in and the operator",
-		Long: `Check that the server is reachable, you are signed in as an admin, chart addons are enabled, the
-operator is running and it can reach the registries of installed addons. A result of "unknown" is
-not a failure. The network check fails if other pods can connect to an isolated addon.
+		Short: "check the server and your sign-in, and list problems",
+		Long: `Check that the server is reachable and that you are signed in as an admin, then list the problems of
+addons, backups, services, templates and zae itself.
+
+A failure is a component of zae that is down, or a failing registry, certificate, repository check
+or network isolation. Other problems are warnings, so a script can go on to deploy a fix. With
+--strict, they fail too, unless they are silenced or only for information.
 
 With a chart REF, also check that the operator can pull that chart. zae creates a temporary addon
 named check-…, which is planned but never installed, and removes it afterwards.
 
-Exit status (first failure wins): 0 all passed; 1 operator, registry, network or database failed;
-3 chart addons or the cluster are unavailable; 4 the server or issuer is unreachable; 5 not signed
-in, or not an admin.`,
+Exit status (first failure wins): 0 nothing failed; 1 a check failed; 3 chart addons or the cluster
+are unavailable; 4 the server or issuer is unreachable; 5 not signed in, or not an admin.`,
 		Example: `  zae check --url https://media.example.org
   zae check oci://ghcr.io/example/charts/example:1.2.0
-  zae check -o json`,
+  zae check --strict -o json`,
 		Args: cmdutil.OptionalArg("REF"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
-			return run(ctx, a, cmp.Or(args...), timeout, out)
+			return run(ctx, k, cmp.Or(args...), out)
 		}),
 	}
-	cmd.Flags().DurationVar(&timeout, "timeout", timeout, "maximum `DURATION` to wait for the operator to pull REF, such as 90s")
+	cmd.Flags().DurationVar(&k.timeout, "timeout", defaultFetch, "maximum `DURATION` to wait for the operator to pull REF, such as 90s")
+	cmd.Flags().BoolVar(&k.report.strict, "strict", false, "fail on any problem that needs action")
 	out.Register(cmd.Flags())
 	return cmd
 }
@@ -77,9 +80,8 @@ func (k *checker) skipAfter(name, reason string) {
 	}
 }
 
-func run(ctx context.Context, a *cmdutil.App, ref string, timeout time.Duration, out cmdutil.Format) error {
-	k := &checker{a: a, timeout: timeout}
-	if err := cmdutil.CheckTimeout(timeout); err != nil {
+func run(ctx context.Context, k *checker, ref string, out cmdutil.Format) error {
+	if err := cmdutil.CheckTimeout(k.timeout); err != nil {
 		return err
 	}
 	if ref != "" {
@@ -89,11 +91,11 @@ func run(ctx context.Context, a *cmdutil.App, ref string, timeout time.Duration,
 		}
 		k.chart = &src
 	}
-	i, err := a.Instance()
+	i, err := k.a.Instance()
 	if err != nil {
 		return err
 	}
-	k.report = report{Instance: i.String(), OK: true, Checks: []result{}}
+	k.report.Instance = i.String()
 	c := k.run(ctx, i)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -103,7 +105,7 @@ func run(ctx context.Context, a *cmdutil.App, ref string, timeout time.Duration,
 			return err
 		}
 	}
-	return k.report.finish(a, out, false)
+	return k.report.finish(k.a, out, false)
 }
 
 // run checks the server, and returns a client if the registry can be checked too.
@@ -143,6 +145,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 		return nil
 	}
 	k.ok("role", "you are an admin")
+	k.report.Problems = found.Doc.Problems
 	for _, res := range found.Doc.Checks {
 		k.report.Checks = append(k.report.Checks, result{
 			Name: res.Name, About: res.About, State: res.State, Note: res.Note, code: failureCode(res.Name), Hint: failureHint(res),

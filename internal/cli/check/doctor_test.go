@@ -13,7 +13,7 @@ import (
 
 func TestCheckCertificate_WarnsUnder14Days(t *testing.T) {
 	now := time.Now().UTC()
-	for days, want := range map[int]apitype.CheckState{13: stateWarning, 14: apitype.CheckOK} {
+	for days, want := range map[int]apitype.CheckState{13: apitype.CheckWarning, 14: apitype.CheckOK} {
 		state := &tls.ConnectionState{PeerCertificates: []*x509.Certificate{{NotAfter: now.AddDate(0, 0, days)}}}
 		if got := checkCertificate(state, now); got.State != want {
 			t.Errorf("%d days: got %s, want %s", days, got.State, want)

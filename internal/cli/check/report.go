@@ -6,15 +6,13 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/problemcmd"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
 )
 
-// States that only zae doctor reports.
-const (
-	stateWarning apitype.CheckState = "warning"
-	stateSkipped apitype.CheckState = "skipped"
-)
+// stateSkipped is a state that only zae doctor reports.
+const stateSkipped apitype.CheckState = "skipped"
 
 type result struct {
 	Name  string             `json:"name"`
@@ -31,7 +29,7 @@ func passed(name, note string) result { return result{Name: name, State: apitype
 func skipped(name, note string) result { return result{Name: name, State: stateSkipped, Note: note} }
 
 func warning(name, note, hint string) result {
-	return result{Name: name, State: stateWarning, Note: note, Hint: hint}
+	return result{Name: name, State: apitype.CheckWarning, Note: note, Hint: hint}
 }
 
 func failure(name, note, hint string) result {
@@ -47,15 +45,23 @@ type report struct {
 	Instance string   `json:"instance"`
 	OK       bool     `json:"ok"`
 	Checks   []result `json:"checks"`
+	// Only zae check lists problems.
+	Problems []apitype.HealthProblem `json:"problems,omitempty"`
+
+	strict bool // any problem that needs action is a failure
 }
 
 // finish prints the report and returns an error for its first failure.
 func (r *report) finish(a *cmdutil.App, out cmdutil.Format, withHints bool) error {
 	failed := slices.IndexFunc(r.Checks, func(res result) bool { return res.State == apitype.CheckFailed })
-	r.OK = failed < 0
+	tolerated := !r.strict || !slices.ContainsFunc(r.Problems, apitype.HealthProblem.NeedsAction)
+	r.OK = failed < 0 && tolerated
 	names := cmdutil.Names(r.Checks, func(res result) string { return res.title("/") })
-	if err := a.Print(out, r, names, func() { r.print(a.Out, withHints) }); err != nil || r.OK {
+	if err := a.Print(out, r, names, func() { r.print(a, withHints) }); err != nil || r.OK {
 		return err
+	}
+	if failed < 0 {
+		return fault.New(fault.NotReady, "there are problems, and --strict is set").WithHint("follow their next steps, or see: zae problem silence --help")
 	}
 	first := r.Checks[failed]
 	if withHints && out == cmdutil.FormatTable { // the table already shows the hint
@@ -64,8 +70,8 @@ func (r *report) finish(a *cmdutil.App, out cmdutil.Format, withHints bool) erro
 	return fault.New(first.code, "%s check failed", first.title(" ")).WithHint("%s", first.Hint)
 }
 
-func (r *report) print(p *ui.Printer, withHints bool) {
-	roles := map[apitype.CheckState]ui.Role{apitype.CheckOK: ui.Good, apitype.CheckFailed: ui.Bad, stateWarning: ui.Changed}
+func (r *report) print(a *cmdutil.App, withHints bool) {
+	roles := map[apitype.CheckState]ui.Role{apitype.CheckOK: ui.Good, apitype.CheckFailed: ui.Bad, apitype.CheckWarning: ui.Changed}
 	var t ui.Table
 	for _, res := range r.Checks {
 		if withHints && res.Hint != "" {
@@ -73,5 +79,9 @@ func (r *report) print(p *ui.Printer, withHints bool) {
 		}
 		t.Row(ui.Style(roles[res.State], string(res.State)), res.title(" "), res.Note)
 	}
-	t.Print(p)
+	t.Print(a.Out)
+	if len(r.Problems) > 0 {
+		a.Out.Printf("\n")
+		problemcmd.Print(a, r.Problems)
+	}
 }

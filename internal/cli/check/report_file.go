@@ -44,7 +44,7 @@ func (r *report) encode(version string, failureLimit, otherLimit int) []byte {
 	}
 	line, _ := ui.JSON(map[string]any{ // plain data always encodes
 		"v": 1, "zae": version, "url": clip(r.Instance, failureLimit), "checks": checks,
-		"passed": count[apitype.CheckOK], "failed": count[apitype.CheckFailed], "warned": count[stateWarning], "skipped": count[stateSkipped],
+		"passed": count[apitype.CheckOK], "failed": count[apitype.CheckFailed], "warned": count[apitype.CheckWarning], "skipped": count[stateSkipped],
 	})
 	return append(line, '\n')
 }

@@ -95,6 +95,8 @@ func completeArguments(a *cmdutil.App, cmd *cobra.Command) cobra.CompletionFunc 
 		at = withTimeout(a, completeTokens)
 	case first == "USER":
 		at = withTimeout(a, completeUsers)
+	case first == "ID" && cmd.Parent().Name() == "problem":
+		at = withTimeout(a, completeProblems)
 	case first == "ID":
 		at = withTimeout(a, completeCapabilities)
 	case first == "INSTANCE": // the Kubernetes client needs several requests

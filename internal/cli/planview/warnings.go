@@ -12,7 +12,7 @@ import (
 func (v *View) printNotices(p *ui.Printer) {
 	printedFirst := func(effect string) bool { return slices.Contains(v.summary().Serious, effect) }
 	p.Section("Effects", slices.DeleteFunc(slices.Clone(v.Doc.Plan.Effects), printedFirst))
-	p.Section("Warnings", v.Warnings())
+	p.Section("Warnings", append(v.Warnings(), ui.NonEmpty(v.Doc.BackupWarning)...))
 }
 
 // Warnings returns the plan's warnings, with one line per guardrail.
