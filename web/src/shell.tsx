@@ -23,7 +23,7 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
     <>
       <Link to={{ page: 'list' }} className="brand">
         <Icon name="puzzle" />
-        <span>Settings</span>
+        <span>{window.location.hostname}</span>
       </Link>
       <Tabs />
     </>

@@ -20,6 +20,7 @@ import type {
   CreateServiceRequest,
   DeleteAnswer,
   EventLog,
+  HealthProblems,
   History,
   KeptObjects,
   Logs,
@@ -45,6 +46,8 @@ import type {
   SessionsEnded,
   Setup,
   SignIns,
+  Silence,
+  SilenceRequest,
   TemplateInstance,
   TemplateInstances,
   Tiles,
@@ -155,6 +158,8 @@ export class Api {
   rollback = (name: string, revision?: number) => this.read<Rollback>(`${charts(name)}/rollback${revision ? `?revision=${revision}` : ''}`)
   setup = async (name: string, signal?: AbortSignal) =>
     readJson<Setup>(await this.send({ method: 'GET', path: `${registered(name)}/setup`, signal, forwarded: true }))
+  problems = (signal?: AbortSignal) => this.read<HealthProblems>(`${root}/problems`, signal)
+  addonWithUsage = (name: string, signal?: AbortSignal) => this.read<AddonChart>(`${charts(name)}?usage=true`, signal)
   services = (signal?: AbortSignal) => this.read<ServiceList>(`${root}/services`, signal)
   service = (kind: string, name: string, signal?: AbortSignal) => this.read<Service>(servicePath(kind, name), signal)
   backups = (query: Record<string, string>, signal?: AbortSignal) => this.read<BackupList>(withQuery(`${root}/backups`, query), signal)
@@ -213,6 +218,8 @@ export class Api {
   restart = (name: string, component?: string) =>
     this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/restart`, body: component ? { component } : {} })
   rerun = (name: string, job: string) => this.write<RestartAnswer>({ method: 'POST', path: `${charts(name)}/rerun`, body: { job } })
+  silence = (body: SilenceRequest) => this.write<Silence>({ method: 'POST', path: `${root}/problems/silence`, body })
+  unsilence = (id: string) => this.write<Silence>({ method: 'POST', path: `${root}/problems/unsilence`, body: { id } })
   setAutoUpdate = (name: string, body: AutoUpdatePolicy) => this.write<WriteAnswer>({ method: 'PUT', path: `${charts(name)}/auto-update`, body })
   disableAutoUpdate = (name: string) => this.write<WriteAnswer>({ method: 'DELETE', path: `${charts(name)}/auto-update` })
   patch = (name: string, body: PatchRequest) => this.write<WriteAnswer>({ method: 'PATCH', path: charts(name), body })

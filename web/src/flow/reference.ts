@@ -6,6 +6,12 @@ export function redactReference(ref: string): string {
   return at < 0 ? ref : `${ref.slice(0, at)}?…`
 }
 
+/** Like redactReference, but names a chart that the server stores, whose reference is not a real address. */
+export function describeReference(ref: string): string {
+  const [, source, name] = /^oci:\/\/zae\.alt\/(builtin|local)\/(.+)$/.exec(ref) ?? []
+  return name ? `${name} (${source === 'builtin' ? 'built-in' : 'uploaded'})` : redactReference(ref)
+}
+
 export interface Source {
   ref: string
   version: string

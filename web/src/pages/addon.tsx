@@ -3,7 +3,7 @@ import { getOwn } from '../api/json'
 import type { Addon, AddonChart } from '../api/types'
 import { boundService } from '../flow/binding'
 import { countMissingInputs, countBlockers } from '../flow/plan-errors'
-import { redactReference } from '../flow/reference'
+import { describeReference } from '../flow/reference'
 import { routeFacts } from '../flow/route'
 import { useAddon, useAddons, useFetch, useDebounced } from '../flow/watch'
 import { Link, useRouter } from '../router'
@@ -19,9 +19,11 @@ import { actionsOf, useLifecycle } from './lifecycle'
 import { OpenLink } from './open-link'
 import { PendingNotice, SuspendedNotice } from './pending'
 import { PendingPruneNotice } from './plan'
+import { AddonProblems } from './problems'
 import { RestartButton, WorkloadActions } from './restart'
 import { AtomicNotice, Revisions } from './revisions'
 import { Consumers } from './services/common'
+import { UsageCard } from './usage'
 
 /** Shows an addon's install progress and live status. */
 export default function AddonPage({ name }: { name: string }) {
@@ -58,17 +60,8 @@ export default function AddonPage({ name }: { name: string }) {
       {doc ? (
         <>
           <OperatorLagNotice doc={doc} />
-          {doc.issuerWarning ? (
-            <Notice kind="warn" title={`Signing in to ${name} may fail`}>
-              <p>{capitalize(doc.issuerWarning)}</p>
-            </Notice>
-          ) : null}
-          {doc.networkWarning ? (
-            <Notice kind="warn" title={`Other pods can connect to ${name}`}>
-              <p>{capitalize(doc.networkWarning)}</p>
-            </Notice>
-          ) : null}
-          {doc.certificate && doc.certificate.reason !== 'Issued' ? (
+          <AddonProblems doc={doc} />
+          {doc.certificate?.reason === 'Pending' ? (
             <Notice kind="warn" title={doc.certificate.ready ? 'The certificate is not renewed yet' : `${name} has no certificate yet`}>
               <p>{doc.certificate.message}</p>
             </Notice>
@@ -86,6 +79,7 @@ export default function AddonPage({ name }: { name: string }) {
             </div>
             <div className="stack wide">
               <Details doc={doc} />
+              {doc.lastAppliedChart && doc.features?.includes('usage') ? <UsageCard doc={doc} /> : null}
               {doc.backups ? <BackupsCard doc={doc} backups={doc.backups} /> : null}
               <UpdatesCard doc={doc} onChanged={refresh} />
             </div>
@@ -332,7 +326,7 @@ function Details({ doc }: { doc: AddonChart }) {
     Address: doc.url && <code>{doc.url}</code>,
     ...routeFacts(doc.deployedRoute ?? (doc.lastAppliedChart ? { mode: 'Shared' } : undefined)),
     Services: services.length > 0 && <Consumers ids={services} />,
-    Chart: <code>{redactReference(doc.chart.ref)}</code>,
+    Chart: <code>{describeReference(doc.chart.ref)}</code>,
     Deployed: <Deployed doc={doc} />,
     Desired: doc.desiredVersion || doc.chart.version || 'Archive URL',
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),

@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { AddonRoute, CreateRequest, Input, Service } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, problem } from '../testing/fake-server'
+import { healthProblem } from '../testing/problems'
 import { allPageText, click, fill, visit, waitForPage } from '../testing/visit'
 
 // Adding, opening and changing an addon that has its own host and its own service.
@@ -127,7 +128,8 @@ describe('the route of an installed addon', () => {
   it('is shown with the address, the network warning and the bound services', async () => {
     const url = 'https://feeds.apps.example.org/'
     const secrets = { secretKeys: ['database.url'], secretRefs: { 'database.url': binding } }
-    server.put('feeds', { route: { mode: 'Shared' }, deployedRoute: route, url, networkWarning: 'the cluster does not enforce NetworkPolicies', ...secrets })
+    server.put('feeds', { route: { mode: 'Shared' }, deployedRoute: route, url, ...secrets })
+    server.problems = [healthProblem('addon', 'feeds', { detail: 'the cluster does not enforce NetworkPolicies' })]
     visit(server, { page: 'addon', name: 'feeds' })
     const open = await screen.findByRole('link', { name: 'Open' })
     expect(open.getAttribute('href')).toBe('/portal/settings/addons/open/feeds?to=%2F')
@@ -135,7 +137,7 @@ describe('the route of an installed addon', () => {
     const about = within(screen.getByRole('region', { name: 'About' }))
     for (const text of [url, 'Users with the role readers', 'monitoring']) expect(about.getByText(text)).toBeTruthy()
     expect(about.getByRole('link', { name: 'postgres/feeds' }).getAttribute('href')).toMatch(/\/services\/postgres\/feeds$/)
-    expect(screen.getByText('The cluster does not enforce NetworkPolicies')).toBeTruthy()
+    expect(await screen.findByText('the cluster does not enforce NetworkPolicies')).toBeTruthy()
     expect(screen.queryByRole('link', { name: 'Setup' })).toBeNull()
   })
 })

@@ -2,6 +2,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, pending, problem } from '../testing/fake-server'
+import { healthProblem } from '../testing/problems'
 import { waitForPage, visit } from '../testing/visit'
 
 let instance: FakeServer
@@ -27,6 +28,10 @@ describe('addon list', () => {
     })
     instance.put('gamma', { registered: false, registrationError: 'the manifest names another service' })
     instance.addresses = [{ name: 'delta', address: 'http://delta', access: 'anyone (shared)', suspended: false, registered: true, components: [] }]
+    instance.problems = [
+      healthProblem('addon', 'beta', { detail: 'beta-worker: ImagePullBackOff: not found' }),
+      healthProblem('addon', 'gamma', { detail: 'the manifest names another service' }),
+    ]
     instance.audit = {
       entries: [
         {
@@ -52,18 +57,21 @@ describe('addon list', () => {
     expect(row('beta').textContent).toContain('1/2 ready')
     expect(row('beta').textContent).toContain('1.0.0 deployed, 1.1.0 desired')
     expect(row('beta').textContent).toContain('beta-worker: ImagePullBackOff: not found')
-    expect(row('gamma').textContent).toContain('Not registered: the manifest names another service')
+    expect(row('gamma').textContent).toContain('the manifest names another service')
     expect(screen.getByText('By address')).toBeTruthy()
     expect(row('delta').textContent).toContain('Access: anyone (shared)')
-    // No polling.
-    expect(instance.requests.map((a) => `${a.method} ${a.path}`).sort()).toEqual([
+    // The addons are not polled.
+    expect(
+      instance.requests
+        .filter((a) => a.path !== '/problems')
+        .map((a) => `${a.method} ${a.path}`)
+        .sort(),
+    ).toEqual([
       'GET /addon-charts',
       'GET /addons/events',
       'GET /audit',
       'GET /me',
-      'GET /services',
       'GET /services', // for its tab
-      'GET /template-instances',
       'GET /template-instances',
     ])
   })
@@ -101,6 +109,7 @@ describe('addon list', () => {
   it('filters and keeps the filter in the URL', async () => {
     instance.put('alpha')
     instance.put('beta', { phase: 'Failed' })
+    instance.problems = [healthProblem('addon', 'beta')]
     instance.put('gamma', { suspended: true, phase: 'Planned' })
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
@@ -127,9 +136,9 @@ describe('addon list', () => {
       message: 'Deployment/gamma: ImagePullBackOff',
       components: [{ name: 'gamma', kind: 'Deployment', ready: 0, desired: 1, reason: 'ImagePullBackOff' }],
     })
+    instance.problems = [healthProblem('addon', 'beta', { detail: message }), healthProblem('addon', 'gamma', { detail: 'ImagePullBackOff' })]
     visit(instance, { page: 'list' })
-    await screen.findByRole('link', { name: 'beta' })
-    expect(within(row('beta')).getByText(message).title).toBe(message)
+    expect((await screen.findByText(message)).closest('li')).toBe(row('beta'))
     expect(within(row('gamma')).getAllByText(/ImagePullBackOff/).length).toBe(1)
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'not found' } })
     await waitFor(() => expect(screen.queryByRole('link', { name: 'alpha' })).toBeNull())
@@ -153,33 +162,24 @@ describe('addon list', () => {
     expect([...touched]).toEqual([one('addon-250')])
   })
 
-  it('puts everything that fails under Needs attention', async () => {
-    const down = [{ name: 'web', kind: 'Deployment', ready: 0, desired: 1, reason: 'no pods' }]
-    instance.put('healthy')
-    instance.put('failed', { phase: 'Failed' })
-    instance.put('paused', { phase: 'Planned', suspended: true, components: down })
+  it('puts the server’s problems under Needs attention', async () => {
     instance.updates.set('held', { version: '2.0.0', latest: '2.0.0', state: 'NeedsReview', message: 'it deletes data' })
-    instance.put('held')
-    const backedUp = (reason: string) => ({ phase: 'Ready', conditions: [{ type: 'BackedUp', status: 'False', reason, message: 'no backup since Monday' }] })
-    const statuses = { main: backedUp('BackupOverdue'), fresh: backedUp('NoBackupYet'), stuck: { phase: 'Blocked' } }
-    instance.always('GET /services', () => json({ services: Object.entries(statuses).map(([name, status]) => ({ kind: 'postgres', name, spec: {}, status })) }))
-    instance.always('GET /template-instances', () =>
-      json({
-        instances: [
-          { name: 'acme', phase: 'Failed' },
-          { name: 'fine', phase: 'Ready' },
-        ],
-        failed: 3,
-      }),
-    )
+    for (const name of ['healthy', 'held', 'draft']) instance.put(name)
+    instance.problems = [
+      healthProblem('addon', 'held', { next: { text: 'Review its plan', command: 'zae addon upgrade held', view: 'upgrade' } }),
+      healthProblem('addon', 'draft', { severity: 'info' }),
+      healthProblem('service', 'postgres/main'),
+      ...['a', 'b', 'c', 'd', 'e'].map((name) => healthProblem('template', name)),
+    ]
     visit(instance, { page: 'list' })
     const section = await screen.findByRole('region', { name: 'Needs attention' })
-    const links = ['failed', 'Logs', 'paused', 'Logs', 'held', 'postgres/main', 'postgres/stuck', 'template/acme', '2 more template instances']
+    fireEvent.click(screen.getByRole('button', { name: 'Show 1 more problem' }))
+    const links = ['services/postgres/main', ...['a', 'b', 'c', 'd', 'e'].map((name) => `templates/${name}`), 'addon/held', 'addon/held/upgrade']
     await waitFor(() =>
       expect(
         within(section)
           .getAllByRole('link')
-          .map((a) => a.textContent),
+          .map((a) => a.getAttribute('href')?.replace('/portal/settings/addons/', '')),
       ).toEqual(links),
     )
     expect(row('held').textContent).toContain('2.0.0 is waiting for reviewit deletes data')

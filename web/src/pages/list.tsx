@@ -1,16 +1,17 @@
 import { memo, useCallback, useDeferredValue, useEffect, useId, useMemo, useState } from 'react'
-import type { Addon, Availability } from '../api/types'
-import { failingComponent, hasFailed, isFailing, needsAttention, useOtherFailures, type Failure } from '../flow/attention'
-import { redactReference } from '../flow/reference'
+import type { Addon, Availability, HealthProblem } from '../api/types'
+import { needsAction, problemsByAddon, useProblems } from '../flow/problems'
+import { describeReference } from '../flow/reference'
 import { lastWrites, readyCount, deployedHealth, changeFromStatus, type LastChange } from '../flow/last-change'
 import { initialSearch, useScrollRestoration } from '../flow/scroll-restoration'
 import { useAddons, useFetch } from '../flow/watch'
 import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
-import { ago, Badge, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
+import { ago, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow } from '../ui'
 import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice } from './common'
 import { AppVersion } from './chart-facts'
 import { OpenLink } from './open-link'
+import { ProblemItem, ProblemsUnknown } from './problems'
 import { RowActions } from './row-actions'
 import { CheckUpdatesButton, UpdateStatus } from './update-status'
 import { sanitize } from '../ui/text'
@@ -29,7 +30,8 @@ export function ListPage({ availability }: { availability: Availability | undefi
   const [query, setQuery] = useState(() => new URLSearchParams(initialSearch()).get('q') ?? '')
   const [show, setShow] = useState<Filter>(() => parseFilter(new URLSearchParams(initialSearch()).get('show')))
   const audit = useFetch(useCallback((signal: AbortSignal) => api.audit({ limit: String(auditEntries) }, signal), [api]))
-  const failures = useOtherFailures()
+  const { problems, error: problemsError, reload: reloadProblems } = useProblems(doc)
+  const byAddon = useMemo(() => problemsByAddon(problems), [problems])
   const search = useId()
   const attention = useId()
   const press = useScrollRestoration(doc !== undefined)
@@ -45,7 +47,10 @@ export function ListPage({ availability }: { availability: Availability | undefi
 
   const writes = useMemo(() => lastWrites(audit.doc?.entries ?? []), [audit.doc])
   const asked = useDeferredValue(query)
-  const shown = useMemo(() => (doc?.addons ?? []).filter((a) => matches(a, asked) && matchesFilter(a, show)), [doc, asked, show])
+  const shown = useMemo(
+    () => (doc?.addons ?? []).filter((a) => matches(a, asked, byAddon.get(a.name)) && matchesFilter(a, show, byAddon.get(a.name))),
+    [doc, asked, show, byAddon],
+  )
   const all = doc?.addons.length ?? 0
 
   const news = doc?.news
@@ -59,9 +64,11 @@ export function ListPage({ availability }: { availability: Availability | undefi
     if (found) announce(found)
   }, [found, announce])
 
-  const failing = shown.filter(needsAttention).sort((a, b) => Number(isFailing(b)) - Number(isFailing(a)))
-  const others = shown.filter((a) => !needsAttention(a))
-  const otherFailures = query === '' && (show === 'all' || show === 'attention') ? failures : []
+  const failing = shown.filter((a) => byAddon.get(a.name)?.some(needsAction))
+  const others = shown.filter((a) => !byAddon.get(a.name)?.some(needsAction))
+  const showsOtherProblems = query === '' && (show === 'all' || show === 'attention')
+  const otherProblems = showsOtherProblems ? problems.filter((p) => p.object.kind !== 'addon') : []
+  const urgent = otherProblems.filter(needsAction)
   const rows = (label: string, addons: Addon[]) => (
     <>
       <div className="list-head small faint" aria-hidden="true">
@@ -74,7 +81,13 @@ export function ListPage({ availability }: { availability: Availability | undefi
       </div>
       <ul className="list" aria-label={label} onClickCapture={press}>
         {addons.map((a) => (
-          <AddonRow key={a.name} addon={a} last={latest(writes.get(a.name), doc?.seen.get(a.name))} />
+          <AddonRow
+            key={a.name}
+            addon={a}
+            last={latest(writes.get(a.name), doc?.seen.get(a.name))}
+            problems={byAddon.get(a.name)}
+            onSilenced={reloadProblems}
+          />
         ))}
       </ul>
     </>
@@ -96,6 +109,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
         </Notice>
       ) : null}
       {error && stream !== 'live' ? <ErrorNotice error={error} onRetry={refresh} /> : null}
+      {error ? null : <ProblemsUnknown error={problemsError} />}
       <div className="list-bar">
         <div className="search">
           <label htmlFor={search} className="sr-only">
@@ -123,19 +137,13 @@ export function ListPage({ availability }: { availability: Availability | undefi
         </div>
         <span className="small faint result-count">{doc ? found || count(all, 'addon') : ''}</span>
       </div>
-      {failing.length + otherFailures.length > 0 ? (
+      {failing.length + urgent.length > 0 ? (
         <section className="card list-card attention" aria-labelledby={attention}>
           <h2 id={attention} className="list-title">
             Needs attention
           </h2>
+          <OtherProblems problems={urgent} onChanged={reloadProblems} />
           {failing.length > 0 ? rows('addons that need attention', failing) : null}
-          {otherFailures.length > 0 ? (
-            <ul aria-label="failing services and templates">
-              {otherFailures.map((failure) => (
-                <FailureRow key={failure.name} failure={failure} />
-              ))}
-            </ul>
-          ) : null}
         </section>
       ) : null}
       {doc === undefined ? (
@@ -178,6 +186,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
       ) : others.length > 0 ? (
         <div className="card list-card">{rows('addons', others)}</div>
       ) : null}
+      <OtherProblems problems={otherProblems.filter((p) => !needsAction(p))} onChanged={reloadProblems} />
       {isAdmin ? (
         <p className="small row">
           <Link to={{ page: 'kept' }}>Data kept by removed addons</Link>
@@ -188,13 +197,24 @@ export function ListPage({ availability }: { availability: Availability | undefi
   )
 }
 
-function FailureRow({ failure: { name, to, state, message } }: { failure: Failure }) {
+const firstProblems = 5
+
+/** Shows problems that belong to no addon. There can be one for each of a thousand template instances. */
+function OtherProblems({ problems, onChanged }: { problems: HealthProblem[]; onChanged: () => void }) {
+  const [expanded, setExpanded] = useState(false)
+  if (problems.length === 0) return null
+  const shown = expanded ? problems : problems.slice(0, firstProblems)
   return (
-    <li className="attention-other">
-      <Link to={to}>{name}</Link>
-      <Badge tone="bad">{state}</Badge>
-      <span className="small soft">{sanitize(message)}</span>
-    </li>
+    <div className="other-problems">
+      {shown.map((problem) => (
+        <ProblemItem key={problem.id} problem={problem} onChanged={onChanged} />
+      ))}
+      {shown.length < problems.length ? (
+        <Button small onClick={() => setExpanded(true)}>
+          Show {count(problems.length - shown.length, 'more problem')}
+        </Button>
+      ) : null}
+    </div>
   )
 }
 
@@ -202,35 +222,18 @@ function parseFilter(text: string | null): Filter {
   return text === 'attention' || text === 'planned' || text === 'ready' ? text : 'all'
 }
 
-function matches(a: Addon, query: string): boolean {
-  const text = `${a.name} ${a.title ?? ''} ${a.chart?.ref ?? ''} ${a.chart?.version ?? ''} ${a.address ?? ''} ${reasonsOf(a)
-    .map((r) => r.text)
-    .join(' ')}`.toLowerCase()
+function matches(a: Addon, query: string, problems: HealthProblem[] = []): boolean {
+  const text = [a.name, a.title, a.chart?.ref, a.chart?.version, a.address, ...problems.flatMap((p) => [p.summary, p.detail])].join(' ').toLowerCase()
   return query
     .toLowerCase()
     .split(/\s+/)
     .every((word) => text.includes(word))
 }
 
-/** Lists an addon's problems, most important first. */
-function reasonsOf(a: Addon): { text: string; look: 'bad-text' | 'warn-text' | 'soft' }[] {
-  const unhealthy = failingComponent(a) ?? a.components.find((c) => c.reason)
-  const message = hasFailed(a) ? (a.message ?? '') : ''
-  return [
-    ...(message ? [{ text: message, look: a.phase === 'Degraded' ? ('warn-text' as const) : ('bad-text' as const) }] : []),
-    // The message of a Degraded addon describes the failure. While Installing, a reason is progress unless the component is failing.
-    ...(unhealthy?.reason && !(a.phase === 'Degraded' && message)
-      ? [{ text: `${unhealthy.name}: ${unhealthy.reason}`, look: a.phase === 'Installing' && !unhealthy.failing ? ('soft' as const) : ('warn-text' as const) }]
-      : []),
-    ...(a.backups?.failedAt ? [{ text: `Backup failed: ${a.backups.error ?? ''}`, look: 'bad-text' as const }] : []),
-    ...(a.registrationError ? [{ text: `Not registered: ${a.registrationError}`, look: 'bad-text' as const }] : []),
-  ]
-}
-
-function matchesFilter(a: Addon, show: Filter): boolean {
+function matchesFilter(a: Addon, show: Filter, problems: HealthProblem[] = []): boolean {
   switch (show) {
     case 'attention':
-      return needsAttention(a)
+      return problems.some(needsAction)
     case 'planned':
       return a.suspended
     case 'ready':
@@ -245,15 +248,20 @@ function latest(a: LastChange | undefined, b: LastChange | undefined): LastChang
   return a.at > b.at ? a : b
 }
 
+interface RowProps {
+  addon: Addon
+  last: LastChange | undefined
+  problems: HealthProblem[] | undefined
+  onSilenced: () => void
+}
+
 /** Memoized so that an update re-renders only the affected row. */
-const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: LastChange | undefined }) {
+const AddonRow = memo(function AddonRow({ addon, last, problems, onSilenced }: RowProps) {
   const to: Route = { page: 'addon', name: addon.name }
   const title = sanitize(addon.title || addon.name)
-  const where = addon.chart ? redactReference(addon.chart.ref) : addon.address
-  const reasons = reasonsOf(addon)
+  const where = addon.chart ? describeReference(addon.chart.ref) : addon.address
   const { isAdmin } = useServices()
-  const broken = failingComponent(addon)
-  const hasPods = addon.components.length > 0 || addon.chart?.lastApplied !== undefined
+  const progress = addon.phase === 'Installing' ? addon.components.find((c) => c.reason && !c.failing) : undefined
   const change = last ?? changeFromStatus(addon)
   return (
     <li className="list-row" data-name={addon.name}>
@@ -279,18 +287,13 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
             <span className="phone-only faint">Components </span>
             {readyCount(addon)} ready
           </span>
-        ) : reasons.length === 0 ? (
+        ) : (
           <span className="faint wide-only">–</span>
-        ) : null}
-        {reasons.map((r) => (
-          <span key={r.text} className={`${r.look} truncate-2`} title={r.text}>
-            {r.text}
+        )}
+        {progress ? (
+          <span className="soft truncate-2" title={progress.reason}>
+            {progress.name}: {progress.reason}
           </span>
-        ))}
-        {isAdmin && hasPods && isFailing(addon) ? (
-          <Link to={{ page: 'logs', name: addon.name, workload: broken?.name ?? '' }} aria-label={`Logs of ${broken?.name ?? addon.name}`}>
-            Logs
-          </Link>
         ) : null}
       </div>
       <div className="cell-update small">
@@ -301,6 +304,9 @@ const AddonRow = memo(function AddonRow({ addon, last }: { addon: Addon; last: L
         <OpenLink url={addon.url} className="quiet small" />
         {isAdmin ? <RowActions addon={addon} /> : null}
       </div>
+      {problems?.map((problem) => (
+        <ProblemItem key={problem.id} problem={problem} onChanged={onSilenced} />
+      ))}
     </li>
   )
 })

@@ -2,6 +2,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { LogLine } from '../api/types'
 import { FakeServer, json, problem } from '../testing/fake-server'
+import { healthProblem } from '../testing/problems'
 import { click, visit, waitForPage } from '../testing/visit'
 
 let instance: FakeServer
@@ -26,11 +27,14 @@ describe('a crash loop', () => {
   it('needs attention, with its logs one click away', async () => {
     instance.put('starting', { phase: 'Installing', components: [{ ...crashing, reason: '0 of 1 pods available', failing: false }] })
     instance.always('GET /addon-charts/crash/logs', () => json({ lines: [line('<b>panic</b>')], notes: ['crash-2/app has not started'] }))
+    instance.problems = [
+      healthProblem('addon', 'crash', { detail: crashing.reason, next: { text: 'Read its logs', command: 'zae addon logs crash', view: 'logs' } }),
+    ]
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'starting' })
     fireEvent.change(screen.getByLabelText('Show'), { target: { value: 'attention' } })
     expect(screen.queryByRole('link', { name: 'starting' })).toBeNull()
-    expect(screen.getByText(`crash: ${crashing.reason}`).className).toContain('warn-text')
+    await screen.findByText(crashing.reason)
 
     fireEvent.click(screen.getByRole('link', { name: 'Logs of crash' }))
     expect(await screen.findByText('<b>panic</b>')).toBeTruthy()
@@ -38,7 +42,7 @@ describe('a crash loop', () => {
     await screen.findByRole('option', { name: 'init' })
     fireEvent.change(screen.getByLabelText('Container'), { target: { value: 'init' } })
     fireEvent.click(screen.getByLabelText('Previous run'))
-    await waitFor(() => expect(queries('logs').at(-1)).toBe('?workload=crash&container=init&tail=200&previous=true'))
+    await waitFor(() => expect(queries('logs').at(-1)).toBe('?container=init&tail=200&previous=true'))
   })
 })
 

@@ -3,7 +3,7 @@ import type { AddonChart, ObjectDiff, Plan, PlanNotice, Workload } from '../api/
 import { originOf } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '../flow/plan-errors'
-import { isOlder, redactReference } from '../flow/reference'
+import { isOlder, describeReference } from '../flow/reference'
 import { sortObjects, nameOf } from '../flow/plan-rows'
 import { routeFacts } from '../flow/route'
 import { extraValuesId } from '../form/edit-buffer'
@@ -33,6 +33,11 @@ export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: Objec
       <SeriousEffects effects={doc.planSummary?.serious ?? []} />
       <ChangesToReview plan={plan} />
       <Warnings warnings={doc.planSummary?.warnings ?? []} />
+      {doc.backupWarning ? (
+        <Notice kind="warn" title="No backup">
+          <p>{doc.backupWarning}</p>
+        </Notice>
+      ) : null}
       <ChartCard doc={doc} plan={plan} />
       {children}
       {doc.planSummary ? <ChangesCard plan={plan} summary={doc.planSummary} diff={diff} /> : null}
@@ -195,7 +200,7 @@ function ChartCard({ doc, plan }: { doc: AddonChart; plan: Plan }) {
     ),
     Address: plan.route?.url && <code>{plan.route.url}</code>,
     ...routeFacts(plan.route),
-    Chart: <code>{redactReference(doc.chart.ref)}</code>,
+    Chart: <code>{describeReference(doc.chart.ref)}</code>,
     Digest: chart.digest && <code title={chart.digest}>{shortDigest(chart.digest)}</code>,
     'Signed by': signerOf(chart.signature),
   }

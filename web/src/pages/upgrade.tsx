@@ -1,7 +1,7 @@
 import { useCallback, useRef, useState, type SyntheticEvent } from 'react'
 import type { AddonChart, Chart } from '../api/types'
 import { useDraft } from '../flow/draft-context'
-import { isOlder, parseReference, redactReference, validateDigest } from '../flow/reference'
+import { isOlder, parseReference, describeReference, redactReference, validateDigest } from '../flow/reference'
 import { useAddon, useFetch } from '../flow/watch'
 import { useRouter } from '../router'
 import { useServices } from '../services'
@@ -92,7 +92,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
           }
         >
           <div className="stack">
-            <Facts facts={{ Deployed: <Deployed doc={doc} />, Desired: desired, Chart: <code>{redactReference(doc.chart.ref)}</code> }} />
+            <Facts facts={{ Deployed: <Deployed doc={doc} />, Desired: desired, Chart: <code>{describeReference(doc.chart.ref)}</code> }} />
             <TextInput
               id="up-version"
               label="Version"

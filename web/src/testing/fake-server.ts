@@ -6,6 +6,7 @@ import type {
   Availability,
   Catalog,
   CreateRequest,
+  HealthProblem,
   Input,
   ObjectDiff,
   PatchRequest,
@@ -38,6 +39,7 @@ export class FakeServer {
   readonly charts = new Map<string, AddonChart>()
   addresses: Addon[] = []
   audit: Audit = { entries: [] }
+  problems: HealthProblem[] = []
   isViewer = false
   tiles: Tile[] = []
   readonly updates = new Map<string, Update>()
@@ -206,6 +208,8 @@ export class FakeServer {
         return json({ ended: 0 })
       case 'GET /addon-catalog':
         return json(this.catalog)
+      case 'GET /problems':
+        return json({ problems: this.problems })
       case 'GET /audit':
         return json(this.audit)
       case 'POST /addon-charts':

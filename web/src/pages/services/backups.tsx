@@ -1,7 +1,6 @@
 import { useCallback } from 'react'
 import type { Service, ServiceBackupRun } from '../../api/types'
 import { useAction } from '../../flow/action'
-import { backupProblem } from '../../flow/attention'
 import { serviceId } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
 import { useServices } from '../../services'
@@ -20,7 +19,7 @@ export function LastBackup({ service }: { service: Service }) {
   const { backup } = service.status
   if (!backup) return <span className="faint">{isAdmin && hasBackupsOff(service) ? 'Off' : '–'}</span>
   return (
-    <span className={backupProblem(service) ? 'bad-text' : undefined}>
+    <span className={failedCondition(service) ? 'bad-text' : undefined}>
       {backup.lastSuccessfulAt ? <Ago at={backup.lastSuccessfulAt} now={now} /> : 'None yet'}
     </span>
   )
@@ -35,7 +34,7 @@ export function BackupsCard({ service }: { service: Service }) {
   const now = useNow(15_000)
   const { kind, name, spec, status } = service
   const list = usePolled(useCallback((signal: AbortSignal) => api.backups({ service: name }, signal), [api, name]))
-  const problem = backupProblem(service)
+  const problem = failedCondition(service)
   const first = status.backup?.firstRecoverableAt
   const backUp = () => run(api.requestBackup(kind, name), () => flash({ kind: 'good', text: `A backup of ${serviceId(service)} was requested` }))
   const columns = {
@@ -77,4 +76,9 @@ export function BackupsCard({ service }: { service: Service }) {
       </div>
     </Card>
   )
+}
+
+/** Returns the condition BackedUp if it has a failure to display. */
+function failedCondition({ status }: Service) {
+  return status.conditions?.find((c) => c.type === 'BackedUp' && c.status === 'False' && c.reason !== 'NoBackupYet')
 }

@@ -1,0 +1,72 @@
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { beforeEach, expect, it, vi } from 'vitest'
+import { fakeClock } from '../testing/clock'
+import { FakeServer, json, problem } from '../testing/fake-server'
+import { healthProblem } from '../testing/problems'
+import { visit } from '../testing/visit'
+
+let instance: FakeServer
+
+beforeEach(fakeClock)
+beforeEach(() => {
+  instance = new FakeServer()
+  instance.put('notes')
+})
+
+const attention = () => screen.queryByRole('region', { name: 'Needs attention' })
+
+it('finds a problem that changes no addon, and copies its command', async () => {
+  const writeText = vi.fn<(text: string) => Promise<void>>(() => Promise.resolve())
+  Object.defineProperty(navigator, 'clipboard', { value: { writeText }, configurable: true })
+  visit(instance, { page: 'list' })
+  await screen.findByRole('link', { name: 'notes' })
+  await waitFor(() => expect(instance.requests.filter((r) => r.path === '/problems').length).toBe(2))
+  instance.problems = [healthProblem('zae', 'zae-dex', { next: { text: 'Look', command: 'kubectl get pods' } })]
+  await act(() => vi.advanceTimersByTimeAsync(30_000))
+  fireEvent.click(await screen.findByRole('button', { name: 'Copy command' }))
+  await screen.findByRole('button', { name: 'Copied' })
+  expect(writeText).toHaveBeenCalledWith('kubectl get pods')
+})
+
+it('keeps a silenced problem visible, outside Needs attention', async () => {
+  instance.problems = [healthProblem('addon', 'notes')]
+  instance.once('POST /problems/silence', () => {
+    instance.problems = [healthProblem('addon', 'notes', { silencedUntil: '2030-01-01T00:00:00Z' })]
+    return json({})
+  })
+  visit(instance, { page: 'list' })
+  fireEvent.click(await screen.findByRole('button', { name: 'Silence for a week' }))
+  await screen.findByRole('button', { name: 'Unsilence' })
+  expect(attention()).toBeNull()
+  expect(instance.writes()).toEqual([['POST /problems/silence', { id: 'addon-failed/notes', seconds: 604_800 }]])
+})
+
+it('reports a list that cannot be read', async () => {
+  instance.always('GET /problems', () => problem(500, 'internal', 'it broke'))
+  visit(instance, { page: 'list' })
+  expect(await screen.findByText('Cannot check for problems')).toBeTruthy()
+})
+
+it('names the installation and a built-in chart', async () => {
+  instance.put('notes', { chart: { ref: 'oci://zae.alt/builtin/gitea', version: '1.0.0' } })
+  visit(instance, { page: 'list' })
+  await screen.findByText('gitea (built-in)')
+  expect(document.querySelector('.brand')?.textContent).toBe(window.location.hostname)
+})
+
+it('shows an addon’s own problems and its usage', async () => {
+  instance.problems = [healthProblem('addon', 'notes'), healthProblem('addon', 'other')]
+  instance.put('notes', {
+    features: ['usage'],
+    usage: [
+      { resource: 'disk', name: 'data', usedBytes: 2 ** 29, limitBytes: 2 ** 30, measuredAt: new Date(Date.now() - 120_000).toISOString() },
+      { resource: 'memory', name: 'notes/app', limitBytes: 2 ** 28, unknown: 'the cluster has no metrics-server' },
+    ],
+  })
+  visit(instance, { page: 'addon', name: 'notes' })
+  await screen.findByRole('group', { name: 'addon-failed/notes' })
+  expect(screen.queryByRole('group', { name: 'addon-failed/other' })).toBeNull()
+  const usage = screen.getByRole('region', { name: 'Usage' })
+  await waitFor(() => expect(usage.textContent).toContain('512.0 MiB of 1.0 GiB, measured 2 min ago'))
+  expect(within(usage).getByText('Limit 256.0 MiB, use unknown: the cluster has no metrics-server')).toBeTruthy()
+})
