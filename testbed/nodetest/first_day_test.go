@@ -130,7 +130,7 @@ func TestFirstDay(t *testing.T) {
 
 	u.follow("Bring your own provider and certificate",
 		"ok IngressClass traefik", "ok certificate for", "ok wildcard host", h.URL+" is reachable", h.URL+"/portal/settings/addons")
-	if output := u.shell("zae login --url "+h.URL+"; zae doctor; zae check", "as admin (name);"); strings.Contains(output, "warning") {
+	if output := u.shell("zae login --url "+h.URL+"; zae doctor; zae check", "as admin (name);"); hasWarning(output) {
 		t.Error("signing in printed a warning")
 	}
 	u.shell("zae addon add miniflux --create-services --set admin.username=admin --yes --wait; zae addon status miniflux; zae service list", "open it at "+address)

@@ -49,16 +49,17 @@ func newTutorialNode(t *testing.T) (h *harness, values string) {
 // followTutorial runs every command of the tutorial on an empty cluster. The CLI is then signed in as admin.
 func (h *harness) followTutorial(values string) {
 	h.must(h.UseDomain(node.Domain))
-	u := newTutorial(h, "docs/start/tutorial.md", "https://s3.example.org", h.serveS3(), "example.org", node.Domain,
+	u := newTutorial(h, "docs/start/tutorial.md", "https://s3.example.org", h.serveS3(),
+		"https://ntfy.example.org", h.serveOnNode(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})), "example.org", node.Domain,
 		"zae install --domain", "zae install -f "+values+" --domain",
 		"$RESTIC_PASSWORD", resticPassword, "$AWS_ACCESS_KEY_ID", s3AccessKey, "$AWS_SECRET_ACCESS_KEY", s3SecretKey)
 	const host, uploadWarning = "miniflux." + appsDomain, "Traefik cuts off uploads"
 
-	installed := u.follow("Install zae", "terms: data:", "become public", portalHost+" is reachable", uploadWarning, "kind: HelmChartConfig")
+	installed := u.follow("Install zae", "terms: data:", "become public", portalHost+" is reachable", uploadWarning, "kind: HelmChartConfig", "Backups are off")
 	h.passwords = map[string]string{"admin": dex.Password(installed)}
 	u.confirm = h.confirmAs("admin")
 	u.follow("Sign in", "signed in to https://"+portalHost+" as admin")
-	u.follow("Add the application", host+" gets a certificate", "open it at https://"+host)
+	u.follow("Add the application", host+" gets a certificate", "open it at https://"+host, "backups are off")
 	if h.servedCertificate(host) == nil { // Chromium does not verify it
 		h.Fatal("Miniflux has no valid certificate")
 	}
@@ -79,7 +80,10 @@ func (h *harness) followTutorial(values string) {
 	if strings.Contains(u.follow("Turn on backups"), uploadWarning) {
 		h.Error("zae install still warns about Traefik")
 	}
-	u.follow("Check the installation", "certificate Issued: valid until")
+	u.follow("Turn on notifications", "delivered: ntfy")
+	if checked := u.follow("Check the installation", "certificate Issued: valid until"); strings.Contains(checked, "not-examined") {
+		h.Errorf("the API server cannot examine everything:\n%s", checked)
+	}
 
 	u.follow("Remove the application")
 	h.eventually("Miniflux's host is removed", func() bool { return h.servedCertificate(host) == nil })
