@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/catalog"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/test/workertest"
 	"zaentrum.io/zae/internal/values"
@@ -26,9 +27,9 @@ func generate(_ context.Context, wanted []inputs.Input) (map[string]string, erro
 	return generated, nil
 }
 
-func newEngine(t *testing.T) (*engine.Engine, *chart.Fetcher) {
+func newEngine(t *testing.T) (*engine.Engine, *registry.Fetcher) {
 	t.Helper()
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{Builtin: catalog.Charts})
+	fetcher, err := registry.NewFetcher(registry.FetcherOptions{Builtin: catalog.Charts})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/operator"
 	controller "zaentrum.io/zae/internal/operator/template"
 	"zaentrum.io/zae/internal/telemetry"
@@ -72,7 +72,7 @@ func (c *cluster) startController() {
 				Config: config, MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(io.Discard, false),
 			},
 			Namespace: home, Renderer: renderer, MaxRetryDelay: time.Second,
-			Telemetry: telemetry.NewTemplates(func() chart.Stats { return chart.Stats{} }, renderer.Workers.Stats),
+			Telemetry: telemetry.NewTemplates(func() registry.Stats { return registry.Stats{} }, renderer.Workers.Stats),
 			Webhook:   listener, WebhookURL: &url.URL{Scheme: "https", Host: listener.Addr().String()},
 		})
 	}()

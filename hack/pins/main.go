@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/base/imageref"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/service/capability"
 )
 
@@ -41,7 +41,7 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{})
+	fetcher, err := registry.NewFetcher(registry.FetcherOptions{})
 	if err != nil {
 		return err
 	}

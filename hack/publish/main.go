@@ -21,6 +21,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 )
 
 func main() {
@@ -51,12 +52,12 @@ func publish(ctx context.Context, repository, chartFile string, archives []strin
 	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
 		return err
 	}
-	options := chart.PushOptions{Keychain: authn.DefaultKeychain}
+	options := registry.PushOptions{Keychain: authn.DefaultKeychain}
 	if host := tag.RegistryStr(); strings.HasPrefix(host, "127.0.0.1:") {
 		options.AllowLoopback = []string{host}
 	}
 	archive := &chart.Archive{Bytes: packaged, Digest: fmt.Sprintf("sha256:%x", sha256.Sum256(packaged))}
-	pushed, err := chart.Push(ctx, archive, "oci://"+repository+"/charts", options)
+	pushed, err := registry.Push(ctx, archive, "oci://"+repository+"/charts", options)
 	if err == nil {
 		fmt.Printf("pushed %s\npushed %s\n", tag, pushed.Reference)
 	}

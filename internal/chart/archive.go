@@ -5,6 +5,8 @@ import (
 	"bytes"
 	"cmp"
 	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -14,16 +16,17 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/lru"
 	"zaentrum.io/zae/internal/fault"
 )
 
 const (
-	maxArchive  = maxResponse // compressed bytes
-	maxUnpacked = 20 << 20    // uncompressed bytes, including subcharts
-	maxEntries  = 5000        // entries, including subcharts
-	maxNesting  = 8           // subchart depth
-	maxPath     = 512         // bytes in an entry's name
+	maxUnpacked = 20 << 20 // uncompressed bytes, including subcharts
+	maxEntries  = 5000     // entries, including subcharts
+	maxNesting  = 8        // subchart depth
+	maxPath     = 512      // bytes in an entry's name
 )
 
 // File is a chart file. Its name is relative to the chart's root.
@@ -36,8 +39,8 @@ func (f File) isDir() bool { return strings.HasSuffix(f.Name, "/") }
 
 // Files returns the files of an archive in order, within the limits of Load. Subchart archives are not unpacked.
 func Files(a *Archive) ([]File, error) {
-	if len(a.Bytes) > maxArchive {
-		return nil, archiveTooLarge(len(a.Bytes))
+	if len(a.Bytes) > MaxArchiveBytes {
+		return nil, ArchiveTooLarge(len(a.Bytes))
 	}
 	files, err := unpack(a.Bytes, "", newBudget())
 	return slices.DeleteFunc(files, File.isDir), err
@@ -71,7 +74,7 @@ func (b *budget) take(n int64) error {
 }
 
 func unpackedTooLarge(unpacked int64) *fault.Fault {
-	return fault.New(fault.Chart, "a chart archive that unpacks to at least %s is over the limit of %s", formatSize(unpacked), formatSize(maxUnpacked)).WithHint(hintSize)
+	return fault.New(fault.Chart, "a chart archive that unpacks to at least %s is over the limit of %s", FormatSize(unpacked), FormatSize(maxUnpacked)).WithHint(HintSize)
 }
 
 // unpack reads a gzipped tar with a single top-level directory. at is the archive's location in the parent chart, for
@@ -177,7 +180,7 @@ func checkEntryName(name string) string {
 }
 
 func badEntry(at, name, why string) *fault.Fault {
-	return fault.New(fault.Chart, "chart archive: %s%s %s", at, printable(name), why)
+	return fault.New(fault.Chart, "chart archive: %s%s %s", at, Printable(name), why)
 }
 
 func corruptArchive(at string) *fault.Fault {
@@ -185,5 +188,47 @@ func corruptArchive(at string) *fault.Fault {
 		WithHint("package the chart with helm package")
 }
 
-// printable truncates and escapes an untrusted name for display.
-func printable(name string) string { return display.Name(display.Truncate(name, 120)) }
+// MaxArchiveBytes limits the size of a compressed archive.
+const MaxArchiveBytes = 10 << 20
+
+// HintSize is the hint for an archive that is too large.
+const HintSize = "exclude unneeded files with .helmignore"
+
+// Printable truncates and escapes an untrusted name for display.
+func Printable(name string) string { return display.Name(display.Truncate(name, 120)) }
+
+// Archive is a packaged chart. Its bytes must not be modified.
+type Archive struct {
+	Bytes  []byte
+	Digest string // sha256:… of Bytes
+	// Stale is a warning, set when the archive came from the cache because the registry was unavailable.
+	Stale string
+	// Signature is set if a rule of the trust policy covers the chart.
+	Signature *v1alpha1.ChartSignature
+	// Uncovered is set if there is a trust policy, but none of its rules covers the chart.
+	Uncovered bool
+	// Symlinks lists the links that Pack followed, as "name -> target".
+	Symlinks []string
+	// Omitted lists the private files that Pack left out.
+	Omitted []PrivateFile
+
+	parsed     *lru.Cache[*Chart] // the fetcher's cache of loaded charts, or nil
+	superseded bool               // see FetchMaintained
+}
+
+// DigestOf returns the digest of an archive or a manifest.
+func DigestOf(data []byte) string {
+	sum := sha256.Sum256(data)
+	return "sha256:" + hex.EncodeToString(sum[:])
+}
+
+// FormatSize includes the exact byte count when rounding could hide that a limit is exceeded.
+func FormatSize(n int64) string {
+	if n >= 1<<20 && n%(1<<20) == 0 {
+		return fmt.Sprintf("%d MiB", n>>20)
+	}
+	if n >= 1<<20 {
+		return fmt.Sprintf("%.1f MiB (%d bytes)", float64(n)/(1<<20), n)
+	}
+	return fmt.Sprintf("%d bytes", n)
+}

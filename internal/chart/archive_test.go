@@ -40,7 +40,7 @@ func TestRepack_RoundTrips(t *testing.T) {
 
 func TestFiles_EnforcesLimits(t *testing.T) {
 	t.Parallel()
-	for name, a := range map[string]*Archive{"no archive": {Bytes: []byte("x")}, "too large": {Bytes: make([]byte, maxArchive+1)}} {
+	for name, a := range map[string]*Archive{"no archive": {Bytes: []byte("x")}, "too large": {Bytes: make([]byte, MaxArchiveBytes+1)}} {
 		if _, err := Files(a); err == nil {
 			t.Errorf("%s was accepted", name)
 		}

@@ -6,6 +6,7 @@ import (
 	helmchart "helm.sh/helm/v3/pkg/chart"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/lru"
 )
 
 // Chart is a loaded chart. It may be shared between callers and must not be modified.
@@ -52,3 +53,14 @@ func (c *Chart) Weight() int64 { return c.weight }
 
 // parsedBytes limits the total unpacked size of the loaded charts that a fetcher caches.
 const parsedBytes = 64 << 20
+
+// LoadCache holds the results of Load.
+type LoadCache struct{ parsed *lru.Cache[*Chart] }
+
+// NewLoadCache returns an empty cache.
+func NewLoadCache() LoadCache { return LoadCache{lru.New[*Chart](parsedBytes)} }
+
+// Archive returns an archive that is loaded through the cache.
+func (c LoadCache) Archive(data []byte, digest string) *Archive {
+	return &Archive{Bytes: data, Digest: digest, parsed: c.parsed}
+}

@@ -42,7 +42,7 @@ func walk(dir string, b *budget) (*dirWalker, error) {
 	w := &dirWalker{root: dir, rules: ignore.Empty(), budget: b}
 	if data, err := os.ReadFile(filepath.Join(dir, ignore.HelmIgnore)); err == nil {
 		if w.rules, err = ignore.Parse(bytes.NewReader(data)); err != nil {
-			return nil, w.fail(ignore.HelmIgnore, "is invalid: "+printable(err.Error()))
+			return nil, w.fail(ignore.HelmIgnore, "is invalid: "+Printable(err.Error()))
 		}
 	}
 	w.rules.AddDefaults()
@@ -70,7 +70,7 @@ func (w *dirWalker) visit(name string, parents []fs.FileInfo) error {
 		return err
 	}
 	if target, err := os.Readlink(full); err == nil && name != "." {
-		w.links = append(w.links, printable(name)+" -> "+printable(target))
+		w.links = append(w.links, Printable(name)+" -> "+Printable(target))
 	}
 	switch {
 	case info.Mode().IsRegular():
@@ -152,5 +152,5 @@ func (w *dirWalker) readError(name string, err error) error {
 }
 
 func (w *dirWalker) fail(name, why string) error {
-	return fault.New(fault.Chart, "chart %s: %s %s", printable(w.root), printable(name), why)
+	return fault.New(fault.Chart, "chart %s: %s %s", Printable(w.root), Printable(name), why)
 }

@@ -1,5 +1,4 @@
-// Package chart parses chart references and fetches, caches, loads, packages and pushes chart archives.
+// Package chart parses chart references and versions, and loads and packages chart archives. It uses no network.
 //
-// Fetching never connects to a forbidden address, uses ambient credentials or downloads dependencies. Unpacking is
-// size-limited, and errors never contain a URL's query or credentials.
+// Unpacking is size-limited, and errors never contain a URL's query or credentials.
 package chart

@@ -23,11 +23,11 @@ import (
 // Load loads an archive of at most 10 MiB, or 20 MiB unpacked including subcharts. Errors have the code Chart and never
 // quote values. The result may be shared with other callers.
 func Load(a *Archive) (*Chart, error) {
-	if c, ok := a.parsed.get(a.Digest); ok {
+	if c, ok := a.parsed.Get(a.Digest); ok {
 		return c, nil
 	}
-	if len(a.Bytes) > maxArchive {
-		return nil, archiveTooLarge(len(a.Bytes))
+	if len(a.Bytes) > MaxArchiveBytes {
+		return nil, ArchiveTooLarge(len(a.Bytes))
 	}
 	b := newBudget()
 	files, err := unpack(a.Bytes, "", b)
@@ -39,8 +39,8 @@ func Load(a *Archive) (*Chart, error) {
 		return nil, err
 	}
 	c.Digest = a.Digest
-	if digestOf(a.Bytes) == a.Digest { // a wrong digest must not poison the shared cache
-		a.parsed.put(c.Digest, c, c.weight)
+	if DigestOf(a.Bytes) == a.Digest { // a wrong digest must not poison the shared cache
+		a.parsed.Put(c.Digest, c, c.weight)
 	}
 	return c, nil
 }
@@ -159,7 +159,7 @@ func (l *chartLoader) chart(files []File, at string, depth int) (*helmchart.Char
 		}
 	}
 	if h.Values, err = values.DecodeFile(defaults); err != nil {
-		return nil, invalidChart("", "%s: %s", printable(at+"values.yaml"), err)
+		return nil, invalidChart("", "%s: %s", Printable(at+"values.yaml"), err)
 	}
 	for _, name := range slices.Sorted(maps.Keys(subcharts)) {
 		if strings.HasPrefix(name, "_") || strings.HasPrefix(name, ".") {
@@ -192,7 +192,7 @@ func crds(files []File, at string) []string {
 func (l *chartLoader) subchart(files []File, at string, depth int) (*helmchart.Chart, error) {
 	if filepath.Ext(at) == ".tgz" {
 		if len(files) != 1 || files[0].Name != "" {
-			return nil, invalidChart("", "%s is a directory, not an archive", printable(at))
+			return nil, invalidChart("", "%s is a directory, not an archive", Printable(at))
 		}
 		var err error
 		if files, err = unpack(files[0].Data, at+": ", l.budget); err != nil {
@@ -207,7 +207,7 @@ func (l *chartLoader) subchart(files []File, at string, depth int) (*helmchart.C
 func decodeMapping(path string, data []byte) (map[string]any, error) {
 	tree, err := values.Decode(data)
 	if err != nil {
-		return nil, invalidChart("", "%s: %s", printable(path), err)
+		return nil, invalidChart("", "%s: %s", Printable(path), err)
 	}
 	return tree, nil
 }
@@ -218,11 +218,11 @@ func badMetadata(path string, err error) *fault.Fault {
 	var te *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &ve):
-		return invalidChart("", "%s: %s", printable(path), strings.TrimPrefix(ve.Error(), "validation: "))
+		return invalidChart("", "%s: %s", Printable(path), strings.TrimPrefix(ve.Error(), "validation: "))
 	case errors.As(err, &te) && te.Field != "":
-		return invalidChart("", "%s: %s has the wrong type", printable(path), printable(te.Field))
+		return invalidChart("", "%s: %s has the wrong type", Printable(path), Printable(te.Field))
 	default:
-		return invalidChart("", "%s: invalid chart metadata", printable(path))
+		return invalidChart("", "%s: invalid chart metadata", Printable(path))
 	}
 }
 
@@ -234,7 +234,7 @@ func checkDependencies(h *helmchart.Chart, at string) error {
 			return sub.Name() == d.Name && (d.Version == "" || chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version))
 		})
 		if !found {
-			names = append(names, printable(strings.TrimSpace(d.Name+" "+d.Version)))
+			names = append(names, Printable(strings.TrimSpace(d.Name+" "+d.Version)))
 		}
 	}
 	if len(names) == 0 {
@@ -248,7 +248,7 @@ func checkDependencies(h *helmchart.Chart, at string) error {
 func invalidChart(at, format string, args ...any) *fault.Fault {
 	where := ""
 	if at != "" {
-		where = printable(strings.TrimSuffix(at, "/")) + ": "
+		where = Printable(strings.TrimSuffix(at, "/")) + ": "
 	}
 	return fault.New(fault.Chart, "chart: %s%s", where, fmt.Sprintf(format, args...))
 }

@@ -10,16 +10,18 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"zaentrum.io/zae/internal/base/lru"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/test/tartest"
 )
 
 func TestLoad(t *testing.T) {
-	sub := tgz(t, map[string]string{
+	sub := tartest.Tgz(t, map[string]string{
 		"Chart.yaml":     "apiVersion: v2\nname: packed\nversion: 2.0.0\n",
 		"values.yaml":    "big: 10737418240\n",
 		"crds/deep.yaml": "x",
 	})
-	a := archiveOf(tgz(t, map[string]string{
+	a := archiveOf(tartest.Tgz(t, map[string]string{
 		"Chart.yaml": `apiVersion: v2
 name: example
 version: 1.2.0
@@ -81,16 +83,16 @@ dependencies:
 
 func TestLoad_Errors(t *testing.T) {
 	const canary = "c4n4ry"
-	meta := chartYAML
+	meta := tartest.ChartYAML
 	with := func(kv ...string) []byte {
 		files := map[string]string{"Chart.yaml": meta}
 		for i := 0; i < len(kv); i += 2 {
 			files[kv[i]] = kv[i+1]
 		}
-		return tgz(t, files)
+		return tartest.Tgz(t, files)
 	}
 	entry := func(h tar.Header) []byte {
-		return pack(t, []tar.Header{{Name: "example/Chart.yaml", Typeflag: tar.TypeReg}, h}, func(h tar.Header) string {
+		return tartest.Pack(t, []tar.Header{{Name: "example/Chart.yaml", Typeflag: tar.TypeReg}, h}, func(h tar.Header) string {
 			if strings.HasSuffix(h.Name, "Chart.yaml") {
 				return meta
 			}
@@ -116,7 +118,7 @@ func TestLoad_Errors(t *testing.T) {
 	}{
 		"no gzip":                              {[]byte(canary), "not a complete gzipped tar"},
 		"a cut archive":                        {with()[:60], "not a complete gzipped tar"},
-		"no Chart.yaml":                        {tgz(t, map[string]string{"values.yaml": "a: 1"}), "Chart.yaml is missing"},
+		"no Chart.yaml":                        {tartest.Tgz(t, map[string]string{"values.yaml": "a: 1"}), "Chart.yaml is missing"},
 		"a symbolic link":                      {entry(tar.Header{Name: "example/l", Linkname: "/nonexistent", Typeflag: tar.TypeSymlink}), "example/l is not a regular file or directory"},
 		"a hard link":                          {entry(tar.Header{Name: "example/l", Linkname: "example/Chart.yaml", Typeflag: tar.TypeLink}), "not a regular file or directory"},
 		"a device":                             {entry(tar.Header{Name: "example/l", Typeflag: tar.TypeChar}), "not a regular file or directory"},
@@ -139,8 +141,8 @@ func TestLoad_Errors(t *testing.T) {
 			with("charts/s.tgz", string(entry(tar.Header{Name: "example/l", Linkname: "/nonexistent", Typeflag: tar.TypeSymlink}))),
 			"charts/s.tgz: example/l is not a regular file or directory",
 		},
-		"too many entries":                     {pack(t, many, nil), "at least 5001 entries is over the limit of 5000"},
-		"headers unbounded":                    {pack(t, headers, nil), "20 MiB"},
+		"too many entries":                     {tartest.Pack(t, many, nil), "at least 5001 entries is over the limit of 5000"},
+		"headers unbounded":                    {tartest.Pack(t, headers, nil), "20 MiB"},
 		"charts nested unbounded":              {[]byte(nest), "9 deep, over the limit of 8"},
 		"a subchart archive that is invalid":   {with("charts/s.tgz", canary), "charts/s.tgz is not a complete gzipped tar"},
 		"a subchart folder without Chart.yaml": {with("charts/s/x", canary), "charts/s: Chart.yaml is missing"},
@@ -162,15 +164,15 @@ func TestLoad_Errors(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			_, err := Load(archiveOf(tc.archive))
-			wantFault(t, err, fault.Chart, tc.message)
+			tartest.WantFault(t, err, fault.Chart, tc.message)
 			if f := fault.From(err); strings.Contains(f.Message+f.Hint, canary) {
 				t.Errorf("the fault quotes the chart: %v", f)
 			}
 		})
 	}
 	t.Run("more than 10 MiB packed", func(t *testing.T) {
-		_, err := Load(&Archive{Bytes: make([]byte, maxArchive+1)})
-		wantFault(t, err, fault.Chart, "10485761 bytes", "10 MiB")
+		_, err := Load(&Archive{Bytes: make([]byte, MaxArchiveBytes+1)})
+		tartest.WantFault(t, err, fault.Chart, "10485761 bytes", "10 MiB")
 	})
 }
 
@@ -183,7 +185,7 @@ func TestLoad_TarVariants(t *testing.T) {
 		"an odd but plain name": {Name: "example/templates/ä b.yaml", Typeflag: tar.TypeReg},
 	} {
 		t.Run(rule, func(t *testing.T) {
-			data := pack(t, []tar.Header{h, {Name: "example/Chart.yaml", Typeflag: tar.TypeReg}}, func(tar.Header) string { return chartYAML })
+			data := tartest.Pack(t, []tar.Header{h, {Name: "example/Chart.yaml", Typeflag: tar.TypeReg}}, func(tar.Header) string { return tartest.ChartYAML })
 			if _, err := Load(archiveOf(data)); err != nil {
 				t.Error(err)
 			}
@@ -192,13 +194,13 @@ func TestLoad_TarVariants(t *testing.T) {
 }
 
 func TestLoad_EmptyCRDDirectory(t *testing.T) {
-	data := pack(t, []tar.Header{
+	data := tartest.Pack(t, []tar.Header{
 		{Name: "example/Chart.yaml", Typeflag: tar.TypeReg},
 		{Name: "example/crds/", Typeflag: tar.TypeDir},
 		{Name: "example/charts/s/Chart.yaml", Typeflag: tar.TypeReg},
 		{Name: "example/charts/s/crds/", Typeflag: tar.TypeDir},
 		{Name: "example/charts/s/crds/x.yaml", Typeflag: tar.TypeReg},
-	}, func(tar.Header) string { return chartYAML })
+	}, func(tar.Header) string { return tartest.ChartYAML })
 	c, err := Load(archiveOf(data))
 	if err != nil {
 		t.Fatal(err)
@@ -209,8 +211,8 @@ func TestLoad_EmptyCRDDirectory(t *testing.T) {
 }
 
 func TestLoad_DependencyWithoutVersion(t *testing.T) {
-	_, err := Load(archiveOf(tgz(t, map[string]string{
-		"Chart.yaml":           chartYAML + "dependencies:\n- name: db\n",
+	_, err := Load(archiveOf(tartest.Tgz(t, map[string]string{
+		"Chart.yaml":           tartest.ChartYAML + "dependencies:\n- name: db\n",
 		"charts/db/Chart.yaml": "apiVersion: v2\nname: db\nversion: 1.0.0\n",
 	})))
 	if err != nil {
@@ -230,7 +232,7 @@ func TestLoadDir(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	write("Chart.yaml", chartYAML)
+	write("Chart.yaml", tartest.ChartYAML)
 	write("values.yaml", "\ufeffa: 1\n")
 	write(".helmignore", "ignored/\n*.bak\n")
 	write("ignored/charts/x", "x")
@@ -246,14 +248,14 @@ func TestLoadDir(t *testing.T) {
 		t.Errorf("got %+v", c)
 	}
 
-	shared := tree(t, map[string]string{"LICENSE": "MIT", "partials/_a.tpl": "x"})
+	shared := tartest.Tree(t, map[string]string{"LICENSE": "MIT", "partials/_a.tpl": "x"})
 	for name, target := range map[string]string{"LICENSE": "LICENSE", "templates/partials": "partials", "dangling.bak": "missing"} {
 		if err := os.Symlink(filepath.Join(shared, target), filepath.Join(dir, name)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	write("values.yaml", "---\na: {x: 1}\n---\na: {z: 2}\n")
-	if c, err = Load(local(t, dir)); err != nil {
+	if c, err = Load(archiveOf(packed(t, dir))); err != nil {
 		t.Fatal(err)
 	}
 	if h := c.Helm(); len(h.Templates) != 2 || h.Files[1].Name != "LICENSE" || string(h.Files[1].Data) != "MIT" {
@@ -263,12 +265,12 @@ func TestLoadDir(t *testing.T) {
 		t.Error("documents were not merged:", d)
 	}
 	_, err = LoadDir(filepath.Join(dir, "absent"))
-	wantFault(t, err, fault.Chart, "cannot be read")
+	tartest.WantFault(t, err, fault.Chart, "cannot be read")
 }
 
 func TestLoad_CachesByDigest(t *testing.T) {
-	p := newLRU[*Chart](parsedBytes)
-	a := archiveOf(example(t, "x"))
+	p := lru.New[*Chart](parsedBytes)
+	a := archiveOf(tartest.Example(t, "x"))
 	a.parsed = p
 	first, err := Load(a)
 	if err != nil {
@@ -279,11 +281,11 @@ func TestLoad_CachesByDigest(t *testing.T) {
 		t.Errorf("got %p, want %p (%v)", again, first, err)
 	}
 	// A wrong digest must not be cached.
-	lie := &Archive{Bytes: example(t, "y"), Digest: digestOf(example(t, "z")), parsed: p}
+	lie := &Archive{Bytes: tartest.Example(t, "y"), Digest: DigestOf(tartest.Example(t, "z")), parsed: p}
 	if _, err := Load(lie); err != nil {
 		t.Fatal(err)
 	}
-	if _, ok := p.get(lie.Digest); ok {
+	if _, ok := p.Get(lie.Digest); ok {
 		t.Error("a chart is kept under a digest that is not its own")
 	}
 }
@@ -300,9 +302,9 @@ func TestSupportsKubeVersion(t *testing.T) {
 }
 
 func FuzzLoad(f *testing.F) {
-	f.Add(example(f, "x"))
-	f.Add(tgz(f, map[string]string{"Chart.yaml": chartYAML, "charts/s.tgz": string(example(f, "y")), "crds/x": ""}))
-	f.Add(pack(f, []tar.Header{{Name: "a/l", Linkname: "b", Typeflag: tar.TypeSymlink}}, nil))
+	f.Add(tartest.Example(f, "x"))
+	f.Add(tartest.Tgz(f, map[string]string{"Chart.yaml": tartest.ChartYAML, "charts/s.tgz": string(tartest.Example(f, "y")), "crds/x": ""}))
+	f.Add(tartest.Pack(f, []tar.Header{{Name: "a/l", Linkname: "b", Typeflag: tar.TypeSymlink}}, nil))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if _, err := Load(archiveOf(data)); err != nil && fault.CodeOf(err) != fault.Chart {
 			t.Error(err)
@@ -314,16 +316,16 @@ func FuzzLoad(f *testing.F) {
 func FuzzArchive(f *testing.F) {
 	one := tar.Header{Name: "a/b", Typeflag: tar.TypeReg}
 	twice := func(tar.Header) string { return "x" }
-	f.Add(example(f, "x"))
-	f.Add(tgz(f, map[string]string{"Chart.yaml": chartYAML, "charts/s.tgz": string(example(f, "y")), "crds/x": "\ufeffy"}))
-	f.Add(pack(f, []tar.Header{{Name: "a/l", Linkname: "b", Typeflag: tar.TypeSymlink}}, nil))
-	f.Add(pack(f, []tar.Header{{Name: "a/l", Linkname: "a/b", Typeflag: tar.TypeLink}}, nil))
-	f.Add(pack(f, []tar.Header{one, one}, twice))
-	f.Add(pack(f, []tar.Header{{Name: "a/", Typeflag: tar.TypeDir}, {Name: "a/crds/", Typeflag: tar.TypeDir}, one}, twice))
-	f.Add(pack(f, []tar.Header{{Name: "a/../b", Typeflag: tar.TypeReg}}, twice))
-	f.Add(pack(f, []tar.Header{{Name: "a/./b//c", Typeflag: tar.TypeReg}}, twice))
-	f.Add(pack(f, []tar.Header{{Typeflag: tar.TypeXGlobalHeader, PAXRecords: map[string]string{"comment": "x"}}, one}, twice))
-	f.Add(example(f, "x")[:40])
+	f.Add(tartest.Example(f, "x"))
+	f.Add(tartest.Tgz(f, map[string]string{"Chart.yaml": tartest.ChartYAML, "charts/s.tgz": string(tartest.Example(f, "y")), "crds/x": "\ufeffy"}))
+	f.Add(tartest.Pack(f, []tar.Header{{Name: "a/l", Linkname: "b", Typeflag: tar.TypeSymlink}}, nil))
+	f.Add(tartest.Pack(f, []tar.Header{{Name: "a/l", Linkname: "a/b", Typeflag: tar.TypeLink}}, nil))
+	f.Add(tartest.Pack(f, []tar.Header{one, one}, twice))
+	f.Add(tartest.Pack(f, []tar.Header{{Name: "a/", Typeflag: tar.TypeDir}, {Name: "a/crds/", Typeflag: tar.TypeDir}, one}, twice))
+	f.Add(tartest.Pack(f, []tar.Header{{Name: "a/../b", Typeflag: tar.TypeReg}}, twice))
+	f.Add(tartest.Pack(f, []tar.Header{{Name: "a/./b//c", Typeflag: tar.TypeReg}}, twice))
+	f.Add(tartest.Pack(f, []tar.Header{{Typeflag: tar.TypeXGlobalHeader, PAXRecords: map[string]string{"comment": "x"}}, one}, twice))
+	f.Add(tartest.Example(f, "x")[:40])
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, data []byte) {
 		b := newBudget()
@@ -354,7 +356,7 @@ func FuzzArchive(f *testing.F) {
 		if total > maxUnpacked || len(files) > maxEntries || b.bytes < 0 || b.entries < 0 {
 			t.Errorf("%d bytes in %d files, of which %d and %d are left", total, len(files), b.bytes, b.entries)
 		}
-		again, err := unpack(pack(t, headers, func(h tar.Header) string { return content[h.Name] }), "", newBudget())
+		again, err := unpack(tartest.Pack(t, headers, func(h tar.Header) string { return content[h.Name] }), "", newBudget())
 		if d := cmp.Diff(files, again); err != nil || d != "" {
 			t.Errorf("packed again: %v %s", err, d)
 		}
@@ -362,7 +364,7 @@ func FuzzArchive(f *testing.F) {
 }
 
 func TestLoad_DropsNonStringAddonAnnotations(t *testing.T) {
-	c, err := Load(archiveOf(tgz(t, map[string]string{
+	c, err := Load(archiveOf(tartest.Tgz(t, map[string]string{
 		"Chart.yaml": "apiVersion: v2\nname: a\nversion: 1.0.0\nannotations: {zaentrum.io/addon: true, zaentrum.io/primary: \"7\", example.org/n: 1}\n",
 	})))
 	if err != nil {
@@ -372,3 +374,5 @@ func TestLoad_DropsNonStringAddonAnnotations(t *testing.T) {
 		t.Error(d)
 	}
 }
+
+func archiveOf(data []byte) *Archive { return &Archive{Bytes: data, Digest: DigestOf(data)} }

@@ -1,8 +1,10 @@
 package chart
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"net/url"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -50,11 +52,30 @@ func OriginsIn(ctx context.Context) Origins {
 	return all
 }
 
-// location returns the URL that trust rules are matched against.
-func (o Origin) location() string {
+// Location returns the URL that trust rules are matched against.
+func (o Origin) Location() string {
 	index, err := IndexReference(o.Repo)
 	if err != nil {
 		return ""
 	}
 	return strings.TrimSuffix(index.String(), "index.yaml") + o.Chart
+}
+
+// IndexReference returns the reference of an HTTPS repository's index.
+func IndexReference(repository string) (Reference, error) {
+	base, query, _ := strings.Cut(repository, "?")
+	return ParseReference(strings.TrimSuffix(strings.TrimSuffix(base, "/"), "/index.yaml") + "/index.yaml?" + query)
+}
+
+// ResolveURL resolves an archive URL against the index. Only a relative URL inherits the query, which may be a token.
+func ResolveURL(index Reference, archive string) (Reference, error) {
+	base, baseErr := url.Parse(index.String())
+	target, err := url.Parse(archive)
+	if baseErr != nil || err != nil {
+		return Reference{}, BadReference("is not a valid URL")
+	}
+	if target.Host == "" {
+		target.RawQuery = cmp.Or(target.RawQuery, index.query)
+	}
+	return ParseReference(base.ResolveReference(target).String())
 }

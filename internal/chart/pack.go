@@ -23,7 +23,7 @@ import (
 // private files that the chart does not need, and secretFiles.
 func Pack(dir string, secretFiles ...string) (*Archive, error) {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", printable(dir)).WithCause(err)
+		return nil, fault.New(fault.Chart, "chart %s is not a readable directory", Printable(dir)).WithCause(err)
 	}
 	w, err := walk(dir, newBudget())
 	if err != nil {
@@ -39,7 +39,7 @@ func Pack(dir string, secretFiles ...string) (*Archive, error) {
 	files := w.files
 	meta := slices.IndexFunc(files, func(f File) bool { return f.Name == "Chart.yaml" })
 	if meta < 0 {
-		return nil, fault.New(fault.Chart, "chart %s: Chart.yaml is missing", printable(dir)).
+		return nil, fault.New(fault.Chart, "chart %s: Chart.yaml is missing", Printable(dir)).
 			WithHint("pass the directory that contains Chart.yaml, or create one with zae addon init NAME")
 	}
 	folder, err := rootDirName(files[meta].Data)
@@ -69,7 +69,7 @@ func Repack(root string, files []File) (*Archive, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Archive{Bytes: data, Digest: digestOf(data)}, nil
+	return &Archive{Bytes: data, Digest: DigestOf(data)}, nil
 }
 
 func writeArchive(root string, files []File, level int) ([]byte, error) {
@@ -95,8 +95,9 @@ func writeArchive(root string, files []File, level int) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-func archiveTooLarge(n int) *fault.Fault {
-	return fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", formatSize(int64(n)), formatSize(maxArchive)).WithHint(hintSize)
+// ArchiveTooLarge returns the error for an archive of n bytes.
+func ArchiveTooLarge(n int) *fault.Fault {
+	return fault.New(fault.Chart, "a chart archive of %s is over the limit of %s", FormatSize(int64(n)), FormatSize(MaxArchiveBytes)).WithHint(HintSize)
 }
 
 // rootDirName returns the chart's name, or a placeholder if it is not a valid directory name. Load reports the invalid
@@ -115,10 +116,10 @@ func rootDirName(meta []byte) (string, error) {
 
 // NewArchive wraps the bytes of an archive. It fails if they exceed the size limit.
 func NewArchive(data []byte) (*Archive, error) {
-	if len(data) > maxArchive {
-		return nil, archiveTooLarge(len(data))
+	if len(data) > MaxArchiveBytes {
+		return nil, ArchiveTooLarge(len(data))
 	}
-	return &Archive{Bytes: data, Digest: digestOf(data)}, nil
+	return &Archive{Bytes: data, Digest: DigestOf(data)}, nil
 }
 
 // ReadLocal reads a local archive, or packages a local directory. A missing path returns fs.ErrNotExist, and other
@@ -129,23 +130,23 @@ func ReadLocal(name string, secretFiles ...string) (*Archive, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, err
 	case err != nil:
-		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).WithCause(err)
+		return nil, fault.New(fault.Chart, "chart %s cannot be read", Printable(name)).WithCause(err)
 	case info.IsDir():
 		return Pack(name, secretFiles...)
 	case !info.Mode().IsRegular():
-		return nil, fault.New(fault.Chart, "chart %s is not a regular file or directory", printable(name))
-	case info.Size() > maxArchive:
-		return nil, archiveTooLarge(int(info.Size()))
+		return nil, fault.New(fault.Chart, "chart %s is not a regular file or directory", Printable(name))
+	case info.Size() > MaxArchiveBytes:
+		return nil, ArchiveTooLarge(int(info.Size()))
 	}
 	data, err := os.ReadFile(name)
 	if err != nil {
-		return nil, fault.New(fault.Chart, "chart %s cannot be read", printable(name)).WithCause(err)
+		return nil, fault.New(fault.Chart, "chart %s cannot be read", Printable(name)).WithCause(err)
 	}
 	return NewArchive(data)
 }
 
-// metadata parses Chart.yaml.
-func (a *Archive) metadata() (*helmchart.Metadata, error) {
+// HelmMetadata parses Chart.yaml.
+func (a *Archive) HelmMetadata() (*helmchart.Metadata, error) {
 	files, err := Files(a)
 	if err != nil {
 		return nil, err
@@ -170,7 +171,7 @@ func (a *Archive) metadata() (*helmchart.Metadata, error) {
 
 // FileName returns <name>-<version>.tgz.
 func (a *Archive) FileName() (string, error) {
-	m, err := a.metadata()
+	m, err := a.HelmMetadata()
 	if err != nil {
 		return "", err
 	}

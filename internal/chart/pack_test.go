@@ -20,23 +20,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart/loader"
 
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/test/tartest"
 )
-
-// tree writes files below a new directory.
-func tree(t testing.TB, files map[string]string) string {
-	t.Helper()
-	dir := t.TempDir()
-	for name, text := range files {
-		path := filepath.Join(dir, filepath.FromSlash(name))
-		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return dir
-}
 
 const packable = "apiVersion: v2\nname: example\nversion: 1.2.0\n"
 
@@ -77,7 +62,7 @@ func TestPack_IsReproducible(t *testing.T) {
 		"Chart.yaml": packable, "values.yaml": "a: 1\n", "templates/b.yaml": "b", "templates/a.yaml": "a", "templates/a/z.yaml": "z",
 		"files/" + strings.Repeat("long/", 40) + "name": "x", "files/ünï": "y", ".helmignore": "none\n",
 	}
-	one, two := tree(t, files), tree(t, files)
+	one, two := tartest.Tree(t, files), tartest.Tree(t, files)
 	past := time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC)
 	if err := os.Chtimes(filepath.Join(two, "values.yaml"), past, past); err != nil {
 		t.Fatal(err)
@@ -102,7 +87,7 @@ func TestPack_IsReproducible(t *testing.T) {
 
 func TestPack_HelmignoreMatchesHelm(t *testing.T) {
 	t.Parallel()
-	dir := tree(t, map[string]string{
+	dir := tartest.Tree(t, map[string]string{
 		"Chart.yaml": packable, ".helmignore": "# what stays here\nci/\n*.tgz\n/notes.md\nfiles/*.txt\n",
 		"ci/values.yaml": "a: 1", "old-1.0.0.tgz": "x", "notes.md": "n", "files/notes.md": "n", "files/a.txt": "a", "files/b.bin": "b",
 		"templates/.hidden.yaml": "h", "templates/a.yaml": "a: 1", "README.md": "r", "values.yaml": "x: 1", "values.schema.json": "{}",
@@ -162,7 +147,7 @@ func TestPack_LoadsLikeDirectory(t *testing.T) {
 
 func TestPack_Errors(t *testing.T) {
 	t.Parallel()
-	noise := make([]byte, maxArchive+1)
+	noise := make([]byte, MaxArchiveBytes+1)
 	if _, err := rand.Read(noise); err != nil {
 		t.Fatal(err)
 	}
@@ -190,7 +175,7 @@ func TestPack_Errors(t *testing.T) {
 			for k, v := range tc.files {
 				files[k] = v
 			}
-			dir := tree(t, files)
+			dir := tartest.Tree(t, files)
 			if tc.change != nil {
 				if err := tc.change(dir); err != nil {
 					t.Fatal(err)
@@ -216,7 +201,7 @@ func TestPack_Errors(t *testing.T) {
 func TestPack_InvalidChartName(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{`"../up"`, `""`, "a/b", `"a\tb"`} {
-		a, err := ReadLocal(tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nversion: 1.0.0\nname: " + name + "\n"}))
+		a, err := ReadLocal(tartest.Tree(t, map[string]string{"Chart.yaml": "apiVersion: v2\nversion: 1.0.0\nname: " + name + "\n"}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -234,7 +219,7 @@ func TestReadLocal_Errors(t *testing.T) {
 	if _, err := ReadLocal(filepath.Join(t.TempDir(), "gone")); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("got %v", err)
 	}
-	dir := tree(t, map[string]string{"file.tgz": "no archive"})
+	dir := tartest.Tree(t, map[string]string{"file.tgz": "no archive"})
 	a, err := ReadLocal(filepath.Join(dir, "file.tgz"))
 	if err != nil {
 		t.Fatal(err)
@@ -247,7 +232,7 @@ func TestReadLocal_Errors(t *testing.T) {
 // An empty crds folder is a violation in a directory as in an archive.
 func TestPack_EmptyCRDDirectory(t *testing.T) {
 	t.Parallel()
-	dir := tree(t, map[string]string{"Chart.yaml": packable})
+	dir := tartest.Tree(t, map[string]string{"Chart.yaml": packable})
 	if err := os.Mkdir(filepath.Join(dir, "crds"), 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -258,5 +243,19 @@ func TestPack_EmptyCRDDirectory(t *testing.T) {
 	c, err := Load(a)
 	if err != nil || !slices.Equal(c.CRDs, []string{"crds/"}) {
 		t.Errorf("got %v, %v", c, err)
+	}
+}
+
+func TestLocalSource_RefusesInvalidArchives(t *testing.T) {
+	t.Parallel()
+	_, err := LocalSource(&Archive{Bytes: make([]byte, MaxStoredBytes+1)})
+	tartest.WantFault(t, err, fault.TooLarge, "513 KiB", "512 KiB")
+	for _, metadata := range []string{"name: a", "{name: ../builtin/a, version: 1.0.0}", "{name: a, version: ^1}", "version: 1.0.0"} {
+		archive, err := Repack("a", []File{{"Chart.yaml", []byte(metadata)}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = LocalSource(archive)
+		tartest.WantFault(t, err, fault.Chart, "Chart.yaml")
 	}
 }

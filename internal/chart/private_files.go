@@ -23,7 +23,7 @@ type PrivateFile struct {
 }
 
 // String returns the name and the kind.
-func (f PrivateFile) String() string { return printable(f.Name) + " (" + f.Kind + ")" }
+func (f PrivateFile) String() string { return Printable(f.Name) + " (" + f.Kind + ")" }
 
 var (
 	subchartRoot = lazy.Regexp(`^(charts/[^/]+/)*`)

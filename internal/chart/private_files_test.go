@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/internal/test/tartest"
 )
 
 const plainChart = "apiVersion: v2\nname: notes\nversion: 1.0.0\n"
@@ -28,7 +30,7 @@ func TestPack_OmitsPrivateFiles(t *testing.T) {
 			files[file] = "canary"
 		}
 		files["identity"] += "\n-----BEGIN OPENSSH PRIVATE KEY-----"
-		dir := tree(t, files)
+		dir := tartest.Tree(t, files)
 		archive, err := Pack(dir, filepath.Join(dir, "config", "..", "tokens.yaml"))
 		if err != nil {
 			t.Fatal(err)
@@ -47,7 +49,7 @@ func TestPack_OmitsPrivateFiles(t *testing.T) {
 }
 
 func TestPack_RefusesSecretsInValues(t *testing.T) {
-	dir := tree(t, map[string]string{"Chart.yaml": plainChart, "values.yaml": "token: canary"})
+	dir := tartest.Tree(t, map[string]string{"Chart.yaml": plainChart, "values.yaml": "token: canary"})
 	if _, err := Pack(dir, filepath.Join(dir, "values.yaml")); err == nil || !strings.Contains(err.Error(), "cannot hold secrets") {
 		t.Errorf("got %v", err)
 	}
@@ -55,7 +57,7 @@ func TestPack_RefusesSecretsInValues(t *testing.T) {
 
 func TestPack_NamesWhatHelmignoreHides(t *testing.T) {
 	for pattern, hidden := range map[string]string{"*.tgz": "charts/sub-1.0.0.tgz", "charts/": "charts", "!keep.tgz": "Chart.yaml"} {
-		dir := tree(t, map[string]string{"Chart.yaml": plainChart + "dependencies: [{name: sub}]", "charts/sub-1.0.0.tgz": "", ".helmignore": pattern})
+		dir := tartest.Tree(t, map[string]string{"Chart.yaml": plainChart + "dependencies: [{name: sub}]", "charts/sub-1.0.0.tgz": "", ".helmignore": pattern})
 		if _, err := Pack(dir); err == nil || !strings.Contains(err.Error(), hidden+" is required, but .helmignore hides it") {
 			t.Errorf("%s: got %v", pattern, err)
 		}

@@ -41,8 +41,8 @@ type Reference struct {
 // String returns the reference for display, without tag or query.
 func (r Reference) String() string { return r.Scheme + "://" + r.Host + "/" + r.Path }
 
-// url returns the reference with its query but no tag. This is the form stored in the resource.
-func (r Reference) url() string {
+// URL returns the reference with its query but no tag. This is the form stored in the resource.
+func (r Reference) URL() string {
 	if r.query == "" {
 		return r.String()
 	}
@@ -63,16 +63,16 @@ var (
 // Invalid and never quote the input.
 func ParseReference(raw string) (Reference, error) {
 	if raw == "" {
-		return Reference{}, badReference("is empty").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
+		return Reference{}, BadReference("is empty").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}
 	if !utf8.ValidString(raw) {
-		return Reference{}, badReference("is not valid UTF-8")
+		return Reference{}, BadReference("is not valid UTF-8")
 	}
 	if utf8.RuneCountInString(raw) > maxReference {
-		return Reference{}, badReference("is longer than 2,048 characters")
+		return Reference{}, BadReference("is longer than 2,048 characters")
 	}
 	if strings.ContainsFunc(raw, unicode.IsSpace) || strings.ContainsFunc(raw, display.IsInvisible) {
-		return Reference{}, badReference("has a space or a control character")
+		return Reference{}, BadReference("has a space or a control character")
 	}
 	scheme, rest, ok := strings.Cut(raw, "://")
 	switch {
@@ -81,10 +81,10 @@ func ParseReference(raw string) (Reference, error) {
 	case ok && scheme == SchemeHTTPS:
 		return parseHTTPS(raw)
 	case !ok && (strings.IndexAny(raw, "./~") == 0 || strings.HasSuffix(raw, ".tgz")):
-		return Reference{}, badReference("must start with oci:// or https://").
+		return Reference{}, BadReference("must start with oci:// or https://").
 			WithHint("install a local chart with zae addon add ./DIRECTORY, or publish it with zae addon push CHART oci://registry/path")
 	default:
-		return Reference{}, badReference("must start with oci:// or https://").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
+		return Reference{}, BadReference("must start with oci:// or https://").WithHint("use oci://registry/path/chart or the https:// URL of a chart archive")
 	}
 }
 
@@ -94,10 +94,10 @@ func parseOCI(rest string) (Reference, error) {
 		return Reference{}, hasCredentials()
 	}
 	if strings.Contains(path, "@") {
-		return Reference{}, badReference("has a digest").WithHint("remove @sha256:… from the reference and set the digest separately").WithCause(ErrDigest)
+		return Reference{}, BadReference("has a digest").WithHint("remove @sha256:… from the reference and set the digest separately").WithCause(ErrDigest)
 	}
 	if strings.ContainsAny(rest, "?#") {
-		return Reference{}, badReference("has a query or fragment, which oci:// does not support")
+		return Reference{}, BadReference("has a query or fragment, which oci:// does not support")
 	}
 	r := Reference{Scheme: SchemeOCI, Path: path}
 	var err error
@@ -108,14 +108,14 @@ func parseOCI(rest string) (Reference, error) {
 	if name, tag, tagged := strings.Cut(path[lastSegment:], ":"); tagged {
 		r.Path, r.Tag = path[:lastSegment]+name, tag
 		if len(r.Tag) > maxVersion || !tagPattern().MatchString(r.Tag) {
-			return Reference{}, badReference("has an invalid tag: use at most 128 letters, digits, '_', '.' and '-'")
+			return Reference{}, BadReference("has an invalid tag: use at most 128 letters, digits, '_', '.' and '-'")
 		}
 	}
 	switch {
 	case r.Path == "":
-		return Reference{}, badReference("is missing the chart name").WithHint("use oci://registry/path/chart")
+		return Reference{}, BadReference("is missing the chart name").WithHint("use oci://registry/path/chart")
 	case !repoPattern().MatchString(r.Path) || len(r.Path) > 255:
-		return Reference{}, badReference("has an invalid path: use at most 255 lowercase letters and digits, separated by '.', '_', '-' or '/'")
+		return Reference{}, BadReference("has an invalid path: use at most 255 lowercase letters and digits, separated by '.', '_', '-' or '/'")
 	}
 	return r, nil
 }
@@ -123,13 +123,13 @@ func parseOCI(rest string) (Reference, error) {
 func parseHTTPS(raw string) (Reference, error) {
 	u, err := url.Parse(raw)
 	if err != nil { // the error quotes the URL
-		return Reference{}, badReference("is not a valid URL")
+		return Reference{}, BadReference("is not a valid URL")
 	}
 	if u.User != nil {
 		return Reference{}, hasCredentials()
 	}
 	if strings.Contains(raw, "#") {
-		return Reference{}, badReference("has a fragment").WithHint("remove the # and everything after it")
+		return Reference{}, BadReference("has a fragment").WithHint("remove the # and everything after it")
 	}
 	r := Reference{Scheme: SchemeHTTPS, query: u.RawQuery}
 	if r.Host, err = parseHost(u.Host); err != nil {
@@ -137,7 +137,7 @@ func parseHTTPS(raw string) (Reference, error) {
 	}
 	r.Path = strings.TrimPrefix(u.EscapedPath(), "/")
 	if r.Path == "" {
-		return Reference{}, badReference("is missing the archive path").WithHint("use the https:// URL of a chart archive")
+		return Reference{}, BadReference("is missing the archive path").WithHint("use the https:// URL of a chart archive")
 	}
 	return r, nil
 }
@@ -145,26 +145,27 @@ func parseHTTPS(raw string) (Reference, error) {
 func parseHost(host string) (string, error) {
 	u, err := url.Parse("//" + host)
 	if err != nil || u.Host != host || u.Hostname() == "" || u.User != nil || strings.HasSuffix(host, ":") {
-		return "", badReference("has an invalid host")
+		return "", BadReference("has an invalid host")
 	}
 	name := strings.ToLower(u.Hostname())
 	if !strings.HasPrefix(host, "[") && !hostPattern().MatchString(name) {
-		return "", badReference("has an invalid host")
+		return "", BadReference("has an invalid host")
 	}
 	if p := u.Port(); p != "" {
 		if n, err := strconv.Atoi(p); err != nil || n < 1 || n > 65535 {
-			return "", badReference("has an invalid port")
+			return "", BadReference("has an invalid port")
 		}
 	}
 	return strings.ToLower(host), nil
 }
 
-func badReference(what string) *fault.Fault {
+// BadReference returns the error for an invalid reference.
+func BadReference(what string) *fault.Fault {
 	return fault.New(fault.Invalid, "chart reference %s", what)
 }
 
 func hasCredentials() *fault.Fault {
-	return badReference("must not contain credentials").WithHint("remove them; private OCI registries are configured with --registry-config")
+	return BadReference("must not contain credentials").WithHint("remove them; private OCI registries are configured with --registry-config")
 }
 
 // Source validates user input and converts it to the resource's form, moving an OCI tag into the version. An OCI
@@ -174,25 +175,25 @@ func Source(ref, version, digest string) (v1alpha1.ChartSource, error) {
 	if err != nil {
 		return v1alpha1.ChartSource{}, err
 	}
-	if err := cmp.Or(checkVersion(version), checkDigest(digest)); err != nil {
+	if err := cmp.Or(CheckVersion(version), CheckDigest(digest)); err != nil {
 		return v1alpha1.ChartSource{}, err
 	}
 	if r.Scheme == SchemeOCI {
 		switch {
 		case version == "" && r.Tag == "":
-			return v1alpha1.ChartSource{}, needsVersion(r)
+			return v1alpha1.ChartSource{}, NeedsVersion(r)
 		case version == "":
 			version = r.Tag
-		case r.Tag != "" && r.Tag != tagOf(version):
+		case r.Tag != "" && r.Tag != TagOf(version):
 			return v1alpha1.ChartSource{}, fault.New(fault.Invalid, "chart %s: tag %s conflicts with version %s", r, r.Tag, version).
 				WithHint("specify only one of them")
 		}
 	}
-	return v1alpha1.ChartSource{Ref: r.url(), Version: version, Digest: digest}, nil
+	return v1alpha1.ChartSource{Ref: r.URL(), Version: version, Digest: digest}, nil
 }
 
-// tagOf converts a version to a tag. Tags cannot contain +, so Helm uses _ instead.
-func tagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
+// TagOf converts a version to a tag. Tags cannot contain +, so Helm uses _ instead.
+func TagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
 
 // These errors are attached to faults as causes, so that the CLI can suggest the right flag.
 var (
@@ -202,11 +203,13 @@ var (
 	ErrDigest = errors.New("the chart reference must not contain a digest")
 )
 
-func needsVersion(r Reference) *fault.Fault {
+// NeedsVersion returns the error for an OCI reference without a version.
+func NeedsVersion(r Reference) *fault.Fault {
 	return fault.New(fault.Invalid, "chart %s needs a version", r).WithHint("set the version to the chart's tag").WithCause(ErrNoVersion)
 }
 
-func checkVersion(version string) error {
+// CheckVersion accepts an exact version, or none.
+func CheckVersion(version string) error {
 	if version == "" || len(version) <= maxVersion && versionPattern().MatchString(version) {
 		return nil
 	}
@@ -216,7 +219,11 @@ func checkVersion(version string) error {
 	return fault.New(fault.Invalid, "invalid version: use at most 128 letters, digits, '_', '.', '+' and '-'")
 }
 
-func checkDigest(digest string) error {
+// IsDigest reports whether text is a SHA-256 digest.
+func IsDigest(text string) bool { return digestPattern().MatchString(text) }
+
+// CheckDigest accepts a digest, or none.
+func CheckDigest(digest string) error {
 	if digest != "" && !digestPattern().MatchString(digest) {
 		return fault.New(fault.Invalid, "invalid digest: expected sha256: followed by 64 lowercase hex digits")
 	}
@@ -229,4 +236,23 @@ func DisplayRef(arg string) string {
 		return r.String()
 	}
 	return arg
+}
+
+// PushReference appends a chart's name and version to the destination of a push.
+func PushReference(to, name, version string) (Reference, error) {
+	rest, isOCI := strings.CutPrefix(strings.TrimRight(to, "/"), SchemeOCI+"://")
+	_, path, _ := strings.Cut(rest, "/")
+	switch tag := TagOf(version); {
+	case !isOCI:
+		return Reference{}, BadReference("must start with oci:// to push").WithHint("use oci://registry/path, without the chart name")
+	case strings.Contains(path, ":"):
+		return Reference{}, BadReference("has a tag or digest").WithHint("use oci://registry/path; the name and tag come from Chart.yaml")
+	case !repoPattern().MatchString(name):
+		return Reference{}, invalidChart("", "Chart.yaml: name: %s is not a valid repository name", Printable(name)).
+			WithHint("use lowercase letters and digits, separated by '.', '_' or '-'")
+	case len(tag) > maxVersion || !tagPattern().MatchString(tag):
+		return Reference{}, invalidChart("", "Chart.yaml: version: %s is not a valid tag", Printable(version))
+	default:
+		return ParseReference(SchemeOCI + "://" + rest + "/" + name + ":" + tag)
+	}
 }

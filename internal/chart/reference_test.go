@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/test/tartest"
 )
 
 func TestSource(t *testing.T) {
@@ -101,7 +102,7 @@ func TestSource_Errors(t *testing.T) {
 	} {
 		t.Run(rule, func(t *testing.T) {
 			_, err := Source(tc.ref, tc.version, tc.digest)
-			wantFault(t, err, fault.Invalid, tc.message)
+			tartest.WantFault(t, err, fault.Invalid, tc.message)
 			if f := fault.From(err); strings.Contains(f.Message+f.Hint, secret) {
 				t.Errorf("the error quotes the input: %v (%s)", f, f.Hint)
 			}
@@ -197,9 +198,9 @@ func FuzzReference(f *testing.F) {
 		if strings.ContainsFunc(shown, func(r rune) bool { return !unicode.IsPrint(r) || unicode.IsSpace(r) }) {
 			t.Errorf("%q is shown as %q", raw, shown)
 		}
-		again, err := ParseReference(r.url())
+		again, err := ParseReference(r.URL())
 		if r.Tag = ""; err != nil || again != r {
-			t.Errorf("%q: its canonical form %q parses to %+v, %v; want %+v", raw, r.url(), again, err, r)
+			t.Errorf("%q: its canonical form %q parses to %+v, %v; want %+v", raw, r.URL(), again, err, r)
 		}
 	})
 }
@@ -228,4 +229,12 @@ func FuzzDefaultName(f *testing.F) {
 			t.Errorf("%q is named %q, and that %q, %v", raw, name, again, err)
 		}
 	})
+}
+
+func TestIsRange(t *testing.T) {
+	for version, want := range map[string]bool{"*": true, "^1.2": true, "1.2.x": true, ">=1 <2": true, "": false, "1.2": false, "1.0.0-a.x": false, "latest": false, "a b": false} {
+		if IsRange(version) != want {
+			t.Errorf("%q: want %t", version, want)
+		}
+	}
 }

@@ -16,11 +16,11 @@ import (
 // Charts without a registry have OCI references, which every released CRD, client and trust policy accepts. Their host is
 // under .alt, the top-level domain for names outside the DNS, and is never contacted.
 const (
-	internalHost = "zae.alt"
+	InternalHost = "zae.alt"
 	// BuiltinRepository is the location of the charts that are embedded in zae.
-	BuiltinRepository = "oci://" + internalHost + "/builtin"
+	BuiltinRepository = "oci://" + InternalHost + "/builtin"
 	// LocalRepository is the location of the charts that users upload.
-	LocalRepository = "oci://" + internalHost + "/local"
+	LocalRepository = "oci://" + InternalHost + "/local"
 )
 
 const (
@@ -80,7 +80,7 @@ func StoredObject(namespace, addon string, src v1alpha1.ChartSource, archive []b
 	if err := checkStorable(archive); err != nil {
 		return nil, err
 	}
-	if got := digestOf(archive); got != src.Digest {
+	if got := DigestOf(archive); got != src.Digest {
 		return nil, fault.New(fault.Digest, "chart %s does not match digest %s (got %s)", DisplayRef(src.Ref), src.Digest, got)
 	}
 	return &corev1.ConfigMap{
@@ -106,25 +106,4 @@ func WithStored(ctx context.Context, archive string) context.Context {
 func StoredIn(ctx context.Context) string {
 	archive, _ := ctx.Value(storedKey{}).(string)
 	return archive
-}
-
-// fetchWithoutRegistry returns a stored or an embedded archive.
-func (f *Fetcher) fetchWithoutRegistry(req request) (*Archive, outcome, error) {
-	data := []byte(req.stored)
-	if req.stored == "" {
-		builtin, found := f.builtin[req.ref.String()]
-		if !found || builtin.Version != req.version {
-			hint := "upload it with zae addon upgrade NAME --chart ./DIRECTORY"
-			if IsBuiltin(req.ref.String()) {
-				hint = "this release of zae does not include that version; see: zae addon search"
-			}
-			return nil, failed, fault.New(fault.ChartMissing, "chart %s is not stored in the cluster", req).WithHint("%s", hint)
-		}
-		data = builtin.archive
-	}
-	digest := digestOf(data)
-	if req.digest != "" && req.digest != digest {
-		return nil, failed, digestMismatch(req, record{Archive: digest})
-	}
-	return f.archive(data, digest), cached, nil
 }

@@ -44,9 +44,9 @@ type Metadata struct {
 // IsAddon reports whether the chart declares that it is an addon.
 func (m Metadata) IsAddon() bool { return m.Annotations[v1alpha1.ChartAnnotationAddon] == "true" }
 
-// shortened limits each text, prefers the addon's description to the chart's, and drops the annotations that the catalog
+// Shortened limits each text, prefers the addon's description to the chart's, and drops the annotations that the catalog
 // does not use.
-func (m Metadata) shortened() Metadata {
+func (m Metadata) Shortened() Metadata {
 	m.AppVersion = shorten(m.AppVersion, maxTitle)
 	m.Description = shorten(cmp.Or(m.Annotations[v1alpha1.ChartAnnotationDescription], m.Description), maxDescription)
 	m.Keywords = slices.Clone(m.Keywords[:min(len(m.Keywords), maxKeywords)])
@@ -108,7 +108,7 @@ func Summarize(a *Archive) (*Summary, error) {
 	if len(s.Keywords) > maxKeywords {
 		s.Notes = append(s.Notes, fmt.Sprintf("only the first %d of %d keywords are shown and searched", maxKeywords, len(s.Keywords)))
 	}
-	s.ReleaseNotes, s.Metadata = ReleaseNotes(s.Annotations), s.shortened()
+	s.ReleaseNotes, s.Metadata = ReleaseNotes(s.Annotations), s.Shortened()
 	return s, nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/test/tartest"
 )
 
 func TestReleaseNotes(t *testing.T) {
@@ -63,7 +64,7 @@ func FuzzReleaseNotes(f *testing.F) {
 }
 
 func TestSummarize_NotesWhatItOmits(t *testing.T) {
-	s, err := Summarize(archiveOf(packed(t, tree(t, map[string]string{
+	s, err := Summarize(archiveOf(packed(t, tartest.Tree(t, map[string]string{
 		"Chart.yaml":  "{apiVersion: v2, name: a, version: 1.0.0, keywords: [" + strings.Repeat("k, ", maxKeywords) + "last]}",
 		"values.yaml": "a: " + strings.Repeat("x", maxSummaryFile),
 	}))))

@@ -21,7 +21,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
@@ -77,8 +77,8 @@ type Options struct {
 	Resolve map[string]string
 	// Deny optionally blocks outbound connections to additional addresses, such as the API server's.
 	Deny func(netip.Addr) (why string, denied bool)
-	// These configure access to chart registries; see chart.FetcherOptions.
-	FetchProxy         chart.ProxyOptions
+	// These configure access to chart registries; see registry.FetcherOptions.
+	FetchProxy         registry.ProxyOptions
 	RegistryConfig     string
 	LoopbackRegistries []string
 	// Trust is the trust policy, or nil. The API server only reports signers; the operator enforces the policy.

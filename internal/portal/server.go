@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/base/netguard"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/portal/api/addons"
 	"zaentrum.io/zae/internal/portal/api/catalog"
 	"zaentrum.io/zae/internal/portal/api/logs"
@@ -97,7 +97,7 @@ func New(o Options) (*Server, error) {
 	if s.page, err = newPage(s, o.Page); err != nil {
 		return nil, err
 	}
-	fetch := chart.FetcherOptions{
+	fetch := registry.FetcherOptions{
 		AllowLoopback: o.LoopbackRegistries, Proxy: o.FetchProxy, RegistryConfig: o.RegistryConfig,
 		Deny: netguard.OnAllPorts(o.Deny), Trust: o.Trust.ReportOnly(),
 	}

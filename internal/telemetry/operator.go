@@ -8,7 +8,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render/worker"
@@ -25,7 +25,7 @@ type OperatorOptions struct {
 	Registerer prometheus.Registerer
 	Tracing    *Tracing
 	// Chart and Worker are called on each scrape.
-	Chart  func() chart.Stats
+	Chart  func() registry.Stats
 	Worker func() worker.Stats
 }
 

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -30,7 +30,7 @@ type ServiceSnapshot func(context.Context) ([]*services.Service, []services.Capa
 type Services struct{ events *prometheus.CounterVec }
 
 // NewServices registers the metrics with r, unless r is nil.
-func NewServices(r prometheus.Registerer, charts func() chart.Stats, snapshot ServiceSnapshot) (*Services, error) {
+func NewServices(r prometheus.Registerer, charts func() registry.Stats, snapshot ServiceSnapshot) (*Services, error) {
 	s := &Services{newCounterVec("zae_service_events_total", "Events recorded for services and capabilities, by reason.", "reason")}
 	if r == nil {
 		return s, nil

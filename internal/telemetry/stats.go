@@ -3,7 +3,7 @@ package telemetry
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/render/worker"
 )
 
@@ -19,8 +19,8 @@ var (
 	cacheEvictions  = prometheus.NewDesc("zae_chart_cache_evictions_total", "Archives removed from the cache to make room.", nil, nil)
 )
 
-// chartStats are the metrics of a chart.Fetcher.
-type chartStats struct{ stats func() chart.Stats }
+// chartStats are the metrics of a registry.Fetcher.
+type chartStats struct{ stats func() registry.Stats }
 
 func (c chartStats) Describe(ch chan<- *prometheus.Desc) { prometheus.DescribeByCollect(c, ch) }
 

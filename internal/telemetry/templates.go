@@ -6,7 +6,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render/worker"
 )
@@ -27,7 +27,7 @@ type Templates struct {
 }
 
 // NewTemplates returns metrics that the caller must register. charts and workers are called on each scrape.
-func NewTemplates(charts func() chart.Stats, workers func() worker.Stats) *Templates {
+func NewTemplates(charts func() registry.Stats, workers func() worker.Stats) *Templates {
 	t := &Templates{
 		objects: newCounterVec("zae_template_objects_total", "Objects applied, reverted, pruned or orphaned, by action and kind.", "action", "kind"),
 		renders: prometheus.NewHistogramVec(prometheus.HistogramOpts{

@@ -32,7 +32,7 @@ func (l Limits) Worker() worker.Limits {
 	return worker.Limits{CPU: cpu, Wall: 2*time.Minute + 4*cpu, Memory: cmp.Or(l.MemoryBytes, DefaultLimits.MemoryBytes)}
 }
 
-// Charts fetches and caches chart archives, as *chart.Fetcher does.
+// Charts fetches and caches chart archives, as *registry.Fetcher does.
 type Charts interface {
 	FetchFromRepository(ctx context.Context, repoURL, name, version, digest string) (*chart.Archive, error)
 }

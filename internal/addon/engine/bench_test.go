@@ -16,7 +16,8 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/values"
@@ -28,11 +29,11 @@ const exampleDir = "../../../examples/example/1.2.0"
 const refusedDir = "../../../examples/refused/"
 
 // push uploads a chart to a loopback registry and returns its source and a fetcher.
-func push(tb testing.TB, dir string) (v1alpha1.ChartSource, *chart.Fetcher) {
+func push(tb testing.TB, dir string) (v1alpha1.ChartSource, *chartregistry.Fetcher) {
 	tb.Helper()
 	registry := charttest.Serve(tb)
 	ref, version := registry.Push(dir)
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{AllowLoopback: []string{registry.Host}, CacheDir: tb.TempDir()})
+	fetcher, err := chartregistry.NewFetcher(chartregistry.FetcherOptions{AllowLoopback: []string{registry.Host}, CacheDir: tb.TempDir()})
 	if err != nil {
 		tb.Fatal(err)
 	}

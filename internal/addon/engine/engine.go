@@ -22,6 +22,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/apply"
@@ -31,7 +32,7 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
-// Fetcher fetches chart archives. *chart.Fetcher implements it.
+// Fetcher fetches chart archives. *registry.Fetcher implements it.
 type Fetcher interface {
 	Fetch(ctx context.Context, src v1alpha1.ChartSource) (*chart.Archive, error)
 }
@@ -263,7 +264,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	out.spec, out.generated, out.unsupported = r.Spec, generated, len(versionWarnings) > 0
 	repository, _ := values.Layers{Spec: r.Spec, From: r.From}.Lookup()(strings.Split(plan.InputRepository, "."))
 	out.imageRepository, _ = repository.(string)
-	if chart.IsOtherVersion(r.Chart, c.Facts.Version) {
+	if registry.IsOtherVersion(r.Chart, c.Facts.Version) {
 		out.otherTag = r.Chart.Version
 	}
 	out.ValuesErrors = out.ValuesErrors.Sorted()

@@ -6,6 +6,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/render/worker"
 )
 
@@ -23,7 +24,7 @@ func signatureWarnings(src v1alpha1.ChartSource, archive *chart.Archive, version
 	if warning := archive.TrustWarning(); warning != "" {
 		return []string{warning}
 	}
-	if archive.Signature != nil && chart.IsOtherVersion(src, version) {
+	if archive.Signature != nil && registry.IsOtherVersion(src, version) {
 		return []string{fmt.Sprintf("the tag is %s, but the signed chart has version %s", src.Version, version)}
 	}
 	return nil

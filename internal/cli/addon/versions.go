@@ -8,6 +8,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -56,7 +57,7 @@ func chooseVersion(ctx context.Context, a *cmdutil.App, name string, o *upgradeO
 		f := *fault.From(err)
 		if !isCancelled(&f) {
 			hint := "the registry query failed on this machine, but the operator may still reach it; pass --version"
-			if chart.IsPlainHTTP(err) {
+			if registry.IsPlainHTTP(err) {
 				hint += " or --allow-loopback-registry"
 			}
 			f.Hint = hint

@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -63,8 +64,8 @@ func loadArchive(ctx context.Context, arg string, c *chartFlags, secretFiles ...
 	return found, nil
 }
 
-func (c *chartFlags) newFetcher() (*chart.Fetcher, error) {
-	return cmdutil.NewFetcher(chart.FetcherOptions{AllowLoopback: c.loopback, RegistryConfig: c.registryConfig, Builtin: catalog.Charts})
+func (c *chartFlags) newFetcher() (*registry.Fetcher, error) {
+	return cmdutil.NewFetcher(registry.FetcherOptions{AllowLoopback: c.loopback, RegistryConfig: c.registryConfig, Builtin: catalog.Charts})
 }
 
 func fetchArchive(ctx context.Context, arg string, c *chartFlags) (*chart.Archive, error) {

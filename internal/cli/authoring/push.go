@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -54,7 +55,7 @@ func runPush(ctx context.Context, a *cmdutil.App, arg, to string, o *pushOptions
 	if err := cmdutil.CheckUpload(found); err != nil {
 		return err
 	}
-	pushed, err := chart.Push(ctx, found, to, chart.PushOptions{AllowLoopback: o.loopback, NoOverwrite: o.noOverwrite})
+	pushed, err := registry.Push(ctx, found, to, registry.PushOptions{AllowLoopback: o.loopback, NoOverwrite: o.noOverwrite})
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return context.Cause(ctx)

@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/discovery"
 	"zaentrum.io/zae/internal/client"
@@ -148,7 +149,7 @@ func checkImage(ctx context.Context, image chart.Reference, loopback []string) r
 	if image.Host == "" {
 		return skipped("image", "pass --image to check an anonymous pull")
 	}
-	f, err := cmdutil.NewAnonymousFetcher(chart.FetcherOptions{AllowLoopback: loopback})
+	f, err := cmdutil.NewAnonymousFetcher(registry.FetcherOptions{AllowLoopback: loopback})
 	if err == nil {
 		defer func() { _ = f.Close() }()
 		err = f.CheckImage(ctx, image)

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/render/worker"
@@ -29,22 +29,22 @@ func RegisterAllowRules(flags *pflag.FlagSet, rules *guard.AllowList) {
 }
 
 // RegisterFetchProxy adds a server's proxy flags. The credentials come from the environment, so that a Secret can hold them.
-func RegisterFetchProxy(flags *pflag.FlagSet, o *chart.ProxyOptions) {
+func RegisterFetchProxy(flags *pflag.FlagSet, o *registry.ProxyOptions) {
 	flags.StringVar(&o.URL, "fetch-proxy", "", "proxy `URL` for registry requests; the proxy must block cluster-internal addresses")
 	flags.StringSliceVar(&o.Direct, "fetch-no-proxy", nil, "`HOSTS` that bypass --fetch-proxy, in the syntax of NO_PROXY")
 	o.Username, o.Password = os.Getenv("ZAE_PROXY_USERNAME"), os.Getenv("ZAE_PROXY_PASSWORD")
 }
 
 // NewFetcher creates a chart fetcher for a local command, with the user's proxy and registry login. The caller must close it.
-func NewFetcher(o chart.FetcherOptions) (*chart.Fetcher, error) {
+func NewFetcher(o registry.FetcherOptions) (*registry.Fetcher, error) {
 	o.UserLogin = true
 	return NewAnonymousFetcher(o)
 }
 
 // NewAnonymousFetcher is like NewFetcher, without the user's registry login.
-func NewAnonymousFetcher(o chart.FetcherOptions) (*chart.Fetcher, error) {
+func NewAnonymousFetcher(o registry.FetcherOptions) (*registry.Fetcher, error) {
 	o.Proxy.FromEnvironment = true
-	f, err := chart.NewFetcher(o)
+	f, err := registry.NewFetcher(o)
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --registry-config and --allow-loopback-registry")
 	}
@@ -53,7 +53,7 @@ func NewAnonymousFetcher(o chart.FetcherOptions) (*chart.Fetcher, error) {
 
 // ChartVersions lists a chart's versions, newest first.
 func ChartVersions(ctx context.Context, ref string, loopback []string) (versions []string, truncated bool, err error) {
-	f, err := NewFetcher(chart.FetcherOptions{AllowLoopback: loopback})
+	f, err := NewFetcher(registry.FetcherOptions{AllowLoopback: loopback})
 	if err != nil {
 		return nil, false, err
 	}

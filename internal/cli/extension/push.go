@@ -6,13 +6,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/extensions"
-	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 )
 
 type pushOptions struct {
-	registry chart.PushOptions
+	registry chartregistry.PushOptions
 	output   cmdutil.Format
 }
 
@@ -45,7 +45,7 @@ func runPush(ctx context.Context, a *cmdutil.App, name, to string, o *pushOption
 	if err != nil {
 		return err
 	}
-	pushed, err := chart.Push(ctx, archive, to, o.registry)
+	pushed, err := chartregistry.Push(ctx, archive, to, o.registry)
 	switch {
 	case fault.CodeOf(err) == fault.Invalid:
 		return cmdutil.UsageError(err)

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/image"
 	"zaentrum.io/zae/internal/fault"
@@ -95,5 +96,5 @@ func (p *imagePush) run(ctx context.Context, a *cmdutil.App) error {
 		return nil
 	}
 	a.Err.Printf("pushing %s\n", p.pinned)
-	return chart.PushImage(ctx, p.image, p.ref, p.loopback)
+	return chartregistry.PushImage(ctx, p.image, p.ref, p.loopback)
 }

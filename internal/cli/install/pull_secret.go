@@ -8,7 +8,7 @@ import (
 	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -23,7 +23,7 @@ func (p *imagePush) addPullSecret(tree map[string]any) (_ map[string]any, err er
 	if !p.storeLogin {
 		return tree, nil
 	}
-	if p.login, err = chart.PullConfig(p.ref); err != nil {
+	if p.login, err = registry.PullConfig(p.ref); err != nil {
 		return nil, err
 	}
 	names, _ := tree["imagePullSecrets"].([]any)
@@ -36,7 +36,7 @@ func (p *imagePush) addPullSecret(tree map[string]any) (_ map[string]any, err er
 // warnIfPrivate reports whether the pushed image needs a login that the values do not provide. That is not an error,
 // because nodes can have credentials of their own.
 func (p *imagePush) warnIfPrivate(ctx context.Context, a *cmdutil.App, tree map[string]any) bool {
-	if names, _ := tree["imagePullSecrets"].([]any); p.image == nil || len(names) > 0 || !chart.RequiresLogin(ctx, p.ref, p.loopback) {
+	if names, _ := tree["imagePullSecrets"].([]any); p.image == nil || len(names) > 0 || !registry.RequiresLogin(ctx, p.ref, p.loopback) {
 		return false
 	}
 	a.Err.Printf("%s the image cannot be pulled without a login, and imagePullSecrets is empty\n", ui.Style(ui.Changed, "warning:"))

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal"
@@ -82,7 +82,7 @@ func (o *operatorOptions) check(ctx context.Context, run runController, renderMe
 		return err
 	}
 	o.fetch.CacheDir = ""
-	fetcher, err := chart.NewFetcher(o.fetch)
+	fetcher, err := registry.NewFetcher(o.fetch)
 	if err != nil {
 		return err
 	}

@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/validate/content"
 
 	"zaentrum.io/zae/catalog"
-	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
@@ -44,7 +44,7 @@ type operatorOptions struct {
 	workers, renderWorkers int
 	cacheSize              string
 	checkOnly              bool // see CheckArgs
-	fetch                  chart.FetcherOptions
+	fetch                  chartregistry.FetcherOptions
 }
 
 // NewOperator returns the zae serve-operator command.
@@ -134,7 +134,7 @@ func registerControllers(flags *pflag.FlagSet) func(name string) (runController,
 }
 
 // newFetcher returns a chart fetcher that cannot reach the Kubernetes API server. The caller must call stop.
-func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chart.Fetcher, stop func(), _ error) {
+func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chartregistry.Fetcher, stop func(), _ error) {
 	size, err := resource.ParseQuantity(o.cacheSize)
 	if err != nil || size.Value() <= 0 {
 		return nil, nil, fault.New(fault.Usage, "--cache-size must be a size such as 512Mi")
@@ -156,7 +156,7 @@ func (o *operatorOptions) newFetcher(ctx context.Context) (_ *chart.Fetcher, sto
 	o.fetch.CacheBytes, o.fetch.Deny = size.Value(), guard.Deny
 	o.fetch.Trust = o.fetch.Trust.For(chartUses[o.controller])
 	o.fetch.Builtin = catalog.Charts
-	fetcher, err := chart.NewFetcher(o.fetch)
+	fetcher, err := chartregistry.NewFetcher(o.fetch)
 	if err != nil {
 		return nil, nil, fault.New(fault.Usage, "%s", err).WithHint("see --cache-dir, --fetch-proxy, --registry-config and --allow-loopback-registry")
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/template"
@@ -16,7 +17,7 @@ import (
 // rendererFlags are shared by the commands that render.
 type rendererFlags struct {
 	charts  []string
-	fetcher chart.FetcherOptions
+	fetcher registry.FetcherOptions
 	limits  template.Limits
 }
 
@@ -79,7 +80,7 @@ func (c localCharts) FetchFromRepository(ctx context.Context, repoURL, name, ver
 
 // remoteCharts pulls each chart once per command, even if the pull fails.
 type remoteCharts struct {
-	fetcher *chart.Fetcher
+	fetcher *registry.Fetcher
 	pulled  memo[[4]string, *chart.Archive]
 }
 

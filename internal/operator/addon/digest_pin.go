@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/operator/addon/charts"
 )
@@ -37,7 +38,7 @@ func (r *reconciler) resolveChart(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		// Retention policies, expired URLs and firewalls also cause 403 and 404, so keep maintaining a deployed addon.
 		// The fetcher serves a pinned digest from its cache.
 		src.Digest = plannedDigest(a)
-		stale := fmt.Sprintf("%s; %s, %s", err, chart.StaleMarker, src.Digest)
+		stale := fmt.Sprintf("%s; %s, %s", err, registry.StaleMarker, src.Digest)
 		if archive, err = r.charts.Resolve(ctx, src); err == nil {
 			return newResolvedChart(src.Digest, stale, archive.Signature), nil
 		}

@@ -36,7 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/lenient"
@@ -240,7 +240,7 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 	config.Impersonate.UserName = h.as
 	config.Wrap(h.api.wrap)
 	ctx, cancel := context.WithCancel(context.Background())
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{
+	fetcher, err := chartregistry.NewFetcher(chartregistry.FetcherOptions{
 		CacheDir: cacheDir, AllowLoopback: []string{cmp.Or(h.registryHost, h.registry.Host), h.slow}, RegistryConfig: h.registryConfig,
 		Trust: h.trust, Builtin: h.builtin,
 	})

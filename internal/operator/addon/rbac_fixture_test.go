@@ -38,7 +38,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon"
@@ -212,7 +212,7 @@ type rbacFixture struct {
 type rbacSuite struct {
 	config   *rest.Config // admin credentials
 	registry *charttest.Registry
-	fetcher  *chart.Fetcher
+	fetcher  *chartregistry.Fetcher
 }
 
 func newRBACSuite(t *testing.T, config *rest.Config) *rbacSuite {
@@ -222,7 +222,7 @@ func newRBACSuite(t *testing.T, config *rest.Config) *rbacSuite {
 		c.registry.Push(filepath.Join("..", "..", "..", "examples", dir))
 	}
 	var err error
-	if c.fetcher, err = chart.NewFetcher(chart.FetcherOptions{CacheDir: t.TempDir(), AllowLoopback: []string{c.registry.Host}}); err != nil {
+	if c.fetcher, err = chartregistry.NewFetcher(chartregistry.FetcherOptions{CacheDir: t.TempDir(), AllowLoopback: []string{c.registry.Host}}); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {

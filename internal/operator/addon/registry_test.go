@@ -17,7 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/test/tier"
 )
 
@@ -57,7 +57,7 @@ func TestRegistry_StandbyPrefetchesCharts(t *testing.T) {
 	})
 	h.registry.Close()
 	first()
-	h.waitMessage("tidy", v1alpha1.PhaseReady, chart.StaleMarker)
+	h.waitMessage("tidy", v1alpha1.PhaseReady, registry.StaleMarker)
 }
 
 func TestRegistry_SlowDoesNotBlockOthers(t *testing.T) {
@@ -111,7 +111,7 @@ func TestRegistry_MissingChartIsMaintainedFromCache(t *testing.T) {
 			failure.Store(int64(code))
 			h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "tiny"}}))
 			h.waitCorrections(1)
-			h.waitMessage("tiny", v1alpha1.PhaseReady, chart.StaleMarker)
+			h.waitMessage("tiny", v1alpha1.PhaseReady, registry.StaleMarker)
 			h.waitMessage("tiny", v1alpha1.PhaseReady, "not found")
 			h.waitSteady("tiny")
 			if events := h.eventsOf("tiny", "Failed"); len(events) > 0 || !h.exists(&corev1.Service{}, "tiny") {

@@ -18,7 +18,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/service"
@@ -107,8 +107,8 @@ func (f *fixture) checkOutput(requests []request, output []byte) {
 	}
 }
 
-func (f *fixture) fetcher(registry string) *chart.Fetcher {
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{CacheDir: f.TempDir(), AllowLoopback: []string{registry}})
+func (f *fixture) fetcher(registry string) *chartregistry.Fetcher {
+	fetcher, err := chartregistry.NewFetcher(chartregistry.FetcherOptions{CacheDir: f.TempDir(), AllowLoopback: []string{registry}})
 	f.must(err)
 	f.Cleanup(func() { _ = fetcher.Close() })
 	return fetcher

@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/render/worker"
@@ -136,7 +136,7 @@ func (f *fixture) intercept(handle func(r *http.Request, next http.RoundTripper)
 
 // start runs a controller until stop is called or the test ends.
 func (f *fixture) start() (stop func()) {
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{CacheDir: cmp.Or(f.cacheDir, f.TempDir()), AllowLoopback: f.registries, Trust: f.trust})
+	fetcher, err := chartregistry.NewFetcher(chartregistry.FetcherOptions{CacheDir: cmp.Or(f.cacheDir, f.TempDir()), AllowLoopback: f.registries, Trust: f.trust})
 	f.must(err)
 	pool := workertest.Pool(f, worker.Options{Max: 1, Limits: f.options.Renderer.Limits.Worker()})
 	f.options.Renderer.Workers, f.options.Renderer.Charts = pool, fetcher

@@ -32,6 +32,7 @@ import (
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/test/clustertest"
@@ -118,7 +119,7 @@ func connect(tb testing.TB, config *rest.Config) *fixture {
 }
 
 func (f *fixture) allowRegistry(host string) {
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{AllowLoopback: []string{host}, Timeout: waitTimeout})
+	fetcher, err := chartregistry.NewFetcher(chartregistry.FetcherOptions{AllowLoopback: []string{host}, Timeout: waitTimeout})
 	f.check(err)
 	f.Cleanup(func() { _ = fetcher.Close() })
 	f.opts.Fetcher = fetcher

@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/informer"
@@ -29,7 +29,7 @@ const maxOperations = 3
 type Options struct {
 	Config  *rest.Config
 	Catalog *Catalog
-	Fetcher *chart.Fetcher
+	Fetcher *registry.Fetcher
 	// Marks default to helmrelease.DefaultMarks.
 	Marks helmrelease.Marks
 	// Upgrade defaults to UpgradePinned.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/test/signtest"
 )
 
@@ -13,7 +13,7 @@ func TestEnsure_TrustPolicyKeepsDeployedChartMaintained(t *testing.T) {
 	f := newFixture(t)
 	f.install()
 	f.stop()
-	fetcher, err := chart.NewFetcher(chart.FetcherOptions{AllowLoopback: []string{f.registry.Host}, Trust: signtest.New(t, "release").Policy("*", "enforce")})
+	fetcher, err := registry.NewFetcher(registry.FetcherOptions{AllowLoopback: []string{f.registry.Host}, Trust: signtest.New(t, "release").Policy("*", "enforce")})
 	f.check(err)
 	t.Cleanup(func() { _ = fetcher.Close() })
 	f.opts.Fetcher, f.opts.Upgrade = fetcher, UpgradePinned

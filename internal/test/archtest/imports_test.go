@@ -31,7 +31,7 @@ var layers = [][]string{
 	{"internal/values/inputs", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan"},
 	{"internal/addon/route"},
 	{"internal/values"},
-	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/imageref", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
+	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/imageref", "internal/base/lru", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
 	{"internal/base/display", "internal/base/lazy"},
 	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
 }
@@ -43,6 +43,9 @@ var sideways = map[string]string{
 
 // forbidden lists the imports that the layers would allow, by the importing tree.
 var forbidden = map[string][]string{
+	"internal/render":         {"internal/chart/registry"},
+	"internal/lint":           {"internal/chart/registry"},
+	"internal/chart":          {"internal/chart/registry"},
 	"internal/portal/gateway": {"internal/portal/api"},
 }
 

@@ -19,7 +19,7 @@ const (
 	fetchPollInterval = time.Second
 )
 
-// Fetcher fetches chart archives. *chart.Fetcher implements it.
+// Fetcher fetches chart archives. *registry.Fetcher implements it.
 type Fetcher interface {
 	engine.Fetcher
 	// Resolve is like Fetch, but may omit the archive's bytes.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/portal/cluster"
 )
 
@@ -31,7 +31,7 @@ func TestResolve_RemembersRepository(t *testing.T) {
 	ca := filepath.Join(t.TempDir(), "ca.pem")
 	must(os.WriteFile(ca, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: repo.Certificate().Raw}), 0o600))
 	t.Setenv("SSL_CERT_FILE", ca)
-	cache, err := NewVersionCache(chart.FetcherOptions{AllowLoopback: []string{repo.Listener.Addr().String()}}, time.Now)
+	cache, err := NewVersionCache(registry.FetcherOptions{AllowLoopback: []string{repo.Listener.Addr().String()}}, time.Now)
 	must(err)
 	defer cache.Close()
 	s, r, from := &Service{VersionCache: cache}, cluster.NewResource("zaentrum", "example"), origin{Repo: repo.URL, Chart: "example"}

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 )
 
 // candidatesPerEnd limits how many versions are planned. Of a longer list, the newest and the oldest are kept: the oldest
@@ -42,7 +43,7 @@ func (c Candidate) Eligible(policy apitype.AutoUpdatePolicy, now time.Time) bool
 
 // Candidates returns the versions in a range that the addon may be updated to, newest first. It omits the older patches
 // of a version that was rolled back: they probably fail too, and each attempt can be an outage.
-func Candidates(a *v1alpha1.ZaentrumAddon, published *chart.Catalog, versionRange string) (candidates []Candidate) {
+func Candidates(a *v1alpha1.ZaentrumAddon, published *registry.Catalog, versionRange string) (candidates []Candidate) {
 	status, reverted := UpdateStatusOf(a), ""
 	for _, version := range published.Upgrades(versionRange, currentVersion(a)) {
 		if chart.SameMinor(version, reverted) {
@@ -79,7 +80,7 @@ func (s *Service) updateOf(a *v1alpha1.ZaentrumAddon) (*apitype.Update, *apitype
 	if !ok {
 		return nil, nil
 	}
-	published, auto := cmp.Or(s.published.get(from).catalog, &chart.Catalog{}), AutoUpdateOf(a)
+	published, auto := cmp.Or(s.published.get(from).catalog, &registry.Catalog{}), AutoUpdateOf(a)
 	policy := cmp.Or(auto, &apitype.AutoUpdate{}).AutoUpdatePolicy
 	candidates := Candidates(a, published, policy.Range)
 	update, choice := &apitype.Update{State: apitype.UpdateAvailable}, &apitype.VersionChoice{Candidates: []string{}}

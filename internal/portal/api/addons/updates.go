@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -31,7 +32,7 @@ type publishedVersions struct {
 }
 
 type versionCheck struct {
-	catalog *chart.Catalog // of the last check that succeeded; may be nil
+	catalog *registry.Catalog // of the last check that succeeded; may be nil
 	err     error
 	at      time.Time
 }
@@ -95,13 +96,13 @@ func (s *Service) CheckVersions(ctx context.Context, all []*v1alpha1.ZaentrumAdd
 
 func (s *Service) checkOrigin(ctx context.Context, from origin) versionCheck {
 	check := versionCheck{at: s.Now()}
-	check.catalog, check.err = s.VersionCache.get(ctx, from, func(*chart.Catalog) bool { return false })
+	check.catalog, check.err = s.VersionCache.get(ctx, from, func(*registry.Catalog) bool { return false })
 	s.published.record(from, check)
 	return check
 }
 
 // Published returns the versions of the deployed chart as of the last check, or nil if that check failed.
-func (s *Service) Published(a *v1alpha1.ZaentrumAddon) *chart.Catalog {
+func (s *Service) Published(a *v1alpha1.ZaentrumAddon) *registry.Catalog {
 	from, _, _ := deployedOrigin(a)
 	if check := s.published.get(from); check.err == nil {
 		return check.catalog
@@ -198,7 +199,7 @@ func upgradeObstacle(a *v1alpha1.ZaentrumAddon) string {
 	return ""
 }
 
-func (l *VersionCache) releaseNotes(ctx context.Context, published *chart.Catalog, version string) ([]apitype.ReleaseNote, error) {
+func (l *VersionCache) releaseNotes(ctx context.Context, published *registry.Catalog, version string) ([]apitype.ReleaseNote, error) {
 	source, err := published.Select(version)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err

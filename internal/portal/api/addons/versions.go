@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -54,7 +55,7 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 		return out, nil
 	}
 	// Finish even if the client disconnects, since the result is cached.
-	catalog, err := s.VersionCache.get(c.WriteCtx, from, func(*chart.Catalog) bool { return true })
+	catalog, err := s.VersionCache.get(c.WriteCtx, from, func(*registry.Catalog) bool { return true })
 	if fault.CodeOf(err) == fault.Registry {
 		return out, fault.From(err).WithHint("the operator may still be able to pull the chart; specify the version explicitly")
 	}
@@ -75,7 +76,7 @@ func (s *Service) Versions(c *httpx.Call, _ httpx.Empty) (apitype.ChartVersions,
 
 // VersionCache lists chart versions and caches the results briefly.
 type VersionCache struct {
-	fetcher *chart.Fetcher
+	fetcher *registry.Fetcher
 	now     func() time.Time
 
 	mu      sync.Mutex
@@ -83,9 +84,9 @@ type VersionCache struct {
 }
 
 // NewVersionCache returns a cache that applies the same network restrictions as the operator.
-func NewVersionCache(o chart.FetcherOptions, now func() time.Time) (*VersionCache, error) {
+func NewVersionCache(o registry.FetcherOptions, now func() time.Time) (*VersionCache, error) {
 	o.Timeout, o.CacheBytes = versionsTimeout, archiveCacheBytes
-	f, err := chart.NewFetcher(o)
+	f, err := registry.NewFetcher(o)
 	if err != nil {
 		return nil, fault.New(fault.Usage, "%s", err).WithHint("see --fetch-proxy, --registry-config and --allow-loopback-registry")
 	}
@@ -98,14 +99,14 @@ func (l *VersionCache) Close() { _ = l.fetcher.Close() }
 type versionEntry struct {
 	mu        sync.Mutex // held during a fetch, so that concurrent requests share it
 	fetchedAt time.Time
-	catalog   *chart.Catalog
+	catalog   *registry.Catalog
 	err       error
 }
 
 // selectVersion resolves a version or range. It uses the cached catalog only if that lists the exact version, so that a
 // version pushed a moment ago is found.
 func (l *VersionCache) selectVersion(ctx context.Context, from origin, version string) (v1alpha1.ChartSource, error) {
-	catalog, err := l.get(ctx, from, func(c *chart.Catalog) bool { return c != nil && slices.Contains(c.Versions, version) })
+	catalog, err := l.get(ctx, from, func(c *registry.Catalog) bool { return c != nil && slices.Contains(c.Versions, version) })
 	if err != nil {
 		return v1alpha1.ChartSource{}, err
 	}
@@ -114,7 +115,7 @@ func (l *VersionCache) selectVersion(ctx context.Context, from origin, version s
 
 // get returns a chart's catalog, which the caller must not modify. usable decides whether a cached result is enough;
 // it receives nil for a cached error.
-func (l *VersionCache) get(ctx context.Context, from origin, usable func(*chart.Catalog) bool) (*chart.Catalog, error) {
+func (l *VersionCache) get(ctx context.Context, from origin, usable func(*registry.Catalog) bool) (*registry.Catalog, error) {
 	entry := l.entry(from)
 	entry.mu.Lock()
 	defer entry.mu.Unlock()

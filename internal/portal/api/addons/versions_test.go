@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/test/charttest"
 )
@@ -15,12 +15,12 @@ func TestVersionCache_ExpiryAndEviction(t *testing.T) {
 	t.Parallel()
 	charts := charttest.Serve(t)
 	now := time.Date(2031, 5, 4, 12, 0, 0, 0, time.UTC)
-	l, err := NewVersionCache(chart.FetcherOptions{AllowLoopback: []string{charts.Host}}, func() time.Time { return now })
+	l, err := NewVersionCache(registry.FetcherOptions{AllowLoopback: []string{charts.Host}}, func() time.Time { return now })
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(l.Close)
-	from, cached := origin{Chart: "oci://" + charts.Host + "/charts/example"}, func(*chart.Catalog) bool { return true }
+	from, cached := origin{Chart: "oci://" + charts.Host + "/charts/example"}, func(*registry.Catalog) bool { return true }
 	push := func(version string) { charts.PushArchive("example", version, []byte("no chart is read")) }
 	wants := func(want ...string) {
 		t.Helper()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -34,7 +35,7 @@ func TestBuiltin_YieldsToConfiguredSources(t *testing.T) {
 		{"down=" + server.URL + "/down", "q=notes", "[Office Reading] builtin/notes", "notes", ""},
 		{"down=oci://" + host + "/other", "q=notes", "[Office Reading] builtin/notes", "notes", "builtin"},
 	} {
-		c, err := New(strings.Fields(tc.source), chart.FetcherOptions{AllowLoopback: []string{host}, Builtin: builtin}, time.Now)
+		c, err := New(strings.Fields(tc.source), registry.FetcherOptions{AllowLoopback: []string{host}, Builtin: builtin}, time.Now)
 		if err != nil {
 			t.Fatal(err)
 		}

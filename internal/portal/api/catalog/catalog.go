@@ -13,6 +13,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -33,7 +34,7 @@ type Service struct {
 	Installed func(context.Context) map[chart.Origin]string
 
 	sources []*source // the built-in one is last
-	fetcher *chart.Fetcher
+	fetcher *registry.Fetcher
 	now     func() time.Time
 	// ctx outlives requests, because a read is shared between them.
 	ctx  context.Context
@@ -43,7 +44,7 @@ type Service struct {
 }
 
 // New returns a Service for sources of the form NAME=URL. It sends no requests.
-func New(sources []string, o chart.FetcherOptions, now func() time.Time) (*Service, error) {
+func New(sources []string, o registry.FetcherOptions, now func() time.Time) (*Service, error) {
 	c := &Service{now: now}
 	for _, text := range sources {
 		s, err := parseSource(text)
@@ -61,7 +62,7 @@ func New(sources []string, o chart.FetcherOptions, now func() time.Time) (*Servi
 	}
 	o.Timeout, o.CacheBytes = fetchTimeout, cacheBytes
 	var err error
-	if c.fetcher, err = chart.NewFetcher(o); err != nil {
+	if c.fetcher, err = registry.NewFetcher(o); err != nil {
 		return nil, err
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())

@@ -17,7 +17,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/chart"
+	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/test/charttest"
@@ -36,7 +36,7 @@ func serveRepositories(tb testing.TB, handler http.Handler) *httptest.Server {
 }
 
 func newService(tb testing.TB, now func() time.Time, hosts []string, sources ...string) *Service {
-	c, err := New(sources, chart.FetcherOptions{AllowLoopback: hosts}, now)
+	c, err := New(sources, chartregistry.FetcherOptions{AllowLoopback: hosts}, now)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -147,7 +147,7 @@ func TestNew_RejectsInvalidSources(t *testing.T) {
 		{"a=https://user:hunter2@example.org"}, {"a=https://example.org?token=hunter2"}, {"https://example.org?hunter2=x"},
 		{"a=https://example.org", "a=https://example.com"},
 	} {
-		if _, err := New(sources, chart.FetcherOptions{}, time.Now); fault.CodeOf(err) != fault.Usage || strings.Contains(err.Error(), "hunter2") {
+		if _, err := New(sources, chartregistry.FetcherOptions{}, time.Now); fault.CodeOf(err) != fault.Usage || strings.Contains(err.Error(), "hunter2") {
 			t.Errorf("%v: got %v, want a usage error without the credential", sources, err)
 		}
 	}

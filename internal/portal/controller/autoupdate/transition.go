@@ -9,7 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/portal/api/addons"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
@@ -25,7 +25,7 @@ const withdrawalDelay = time.Minute
 type observation struct {
 	addon *v1alpha1.ZaentrumAddon
 	// published is nil if the chart's versions are unknown.
-	published *chart.Catalog
+	published *registry.Catalog
 	now       time.Time
 	// interval is how often registries are checked. Zero turns off automatic updates.
 	interval time.Duration

@@ -1,0 +1,89 @@
+package registry
+
+import (
+	"fmt"
+	"io/fs"
+	"path"
+	"strings"
+
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+)
+
+// builtinChart is a chart that is embedded in zae.
+type builtinChart struct {
+	chart.Metadata
+	archive []byte
+}
+
+// packBuiltin packages each chart directory in charts, which may be nil, and returns them by reference.
+func packBuiltin(charts fs.FS) (map[string]builtinChart, error) {
+	if charts == nil {
+		return nil, nil
+	}
+	found, err := fs.Glob(charts, "*/Chart.yaml")
+	if err != nil {
+		return nil, err
+	}
+	all := map[string]builtinChart{}
+	for _, file := range found {
+		name := path.Dir(file)
+		if all[chart.BuiltinRepository+"/"+name], err = packEmbedded(charts, name); err != nil {
+			return nil, fmt.Errorf("built-in chart %s: %w", name, err)
+		}
+	}
+	return all, nil
+}
+
+func packEmbedded(charts fs.FS, dir string) (builtinChart, error) {
+	var files []chart.File
+	err := fs.WalkDir(charts, dir, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		data, err := fs.ReadFile(charts, name)
+		files = append(files, chart.File{strings.TrimPrefix(name, dir+"/"), data})
+		return err
+	})
+	if err != nil {
+		return builtinChart{}, err
+	}
+	archive, err := chart.Repack(dir, files)
+	if err != nil {
+		return builtinChart{}, err
+	}
+	summary, err := chart.Summarize(archive)
+	if err != nil {
+		return builtinChart{}, err
+	}
+	return builtinChart{summary.Metadata, archive.Bytes}, nil
+}
+
+// ListBuiltin returns the embedded charts, unordered.
+func (f *Fetcher) ListBuiltin() (all []chart.Metadata) {
+	for _, c := range f.builtin {
+		all = append(all, c.Metadata)
+	}
+	return all
+}
+
+// fetchWithoutRegistry returns a stored or an embedded archive.
+func (f *Fetcher) fetchWithoutRegistry(req request) (*chart.Archive, outcome, error) {
+	data := []byte(req.stored)
+	if req.stored == "" {
+		builtin, found := f.builtin[req.ref.String()]
+		if !found || builtin.Version != req.version {
+			hint := "upload it with zae addon upgrade NAME --chart ./DIRECTORY"
+			if chart.IsBuiltin(req.ref.String()) {
+				hint = "this release of zae does not include that version; see: zae addon search"
+			}
+			return nil, failed, fault.New(fault.ChartMissing, "chart %s is not stored in the cluster", req).WithHint("%s", hint)
+		}
+		data = builtin.archive
+	}
+	digest := chart.DigestOf(data)
+	if req.digest != "" && req.digest != digest {
+		return nil, failed, digestMismatch(req, record{Archive: digest})
+	}
+	return f.parsed.Archive(data, digest), cached, nil
+}
