@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/catalog"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/render/worker"
@@ -44,11 +45,11 @@ func newEngine(t *testing.T) (*engine.Engine, *registry.Fetcher) {
 
 var isolated = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, OIDCCallbacks: []string{"/callback"}}
 
-func request(name, version string, route *v1alpha1.Route) engine.Request {
+func request(name, version string, chosen *v1alpha1.Route) engine.Request {
 	platform := values.DefaultPlatform()
 	platform.Spec.ImagePullSecrets = []string{"mirror", "on"}
 	return engine.Request{
-		Name: name, Namespace: "zaentrum", Platform: platform, Route: route, Apps: values.ExampleApps("", "zaentrum"),
+		Name: name, Namespace: "zaentrum", Platform: platform, Route: chosen, Apps: route.ExampleApps("", "zaentrum"),
 		Chart: v1alpha1.ChartSource{Ref: chart.BuiltinRepository + "/" + name, Version: version},
 		From:  []values.From{{TargetPath: "database.url", Text: "postgres://db/app"}}, Generated: generate,
 	}

@@ -9,7 +9,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
-	"zaentrum.io/zae/internal/values"
 )
 
 // Rules for spec.route.
@@ -42,13 +41,13 @@ func validRoute(s *scope) []hit {
 		return nil
 	}
 	host := hostname(r.URL)
-	invalidCallback := func(callback string) bool { return !values.ValidCallback(callback) }
+	invalidCallback := func(callback string) bool { return !route.ValidCallback(callback) }
 	primary := s.primaryObject()
 	return slices.Concat(
 		failIf(r.URL == "", "the mode Isolated needs a domain for applications; set apps.domain in zae's chart, or choose the mode Shared"),
 		failIf(host != "" && host == hostname("//"+r.PortalHost), "the addon's host would be the portal's host, "+host+"; choose another name"),
 		failIf(host != "" && host == hostname(r.Issuer), "the addon's host would be the identity provider's host, "+host+"; choose another name"),
-		failIf(slices.ContainsFunc(r.Spec.OIDCCallbacks, invalidCallback), "an OpenID Connect callback is invalid; "+values.CallbackHint),
+		failIf(slices.ContainsFunc(r.Spec.OIDCCallbacks, invalidCallback), "an OpenID Connect callback is invalid; "+route.CallbackHint),
 		failIf(r.Spec.PassThrough && route.ForbidsPassThrough(s.Chart.Annotations),
 			"the application has no sign-in of its own, so pass-through would admit everyone; turn it off, or list public paths"),
 		failIf(!ValidPeers(r.Spec.Peers), "a peer has an invalid label name or value"),

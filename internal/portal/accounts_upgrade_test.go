@@ -19,10 +19,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/test/postgrestest"
-	"zaentrum.io/zae/internal/values"
 )
 
 // samsAlias holds the OpenID Connect subject that 0.5.0 issued for the name sam.
@@ -47,7 +47,7 @@ func TestAccounts_UpgradeFromSchema16(t *testing.T) {
 			_, err := db.ExecContext(t.Context(), "INSERT INTO "+query, args...)
 			h.must(err)
 		}
-		id := func(subject string) string { return values.SecretHash(h.issuer.url + "\n" + subject)[:20] }
+		id := func(subject string) string { return route.SecretHash(h.issuer.url + "\n" + subject)[:20] }
 		for i, name := range []string{"sam", "lee", "kim"} { // they share an address, and kim is blocked
 			claims := fmt.Sprintf(`{"username":%q,"email":"office@example.org","roles":["staff"],"groups":["staff"],"rolesKnown":true,"issued":%q}`,
 				name, time.Now().Format(time.RFC3339))
@@ -56,7 +56,7 @@ func TestAccounts_UpgradeFromSchema16(t *testing.T) {
 		cookie := sha256.Sum256([]byte("secret"))
 		insert("sessions VALUES ($1, $2, 'sam', '', '', '', $3, $4, '', 1)",
 			base64.RawURLEncoding.EncodeToString(cookie[:]), string(h.addon("notes").UID), time.Now().Add(time.Hour).UnixMilli(), id("sam"))
-		insert("passwords VALUES ($1, 'id', $2, 'wiki', $3, 'phone', 1, 0)", values.SecretHash("zaepw_old"), id("lee"), string(h.addon("wiki").UID))
+		insert("passwords VALUES ($1, 'id', $2, 'wiki', $3, 'phone', 1, 0)", route.SecretHash("zaepw_old"), id("lee"), string(h.addon("wiki").UID))
 		h.must(db.Close())
 
 		h = h.replaced(withDatabase(t, dsn))
@@ -66,7 +66,7 @@ func TestAccounts_UpgradeFromSchema16(t *testing.T) {
 		if got := h.app.last().Header; got.Get("Remote-User") != "lee" || got.Get("Remote-Email") != "" {
 			t.Errorf("%s: the second holder of an address arrived with %v", driver, got)
 		}
-		session, mark := "Cookie: own=1; "+sessionCookie+"=secret", values.SecretHash(id("sam")+"\nsam")
+		session, mark := "Cookie: own=1; "+sessionCookie+"=secret", route.SecretHash(id("sam")+"\nsam")
 		h.must(h.visit("notes", "GET", "/.zae/session?user="+mark, session).wantStatus(http.StatusNoContent))
 		h.visit("notes", "GET", "/", session)
 		if got := h.app.last().Header; got.Get("Cookie") != "own=1" || got.Get("Remote-Email") == "" {

@@ -10,13 +10,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/values"
 )
 
 func withAppsDomain(o *portal.Options) {
-	o.Apps = values.Apps{Scheme: "https", Domain: "apps.example.org", Issuer: "http://zae-api/api/portal/identity"}
+	o.Apps = route.Apps{Scheme: "https", Domain: "apps.example.org", Issuer: "http://zae-api/api/portal/identity"}
 }
 
 // routeDeployed sets the status of a Ready addon whose route has been applied.

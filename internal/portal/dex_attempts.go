@@ -12,11 +12,11 @@ import (
 
 	"golang.org/x/time/rate"
 
+	addonroute "zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -61,7 +61,7 @@ func knownBrowserCookie(account *dex.Account) *http.Cookie {
 	mac := hmac.New(sha256.New, account.Hash)
 	mac.Write([]byte(account.Email))
 	return &http.Cookie{
-		Name: "__Host-zae-known-" + values.SecretHash(account.Email)[:8], Value: fmt.Sprintf("%.16x", mac.Sum(nil)),
+		Name: "__Host-zae-known-" + addonroute.SecretHash(account.Email)[:8], Value: fmt.Sprintf("%.16x", mac.Sum(nil)),
 		Path: "/", MaxAge: int(knownBrowserLifetime.Seconds()), Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode,
 	}
 }

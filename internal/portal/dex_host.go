@@ -7,8 +7,8 @@ import (
 	"net/url"
 	"strings"
 
+	addonroute "zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/portal/auth"
-	"zaentrum.io/zae/internal/values"
 )
 
 // Dex stores each anonymous sign-in attempt in Kubernetes, and deletes at most 500 every five minutes. These limits keep
@@ -36,7 +36,7 @@ func newDexHost(o Options) (*dexHost, error) {
 	}
 	issuer, err := url.Parse(o.Auth.Issuer)
 	_, portal, _ := strings.Cut(strings.TrimSuffix(o.PublicOrigin, "/"), "://")
-	if err != nil || issuer.Host == "" || issuer.Path != "" || values.Hostname(issuer.Host) == values.Hostname(portal) {
+	if err != nil || issuer.Host == "" || issuer.Path != "" || addonroute.Hostname(issuer.Host) == addonroute.Hostname(portal) {
 		return nil, errors.New("portal: the bundled provider needs an issuer with a host of its own and no path, such as https://id.example.org")
 	}
 	if !o.Apps.Enabled() || o.Auth.RoleClaim != "groups" {
@@ -44,14 +44,14 @@ func newDexHost(o Options) (*dexHost, error) {
 	}
 	return &dexHost{
 		Transport: &http.Transport{ResponseHeaderTimeout: o.RequestTimeout, DisableKeepAlives: true},
-		service:   service, hostname: values.Hostname(issuer.Host),
+		service:   service, hostname: addonroute.Hostname(issuer.Host),
 		pageCallback: strings.TrimSuffix(o.PublicOrigin, "/") + "/portal/settings/addons/signed-in",
 		perAddress:   newRateLimiter(signInsPerSecond/2, signInBurst/2, o.Now), all: newRateLimiter(signInsPerSecond, signInBurst, o.Now),
 	}, nil
 }
 
 func (d *dexHost) handles(r *http.Request) bool {
-	return d != nil && values.Hostname(r.Host) == d.hostname
+	return d != nil && addonroute.Hostname(r.Host) == d.hostname
 }
 
 func (d *dexHost) RoundTrip(r *http.Request) (*http.Response, error) {

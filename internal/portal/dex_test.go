@@ -14,11 +14,11 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	zaechart "zaentrum.io/zae/deploy"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/values"
 )
 
 // dexIssuer has the host of the addon wiki. Nothing resolves it, so zae must use Dex's Service.
@@ -27,7 +27,7 @@ const dexIssuer = "https://wiki." + appsDomain
 func (b *fixture) withDex(o *portal.Options) {
 	o.Dex = b.issuer.url
 	o.Auth.Issuer, o.Auth.RoleClaim = dexIssuer, "groups"
-	o.Apps = values.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
+	o.Apps = route.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
 }
 
 // installDex creates the chart's CRDs and Role.

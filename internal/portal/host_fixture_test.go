@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -38,7 +38,7 @@ func newHostFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture 
 	h := &hostFixture{app: newBackend(t)}
 	h.app.skipManifest.Store(true)
 	h.adjust = append([]func(*portal.Options){func(o *portal.Options) {
-		o.Apps = values.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
+		o.Apps = route.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
 		o.Resolve = map[string]string{"*": h.app.address()}
 		o.Proxy.Recheck = 20 * time.Millisecond
 		o.WritesPerSecond = 1000

@@ -21,10 +21,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/test/postgrestest"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -50,7 +50,7 @@ func newOIDCFixture(t *testing.T, adjust ...func(*portal.Options)) *hostFixture 
 	for _, name := range []string{"notes", "wiki"} {
 		h.setRoute(name, oidcRoute(), false)
 		h.setStatus(name, func(a *v1alpha1.ZaentrumAddon) {
-			a.Status.Route = &v1alpha1.RouteStatus{Route: oidcRoute(), ClientSecretHash: values.SecretHash(name + "-secret")}
+			a.Status.Route = &v1alpha1.RouteStatus{Route: oidcRoute(), ClientSecretHash: route.SecretHash(name + "-secret")}
 		})
 		h.onBoth("the pass-through", func(b *fixture) error { return b.visit(name, "GET", "/").wantStatus(http.StatusOK) })
 	}
@@ -212,7 +212,7 @@ func TestOIDC_TokenRequests(t *testing.T) {
 		"another addon's code":   {"", "wiki", "", "invalid_grant"},
 		"another addon's secret": {"", "notes", "client_secret=wiki-secret", "invalid_client"},
 		"another addon's client": {"", "notes", "client_id=wiki&client_secret=wiki-secret", "invalid_client"},
-		"the published hash":     {"", "notes", "client_secret=" + values.SecretHash("notes-secret"), "invalid_client"},
+		"the published hash":     {"", "notes", "client_secret=" + route.SecretHash("notes-secret"), "invalid_client"},
 		"no secret":              {pkceChallenge, "notes", pkceVerifier + "&client_secret=", "invalid_client"},
 		"another grant":          {"", "notes", "grant_type=refresh_token", "unsupported_grant_type"},
 	} {

@@ -21,6 +21,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	addonroute "zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -30,7 +31,6 @@ import (
 	"zaentrum.io/zae/internal/portal/health"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/values"
 )
 
 const minUpdateInterval = 100 * time.Millisecond
@@ -60,7 +60,7 @@ type Options struct {
 	// it.
 	PublicOrigin string
 	// Apps is where isolated addons are served. It requires PublicOrigin.
-	Apps values.Apps
+	Apps addonroute.Apps
 	// SessionLifetime is how long a sign-in to an isolated addon lasts. Default 8 hours.
 	SessionLifetime time.Duration
 	// PasswordLifetime is how long passwords for other clients work after their user's last sign-in. Default 90 days.

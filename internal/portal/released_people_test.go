@@ -17,11 +17,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/portal"
 	"zaentrum.io/zae/internal/test/postgrestest"
-	"zaentrum.io/zae/internal/values"
 )
 
 // releasedPeople is what a release stored about its users, apart from the database, and what it issued to them.
@@ -43,10 +43,10 @@ type releasedPerson struct {
 // newReleasedPeopleFixture has the bundled provider, and an addon with OpenID Connect and passwords.
 func newReleasedPeopleFixture(t *testing.T) *hostFixture {
 	h := newDexFixture(t)
-	route := v1alpha1.Route{Mode: v1alpha1.RouteIsolated, PublicPaths: []string{"/v1"}, Passwords: true, OIDCCallbacks: []string{"/callback"}}
-	h.setRoute("notes", route, false)
+	chosen := v1alpha1.Route{Mode: v1alpha1.RouteIsolated, PublicPaths: []string{"/v1"}, Passwords: true, OIDCCallbacks: []string{"/callback"}}
+	h.setRoute("notes", chosen, false)
 	h.setStatus("notes", func(a *v1alpha1.ZaentrumAddon) {
-		a.Status.Route = &v1alpha1.RouteStatus{Route: route, ClientSecretHash: values.SecretHash("notes-secret")}
+		a.Status.Route = &v1alpha1.RouteStatus{Route: chosen, ClientSecretHash: route.SecretHash("notes-secret")}
 	})
 	return h
 }

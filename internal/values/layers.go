@@ -56,7 +56,7 @@ func (l Layers) Merged() map[string]any {
 	if l.Platform != nil {
 		merged[v1alpha1.PlatformKey] = CloneTree(l.Platform)
 	}
-	if secret := l.Generated[ClientSecretPath]; secret != "" && l.Platform[oidcKey] != nil {
+	if secret := l.Generated[ClientSecretPath]; secret != "" && l.Platform[OIDCKey] != nil {
 		Set(merged, strings.Split(ClientSecretPath, "."), secret)
 	}
 	return merged

@@ -12,7 +12,6 @@ import (
 // Defaults for the Zaentrum resource.
 const (
 	defaultNamespace    = "zaentrum"
-	defaultHostname     = "zaentrum.localhost"
 	defaultIssuerScheme = "http"
 	defaultTopicPrefix  = "stube."
 	bundledBrokers      = "kafka:9092"
@@ -31,7 +30,7 @@ func Platform(z *v1alpha1.Zaentrum) (map[string]any, error) {
 	if z.SpecError != "" {
 		return nil, platformError(z, z.SpecError, "correct the Zaentrum resource")
 	}
-	hostname := cmp.Or(z.Spec.Hostname, defaultHostname)
+	hostname := cmp.Or(z.Spec.Hostname, DefaultHostname)
 	issuer, err := issuer(z, hostname)
 	if err != nil {
 		return nil, err
@@ -127,3 +126,12 @@ func platformError(z *v1alpha1.Zaentrum, what, hint string) error {
 	return fault.New(fault.Invalid, "%s/%s: cannot derive platform values: %s", v1alpha1.KindZaentrum, z.Name, what).
 		WithHint("%s", hint)
 }
+
+const (
+	// DefaultHostname is that of a platform that names none.
+	DefaultHostname = "zaentrum.localhost"
+	// OIDCKey is the key of the OpenID Connect client in the platform's values.
+	OIDCKey = "oidc"
+	// ClientSecretPath is the only platform value that is generated.
+	ClientSecretPath = v1alpha1.PlatformKey + "." + OIDCKey + ".clientSecret"
+)

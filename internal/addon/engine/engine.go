@@ -21,6 +21,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/fault"
@@ -48,7 +49,7 @@ type Request struct {
 	Platform  *v1alpha1.Zaentrum
 	Route     *v1alpha1.Route // spec.route, with what it inherits
 	KeptRoute *v1alpha1.Route // that of the data which a removed addon of this name left, or nil
-	Apps      values.Apps
+	Apps      route.Apps
 	// Established is set for an addon that is deployed, or restored from a backup. Its chart does not limit its route.
 	Established bool
 	// DeployedName is the name of the deployed chart, or "".
@@ -201,9 +202,9 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	if err != nil {
 		return nil, err
 	}
-	route := r.routeFacts(platform)
+	routeFacts := r.routeFacts(platform)
 	if r.Route.Isolated() {
-		apps := cmp.Or(r.Apps, values.ExampleApps(route.PortalHost, r.Namespace)) // without a domain, the plan is blocked
+		apps := cmp.Or(r.Apps, route.ExampleApps(routeFacts.PortalHost, r.Namespace)) // without a domain, the plan is blocked
 		if platform = apps.Isolate(platform, r.Name); r.Route.HasOIDC() {
 			apps.AddOIDC(platform, r.Name)
 		}
@@ -269,9 +270,9 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	}
 	out.ValuesErrors = out.ValuesErrors.Sorted()
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
-	facts.Route = route
+	facts.Route = routeFacts
 	facts.Route.New = !r.Established
-	out.setRoutes(route, r.KeptRoute)
+	out.setRoutes(routeFacts, r.KeptRoute)
 	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
 	return out, nil

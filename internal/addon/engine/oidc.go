@@ -12,11 +12,11 @@ import (
 
 // AppliedRoute returns the planned route, or nil, with the hash by which the API server checks the client's secret.
 func (c *Checked) AppliedRoute() *v1alpha1.RouteStatus {
-	route := c.Route.DeepCopy()
+	applied := c.Route.DeepCopy()
 	if secret := c.generated[values.ClientSecretPath]; secret != "" && c.PlannedRoute().HasOIDC() {
-		route.ClientSecretHash = values.SecretHash(secret)
+		applied.ClientSecretHash = route.SecretHash(secret)
 	}
-	return route
+	return applied
 }
 
 // signInWarnings reports an exposed application, and what would break its sign-in through OpenID Connect.

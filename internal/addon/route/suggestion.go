@@ -7,7 +7,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
-	"zaentrum.io/zae/internal/values"
 )
 
 // InvalidSuggestion is a chart annotation that Suggested ignored.
@@ -48,7 +47,7 @@ func Suggested(annotations map[string]string) (*v1alpha1.Route, []InvalidSuggest
 	s.readAccess()
 	s.readList(v1alpha1.ChartAnnotationPublicPaths, &s.route.PublicPaths, paths)
 	s.readList(v1alpha1.ChartAnnotationSignInPaths, &s.route.SignInPaths, paths)
-	s.readList(v1alpha1.ChartAnnotationOIDCCallbacks, &s.route.OIDCCallbacks, "list 1 to 64 callbacks, separated by commas; "+values.CallbackHint)
+	s.readList(v1alpha1.ChartAnnotationOIDCCallbacks, &s.route.OIDCCallbacks, "list 1 to 64 callbacks, separated by commas; "+CallbackHint)
 	s.route.PassThrough = !ForbidsPassThrough(annotations) && s.enabled(v1alpha1.ChartAnnotationPassThrough)
 	s.route.Passwords = s.enabled(v1alpha1.ChartAnnotationPasswords)
 	header := strings.TrimSpace(annotations[v1alpha1.ChartAnnotationUserHeader])

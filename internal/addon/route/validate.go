@@ -11,7 +11,6 @@ import (
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/values"
 )
 
 // ReservedPrefix starts the paths that zae itself serves on an addon's host.
@@ -87,8 +86,8 @@ func validatePaths(r *v1alpha1.Route) error {
 		}
 	}
 	for i, callback := range r.OIDCCallbacks {
-		if !values.ValidCallback(callback) {
-			return invalid("route.oidcCallbacks[%d], %q, is invalid", i, display.Name(callback)).WithHint(values.CallbackHint)
+		if !ValidCallback(callback) {
+			return invalid("route.oidcCallbacks[%d], %q, is invalid", i, display.Name(callback)).WithHint(CallbackHint)
 		}
 	}
 	return nil

@@ -13,12 +13,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/scaffold"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/values"
 )
 
 // NewInit returns the zae addon init command.
@@ -94,7 +94,7 @@ func checkApplication(cmd *cobra.Command, app scaffold.Application) error {
 		return fault.New(fault.Usage, "--port must be between 1 and %d", math.MaxUint16)
 	case app.User < 1 || app.User > math.MaxInt32:
 		return fault.New(fault.Usage, "--user must be between 1 and %d, because addons cannot run as root", math.MaxInt32)
-	case cmd.Flags().Changed("oidc-callback") && (!path.IsAbs(app.Callback) || !values.ValidCallback(app.Callback)):
+	case cmd.Flags().Changed("oidc-callback") && (!path.IsAbs(app.Callback) || !route.ValidCallback(app.Callback)):
 		return fault.New(fault.Usage, "invalid --oidc-callback: expected a path on the addon's host, such as /oauth/callback")
 	case cmd.Flags().Changed("data") && !mountable:
 		return fault.New(fault.Usage, "invalid --data: expected an absolute path in the container, such as /data, without '{' or ':'")

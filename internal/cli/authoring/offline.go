@@ -218,7 +218,7 @@ func (c *offlineChart) setRoute() {
 	if mode == "" {
 		return
 	}
-	c.request.Apps = values.ExampleApps(c.platform.Spec.Hostname, c.platform.Namespace)
+	c.request.Apps = route.ExampleApps(c.platform.Spec.Hostname, c.platform.Namespace)
 	if c.request.Route = route.ForNewAddon(annotations); c.flags.mode != "" && c.request.Route.Mode != mode {
 		c.request.Route = &v1alpha1.Route{Mode: mode}
 	}

@@ -1,6 +1,9 @@
 package explore
 
-import "zaentrum.io/zae/internal/values"
+import (
+	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/values"
+)
 
 // DefaultPlatform returns the values that a default platform passes under the zaentrum key.
 func DefaultPlatform() map[string]any {
@@ -24,7 +27,7 @@ func AltPlatform() map[string]any {
 func Isolated(platform map[string]any, addon string, oidc bool) map[string]any {
 	hostname, _ := platform["hostname"].(string)
 	namespace, _ := platform["namespace"].(string)
-	apps := values.ExampleApps(hostname, namespace)
+	apps := route.ExampleApps(hostname, namespace)
 	if apps.IngressIP, _ = platform["issuerHostAliasIP"].(string); apps.IngressIP != "" {
 		apps.CA = "-----BEGIN CERTIFICATE-----\nenMtb3RoZXI=\n-----END CERTIFICATE-----\n"
 	}

@@ -26,6 +26,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
@@ -37,7 +38,6 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/statuspatch"
 	"zaentrum.io/zae/internal/operator/addonbackup"
 	"zaentrum.io/zae/internal/telemetry"
-	"zaentrum.io/zae/internal/values"
 )
 
 // LeaderElectionID is the name of the controller's Lease.
@@ -55,7 +55,7 @@ type Options struct {
 	// PlatformCompat writes plan.changes in the format of the platform's own operator.
 	PlatformCompat bool
 	// Apps is where isolated addons are served. Without it, their plans are blocked.
-	Apps values.Apps
+	Apps route.Apps
 	// Prober checks whether their NetworkPolicies are enforced. It must be nil outside the pod network.
 	Prober *netpol.Prober
 	// Certificates is CertificatesIssuer, CertificatesAddons or empty.

@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/chart/trust"
 	"zaentrum.io/zae/internal/guard"
@@ -49,7 +50,6 @@ import (
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/test/clustertest"
 	"zaentrum.io/zae/internal/test/workertest"
-	"zaentrum.io/zae/internal/values"
 )
 
 // renderPool is shared by all operators, because starting worker processes is expensive.
@@ -142,7 +142,7 @@ type fixture struct {
 	api            *interceptor
 	metrics        *prometheus.Registry // of the most recently started operator
 	collector      string               // OTLP endpoint; empty disables tracing
-	apps           values.Apps
+	apps           route.Apps
 	certificates   string
 	backups        addonbackup.Options
 	prober         *netpol.Prober

@@ -19,13 +19,14 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
 	"zaentrum.io/zae/internal/values"
 )
 
 // withOIDCChart pushes the chart "web", which also leaks a part of its client secret into a name.
 func withOIDCChart(h *fixture) {
-	h.apps = values.Apps{Scheme: "https", Domain: "example.com", Issuer: "http://zae-api.test.svc", IngressIP: "192.0.2.1"}
+	h.apps = route.Apps{Scheme: "https", Domain: "example.com", Issuer: "http://zae-api.test.svc", IngressIP: "192.0.2.1"}
 	h.pushChart("web", "1.0.0", deployment("web", "web", "1")+`
 {{- with .Values.zaentrum.oidc }}
 ---
@@ -51,7 +52,7 @@ func TestOIDC_ClientSecret(t *testing.T) {
 	h := newFixture(t, withOIDCChart)
 	status := h.create(h.oidcAddon(), v1alpha1.PhaseInstalling).Status
 	data, secret := h.getSecret("web").Data, string(h.generated("web")[values.ClientSecretPath])
-	if len(secret) != 64 || string(data["secret"]) != secret || status.Route.ClientSecretHash != values.SecretHash(secret) {
+	if len(secret) != 64 || string(data["secret"]) != secret || status.Route.ClientSecretHash != route.SecretHash(secret) {
 		t.Fatalf("stored %q, rendered %q, published %q", secret, data["secret"], status.Route.ClientSecretHash)
 	}
 	if want := `["https://web.example.com/.zae/oidc","web",[{"hostnames":["web.example.com"],"ip":"192.0.2.1"}]]`; string(data["client"]) != want {
@@ -70,7 +71,7 @@ func TestOIDC_ClientSecret(t *testing.T) {
 			t.Errorf("with the callbacks %#v, the hash is %q, want %q", callbacks, got, wantHash)
 		}
 	}
-	setCallbacks(nil, v1alpha1.PhaseInstalling, values.SecretHash(secret))
+	setCallbacks(nil, v1alpha1.PhaseInstalling, route.SecretHash(secret))
 	setCallbacks([]string{}, v1alpha1.PhaseInstalling, "")
 	setCallbacks([]string{"https://example.org/callback"}, v1alpha1.PhaseFailed, "")
 }

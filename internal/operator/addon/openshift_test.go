@@ -10,15 +10,15 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/catalog"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/values"
 )
 
 func TestAnyUser_LetsOpenShiftAssignIt(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t, func(h *fixture) {
 		h.builtin = catalog.Charts
-		h.apps = values.ExampleApps("example.org", h.namespace)
+		h.apps = route.ExampleApps("example.org", h.namespace)
 	})
 	a := h.addon("webdav", "", "")
 	metadata, err := chartutil.LoadChartfile("../../../catalog/webdav/Chart.yaml")

@@ -20,6 +20,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/informer"
@@ -41,7 +42,7 @@ type environment struct {
 	live         client.Reader     // reads from the API server
 	hosts        *hosts.Controller // nil unless each isolated addon gets a certificate
 	backups      *addonbackup.Controller
-	apps         values.Apps
+	apps         route.Apps
 	telemetry    *telemetry.Operator
 	log          *slog.Logger
 	now          func() time.Time

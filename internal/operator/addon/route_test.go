@@ -22,9 +22,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/operator/addon/netpol"
-	"zaentrum.io/zae/internal/values"
 )
 
 const ingressPolicy = "zaentrum-addon-web-ingress"
@@ -32,7 +32,7 @@ const ingressPolicy = "zaentrum-addon-web-ingress"
 // withApps configures a domain and pushes the chart "web". Its pods show their platform values, and claim to belong to
 // another addon.
 func withApps(h *fixture) {
-	h.apps = values.Apps{Scheme: "https", Domain: "example.org", Issuer: "http://zae-api.test.svc/api/portal/identity"}
+	h.apps = route.Apps{Scheme: "https", Domain: "example.org", Issuer: "http://zae-api.test.svc/api/portal/identity"}
 	h.pushChart("web", "1.0.0", strings.Replace(deployment("web", "web", "1"), "{labels: {",
 		`{annotations: {platform: "{{ .Values.zaentrum.url }} {{ .Values.zaentrum.issuer }}"}, labels: {zaentrum.io/addon: other, `, 1))
 }
@@ -147,7 +147,7 @@ func TestRoute_NeverFallsBackToShared(t *testing.T) {
 	h.must(h.Create(t.Context(), h.isolated("media")))
 	h.waitMessage("media", v1alpha1.PhaseFailed, "the portal's host")
 	h.stop()
-	h.apps = values.Apps{}
+	h.apps = route.Apps{}
 	h.start()
 	a := h.create(h.isolated("web"), v1alpha1.PhaseFailed)
 	if !strings.Contains(a.Status.Message, "set apps.domain") || a.Status.Route != nil || a.Status.Plan.SuggestedRoute != nil ||

@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"strings"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/values"
 )
 
 // The prefixes of the bearer tokens that zae issues.
@@ -44,7 +44,7 @@ func IsOwnToken(token string) bool {
 // CookieToken returns the bearer token that must accompany a cookie with this secret. Another origin can neither read it
 // nor set the header, and it binds a tab to one sign-in.
 func CookieToken(secret string) string {
-	return prefixCookie + values.SecretHash(prefixCookie + secret)[:32]
+	return prefixCookie + route.SecretHash(prefixCookie + secret)[:32]
 }
 
 // Credential is what a request has proved, before its account is consulted. One of Token, Secret and Account is set.

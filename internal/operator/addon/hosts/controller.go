@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/kube/certmanager"
-	"zaentrum.io/zae/internal/values"
 )
 
 // Orders and Challenges are polled, and only while a request is open.
@@ -35,7 +35,7 @@ type Controller struct {
 	// Settings is a ConfigMap of zae's chart. It owns the Ingresses and the Issuer, so they are deleted with it.
 	Settings types.NamespacedName
 	// Apps is the zero value if addons share a wildcard certificate.
-	Apps values.Apps
+	Apps route.Apps
 	Now  func() time.Time
 	Log  *slog.Logger
 	// Changed receives each addon whose Status may have changed.
@@ -60,7 +60,7 @@ func Needed(a *v1alpha1.ZaentrumAddon) bool {
 
 // Host returns the name in an addon's certificate.
 func (c *Controller) Host(addon string) string {
-	return addon + "." + values.Hostname(c.Apps.Domain)
+	return addon + "." + route.Hostname(c.Apps.Domain)
 }
 
 // Status returns the state of an addon's certificate, and false if it has not been read yet.

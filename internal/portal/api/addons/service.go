@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 // Service holds the handlers' dependencies.
@@ -27,7 +27,7 @@ type Service struct {
 	// Usage measures an addon's volumes and containers.
 	Usage func(context.Context, *v1alpha1.ZaentrumAddon) []apitype.Usage
 	// Apps is where isolated addons are served.
-	Apps values.Apps
+	Apps route.Apps
 	Now  func() time.Time
 
 	published publishedVersions

@@ -19,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/informer"
@@ -28,7 +29,6 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/telemetry/trace"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -48,7 +48,7 @@ type Service struct {
 	Fetcher      *Fetcher
 	Election     *Election
 	PublicOrigin string
-	Hosts        values.Apps
+	Hosts        route.Apps
 	Auth         *auth.Authenticator
 	Metrics      *telemetry.Portal
 	Log          *slog.Logger

@@ -17,11 +17,11 @@ import (
 	"github.com/go-jose/go-jose/v4"
 	"github.com/go-jose/go-jose/v4/jwt"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -35,7 +35,7 @@ const (
 // Issuer signs tokens.
 type Issuer struct {
 	Store store.Sessions
-	Apps  values.Apps
+	Apps  route.Apps
 	// RoleClaim is the dotted path at which the provider lists roles. Tokens use the same one.
 	RoleClaim string
 	AdminRole string

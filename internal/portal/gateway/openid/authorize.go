@@ -15,12 +15,12 @@ import (
 	"github.com/zitadel/oidc/v3/pkg/op"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -104,7 +104,7 @@ func (p *Provider) parseRequest(r *http.Request, addon *v1alpha1.ZaentrumAddon) 
 // isCallback compares a redirect URI exactly. A path counts only after the addon's origin, and a native URI only without it.
 func (p *Provider) isCallback(addon *v1alpha1.ZaentrumAddon, uri string) bool {
 	callback, onHost := strings.CutPrefix(uri, p.sessions.Apps.URL(addon.Name))
-	return onHost == strings.HasPrefix(callback, "/") && values.ValidCallback(callback) && access.HasCallback(addon, callback)
+	return onHost == strings.HasPrefix(callback, "/") && route.ValidCallback(callback) && access.HasCallback(addon, callback)
 }
 
 func checkRequest(request *oidc.AuthRequest, form url.Values) error {
@@ -155,7 +155,7 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 	}
 	code, now := rand.Text(), p.sessions.Now()
 	return code, p.store.AddGrant(r.Context(), store.Grant{
-		Code: values.SecretHash(code), AddonUID: string(addon.UID), SessionID: session, Request: kept, Expires: now.Add(codeLifetime),
+		Code: route.SecretHash(code), AddonUID: string(addon.UID), SessionID: session, Request: kept, Expires: now.Add(codeLifetime),
 	}, now)
 }
 

@@ -11,10 +11,10 @@ import (
 	"github.com/go-jose/go-jose/v4"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -69,7 +69,7 @@ func (k *signingKey) load(ctx context.Context) (*jose.JSONWebKey, error) {
 	if err != nil {
 		return nil, err
 	}
-	id := values.SecretHash(string(secret))
+	id := route.SecretHash(string(secret))
 	stored, err := k.store.SigningKey(ctx, id)
 	if err != nil {
 		return nil, err

@@ -7,11 +7,11 @@ import (
 	"github.com/go-jose/go-jose/v4/jwt"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/addon/route"
 )
 
 // LogoutPath is the endpoint for RP-Initiated Logout 1.0, on the addon's host.
-const LogoutPath = values.OIDCPath + "/logout"
+const LogoutPath = route.OIDCPath + "/logout"
 
 // IsLogoutHint reports whether an ID token, which may have expired, was issued to this addon for the user of a session.
 func (p *Provider) IsLogoutHint(ctx context.Context, addon *v1alpha1.ZaentrumAddon, idToken, secret string) bool {

@@ -16,13 +16,13 @@ import (
 	"github.com/zitadel/schema"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/gateway/identity"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -90,7 +90,7 @@ func (p *Provider) Serve(w http.ResponseWriter, r *http.Request, name string) er
 	}
 	var endpoint func(*http.Request, *v1alpha1.ZaentrumAddon) (any, error)
 	methods := []string{http.MethodGet, http.MethodHead}
-	switch strings.TrimPrefix(r.URL.Path, values.OIDCPath) {
+	switch strings.TrimPrefix(r.URL.Path, route.OIDCPath) {
 	case oidc.DiscoveryEndpoint:
 		endpoint = p.discovery
 	case "/keys":

@@ -16,10 +16,10 @@ import (
 	"github.com/zitadel/oidc/v3/pkg/op"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -50,7 +50,7 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	}
 	token, now := rand.Text(), p.sessions.Now()
 	grant, err := p.store.RedeemGrant(r.Context(), store.Grant{
-		Code: values.SecretHash(request.Code), AddonUID: string(addon.UID), Token: values.SecretHash(token), Expires: now.Add(p.sessions.Lifetime),
+		Code: route.SecretHash(request.Code), AddonUID: string(addon.UID), Token: route.SecretHash(token), Expires: now.Add(p.sessions.Lifetime),
 	}, now)
 	if err != nil || grant == nil {
 		return nil, cmp.Or[error](err, oidc.ErrInvalidGrant().WithDescription("the code is unknown, has expired or was already used"))
@@ -81,7 +81,7 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 
 func isClient(addon *v1alpha1.ZaentrumAddon, request *oidc.AccessTokenRequest) bool {
 	return access.HasOIDC(addon) && request.ClientID == addon.Name &&
-		subtle.ConstantTimeCompare([]byte(values.SecretHash(request.ClientSecret)), []byte(addon.Status.Route.ClientSecretHash)) == 1
+		subtle.ConstantTimeCompare([]byte(route.SecretHash(request.ClientSecret)), []byte(addon.Status.Route.ClientSecretHash)) == 1
 }
 
 // checkBinding compares a token request with its authorization request. A verifier without a challenge means that the
@@ -102,7 +102,7 @@ func (p *Provider) userInfo(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any
 	if !strings.EqualFold(scheme, oidc.BearerToken) {
 		token = r.PostForm.Get("access_token")
 	}
-	grant, err := p.store.Grant(r.Context(), string(addon.UID), values.SecretHash(token), p.sessions.Now())
+	grant, err := p.store.Grant(r.Context(), string(addon.UID), route.SecretHash(token), p.sessions.Now())
 	if grant == nil {
 		return nil, cmp.Or[error](err, errInvalidToken)
 	}

@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 // List serves GET /api/portal/passwords.
@@ -49,7 +49,7 @@ func (s *Service) Create(c *httpx.Call, in apitype.PasswordRequest) (none apityp
 	}
 	out := apitype.NewPassword{ID: auth.NewID(), Username: user.Username, Password: auth.NewSecret(prefix)}
 	row := store.Password{
-		Hash: values.SecretHash(out.Password), ID: out.ID, UserID: user.ID, Addon: addon.Name, AddonUID: string(addon.UID),
+		Hash: route.SecretHash(out.Password), ID: out.ID, UserID: user.ID, Addon: addon.Name, AddonUID: string(addon.UID),
 		Name: name, Created: s.sessions.Now(),
 	}
 	if added, err := s.store.AddPassword(c.WriteCtx, row); err != nil || !added {

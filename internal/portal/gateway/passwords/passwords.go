@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/gateway/access"
@@ -21,7 +22,6 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -92,7 +92,7 @@ func (s *Service) mayExist(ctx context.Context, password string) bool {
 		hashes, err := s.store.PasswordHashes(ctx)
 		return new(sets.New(hashes...)), err
 	})
-	return err != nil || known.Has(values.SecretHash(password))
+	return err != nil || known.Has(route.SecretHash(password))
 }
 
 // User returns the user of a password for this addon, or nil. It fails with fault.Forbidden if they may not use it now.
@@ -100,7 +100,7 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 	if !access.AcceptsPasswords(addon) {
 		return nil, notAccepted(addon)
 	}
-	key := values.SecretHash(password)
+	key := route.SecretHash(password)
 	found, err := s.find(ctx, key)
 	if found == nil || found.AddonUID != string(addon.UID) {
 		return nil, err

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -37,7 +37,7 @@ func (s *Service) issuedCredential(ctx context.Context, secret string) (*store.C
 	if secret == "" {
 		return nil, nil
 	}
-	found, err := s.credential(ctx, values.SecretHash(secret), s.Store.CredentialByHash)
+	found, err := s.credential(ctx, route.SecretHash(secret), s.Store.CredentialByHash)
 	switch {
 	case found != nil || err != nil:
 		return found, err
@@ -98,7 +98,7 @@ func (s *Service) admitToken(ctx context.Context, user *auth.User, c auth.Creden
 	if c.Untrusted || !s.ServesAddons {
 		return nil
 	}
-	user.SignIn = values.SecretHash(fmt.Sprintln(token.ID, token.Client, session, user.AuthTime))[:16]
+	user.SignIn = route.SecretHash(fmt.Sprintln(token.ID, token.Client, session, user.AuthTime))[:16]
 	return s.recordSignIn(ctx, store.Credential{
 		ID: user.SignIn, Kind: store.KindSignIn, UserID: user.ID, Name: c.Device, Client: token.Client,
 		Created: authenticated, Used: s.Now(), Expires: s.Now().Add(s.SignInLifetime),

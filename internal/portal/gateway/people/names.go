@@ -6,13 +6,13 @@ import (
 	"crypto/rand"
 	"slices"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
-func randomSubject() string { return values.SecretHash(rand.Text())[:32] }
+func randomSubject() string { return route.SecretHash(rand.Text())[:32] }
 
 // explicitProfile returns a profile whose subjects no longer depend on its name or its account.
 func explicitProfile(a *store.Account) store.Profile {

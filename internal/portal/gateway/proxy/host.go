@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/gateway/access"
 	"zaentrum.io/zae/internal/portal/gateway/openid"
@@ -15,7 +16,6 @@ import (
 	"zaentrum.io/zae/internal/portal/gateway/proxy/apppath"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/values"
 )
 
 // optionalSessionTimeout is how long a hung database delays a request for a public path, which then continues anonymously.
@@ -24,7 +24,7 @@ const optionalSessionTimeout = 3 * time.Second
 // HandlesHost reports whether r is addressed to a host under the applications' domain.
 func (p *Proxy) HandlesHost(r *http.Request) bool {
 	_, ok := p.Apps.Subdomain(r.Host)
-	return ok && values.Hostname(r.Host) != values.Hostname(p.Origin.Host)
+	return ok && route.Hostname(r.Host) != route.Hostname(p.Origin.Host)
 }
 
 // ServeHost forwards a request for which HandlesHost is true.
@@ -44,7 +44,7 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	if name == relayHost {
 		return p.serveRelay(w, r)
 	}
-	if path := rawPath(r); strings.HasPrefix(path, values.OIDCPath+"/") && path != authorizePath && path != openid.LogoutPath {
+	if path := rawPath(r); strings.HasPrefix(path, route.OIDCPath+"/") && path != authorizePath && path != openid.LogoutPath {
 		httpx.SetSecurityHeaders(w.Header(), p.Origin)
 		return p.OpenID.Serve(w, r, name)
 	}
@@ -56,7 +56,7 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 	switch {
 	case r.Method == http.MethodConnect:
 		return httpx.MethodNotAllowed("")
-	case strings.HasPrefix(ex.rest, sessions.ReservedPrefix):
+	case strings.HasPrefix(ex.rest, route.ReservedPrefix):
 		return p.serveReserved(w, r, addon)
 	}
 	if socket, _ := isWebSocket(r); socket {
@@ -91,7 +91,7 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		return p.Sessions.Refuse(r.Context(), who.user, name)
 	case redirectsFetch(addon, r):
 		httpx.Drain(r)
-		p.redirect(w, values.SignInPath, http.StatusSeeOther)
+		p.redirect(w, route.SignInPath, http.StatusSeeOther)
 		return nil
 	default:
 		return errNoSession

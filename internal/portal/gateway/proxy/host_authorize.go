@@ -5,14 +5,14 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/gateway/openid"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/values"
 )
 
 // authorizePath answers an OpenID Connect authorization request on the addon's host, where the browser has its session.
-const authorizePath = values.OIDCPath + "/authorize"
+const authorizePath = route.OIDCPath + "/authorize"
 
 // ServeAuthorizationEntry serves the published authorization endpoint, which passes its request on to authorizePath. It
 // is on the portal's host, so that the application's service worker cannot answer in its place; see host_relay.go.

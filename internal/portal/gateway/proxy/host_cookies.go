@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/portal/auth"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -68,7 +68,7 @@ func (p *Proxy) markOf(addon *v1alpha1.ZaentrumAddon, user *auth.User) string {
 	if ended := p.cookiesEnded(addon, user); ended != 0 {
 		owner += "\n" + strconv.FormatInt(ended, 10)
 	}
-	return values.SecretHash(owner)
+	return route.SecretHash(owner)
 }
 
 // expiredCookies returns the Set-Cookie headers that delete the application's cookies and the session.

@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"strings"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/values"
 )
 
 // An application's service worker can answer every navigation to its host, but never sees the requests of another
@@ -58,7 +58,7 @@ func (p *Proxy) relayIfCrossSite(w http.ResponseWriter, r *http.Request, addon s
 // serveRelay serves /ADDON/STEP on the relay host.
 func (p *Proxy) serveRelay(w http.ResponseWriter, r *http.Request) error {
 	addon, step, _ := strings.Cut(strings.TrimPrefix(rawPath(r), "/"), "/")
-	if step = "/" + step; step != values.SignInPath && step != sessions.CallbackPath && step != authorizePath {
+	if step = "/" + step; step != route.SignInPath && step != sessions.CallbackPath && step != authorizePath {
 		return httpx.ErrUnknownEndpoint
 	}
 	if _, err := p.Sessions.Addon(addon); err != nil {

@@ -10,17 +10,17 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/gateway/openid"
 	"zaentrum.io/zae/internal/portal/gateway/sessions"
 	"zaentrum.io/zae/internal/portal/httpx"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
 	// sessionPath reports whether the browser has a session, and signedInPath ends a sign-in in a second tab.
-	sessionPath  = sessions.ReservedPrefix + "session"
-	signedInPath = sessions.ReservedPrefix + "signed-in"
+	sessionPath  = route.ReservedPrefix + "session"
+	signedInPath = route.ReservedPrefix + "signed-in"
 
 	signInLifetime = 30 * time.Minute
 	// renewalAttempts is how often a renewal is tried in the second half of a session.
@@ -30,7 +30,7 @@ const (
 // serveReserved serves the paths that zae keeps for itself on an addon's host.
 func (p *Proxy) serveReserved(w http.ResponseWriter, r *http.Request, addon *v1alpha1.ZaentrumAddon) error {
 	switch r.Method + " " + rawPath(r) {
-	case "GET " + values.SignInPath:
+	case "GET " + route.SignInPath:
 		if !p.relayIfCrossSite(w, r, addon.Name) {
 			to := strings.TrimPrefix(r.URL.Query().Get("to"), p.Apps.URL(addon.Name))
 			p.beginSignIn(w, r, addon.Name, cmp.Or(to, "/"), sessions.PromptIfNeeded)
@@ -43,7 +43,7 @@ func (p *Proxy) serveReserved(w http.ResponseWriter, r *http.Request, addon *v1a
 		if !p.relayIfCrossSite(w, r, addon.Name) {
 			return p.authorize(w, r, addon)
 		}
-	case "GET " + values.SignOutPath, "POST " + values.SignOutPath, "GET " + openid.LogoutPath, "POST " + openid.LogoutPath:
+	case "GET " + route.SignOutPath, "POST " + route.SignOutPath, "GET " + openid.LogoutPath, "POST " + openid.LogoutPath:
 		return p.signOut(w, r, addon)
 	case "GET " + sessionPath:
 		return p.checkSession(w, r, addon)

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/addon/appmanifest"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/gateway/access"
@@ -33,14 +34,13 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/telemetry/trace"
-	"zaentrum.io/zae/internal/values"
 )
 
 // Options configures a Proxy.
 type Options struct {
 	Store          store.Store
 	Auth           *auth.Authenticator
-	Apps           values.Apps
+	Apps           route.Apps
 	Passwords      *passwords.Service
 	Sessions       *sessions.Service
 	Identity       *identity.Issuer

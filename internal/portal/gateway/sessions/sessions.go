@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
@@ -25,14 +26,11 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/memo"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
-	// ReservedPrefix is the only path on an addon's host that is not forwarded.
-	ReservedPrefix = "/.zae/"
 	// CallbackPath completes a sign-in there.
-	CallbackPath = ReservedPrefix + "callback"
+	CallbackPath = route.ReservedPrefix + "callback"
 
 	// sessionBytes estimates the memory of a cached session.
 	sessionBytes = 350
@@ -51,7 +49,7 @@ type Options struct {
 	People   *people.Service
 	Audit    *audit.Logger
 	Cluster  *cluster.Client
-	Apps     values.Apps
+	Apps     route.Apps
 	Portal   string // the portal's origin
 	Lifetime time.Duration
 	Now      func() time.Time

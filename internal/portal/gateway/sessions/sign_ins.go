@@ -7,12 +7,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 // freshFor is how long after entering their password a user can start a lasting sign-in or change the password.
@@ -55,7 +55,7 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 		if signIn == nil || signIn.Kind != store.KindSignIn || signIn.Hash != "" {
 			return errNotFresh
 		}
-		signIn.Hash, signIn.Expires = values.SecretHash(secret), expires
+		signIn.Hash, signIn.Expires = route.SecretHash(secret), expires
 		if err := tx.PutCredential(ctx, *signIn); err != nil || previous == nil {
 			return err
 		}
@@ -85,7 +85,7 @@ func (s *Service) cookieSignIn(c *httpx.Call) (*store.Credential, error) {
 	if len(cookies) == 0 {
 		return nil, nil
 	}
-	found, err := s.Store.CredentialByHash(c.Ctx, values.SecretHash(cookies[0].Value))
+	found, err := s.Store.CredentialByHash(c.Ctx, route.SecretHash(cookies[0].Value))
 	if found == nil || found.Kind != store.KindSignIn {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
@@ -18,7 +19,6 @@ import (
 	"zaentrum.io/zae/internal/portal/gateway/people"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
-	"zaentrum.io/zae/internal/values"
 )
 
 const (
@@ -68,7 +68,7 @@ func (s *Service) Create(c *httpx.Call, in apitype.TokenRequest) (none apitype.T
 	}
 	secret, now := auth.NewSecret(auth.PrefixAPIToken), s.People.Now()
 	token := store.Credential{
-		ID: auth.NewID(), Hash: values.SecretHash(secret), Kind: store.KindAPIToken, UserID: owner.ID, Name: in.Name,
+		ID: auth.NewID(), Hash: route.SecretHash(secret), Kind: store.KindAPIToken, UserID: owner.ID, Name: in.Name,
 		Role: in.Role, Addons: slices.Compact(slices.Sorted(slices.Values(in.Addons))), Created: now, Expires: now.AddDate(0, 0, cmp.Or(in.Days, defaultDays)),
 	}
 	audit.From(c.WriteCtx).SetUser(owner.ID, summary(token))

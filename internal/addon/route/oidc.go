@@ -1,4 +1,4 @@
-package values
+package route
 
 import (
 	"crypto/sha256"
@@ -9,19 +9,15 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/values"
 )
 
 const (
 	// OIDCPath is the path of an addon's OpenID Connect issuer on its host.
 	OIDCPath = "/.zae/oidc"
-	// ClientSecretPath is the only platform value that is generated.
-	ClientSecretPath = v1alpha1.PlatformKey + "." + oidcKey + ".clientSecret"
 	// CallbackHint describes what ValidCallback accepts.
 	CallbackHint = "use a path on the addon's host, such as /oauth/callback, or a native application's URI, such as org.example.app:/callback"
-
-	oidcKey = "oidc"
 )
 
 // callbackPattern is the CRD's.
@@ -39,7 +35,7 @@ func ValidCallback(callback string) bool {
 	case u.Scheme != "":
 		return !slices.Contains(browserSchemes, u.Scheme)
 	}
-	return u.Host == "" && !strings.HasPrefix(path.Clean(u.Path)+"/", "/.zae/")
+	return u.Host == "" && !strings.HasPrefix(path.Clean(u.Path)+"/", ReservedPrefix)
 }
 
 // SecretHash returns the hash under which a random secret is published or stored.
@@ -58,14 +54,14 @@ func (a *Apps) SetCA(text []byte) {
 // OIDCIssuer returns an addon's OpenID Connect issuer.
 func (a Apps) OIDCIssuer(addon string) string { return a.URL(addon) + OIDCPath }
 
-// AddOIDC adds the values of an addon's OpenID Connect client to the platform's. Layers.Merged replaces the secret's
+// AddOIDC adds the values of an addon's OpenID Connect client to the platform's. values.Layers.Merged replaces the secret's
 // placeholder with the generated value.
 func (a Apps) AddOIDC(platform map[string]any, addon string) {
 	aliases := []any{}
 	if a.IngressIP != "" {
 		aliases = append(aliases, map[string]any{"ip": a.IngressIP, "hostnames": []any{addon + "." + Hostname(a.Domain)}})
 	}
-	platform[oidcKey] = map[string]any{
+	platform[values.OIDCKey] = map[string]any{
 		"issuer": a.OIDCIssuer(addon), "discoveryUrl": a.OIDCIssuer(addon) + "/.well-known/openid-configuration",
 		"clientID": addon, "clientSecret": SecretHash("placeholder"), "hostAliases": aliases, "ca": a.CA,
 	}

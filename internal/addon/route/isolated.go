@@ -1,6 +1,10 @@
-package values
+package route
 
-import "cmp"
+import (
+	"cmp"
+
+	"zaentrum.io/zae/internal/values"
+)
 
 // Isolate changes the platform's values into those of an isolated addon, and returns them.
 func (a Apps) Isolate(platform map[string]any, addon string) map[string]any {
@@ -13,5 +17,5 @@ func (a Apps) Isolate(platform map[string]any, addon string) map[string]any {
 
 // ExampleApps returns the installation that offline commands assume for a platform.
 func ExampleApps(hostname, namespace string) Apps {
-	return Apps{Scheme: "https", Domain: "apps." + cmp.Or(hostname, defaultHostname), Issuer: "http://zae-api." + namespace + ".svc/api/portal/identity"}
+	return Apps{Scheme: "https", Domain: "apps." + cmp.Or(hostname, values.DefaultHostname), Issuer: "http://zae-api." + namespace + ".svc/api/portal/identity"}
 }

@@ -1,11 +1,11 @@
-package values_test
+package route_test
 
 import (
 	"net/url"
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/addon/route"
 )
 
 func TestApps_SetURL(t *testing.T) {
@@ -16,7 +16,7 @@ func TestApps_SetURL(t *testing.T) {
 		"apps.example.org": "", "http://apps.example.org": "", "http://notlocalhost": "", "https://*.example.org": "", "https://example.org/apps": "",
 		"https://user@example.org": "", "https://example.org?x": "", "https://": "",
 	} {
-		var apps values.Apps
+		var apps route.Apps
 		if err := apps.SetURL(raw); (err != nil) != (want == "") || (err == nil && apps.URL("a") != want) {
 			t.Errorf("SetURL(%q): got %s, %v; want %q", raw, apps.URL("a"), err, want)
 		}
@@ -31,7 +31,7 @@ func FuzzApps_Subdomain(f *testing.F) {
 	} {
 		f.Add(host)
 	}
-	apps := values.Apps{Scheme: "https", Domain: "apps.example.org:8443"}
+	apps := route.Apps{Scheme: "https", Domain: "apps.example.org:8443"}
 	f.Fuzz(func(t *testing.T, host string) {
 		name, ok := apps.Subdomain(host)
 		u, err := url.Parse("https://" + host)
