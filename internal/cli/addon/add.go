@@ -131,7 +131,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if err != nil {
 		return err
 	}
-	before, err := getIfExists(ctx, ch.c, name)
+	before, err := cmdutil.GetIfExists(ctx, ch.c, name)
 	if err == nil {
 		warnExisting(a, before)
 		err = ch.start(ctx, before)

@@ -8,20 +8,20 @@ import (
 	"github.com/spf13/pflag"
 
 	"zaentrum.io/zae/internal/cli/addonbackup"
+	"zaentrum.io/zae/internal/cli/addonremove"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/address"
+	"zaentrum.io/zae/internal/cli/autoupdate"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/diff"
 	"zaentrum.io/zae/internal/fault"
 )
 
-const defaultTimeout = 10 * time.Minute
-
 // Commands returns the subcommands of zae addon that need a server.
 func Commands(a *cmdutil.App) []*cobra.Command {
 	return append(addonbackup.Commands(a, waitRestored),
-		newAdd(a), newAdopt(a), newInstall(a), newUpgrade(a), newValues(a), newRollback(a), newRemove(a),
-		newDiscard(a), newSuspend(a), newResume(a), newAutoUpdate(a), address.NewRefresh(a), diff.New(a, &proposal{}),
+		newAdd(a), newAdopt(a), newInstall(a), newUpgrade(a), newValues(a), newRollback(a), addonremove.New(a),
+		newDiscard(a), newSuspend(a), newResume(a), autoupdate.New(a), address.NewRefresh(a), diff.New(a, &proposal{}),
 		addonview.NewEvents(a), addonview.NewExport(a), addonview.NewHistory(a), addonview.NewList(a), addonview.NewOpen(a), addonview.NewStatus(a),
 		addonview.NewOutdated(a), addonview.NewSearch(a), addonview.NewShow(a),
 	)
@@ -58,7 +58,7 @@ func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {
 		flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes a PVC or a database, which --yes would confirm")
 		g.waitFlag = flags.Lookup("wait")
 	}
-	flags.DurationVar(&g.timeout, "timeout", defaultTimeout, "maximum `DURATION` of each wait, such as 90s")
+	flags.DurationVar(&g.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
 	g.timeoutFlag = flags.Lookup("timeout")
 	g.output.Register(flags)
 }
@@ -91,7 +91,7 @@ func (g *changeFlags) check() error {
 		}
 		g.wait = true
 		if !g.timeoutFlag.Changed {
-			g.timeout = atomicTimeout
+			g.timeout = cmdutil.AtomicTimeout
 		}
 	}
 	if g.planOnly && g.wait {

@@ -52,7 +52,7 @@ func runAdopt(ctx context.Context, a *cmdutil.App, name string, o *upgradeOption
 	if err != nil {
 		return err
 	}
-	switch existing, err := getIfExists(ctx, c, name); {
+	switch existing, err := cmdutil.GetIfExists(ctx, c, name); {
 	case err != nil:
 		return err
 	case existing != nil:

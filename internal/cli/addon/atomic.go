@@ -20,8 +20,6 @@ import (
 )
 
 const (
-	// atomicTimeout is the default timeout with --atomic.
-	atomicTimeout = 5 * time.Minute
 	// verdictSlack is how long after its deadline the server may take to decide an atomic install.
 	verdictSlack = time.Minute
 	// logsLead is how long before the deadline a failing container's logs are read. The rollback deletes its pod.

@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonremove"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -134,5 +135,5 @@ func (ch *change) removeFailed(ctx context.Context) error {
 	if _, err := ch.c.Remove(ctx, ch.name, client.RemoveOptions{KeepValues: true, Generation: ch.generation}); err != nil {
 		return err
 	}
-	return waitDeleted(ctx, ch.a, ch.c, ch.name, ch.flags.timeout)
+	return addonremove.WaitDeleted(ctx, ch.a, ch.c, ch.name, ch.flags.timeout)
 }

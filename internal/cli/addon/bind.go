@@ -9,6 +9,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
@@ -22,7 +23,7 @@ const bindingTimeout = time.Minute
 // of a binding Secret.
 func (ch *change) resolveBindings(ctx context.Context) error {
 	for _, path := range ch.values.Unbind {
-		if !isBound(ch.before, path) {
+		if !cmdutil.IsBound(ch.before, path) {
 			return fault.New(fault.Usage, "--unbind %s: the input is not bound to a service; %s", path, valueflags.NothingSent).
 				WithHint("see: zae addon status %s", ch.name)
 		}
@@ -66,15 +67,10 @@ func (ch *change) waitForPlan(ctx context.Context) (*client.Response[apitype.Add
 func lacksBindingSecret(doc *apitype.AddonChart) bool {
 	for _, problem := range doc.Summary().ValuesErrors {
 		for path, ref := range doc.SecretRefs {
-			if ref.Name == problem.MissingSecret && isBound(doc, path) {
+			if ref.Name == problem.MissingSecret && cmdutil.IsBound(doc, path) {
 				return true
 			}
 		}
 	}
 	return false
-}
-
-func isBound(doc *apitype.AddonChart, path string) bool {
-	_, ok := doc.SecretRefs[path].Binding(doc.Name, path)
-	return ok
 }

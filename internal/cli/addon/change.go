@@ -8,7 +8,6 @@ import (
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
-	"zaentrum.io/zae/internal/fault"
 )
 
 // change writes a modification of an addon, shows its plan, asks for confirmation and installs it. A write that is not
@@ -49,18 +48,6 @@ func (ch *change) run(ctx context.Context, err error) error {
 		err = ch.reviewPlan(ctx)
 	}
 	return ch.finish(ctx, err)
-}
-
-// getIfExists returns nil if the addon is not found.
-func getIfExists(ctx context.Context, c *client.Client, name string) (*apitype.AddonChart, error) {
-	got, err := c.Get(ctx, name)
-	if fault.CodeOf(err) == fault.NotFound {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	return &got.Doc, nil
 }
 
 // newChange validates the flags and credentials. It sends nothing to the server and does not prompt.
@@ -110,9 +97,9 @@ func (ch *change) start(ctx context.Context, before *apitype.AddonChart) error {
 	switch {
 	case ch.flags.dryRun:
 	case ch.flags.planOnly:
-		warnManaged(ch.a, before, reapplyWaits+"; --dry-run shows the plan without suspending it")
+		cmdutil.WarnManaged(ch.a, before, reapplyWaits+"; --dry-run shows the plan without suspending it")
 	default:
-		warnManaged(ch.a, before, reapplyReverts)
+		cmdutil.WarnManaged(ch.a, before, reapplyReverts)
 	}
 	if err := ch.prepareAtomic(ctx); err != nil {
 		return err

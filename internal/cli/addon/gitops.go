@@ -5,25 +5,15 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/cmdutil"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/fault"
 )
 
 // Consequences of changing an addon that another tool manages.
 const (
-	reapplyReverts   = "its next apply reverts the fields that the manifest sets, so make this change there too"
-	reapplyRecreates = "its next apply recreates the addon unless you delete the manifest too"
-	reapplyWaits     = "while it is suspended, changes to the manifest may be planned but not deployed"
+	reapplyReverts = "its next apply reverts the fields that the manifest sets, so make this change there too"
+	reapplyWaits   = "while it is suspended, changes to the manifest may be planned but not deployed"
 )
-
-// warnManaged warns if a tool such as Flux, Argo CD or kubectl applies the addon. doc may be nil.
-func warnManaged(a *cmdutil.App, doc *apitype.AddonChart, consequence string) {
-	if doc != nil && doc.ManagedBy != "" {
-		a.Err.Printf("%s %s is managed by %s; %s\n", ui.Style(ui.Changed, "warning:"), doc.Name, doc.ManagedBy, consequence)
-	}
-}
 
 // clearTemporary removes the digest and the adoption annotation if only this install needed them. A re-applied manifest
 // would not remove them. The operator keeps using the reviewed archive after the digest is removed.

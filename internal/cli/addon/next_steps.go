@@ -2,6 +2,7 @@ package addon
 
 import (
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonargs"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -73,9 +74,9 @@ func (ch *change) discardHint(doc *apitype.AddonChart) string {
 		return "to revert: " + back
 	case !chartChanged(doc, deployed):
 		return "to change it: zae addon upgrade " + ch.name + ", with --set, --unset or another flag"
-	case deployed.Ref != doc.Chart.Ref && hasQuery(deployed.Ref):
+	case deployed.Ref != doc.Chart.Ref && addonargs.HasQuery(deployed.Ref):
 		return "to revert: zae addon upgrade " + ch.name + ", with --chart and the previous URL"
 	default:
-		return "to revert: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, pinChartFlags(doc.Chart.Ref, deployed)...)...)
+		return "to revert: " + ui.CommandLine("zae addon upgrade", append([]string{ch.name}, addonargs.PinChart(doc.Chart.Ref, deployed)...)...)
 	}
 }

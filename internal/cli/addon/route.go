@@ -4,14 +4,12 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/labels"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -119,48 +117,6 @@ func (f *routeFlags) replacedParts(doc *apitype.AddonChart) []string {
 		return nil
 	}
 	return []string{apitype.PendingRoute}
-}
-
-// routeArgs returns the flags that change one route to another. Either may be nil.
-func routeArgs(from, to *v1alpha1.Route) (args []string) {
-	switch {
-	case from.Equal(to):
-		return nil
-	case !to.Isolated():
-		return []string{"--mode", "shared"}
-	case !from.Isolated():
-		from, args = &v1alpha1.Route{}, []string{"--mode", "isolated"}
-	}
-	list := func(flag string, old, updated []string) {
-		if len(updated) == 0 && len(old) > 0 {
-			updated = []string{""}
-		}
-		for _, value := range updated {
-			args = append(args, flag, value)
-		}
-	}
-	switch to.Access {
-	case v1alpha1.AccessRoles:
-		list("--role", nil, to.Roles)
-	case v1alpha1.AccessPublic:
-		args = append(args, "--access", "public")
-	default:
-		args = append(args, "--access", "signed-in")
-	}
-	if from.Passwords != to.Passwords {
-		args = append(args, "--passwords="+strconv.FormatBool(to.Passwords))
-	}
-	list("--public-path", from.PublicPaths, to.PublicPaths)
-	list("--oidc-callback", from.OIDCCallbacks, to.OIDCCallbacks)
-	if from.PassThrough != to.PassThrough {
-		args = append(args, "--pass-through="+strconv.FormatBool(to.PassThrough))
-	}
-	list("--sign-in-path", from.SignInPaths, to.SignInPaths)
-	list("--user-header", strings.Fields(from.UserHeader), strings.Fields(to.UserHeader))
-	list("--group", from.Groups, to.Groups)
-	list("--own-client", from.Clients, to.Clients)
-	list("--peer", route.FormatPeers(from.Peers), route.FormatPeers(to.Peers))
-	return args
 }
 
 // availability returns what the server offers, or nil if it does not report that.

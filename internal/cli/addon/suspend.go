@@ -66,7 +66,7 @@ secret inputs, and resumes the addon unless it was suspended with zae addon susp
 }
 
 func (s stateChange) command(a *cmdutil.App, cmd *cobra.Command) *cobra.Command {
-	o := changeFlags{timeout: defaultTimeout}
+	o := changeFlags{timeout: cmdutil.ChangeTimeout}
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVarP(&o.yes, "yes", "y", !s.confirms, "skip the confirmation prompt")
 	cmd.Flags().Lookup("yes").Hidden = !s.confirms // accepted even without a prompt, since scripts always pass it
@@ -111,7 +111,7 @@ func checkSuspend(_ context.Context, ch *change) (string, error) {
 	if doc.KeepSuspended || doc.Suspended && doc.Pending == nil && !doc.Supports(apitype.FeatureRestore) {
 		return "is already suspended", nil
 	}
-	warnManaged(ch.a, ch.before, reapplyWaits)
+	cmdutil.WarnManaged(ch.a, ch.before, reapplyWaits)
 	return "", nil
 }
 
@@ -125,7 +125,7 @@ func checkResume(_ context.Context, ch *change) (string, error) {
 		return "", fault.New(fault.Conflict, "%s has a pending change (%s); %s", ch.name, ch.before.Pending.Summary, valueflags.NothingSent).
 			WithHint("to install it: zae addon install %s; to discard it: zae addon discard %s", ch.name, ch.name)
 	}
-	warnManaged(ch.a, ch.before, reapplyReverts)
+	cmdutil.WarnManaged(ch.a, ch.before, reapplyReverts)
 	return "", nil
 }
 
@@ -139,7 +139,7 @@ func checkDiscard(ctx context.Context, ch *change) (string, error) {
 	case doc.Pending != nil:
 		ch.a.Err.Printf("pending change: %s\n", doc.Pending.Summary)
 	}
-	warnManaged(ch.a, doc, reapplyReverts)
+	cmdutil.WarnManaged(ch.a, doc, reapplyReverts)
 	if ch.flags.yes {
 		return "", nil
 	}

@@ -4,18 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"net/url"
 	"slices"
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/addonargs"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 )
-
-// maxCommand limits the length of a suggested command. Some terminals truncate longer lines.
-const maxCommand = 4000
 
 // undo returns the command that undoes the change, or "" if no single command can.
 func (ch *change) undo() string {
@@ -102,10 +99,10 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 		previous = &v1alpha1.AppliedChart{Ref: parsed.Ref, Version: parsed.Version, Digest: parsed.Digest}
 	}
 	if chartChanged(now, previous) {
-		if hasQuery(previous.Ref) && previous.Ref != now.Chart.Ref {
+		if addonargs.HasQuery(previous.Ref) && previous.Ref != now.Chart.Ref {
 			return ""
 		}
-		args = append(args, pinChartFlags(now.Chart.Ref, previous)...)
+		args = append(args, addonargs.PinChart(now.Chart.Ref, previous)...)
 	}
 	if len(valueflags.PlainSecrets(before)) > 0 {
 		return ""
@@ -114,7 +111,7 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	if !ok {
 		return ""
 	}
-	args = slices.Concat(args, plain, routeArgs(now.Route, before.Route))
+	args = slices.Concat(args, plain, addonargs.Route(now.Route, before.Route))
 	for _, path := range slices.Sorted(maps.Keys(now.SecretRefs)) {
 		if _, had := before.SecretRefs[path]; !had {
 			args = append(args, "--clear-secret", path)
@@ -134,7 +131,7 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 	if before.Pending != nil {
 		args = append(args, "--include-pending")
 	}
-	if text := ui.CommandLine("zae addon upgrade", args...); len(text) <= maxCommand {
+	if text := ui.CommandLine("zae addon upgrade", args...); len(text) <= addonargs.MaxCommand {
 		return text
 	}
 	return ""
@@ -144,25 +141,4 @@ func reverseUpgradeCommand(before, now *apitype.AddonChart) string {
 func chartChanged(now *apitype.AddonChart, previous *v1alpha1.AppliedChart) bool {
 	return now.Chart.Ref != previous.Ref || now.Chart.Version != previous.Version ||
 		now.Plan != nil && previous.Digest != "" && now.Plan.Chart.Digest != previous.Digest
-}
-
-// pinChartFlags returns the flags that select exactly the previous chart, for an addon that now uses ref.
-func pinChartFlags(ref string, previous *v1alpha1.AppliedChart) []string {
-	var args []string
-	if previous.Ref != ref {
-		args = append(args, "--chart", previous.Ref)
-	}
-	if previous.Version != "" && strings.HasPrefix(previous.Ref, "oci://") {
-		args = append(args, "--version", previous.Version)
-	}
-	if previous.Digest != "" {
-		args = append(args, "--digest", previous.Digest)
-	}
-	return args
-}
-
-// hasQuery reports whether ref has a query string, which may be a credential and is never printed.
-func hasQuery(ref string) bool {
-	u, err := url.Parse(ref)
-	return err != nil || u.RawQuery != ""
 }

@@ -1,6 +1,8 @@
-package addon
+// Package addonremove implements zae addon remove.
+package addonremove
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -13,6 +15,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/cli/addonargs"
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -24,11 +27,14 @@ import (
 )
 
 type removeOptions struct {
-	changeFlags
+	yes, wait, dryRun bool
+	timeout           time.Duration
+	output            cmdutil.Format
 	client.RemoveOptions
 }
 
-func newRemove(a *cmdutil.App) *cobra.Command {
+// New returns the zae addon remove command.
+func New(a *cmdutil.App) *cobra.Command {
 	var o removeOptions
 	var keepData bool
 	cmd := &cobra.Command{
@@ -63,33 +69,38 @@ An addon that was registered by address is only unregistered and keeps running.`
 	}
 	cmd.Flags().BoolVar(&keepData, "keep-data", false, "keep the PVCs for a reinstall; implies --keep-values")
 	cmd.Flags().BoolVar(&o.KeepValues, "keep-values", false, "keep secret inputs and generated values for a reinstall")
-	o.register(cmd.Flags(), false)
+	cmd.Flags().BoolVarP(&o.yes, "yes", "y", false, "skip the confirmation prompt")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
+	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVar(&o.wait, "wait", true, "wait until the addon is deleted")
-	o.registerDryRun(cmd.Flags())
+	cmd.Flags().BoolVar(&o.dryRun, "dry-run", false, "show what would happen without changing anything")
 	return cmd
 }
 
 func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOptions) error {
-	ch, err := newChange(ctx, a, name, &o.changeFlags, &valueflags.Flags{})
+	if err := cmp.Or(cmdutil.CheckTimeout(o.timeout), a.RequireConfirmable(o.yes || o.dryRun)); err != nil {
+		return err
+	}
+	c, err := a.Connect(ctx)
 	if err != nil {
 		return err
 	}
-	before, err := getIfExists(ctx, ch.c, name)
+	before, err := cmdutil.GetIfExists(ctx, c, name)
 	if code := fault.CodeOf(err); before == nil && (err == nil || code == fault.Unavailable) {
-		if list, readErr := ch.c.List(ctx); readErr == nil {
+		if list, readErr := c.List(ctx); readErr == nil {
 			if external := cmdutil.FindExternal(list, name); external != nil {
-				return removeExternal(ctx, a, ch.c, external, o)
+				return removeExternal(ctx, a, c, external, o)
 			}
 		}
 	}
 	if err != nil {
 		return err
 	}
-	l, err := loadRemoval(ctx, ch.c, before, o.RemoveOptions)
+	l, err := loadRemoval(ctx, c, before, o.RemoveOptions)
 	if err != nil {
 		return err
 	}
-	warnManaged(a, before, reapplyRecreates)
+	cmdutil.WarnManaged(a, before, "its next apply recreates the addon unless you delete the manifest too")
 	if before != nil && before.Backups != nil {
 		a.Err.Printf("last backup of %s: %s\n", name, addonview.LastBackupText(a, before.Backups))
 		if before.Backups.Last != nil {
@@ -124,7 +135,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		l.printIncomplete(a.Err, name)
 	}
 	writeCtx, cancel := a.WriteContext(ctx)
-	removed, err := ch.c.Remove(writeCtx, name, request)
+	removed, err := c.Remove(writeCtx, name, request)
 	cancel()
 	if err != nil {
 		if fault.CodeOf(err) == fault.Conflict {
@@ -141,7 +152,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 			WithHint("to check: zae addon list --kept")
 	}
 	if removed.Doc.Resource && o.wait {
-		if err := waitDeleted(ctx, a, ch.c, name, o.timeout); err != nil {
+		if err := WaitDeleted(ctx, a, c, name, o.timeout); err != nil {
 			return err
 		}
 	}
@@ -164,8 +175,8 @@ func confirmRemoval(ctx context.Context, a *cmdutil.App, name string, l *removal
 	return a.ConfirmDataLoss(ctx, name)
 }
 
-// waitDeleted waits until the resource's finalizers have run and it no longer exists.
-func waitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration) error {
+// WaitDeleted waits until the resource's finalizers have run and it no longer exists.
+func WaitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name string, timeout time.Duration) error {
 	err := watch.Addon(ctx, a, c, name, timeout, func(*client.Response[apitype.AddonChart]) (bool, error) { return false, nil })
 	switch {
 	case fault.CodeOf(err) == fault.NotFound:
@@ -214,7 +225,7 @@ func valuesSecrets(doc *apitype.AddonChart, retained []string) []keptSecret {
 	}
 	in := map[string][]string{}
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
-		if name := doc.SecretRefs[path].Name; !isBound(doc, path) {
+		if name := doc.SecretRefs[path].Name; !cmdutil.IsBound(doc, path) {
 			in[name] = append(in[name], path)
 		}
 	}
@@ -233,17 +244,17 @@ func valuesSecrets(doc *apitype.AddonChart, retained []string) []keptSecret {
 func printReinstall(a *cmdutil.App, doc *apitype.AddonChart, kept func(secret string) bool) {
 	args := []string{doc.Chart.Ref}
 	var missing []string
-	if hasQuery(doc.Chart.Ref) {
+	if addonargs.HasQuery(doc.Chart.Ref) {
 		args[0] = chart.DisplayRef(doc.Chart.Ref)
 		missing = append(missing, "the URL's query string")
 	}
-	args = append(args, pinChartFlags(doc.Chart.Ref, &v1alpha1.AppliedChart{Ref: doc.Chart.Ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})...)
+	args = append(args, addonargs.PinChart(doc.Chart.Ref, &v1alpha1.AppliedChart{Ref: doc.Chart.Ref, Version: doc.Chart.Version, Digest: doc.Chart.Digest})...)
 	args = append(args, "--name", doc.Name)
 	plain, file := reinstallValues(doc)
 	args = slices.Concat(args, plain, reinstallRoute(doc))
 	anyKept := kept(v1alpha1.GeneratedSecretName(doc.Name))
 	for _, path := range slices.Sorted(maps.Keys(doc.SecretRefs)) {
-		if bound := isBound(doc, path); bound || kept(doc.SecretRefs[path].Name) {
+		if bound := cmdutil.IsBound(doc, path); bound || kept(doc.SecretRefs[path].Name) {
 			anyKept = anyKept || !bound
 			args = append(args, valueflags.RefArgs(doc.Name, path, doc.SecretRefs[path])...)
 		} else {
@@ -273,7 +284,7 @@ func reinstallRoute(doc *apitype.AddonChart) []string {
 	if doc.Plan != nil {
 		suggested = doc.Plan.SuggestedRoute
 	}
-	return routeArgs(suggested, doc.Route)
+	return addonargs.Route(suggested, doc.Route)
 }
 
 // reinstallValues returns flags that restore the plain values and, if --set cannot express them, the content of a
@@ -283,7 +294,7 @@ func reinstallValues(doc *apitype.AddonChart) (flags []string, file string) {
 		return nil, ""
 	}
 	flags, ok := valueflags.Diff(nil, doc.Values, nil)
-	if ok && len(ui.CommandLine("", flags...)) <= maxCommand && !valueflags.AnyUnknown(doc, flags) {
+	if ok && len(ui.CommandLine("", flags...)) <= addonargs.MaxCommand && !valueflags.AnyUnknown(doc, flags) {
 		return flags, ""
 	}
 	tree, err := valueflags.Normalize(doc.Values)

@@ -1,4 +1,5 @@
-package addon
+// Package autoupdate implements zae addon auto-update.
+package autoupdate
 
 import (
 	"cmp"
@@ -26,7 +27,8 @@ type autoUpdateOptions struct {
 	output  cmdutil.Format
 }
 
-func newAutoUpdate(a *cmdutil.App) *cobra.Command {
+// New returns the zae addon auto-update command.
+func New(a *cmdutil.App) *cobra.Command {
 	var o autoUpdateOptions
 	cmd := &cobra.Command{
 		Use:   "auto-update NAME",
@@ -46,7 +48,7 @@ Flags that you omit keep their values. Without flags, zae shows the policy and t
 	o.flags.StringVar(&o.policy.Range, "range", "", "`RANGE` of versions to install, such as ^1.2, ~1.2.3 or *")
 	o.flags.StringVar(&o.policy.Window, "window", "", "start updates only in this `WINDOW`: [DAYS] HH:MM-HH:MM [ZONE], by default in UTC; '' for any time")
 	o.flags.DurationVar(&o.minAge, "min-age", 0, "install a version only after it has been available for this `DURATION`, such as 72h")
-	o.flags.DurationVar(&o.timeout, "health-timeout", atomicTimeout, "roll back unless the addon is healthy within this `DURATION`")
+	o.flags.DurationVar(&o.timeout, "health-timeout", cmdutil.AtomicTimeout, "roll back unless the addon is healthy within this `DURATION`")
 	o.flags.BoolVar(&o.off, "off", false, "turn off automatic updates")
 	cmdutil.AcceptYes(cmd)
 	o.output.Register(o.flags)

@@ -1,0 +1,77 @@
+// Package addonargs turns parts of an addon's spec back into flags, for the commands that zae suggests.
+package addonargs
+
+import (
+	"net/url"
+	"strconv"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
+)
+
+// MaxCommand limits the length of a suggested command. Some terminals truncate longer lines.
+const MaxCommand = 4000
+
+// PinChart returns the flags that select exactly the previous chart, for an addon that now uses ref.
+func PinChart(ref string, previous *v1alpha1.AppliedChart) []string {
+	var args []string
+	if previous.Ref != ref {
+		args = append(args, "--chart", previous.Ref)
+	}
+	if previous.Version != "" && strings.HasPrefix(previous.Ref, "oci://") {
+		args = append(args, "--version", previous.Version)
+	}
+	if previous.Digest != "" {
+		args = append(args, "--digest", previous.Digest)
+	}
+	return args
+}
+
+// HasQuery reports whether ref has a query string, which may be a credential and is never printed.
+func HasQuery(ref string) bool {
+	u, err := url.Parse(ref)
+	return err != nil || u.RawQuery != ""
+}
+
+// Route returns the flags that change one route to another. Either may be nil.
+func Route(from, to *v1alpha1.Route) (args []string) {
+	switch {
+	case from.Equal(to):
+		return nil
+	case !to.Isolated():
+		return []string{"--mode", "shared"}
+	case !from.Isolated():
+		from, args = &v1alpha1.Route{}, []string{"--mode", "isolated"}
+	}
+	list := func(flag string, old, updated []string) {
+		if len(updated) == 0 && len(old) > 0 {
+			updated = []string{""}
+		}
+		for _, value := range updated {
+			args = append(args, flag, value)
+		}
+	}
+	switch to.Access {
+	case v1alpha1.AccessRoles:
+		list("--role", nil, to.Roles)
+	case v1alpha1.AccessPublic:
+		args = append(args, "--access", "public")
+	default:
+		args = append(args, "--access", "signed-in")
+	}
+	if from.Passwords != to.Passwords {
+		args = append(args, "--passwords="+strconv.FormatBool(to.Passwords))
+	}
+	list("--public-path", from.PublicPaths, to.PublicPaths)
+	list("--oidc-callback", from.OIDCCallbacks, to.OIDCCallbacks)
+	if from.PassThrough != to.PassThrough {
+		args = append(args, "--pass-through="+strconv.FormatBool(to.PassThrough))
+	}
+	list("--sign-in-path", from.SignInPaths, to.SignInPaths)
+	list("--user-header", strings.Fields(from.UserHeader), strings.Fields(to.UserHeader))
+	list("--group", from.Groups, to.Groups)
+	list("--own-client", from.Clients, to.Clients)
+	list("--peer", route.FormatPeers(from.Peers), route.FormatPeers(to.Peers))
+	return args
+}
