@@ -77,7 +77,7 @@ func runBackup(ctx context.Context, a *cmdutil.App, name string, o *backupOption
 		t := ui.Table{Indent: "  "}
 		t.Field("data", strings.Join(backup.Data, ", "))
 		t.Field("left out", strings.Join(backup.LeftOut, ", "))
-		t.Row("size", formatBytes(backup.Bytes))
+		t.Row("size", ui.Bytes(backup.Bytes))
 		t.Row("downtime", (time.Duration(task.Status.DowntimeSeconds) * time.Second).String())
 		t.Field("expired", strings.Join(task.Status.Expired, ", "))
 		t.Print(a.Out)

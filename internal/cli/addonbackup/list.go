@@ -3,7 +3,6 @@ package addonbackup
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
@@ -141,7 +140,7 @@ func runList(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
 			if b.VerifiedAt != nil {
 				verified = a.Since(b.VerifiedAt)
 			}
-			t.Row(b.ID, b.Addon, a.Since(&b.Time), causeText(&b), ui.OrDash(b.Version), formatBytes(b.Bytes),
+			t.Row(b.ID, b.Addon, a.Since(&b.Time), causeText(&b), ui.OrDash(b.Version), ui.Bytes(b.Bytes),
 				ui.OrDash(strings.Join(b.Data, ", ")), ui.OrDash(strings.Join(b.LeftOut, ", ")), verified, originText(&b))
 		}
 		t.Print(a.Out)
@@ -170,15 +169,4 @@ func causeText(b *v1alpha1.Backup) string {
 		text += ", live"
 	}
 	return text
-}
-
-func formatBytes(n int64) string {
-	if n < 1024 {
-		return fmt.Sprintf("%d B", n)
-	}
-	size, prefixes := float64(n)/1024, "KMGTPE"
-	for size >= 1024 {
-		size, prefixes = size/1024, prefixes[1:]
-	}
-	return fmt.Sprintf("%.1f %ciB", size, prefixes[0])
 }

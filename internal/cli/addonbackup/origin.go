@@ -27,7 +27,7 @@ func (r *restorer) chooseOrigin(ctx context.Context, newest []v1alpha1.Backup) (
 	r.a.Err.Printf("the newest backup of each origin of %s:\n", newest[0].Addon)
 	var ids []string
 	for _, b := range newest {
-		r.a.Err.Printf("  backup %s: %s, %s, origin %s\n", b.ID, r.a.Since(&b.Time), formatBytes(b.Bytes), originText(&b))
+		r.a.Err.Printf("  backup %s: %s, %s, origin %s\n", b.ID, r.a.Since(&b.Time), ui.Bytes(b.Bytes), originText(&b))
 		ids = append(ids, b.ID)
 	}
 	if r.o.Yes || !r.a.Interactive() {

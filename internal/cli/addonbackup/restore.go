@@ -190,7 +190,7 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 		t.Row("route", route.Describe(plan.Route))
 	}
 	t.Row("origin", originText(backup))
-	t.Row("size", formatBytes(backup.Bytes))
+	t.Row("size", ui.Bytes(backup.Bytes))
 	t.Field("extensions", strings.Join(backup.Extensions, ", "))
 	if len(plan.InPlace) > 0 {
 		t.Row(ui.Style(ui.Changed, "in place"), strings.Join(plan.InPlace, ", ")+": overwritten while the addon is stopped")

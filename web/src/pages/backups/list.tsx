@@ -4,6 +4,7 @@ import { useAction } from '../../flow/action'
 import { describeOrigin, useTask } from '../../flow/backup-task'
 import { useServices } from '../../services'
 import { Ago, Button, Card, Skeleton, Table, useNow } from '../../ui'
+import { formatBytes } from '../../ui/bytes'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice, PageHeader, backToList } from '../common'
 import { FollowedTask, TaskProgress } from './progress'
@@ -15,11 +16,6 @@ const causes: Partial<Record<string, string>> = {
   Upgrade: 'Before upgrade',
   Downgrade: 'Before downgrade',
   Restore: 'Before restore',
-}
-
-function formatBytes(bytes = 0): string {
-  const power = Math.floor(Math.log2(Math.max(bytes, 1)) / 10)
-  return power === 0 ? `${bytes} B` : `${(bytes / 1024 ** power).toFixed(1)} ${'KMGTPE'.charAt(power - 1)}iB`
 }
 
 /** Lists the backups in the repository: those of one addon, or all, including those of addons that are not installed. */
