@@ -90,7 +90,7 @@ running there. To reload its manifest, run zae addon refresh.`,
 	o.values.Register(flags, false)
 	o.route.register(flags)
 	flags.BoolVar(&o.createServices, "create-services", false, "create and bind a service for each required input that asks for one")
-	o.register(flags, true)
+	o.register(flags)
 	o.registerModes(flags)
 	o.address.Register(flags)
 	return cmd

@@ -50,14 +50,11 @@ type changeFlags struct {
 	rollback bool
 }
 
-func (g *changeFlags) register(flags *pflag.FlagSet, wait bool) {
-	flags.BoolVarP(&g.yes, "yes", "y", false, "skip the confirmation prompt")
-	if wait {
-		flags.Lookup("yes").Usage += "; a refused plan is never installed"
-		flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
-		flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes a PVC or a database, which --yes would confirm")
-		g.waitFlag = flags.Lookup("wait")
-	}
+func (g *changeFlags) register(flags *pflag.FlagSet) {
+	flags.BoolVarP(&g.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
+	flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
+	flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes a PVC or a database, which --yes would confirm")
+	g.waitFlag = flags.Lookup("wait")
 	flags.DurationVar(&g.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
 	g.timeoutFlag = flags.Lookup("timeout")
 	g.output.Register(flags)

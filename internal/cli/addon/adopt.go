@@ -41,7 +41,7 @@ would delete the adopted objects.`,
 	flags := cmd.Flags()
 	flags.StringVar(&release, "helm-release", "", "adopt the objects of the Helm release `NAME`")
 	o.registerSpec(flags)
-	o.register(flags, true)
+	o.register(flags)
 	o.registerDryRun(flags)
 	o.registerIncludePending(flags)
 	return cmd

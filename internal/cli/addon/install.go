@@ -23,7 +23,7 @@ add.`,
 		Args: cmdutil.AddonArg,
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runInstall(ctx, a, args[0], &o) }),
 	}
-	o.register(cmd.Flags(), true)
+	o.register(cmd.Flags())
 	o.registerAtomic(cmd.Flags())
 	return cmd
 }

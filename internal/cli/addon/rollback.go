@@ -61,7 +61,7 @@ The operator keeps the last 10 revisions: list them with zae addon history and s
 	flags.IntVar(&o.to, "to", 0, "roll back to position `NUMBER`, as shown by --list")
 	flags.IntVar(&o.revision, "revision", 0, "roll back to revision `NUMBER`, as shown by zae addon history")
 	flags.BoolVar(&o.withData, "with-data", false, "also roll back the data, by restoring a backup")
-	o.register(flags, true)
+	o.register(flags)
 	o.registerModes(flags)
 	return cmd
 }

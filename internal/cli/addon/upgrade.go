@@ -72,7 +72,7 @@ version whose changes are known to be harmless.`,
 	flags.BoolVar(&all, "all", false, "upgrade every outdated addon")
 	cmdutil.RegisterLoopback(flags, &o.loopback)
 	o.registerSpec(flags)
-	o.register(flags, true)
+	o.register(flags)
 	o.registerModes(flags)
 	return cmd
 }

@@ -53,7 +53,7 @@ without their contents.`,
 	flags.BoolVar(&o.secrets, "secrets", false, "list the addon's Secrets with their keys")
 	flags.StringVar(&o.resume, "resume", "", "resume the edit saved in `FILE`")
 	o.registerValues(flags)
-	o.register(flags, true)
+	o.register(flags)
 	o.registerModes(flags)
 	flags.Lookup("output").Usage += "; on its own, prints the plain values"
 	return cmd

@@ -143,7 +143,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		}
 		if cmdutil.MayHaveApplied(err) {
 			a.Err.Printf("the removal of %s may have started\n", name)
-			ch.printStatusHint()
+			a.Err.Printf("to check: zae addon status %s\n", name)
 		}
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
