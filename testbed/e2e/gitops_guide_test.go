@@ -86,11 +86,13 @@ func TestArgoCD_GitOpsGuide(t *testing.T) {
 	h.waitPhase(name, "Degraded")
 	h.waitApplication(name, `{.status.resources[?(@.kind=="ZaentrumAddon")].health.status}`, "Degraded")
 	h.waitField("postgrescluster/journal", ".status.usedBy[*]", "addon/journal")
-	h.waitField("clusters.postgresql.cnpg.io/journal", ".metadata.name", name)
+	h.kubectl("get", "clusters.postgresql.cnpg.io/journal")
 
 	t.Log("the prune finishes once the successor works")
 	edit("next", "state: broken", "state: working")
-	h.waitField("clusters.postgresql.cnpg.io/journal", ".metadata.name", "")
+	h.eventually("the old database is deleted", func() bool {
+		return h.kubectl("get", "clusters.postgresql.cnpg.io/journal", "--ignore-not-found") == ""
+	})
 	h.waitHealth(name, "Healthy")
 	h.deleteApplications()
 	h.waitOperatorsAbsent()
