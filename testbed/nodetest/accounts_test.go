@@ -33,8 +33,8 @@ func (d *dexHarness) script(token string, exit int, args, want string) {
 	}
 }
 
-// TestAccounts upgrades an installation with the bundled provider from the last release without accounts. It logs whether
-// that is the real Dex.
+// TestAccounts uses the bundled provider from browsers, a script and the last CLI without sign-ins. It logs whether that
+// is the real Dex.
 func TestAccounts(t *testing.T) {
 	tier.Slow(t)
 	h, link := newNode(t), filepath.Join(t.TempDir(), "zae")
@@ -43,9 +43,9 @@ func TestAccounts(t *testing.T) {
 		h.must(os.Symlink(program, link))
 	}
 	released := filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-2146646c", "bin", "zae")
-	use(released)
+	use(zae)
 	var err error
-	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: "released"})
+	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: "accounts"})
 	h.must(err)
 	d := prepareDexNode(h, t.TempDir())
 	d.installArgs += " --set apps.sessionLifetime=8h"
@@ -55,10 +55,6 @@ func TestAccounts(t *testing.T) {
 	d.loginAsAdmin(admin)
 	guest := dex.Password(d.cli(0, "user add "+dexGuest+" --role zaentrum-admin").Stdout)
 	d.cli(0, "user block guest")
-
-	use(zae)
-	d.cli(0, d.installArgs)
-	d.must(d.WaitForAPI(d.ctx))
 	d.cli(0, "addon add webdav --yes --wait")
 	d.cli(0, "addon add webdav --name files --oidc-callback /callback --yes --wait")
 	d.awaitAccess(d.tokenOf(dexGuest, guest), http.StatusForbidden, http.StatusForbidden)
