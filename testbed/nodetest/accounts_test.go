@@ -56,7 +56,9 @@ func TestAccounts(t *testing.T) {
 	guest := dex.Password(d.cli(0, "user add "+dexGuest+" --role zaentrum-admin").Stdout)
 	d.cli(0, "user block guest")
 	d.cli(0, "addon add webdav --yes --wait")
-	d.cli(0, "addon add webdav --name files --oidc-callback /callback --yes --wait")
+	files, err := d.PushFS(d.ctx, "files", os.DirFS(filepath.Join(testbed.Root(), "catalog/webdav")), "webdav", "files")
+	d.must(err)
+	d.cli(0, "addon add "+files+" --version "+d.get("zaddon/webdav", ".spec.chart.version")+" --oidc-callback /callback --yes --wait")
 	d.awaitAccess(d.tokenOf(dexGuest, guest), http.StatusForbidden, http.StatusForbidden)
 
 	t.Log("the released CLI signs in, and a sign-out also ends its refresh token")
