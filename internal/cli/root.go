@@ -89,7 +89,7 @@ func newAddon(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "addon COMMAND",
 		Short: "manage addons and develop their charts",
-		Long:  `Manage addons through the zae server, or develop, check and publish addon charts locally.
+		Long: `Manage addons through the zae server, or develop, check and publish addon charts locally.
 Only zae addon exec also needs your kubeconfig.`,
 		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 --set-secret database.url
   zae addon status example`,
