@@ -38,7 +38,7 @@ var (
 	nameSeparators = lazy.Regexp(`[^a-z0-9._-]+`)
 	validRole      = lazy.Regexp(`^[^\s,\pC]([^,\pC]{0,126}[^\s,\pC])?$`)
 	validLinkHash  = lazy.Regexp(`^[0-9a-f]{64}$`)
-	ownSubject     = lazy.Regexp(`^\n [0-9a-f]{32}` + localConnector + `$`)
+	ownSubject     = lazy.Regexp(`^\n [0-9a-f]{32}\x12\x05local$`)
 	validHash      = lazy.Regexp(`^\$2[aby]\$10\$[./A-Za-z0-9]{53}$`)
 )
 

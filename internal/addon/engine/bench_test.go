@@ -16,8 +16,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/chart/registry"
-	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/test/charttest"
 	"zaentrum.io/zae/internal/values"

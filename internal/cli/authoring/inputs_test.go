@@ -35,7 +35,10 @@ func TestSkeleton_UncommentedEqualsDefaults(t *testing.T) {
 	}
 	for dir, want := range map[string]map[string]any{
 		exampleChart: {"worker": map[string]any{"replicas": int64(1), "logLevel": "info"}},
-		fresh:        {"logLevel": "info", "upstream": map[string]any{"url": "https://api.example.org"}},
+		fresh: {
+			"logLevel": "info", "upstream": map[string]any{"url": "https://api.example.org"},
+			"image": map[string]any{"repository": "ghcr.io/example/fresh", "tag": "0.1.0"}, "memory": "128Mi",
+		},
 	} {
 		text := skeletonOf(t, dir)
 		bare, err := values.Decode([]byte(text))
