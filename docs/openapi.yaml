@@ -2159,9 +2159,13 @@ components:
         skip:
           description: Why no tag can be compared, for a tag such as latest.
           type: string
+        tagInput:
+          description: The path of the input that sets the tag.
+          type: string
       required:
       - name
       - image
+      - tagInput
       type: object
     Input:
       description: Input is a configurable value of the planned chart.

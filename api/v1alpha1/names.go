@@ -91,6 +91,8 @@ const (
 	ChartAnnotationAnyUser = "zaentrum.io/any-user"
 	// ChartAnnotationSignOutPath is the path of the application's own sign-out, which then also ends zae's session.
 	ChartAnnotationSignOutPath = "zaentrum.io/sign-out-path"
+	// ChartAnnotationImageInputs is the path above the inputs repository and tag of the application's image, if it is not "image".
+	ChartAnnotationImageInputs = "zaentrum.io/image-inputs"
 	// ChartAnnotationIncludeFiles lists files, separated by commas, that are packaged although they look private.
 	ChartAnnotationIncludeFiles = "zaentrum.io/include-files"
 )

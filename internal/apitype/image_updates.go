@@ -5,6 +5,8 @@ type ImageUpdate struct {
 	Name string `json:"name"`
 	// The deployed image, which the inputs image.repository and image.tag select.
 	Image string `json:"image"`
+	// The path of the input that sets the tag.
+	TagInput string `json:"tagInput"`
 	// The tags of the same form with a higher version, newest first.
 	Newer []string `json:"newer,omitempty"`
 	// The tool that manages the addon's spec, if any. The tag must be changed there.

@@ -263,7 +263,8 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		out.Objects, out.rendered = result.Objects, result.Objects
 	}
 	out.spec, out.generated, out.unsupported = r.Spec, generated, len(versionWarnings) > 0
-	repository, _ := values.Layers{Spec: r.Spec, From: r.From}.Lookup()(strings.Split(plan.InputRepository, "."))
+	repositoryInput, _ := plan.ImageInputs(c.Facts.Annotations)
+	repository, _ := values.Layers{Spec: r.Spec, From: r.From}.Lookup()(strings.Split(repositoryInput, "."))
 	out.imageRepository, _ = repository.(string)
 	if registry.IsOtherVersion(r.Chart, c.Facts.Version) {
 		out.otherTag = r.Chart.Version

@@ -6,16 +6,17 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/imageref"
 )
 
-// The inputs with which a chart lets an admin choose the application's image.
-const (
-	InputRepository = "image.repository"
-	InputTag        = "image.tag"
-)
+// ImageInputs returns the paths of the inputs with which a chart may let an admin choose the application's image.
+func ImageInputs(annotations map[string]string) (repository, tag string) {
+	group := cmp.Or(annotations[v1alpha1.ChartAnnotationImageInputs], "image")
+	return group + ".repository", group + ".tag"
+}
 
 // chartDefault returns the default of a string input, and whether the chart has that input.
 func chartDefault(p *v1alpha1.Plan, path string) (value string, declared bool) {
@@ -28,14 +29,17 @@ func chartDefault(p *v1alpha1.Plan, path string) (value string, declared bool) {
 
 // AppImage returns the rendered image that the image inputs select, or "". repository is the user's choice, if any.
 func AppImage(p *v1alpha1.Plan, repository string) string {
-	if _, declared := chartDefault(p, InputTag); !declared {
+	repositoryInput, tagInput := ImageInputs(p.Chart.Annotations)
+	if _, declared := chartDefault(p, tagInput); !declared {
 		return ""
 	}
-	standard, _ := chartDefault(p, InputRepository)
+	standard, _ := chartDefault(p, repositoryInput)
 	repository, _, _ = imageref.Parse(cmp.Or(repository, standard))
 	for _, w := range p.Workloads {
 		for _, image := range w.Images {
-			if rendered, _, _ := imageref.Parse(image); rendered == repository {
+			// Many charts take the registry from a separate value.
+			rendered, _, _ := imageref.Parse(image)
+			if _, inRegistry, _ := strings.Cut(rendered, "/"); repository != "" && (rendered == repository || inRegistry == repository) {
 				return image
 			}
 		}
@@ -60,9 +64,10 @@ func ImageWarnings(p *v1alpha1.Plan) (warnings []string) {
 			break
 		}
 	}
-	if standard, _ := chartDefault(p, InputTag); imageref.Older(tag, standard) {
+	_, tagInput := ImageInputs(p.Chart.Annotations)
+	if standard, _ := chartDefault(p, tagInput); imageref.Older(tag, standard) {
 		warnings = append(warnings, fmt.Sprintf("%s holds the application at %s, but the chart's default is %s; to follow the chart, pass --unset %[1]s",
-			InputTag, tag, standard))
+			tagInput, tag, standard))
 	}
 	return warnings
 }

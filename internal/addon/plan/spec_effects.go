@@ -90,8 +90,10 @@ func revisionChanges(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon) (parts []s
 		return nil
 	}
 	spec, deployed := &addon.Spec, &addon.Status.History[0]
-	if !deployed.Chart.SameArchive(v1alpha1.AppliedChart{Ref: spec.Chart.Ref, Version: spec.Chart.Version, Digest: p.Chart.Digest}) {
+	if deployed.Chart.Digest != p.Chart.Digest {
 		parts = append(parts, "chart")
+	} else if !deployed.Chart.SameArchive(v1alpha1.AppliedChart{Ref: spec.Chart.Ref, Version: spec.Chart.Version, Digest: p.Chart.Digest}) {
+		parts = append(parts, "chart's location")
 	}
 	if deployed.ValuesKnown() && !deployed.HasValues(spec.Values) {
 		parts = append(parts, "values")

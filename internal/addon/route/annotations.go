@@ -33,6 +33,7 @@ var Annotations = map[string]Purpose{
 	v1alpha1.ChartAnnotationPrimary:         Behavior,
 	v1alpha1.ChartAnnotationManifest:        Behavior,
 	v1alpha1.ChartAnnotationAnyUser:         Behavior,
+	v1alpha1.ChartAnnotationImageInputs:     Behavior,
 	v1alpha1.ChartAnnotationIncludeFiles:    Behavior,
 	v1alpha1.ChartAnnotationRedirectFetches: Behavior,
 	v1alpha1.ChartAnnotationSignOutPath:     Behavior,

@@ -66,6 +66,10 @@ func (w *Wrapper) Files() ([]chart.File, error) {
 		{Name: ".helmignore", Data: []byte(".git/\n/*.tgz\n")},
 		u.File(),
 	}
+	if schema := u.imageInputs(); schema != nil {
+		files[0].Data = fmt.Appendf(files[0].Data, "  %s: %q\n", v1alpha1.ChartAnnotationImageInputs, u.Name+".image")
+		files = append(files, chart.File{Name: "values.schema.json", Data: schema})
+	}
 	if w.primary != nil {
 		files = append(files, chart.File{Name: "templates/service.yaml", Data: fmt.Appendf(nil, serviceYAML, w.serviceName(), w.selectorYAML(), w.primary.targetPort)})
 	}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -115,9 +114,9 @@ func printImageUpdates(p *ui.Printer, images []apitype.ImageUpdate) {
 		if len(image.Newer) == 0 {
 			continue
 		}
-		step := "to install the newest: " + ui.CommandLine("zae addon upgrade", image.Name, "--set-string", plan.InputTag+"="+image.Newer[0])
+		step := "to install the newest: " + ui.CommandLine("zae addon upgrade", image.Name, "--set-string", image.TagInput+"="+image.Newer[0])
 		if image.ManagedBy != "" {
-			step = "to install one, set " + plan.InputTag + " in the file that " + image.ManagedBy + " applies"
+			step = "to install one, set " + image.TagInput + " in the file that " + image.ManagedBy + " applies"
 		}
 		p.Printf("%s runs %s\n  newer tags: %s\n  %s\n", ui.Style(ui.Strong, image.Name), image.Image, fault.JoinFirst(image.Newer), step)
 	}

@@ -30,7 +30,8 @@ func (s *Service) imageUpdates(ctx context.Context, all []*v1alpha1.ZaentrumAddo
 	updates := []apitype.ImageUpdate{}
 	for _, a := range all {
 		if history := a.Status.History; len(history) > 0 && history[0].AppImage != "" {
-			updates = append(updates, apitype.ImageUpdate{Name: a.Name, Image: history[0].AppImage, ManagedBy: cluster.ManagedBy(a)})
+			_, tagInput := plan.ImageInputs(cmp.Or(a.Status.Plan, &v1alpha1.Plan{}).Chart.Annotations)
+			updates = append(updates, apitype.ImageUpdate{Name: a.Name, Image: history[0].AppImage, TagInput: tagInput, ManagedBy: cluster.ManagedBy(a)})
 		}
 	}
 	var checks errgroup.Group
