@@ -627,7 +627,9 @@ func (p *fakePortal) plan(addon *fakeAddon) {
 	if addon.Route != nil {
 		plan.Route = &v1alpha1.RouteStatus{Route: *addon.Route, URL: "https://" + addon.Name + ".apps.example.org"}
 		deployed := v1alpha1.ZaentrumAddonStatus{LastAppliedChart: addon.LastAppliedChart, Route: addon.DeployedRoute}
-		addonplan.AddSpecEffects(&plan, &v1alpha1.ZaentrumAddon{Status: deployed}, 0)
+		if !plan.Blocked() { // these errors have no details, and a plan has either all details or none
+			addonplan.AddSpecEffects(&plan, &v1alpha1.ZaentrumAddon{Status: deployed}, 0)
+		}
 		addon.PlanDigest = apitype.PlanDigest(&plan)
 	}
 	addon.Plan, addon.Phase, addon.Message = &plan, v1alpha1.PhasePlanned, fp.Message

@@ -174,7 +174,10 @@ func TestRoute_AnnotationsReachThePlan(t *testing.T) {
 		return h.create(a, phase).Status.Plan
 	}
 	manifest := `{"padding": "` + strings.Repeat("x", 60<<10) + `"}`
-	p := plan("large", manifest, v1alpha1.PhasePlanned)
+	p := plan("large", manifest, v1alpha1.PhasePlanFailed)
+	if len(p.Violations) != 1 || !strings.Contains(p.Violations[0], "the chart limits access") {
+		t.Errorf("only the missing route must be refused: %q", p.Violations)
+	}
 	if got := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]; got != manifest {
 		t.Errorf("the status has %d of the manifest's %d bytes", len(got), len(manifest))
 	}

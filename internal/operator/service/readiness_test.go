@@ -101,23 +101,23 @@ var readinessTests = map[string]func(*fixture){
 		}
 		f.provision(cache, "")
 		f.create("Service/cache-redis", checksum()+", spec: {clusterIP: None}")
-		f.update(cache, "managed: {version: 7.0.15}", "Ready")
+		f.update(cache, "managed: {version: 7.2.16}", "Ready")
 		f.equal("generation after pinning the running version", 1, f.get("Redis/cache-redis").GetGeneration())
 
-		f.patch(cache, "spec: {managed: {version: 7.2.11}}")
+		f.patch(cache, "spec: {managed: {version: 7.4.7}}")
 		f.waitMessage(cache, "DatastoreNotReady", "waiting for redis-operator to apply the spec")
 		f.must(f.fakeStatus(set, "updatedReplicas: 0"))
 		f.patch("Service/cache-redis", checksum())
 		f.patch(set, "metadata: {labels: {changed: 'true'}}")
 		f.waitMessage(cache, "DatastoreNotReady", "rollout in progress")
-		f.equal("version during the rollout", "7.0.15", f.service(cache).Status.Datastore.Version)
+		f.equal("version during the rollout", "7.2.16", f.service(cache).Status.Datastore.Version)
 		f.must(f.fakeStatus(set, "updatedReplicas: 1"))
 		f.wait(cache, "Ready")
-		f.equal("version", "7.2.11", f.service(cache).Status.Datastore.Version)
+		f.equal("version", "7.4.7", f.service(cache).Status.Datastore.Version)
 
 		f.update(cache, "managed: {version: 7.0.15}", "Rejected")
 		f.update(cache, "managed: {version: null}", "Ready")
-		f.equal("image", "quay.io/opstree/redis:v7.2.11", f.field("Redis/cache-redis", "spec.kubernetesConfig.image"))
+		f.equal("image", "quay.io/opstree/redis:v7.4.7", f.field("Redis/cache-redis", "spec.kubernetesConfig.image"))
 	},
 	"readiness/redis replication waits for a master and its endpoint": func(f *fixture) {
 		const ref = "redis/slow"

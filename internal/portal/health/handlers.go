@@ -72,7 +72,7 @@ func (m *Monitor) Silence(c *httpx.Call, request apitype.SilenceRequest) (apityp
 		return out, err
 	}
 	if !slices.ContainsFunc(problems, func(p apitype.HealthProblem) bool { return p.ID == request.ID }) {
-		return out, fault.New(fault.NotFound, "problem %s not found", httpx.Sanitize(request.ID)).WithHint("see: zae problem list")
+		return out, fault.New(fault.NotFound, "no current problem has this ID").WithHint("see: zae problem list")
 	}
 	out.Until = in.Now.Add(time.Duration(request.Seconds) * time.Second).Round(time.Second)
 	audit.From(c.WriteCtx).SetNote(request.ID + " until " + out.Until.Format(time.RFC3339))
@@ -88,7 +88,6 @@ func (m *Monitor) Silence(c *httpx.Call, request apitype.SilenceRequest) (apityp
 // Unsilence serves POST /api/portal/problems/unsilence.
 func (m *Monitor) Unsilence(c *httpx.Call, request apitype.UnsilenceRequest) (apitype.Silence, error) {
 	out, silenced := apitype.Silence{ID: request.ID}, false
-	audit.From(c.WriteCtx).SetNote(httpx.Sanitize(request.ID))
 	err := m.state.update(c.WriteCtx, func(s *state) {
 		_, silenced = s.Silences[request.ID]
 		delete(s.Silences, request.ID)
@@ -96,11 +95,13 @@ func (m *Monitor) Unsilence(c *httpx.Call, request apitype.UnsilenceRequest) (ap
 	if err != nil {
 		return out, err
 	}
-	if addon, ok := addonWithoutBackup(request.ID); ok {
-		return out, m.o.Addons.SetNeedsNoBackup(c.WriteCtx, addon, false)
+	addon, aboutBackup := addonWithoutBackup(request.ID)
+	if !silenced && !aboutBackup {
+		return out, fault.New(fault.NotFound, "no silenced problem has this ID").WithHint("see: zae problem list")
 	}
-	if !silenced {
-		return out, fault.New(fault.NotFound, "problem %s is not silenced", httpx.Sanitize(request.ID)).WithHint("see: zae problem list")
+	audit.From(c.WriteCtx).SetNote(httpx.Sanitize(request.ID))
+	if aboutBackup {
+		return out, m.o.Addons.SetNeedsNoBackup(c.WriteCtx, addon, false)
 	}
 	return out, nil
 }
