@@ -101,7 +101,7 @@ func (d *dexHost) forwardSignIn(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "The sign-in request is too large or incomplete.", http.StatusBadRequest)
 		return
 	}
-	finish := d.attempts.begin(r, login)
+	finish := d.attempts.begin(r, login) //nolint:bodyclose // it returns a function, not a response
 	if finish == nil {
 		w.Header().Set("Retry-After", "60")
 		http.Error(w, "There were too many wrong passwords for this account. Try again in a minute.", http.StatusTooManyRequests)

@@ -42,7 +42,7 @@ func packEmbedded(charts fs.FS, dir string) (builtinChart, error) {
 			return err
 		}
 		data, err := fs.ReadFile(charts, name)
-		files = append(files, chart.File{strings.TrimPrefix(name, dir+"/"), data})
+		files = append(files, chart.File{Name: strings.TrimPrefix(name, dir+"/"), Data: data})
 		return err
 	})
 	if err != nil {

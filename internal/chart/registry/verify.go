@@ -21,7 +21,7 @@ import (
 func (f *Fetcher) rulesFor(req request) (rules []*trust.Rule) {
 	location := req.ref.String()
 	if req.name != "" {
-		location = chart.Origin{location, req.name}.Location()
+		location = chart.Origin{Repo: location, Chart: req.name}.Location()
 	}
 	if rule := f.trust.Match(location); rule != nil {
 		rules = append(rules, rule)
@@ -53,7 +53,7 @@ func (f *Fetcher) applyPolicy(ctx context.Context, req request, a *chart.Archive
 			hint = "to allow it, add a trust rule with the mode warn that matches " + req.ref.String()
 		}
 		return nil, fault.New(fault.Unverified, "chart %s is refused by the trust policy: %s", req, a.Signature.Message).
-			WithHint("%s", hint).WithCause(&chart.UnverifiedError{a})
+			WithHint("%s", hint).WithCause(&chart.UnverifiedError{Archive: a})
 	}
 	return a, nil
 }

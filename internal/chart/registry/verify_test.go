@@ -247,7 +247,7 @@ func TestVerify_AppliesTheRuleOfTheListingRepository(t *testing.T) {
 		}
 		ref := s.URL + "/" + tc.file + ".tgz"
 		a, err := fetcher(t, FetcherOptions{roots: roots(s), Trust: policy}, s).
-			Fetch(chart.WithOrigins(t.Context(), chart.Origins{ref: {tc.repo, "a"}}), v1alpha1.ChartSource{Ref: ref})
+			Fetch(chart.WithOrigins(t.Context(), chart.Origins{ref: {Repo: tc.repo, Chart: "a"}}), v1alpha1.ChartSource{Ref: ref})
 		got := fmt.Sprint(err)
 		if err == nil {
 			got = fmt.Sprint(a.Signature, a.TrustWarning())
