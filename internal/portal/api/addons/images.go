@@ -23,13 +23,13 @@ func appVersion(a *v1alpha1.ZaentrumAddon) string {
 	return plan.AppVersion(deployed.AppImage, deployed.AppVersion)
 }
 
-// imageUpdates checks the images that admins can choose. It omits those that are known to be the newest.
+// imageUpdates checks the images of the deployed addons. It omits those that are known to be the newest.
 func (s *Service) imageUpdates(ctx context.Context, all []*v1alpha1.ZaentrumAddon) []apitype.ImageUpdate {
 	ctx, cancel := context.WithTimeout(ctx, versionsTimeout)
 	defer cancel()
 	updates := []apitype.ImageUpdate{}
 	for _, a := range all {
-		if history := a.Status.History; len(history) > 0 && history[0].AppImage != "" {
+		if history := a.Status.History; len(history) > 0 {
 			_, tagInput := plan.ImageInputs(cmp.Or(a.Status.Plan, &v1alpha1.Plan{}).Chart.Annotations)
 			updates = append(updates, apitype.ImageUpdate{Name: a.Name, Image: history[0].AppImage, TagInput: tagInput, ManagedBy: cluster.ManagedBy(a)})
 		}
@@ -48,6 +48,10 @@ func (s *Service) imageUpdates(ctx context.Context, all []*v1alpha1.ZaentrumAddo
 }
 
 func (s *Service) checkImage(ctx context.Context, update *apitype.ImageUpdate) {
+	if update.Image == "" {
+		update.Skip = "its chart does not select it with the input " + update.TagInput
+		return
+	}
 	repository, tag, _ := imageref.Parse(update.Image)
 	if !imageref.IsVersion(tag) {
 		update.Skip = "its tag has no version number"
