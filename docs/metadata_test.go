@@ -10,15 +10,14 @@ import (
 	"testing"
 )
 
-const modulePath = "zaentrum.io/zae"
-
 var (
 	// literalKey matches a key of zae's own, or a prefix such as restart.zaentrum.io/, in a Go string or as a YAML key or value.
 	literalKey = regexp.MustCompile(`(?m)[" ]((?:[a-z]+\.)*zaentrum\.io/[a-z-]*)(?:"|: |$)`)
 	// joinedKey matches the name in Prefix + "name" and Group + "/name".
 	joinedKey = regexp.MustCompile(`(\w*Prefix|Group) \+ "(/?[a-z][a-z-]*)"`)
 	prefixKey = regexp.MustCompile(`(\w+) += "([a-z.]*zaentrum\.io)/?"|(Prefix): "(zaentrum\.io)"`)
-	firstCell = regexp.MustCompile(`(?m)^\| [^|]+`)
+	// documentedKey matches the key, or its prefix, at the start of a table row.
+	documentedKey = regexp.MustCompile(`(?m)^\| .([a-z.]*zaentrum\.io/[a-z-]*)`)
 )
 
 // metadataKeys returns the keys of the labels, annotations and finalizers that a source file names.
@@ -50,14 +49,14 @@ func TestMetadataKeys(t *testing.T) {
 	}
 }
 
-func TestMetadata_EveryKeyIsDocumented(t *testing.T) {
+func TestMetadata_DocumentedKeysExist(t *testing.T) {
 	repo := os.DirFS("..")
 	page, err := fs.ReadFile(repo, "docs/reference/metadata.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	documented := strings.Join(firstCell.FindAllString(string(page), -1), "")
-	check := func(name string, entry fs.DirEntry, err error) error {
+	var used []string
+	collect := func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
@@ -67,21 +66,21 @@ func TestMetadata_EveryKeyIsDocumented(t *testing.T) {
 			return nil
 		}
 		source, err := fs.ReadFile(repo, name)
-		keys := metadataKeys(string(source))
-		slices.Sort(keys)
-		for _, key := range slices.Compact(keys) {
-			isPrefix := strings.HasSuffix(key, "/")
-			found := strings.Contains(documented, "`"+key+"`") || (isPrefix && strings.Contains(documented, "`"+key))
-			if !found && key != modulePath {
-				t.Errorf("%s uses %s. In docs/reference/metadata.md, add a row to the table for the objects that carry it: start with "+
-					"\"| `%[2]s` |\", and fill in the table's other columns, such as its type (L, A or F), writer and meaning", name, key)
-			}
-		}
+		used = append(used, metadataKeys(string(source))...)
 		return err
 	}
 	for _, dir := range []string{"api", "cmd", "deploy/chart", "extensions", "internal"} {
-		if err := fs.WalkDir(repo, dir, check); err != nil {
+		if err := fs.WalkDir(repo, dir, collect); err != nil {
 			t.Fatal(err)
+		}
+	}
+	rows := documentedKey.FindAllStringSubmatch(string(page), -1)
+	if len(rows) == 0 {
+		t.Fatal("the page lists no key")
+	}
+	for _, row := range rows {
+		if !slices.Contains(used, row[1]) {
+			t.Errorf("the page lists %s, which no source file uses", row[1])
 		}
 	}
 }

@@ -153,7 +153,7 @@ var fetches = regexp.MustCompile(`^zae addon (inputs|lint|plan|push|render) .*oc
 // exampleScript returns a script that runs an example with local substitutes for the server, registry and system
 // directories.
 func exampleScript(example string) string {
-	run := strings.NewReplacer("https://media.example.org", "$ZAE_URL", "/var/lib/zae", "$WORK", "/var/cache/zae", "$WORK").Replace(example)
+	run := strings.NewReplacer("https://zae.example.org", "$ZAE_URL", "/var/lib/zae", "$WORK", "/var/cache/zae", "$WORK").Replace(example)
 	if fetches.MatchString(run) {
 		run = strings.ReplaceAll(run, "oci://ghcr.io", "oci://$REGISTRY")
 		words := strings.SplitN(run, " > ", 2)

@@ -33,7 +33,7 @@ services, such as databases, and tenant templates. It shows a plan before every 
 
 Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.
 Addons can declare commands: list them with zae discover, and run one as zae SERVICE COMMAND.`,
-		Example: `  zae login --url https://media.example.org
+		Example: `  zae login --url https://zae.example.org
   zae addon add miniflux --create-services --yes --wait
   zae addon backup miniflux
   zae addon list`,
@@ -49,7 +49,7 @@ Addons can declare commands: list them with zae discover, and run one as zae SER
 	root.SetErr(a.Process.Stderr)
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return flagError(cmd, a.Process.Args, err) })
 	flags := root.PersistentFlags()
-	flags.StringVar(&a.Flags.URL, "url", "", "server `URL`, such as https://media.example.org (or ZAE_URL)")
+	flags.StringVar(&a.Flags.URL, "url", "", "server `URL`, such as https://zae.example.org (or ZAE_URL)")
 	flags.BoolVar(&a.Flags.Debug, "debug", false, "log each request with its status, duration and trace ID")
 	flags.BoolVar(&a.Flags.NoColor, "no-color", false, "disable colors and live updates (or NO_COLOR)")
 	flags.BoolVar(&a.Flags.Events, "events", false, "write JSON events to stderr, one per line, and never prompt")

@@ -64,7 +64,7 @@ func (s *shell) localize(text string) string {
 	text = strings.NewReplacer(
 		"--push-image registry.example.org", allow+"--push-image "+s.Bed.Registry,
 		"registry.example.org", s.Bed.Registry,
-		"https://media.example.org", s.URL,
+		"https://zae.example.org", s.URL,
 		"/tmp/bed.env", s.path("bed.env"),
 	).Replace(text)
 	for _, match := range address.FindAllStringSubmatch(text, -1) {

@@ -125,11 +125,10 @@ var addonGuides = []guide{
 		s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
 	}},
 	{page: "docs/addons/install.md", after: steps{
-		"addon add":       workers("2"),
-		"--version 1.3.0": deploys("1.3.0"),
-		"--plan-only":     workers("2"),
-		"addon install":   workers("3"),
-		"--kept":          prints("example-data"),
+		"addon add":     workers("2"),
+		"--plan-only":   workers("2"),
+		"addon install": workers("3"),
+		"--kept":        prints("example-data"),
 	}},
 	{page: "docs/addons/values.md", setup: func(s *shell) {
 		installExample(s)
@@ -139,17 +138,15 @@ var addonGuides = []guide{
 		"kubectl delete secret": deletes("secret/kept"),
 	}},
 	{page: "docs/addons/upgrade.md", setup: installExample, after: steps{
-		"--atomic":                deploys("1.3.0"),
+		"addon outdated":          prints("1.3.0"),
+		"upgrade --all":           deploys("1.3.0"),
 		"addon diff":              prints("ConfigMap/example-legacy"),
 		"rollback example --wait": deploys("1.2.0"),
 		"--revision 2":            deploys("1.3.0"),
+		"auto-update":             prints("^1.2"),
 	}},
 	{page: "docs/addons/previews.md", setup: installExample, after: steps{"addon diff": workers("1")}},
-	{page: "docs/addons/catalog.md", after: steps{
-		"addon outdated": prints("1.3.0"),
-		"upgrade --all":  deploys("1.3.0"),
-	}},
-	{page: "docs/addons/automatic-updates.md", setup: installExample, after: steps{"auto-update": prints("^1.2")}},
+	{page: "docs/addons/catalog.md", after: steps{"addon add": deploys("1.2.0")}},
 	{page: "docs/addons/troubleshoot.md", setup: installExample, after: steps{
 		"addon restart": func(s *shell, _ string) {
 			// The annotation further down needs a later time, in whole seconds.

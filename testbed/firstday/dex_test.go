@@ -41,13 +41,13 @@ func TestRecipes_ValuesAreAccepted(t *testing.T) {
 	t.Parallel()
 	h := newHarness(t)
 	for _, blocks := range recipes(t) {
-		h.run(0, "install --export=objects --image zae --url https://media.example.org -f "+h.write("values.yaml", blocks[len(blocks)-1]))
+		h.run(0, "install --export=objects --image zae --url https://zae.example.org -f "+h.write("values.yaml", blocks[len(blocks)-1]))
 	}
 }
 
 // dexRecipe returns the documented configuration and values for a Dex at address.
 func (h *harness) dexRecipe(address string) (config, values string) {
-	local := strings.NewReplacer("https://id.example.org", "http://"+address, "0.0.0.0:5556", address, "https://media.example.org", h.url)
+	local := strings.NewReplacer("https://id.example.org", "http://"+address, "0.0.0.0:5556", address, "https://zae.example.org", h.url)
 	blocks := recipes(h.T)["Dex"]
 	return local.Replace(blocks[0]), local.Replace(blocks[1])
 }

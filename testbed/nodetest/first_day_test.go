@@ -123,7 +123,7 @@ func (h *harness) tutorialValues() string {
 func TestFirstDay(t *testing.T) {
 	h := newNode(t)
 	provider := h.useOIDCProvider(oidcprovider.Options{TokenSeconds: 45})
-	u := newTutorial(h, "docs/operate/install.md", "https://media.example.org", h.URL, "apps.example.org", h.Node.AppsDomain())
+	u := newTutorial(h, "docs/operate/install.md", "https://zae.example.org", h.URL, "apps.example.org", h.Node.AppsDomain())
 	u.confirm = func(address string) error { return oidcprovider.SignIn(h.ctx, h.Node.Transport, address, "admin") }
 	h.must(os.WriteFile(filepath.Join(u.dir, "provider.yaml"), []byte(h.tutorialValues()), 0o600))
 	address := h.AddonURL("miniflux")
@@ -162,5 +162,5 @@ func TestFirstDay(t *testing.T) {
 	})
 	u.shell("zae install --yes --set ingress.className=nginx,ingress.tlsSecret=typo || echo exit $?",
 		"zae is running, but", "set ingress.className to one of: traefik", "typo does not exist", "exit 1")
-	u.shell("zae install --yes --set ingress.className=traefik,ingress.tlsSecret=media-tls", h.URL+" is reachable")
+	u.shell("zae install --yes --set ingress.className=traefik,ingress.tlsSecret=zae-tls", h.URL+" is reachable")
 }

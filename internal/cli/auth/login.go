@@ -67,9 +67,9 @@ renewed automatically. With a password of the bundled provider, it lasts 30 days
 server is saved as a context; the first one becomes the current context.
 
 You do not need to sign in if ZAE_TOKEN is set.`,
-		Example: `  zae login --url https://media.example.org
-  zae login --url https://media.example.org --device
-  zae login --url https://media.example.org --token-stdin < token.txt`,
+		Example: `  zae login --url https://zae.example.org
+  zae login --url https://zae.example.org --device
+  zae login --url https://zae.example.org --token-stdin < token.txt`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 && strings.HasPrefix(args[0], "http") {
 				return fault.New(fault.Usage, "pass the server with --url").WithHint("zae login --url %s", display.Printable(args[0]))
@@ -97,7 +97,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 		return fault.New(fault.Usage, "--issuer, --client-id and --scope cannot be used with --token-stdin")
 	}
 	if o.issuer != "" && !strings.HasPrefix(o.issuer, "https://") && !strings.HasPrefix(o.issuer, "http://") {
-		return fault.New(fault.Usage, "--issuer must be a URL, such as https://media.example.org/auth/realms/zaentrum")
+		return fault.New(fault.Usage, "--issuer must be a URL, such as https://id.example.org/realms/zaentrum")
 	}
 	if _, err := login.ParseRedirectURI(o.redirectURI); err != nil {
 		return fault.New(fault.Usage, "--redirect-uri: %s", err)

@@ -22,7 +22,7 @@ func NewLogout(a *cmdutil.App) *cobra.Command {
 		Short: "sign out of a server",
 		Long:  `Delete the stored session for a server, and revoke it at the issuer if possible.`,
 		Example: `  zae logout
-  zae logout --url https://media.example.org`,
+  zae logout --url https://zae.example.org`,
 		Args: cmdutil.ExactArgs(),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error {
 			if all {

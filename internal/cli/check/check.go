@@ -37,7 +37,7 @@ named check-…, which is planned but never installed, and removes it afterwards
 
 Exit status (first failure wins): 0 nothing failed; 1 a check failed; 3 chart addons or the cluster
 are unavailable; 4 the server or issuer is unreachable; 5 not signed in, or not an admin.`,
-		Example: `  zae check --url https://media.example.org
+		Example: `  zae check --url https://zae.example.org
   zae check oci://ghcr.io/example/charts/example:1.2.0
   zae check --strict -o json`,
 		Args: cmdutil.OptionalArg("REF"),

@@ -28,7 +28,7 @@ func NewDoctor(a *cmdutil.App) *cobra.Command {
 pull. No token is sent. To check your sign-in and the operator, run zae check.
 
 Each result is ok, warning, failed or skipped. The exit status is 1 if any check failed.`,
-		Example: `  zae doctor --url https://media.example.org
+		Example: `  zae doctor --url https://zae.example.org
   zae doctor --report doctor.json`,
 		Args: cmdutil.ExactArgs(),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error { return runDoctor(ctx, a, &o) }),

@@ -18,7 +18,7 @@ func newAdd(a *cmdutil.App) *cobra.Command {
 		Short: "add a context",
 		Long: `Add a context. The first one becomes the current context. The server is not contacted; sign in with
 zae login.`,
-		Example: `  zae context add home https://media.example.org`,
+		Example: `  zae context add home https://zae.example.org`,
 		Args:    cmdutil.ExactArgs("NAME", "URL"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return runAdd(ctx, a, args[0], args[1], out) }),
 	}

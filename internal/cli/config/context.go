@@ -19,7 +19,7 @@ use the current context unless --url, ZAE_URL or ZAE_CONTEXT is set.
 
 Contexts are stored in config.yaml in zae's config directory.`,
 		Example: `  zae context list
-  zae context add home https://media.example.org`,
+  zae context add home https://zae.example.org`,
 	})
 	cmd.AddCommand(newList(a), newUse(a), newAdd(a), newRemove(a))
 	return cmd

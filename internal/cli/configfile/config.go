@@ -162,7 +162,7 @@ func Load(dir string) (*Config, error) {
 	}
 	if err := c.settings.UnmarshalKey(keyContexts, &c.Contexts); err != nil || !c.validContexts() {
 		return nil, fault.New(fault.Usage, "config file %s:%d: contexts must be a list of unique names with URLs", c.Path, f.lineOf(keyContexts)).WithCause(err).
-			WithHint("example entry: {name: home, url: https://media.example.org}")
+			WithHint("example entry: {name: home, url: https://zae.example.org}")
 	}
 	c.file = f
 	return c, nil

@@ -40,7 +40,7 @@ published release, it also needs an image.
 Run it again to upgrade; the previous values are kept, also after zae uninstall. --export=values
 lists all options.`,
 		Example: `  zae install --push-image registry.example.org/tools --domain example.org --email admin@example.org
-  zae install --push-image registry.example.org/tools --url https://media.example.org \
+  zae install --push-image registry.example.org/tools --url https://zae.example.org \
     --issuer https://id.example.org/realms/zaentrum --set ingress.enabled=true
   zae install --set templates.enabled=true --dry-run
   zae install -f values.yaml --export > zae.yaml`,

@@ -29,7 +29,7 @@ func (o *installOptions) askRequired(ctx context.Context, a *cmdutil.App, tree m
 		question prompt.Question
 	}{
 		{"image", o.image == "" && deploy.Image == "", &o.push.registry, prompt.Question{Label: "--push-image", Help: "The registry for zae's image, such as registry.example.org/tools"}},
-		{"url", needsURLs, &a.Flags.URL, prompt.Question{Label: "--url", Help: "The public URL, such as https://media.example.org", Validate: isURL}},
+		{"url", needsURLs, &a.Flags.URL, prompt.Question{Label: "--url", Help: "The public URL, such as https://zae.example.org", Validate: isURL}},
 		{"issuer", needsURLs, &o.issuer, prompt.Question{Label: "--issuer", Help: "The OpenID issuer, such as https://id.example.org", Validate: isURL}},
 	} {
 		if set, _ := tree[required.key].(string); set != "" || *required.answer != "" || !required.needed {

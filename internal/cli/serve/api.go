@@ -46,7 +46,7 @@ func newAPI(a *cmdutil.App, checkOnly bool) *cobra.Command {
 		Long: `Serve the API and the settings page, and register each Ready addon from its manifest. Without a
 cluster the server still starts, but chart addons are unavailable.`,
 		Example: `  zae serve-api --namespace zaentrum --database /var/lib/zae/registry.db \
-    --issuer https://media.example.org/auth/realms/zaentrum`,
+    --issuer https://id.example.org/realms/zaentrum`,
 		Args: cmdutil.ExactArgs(),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error {
 			if o.PlatformCompat = compat == "platform"; compat != "" && !o.PlatformCompat {
