@@ -55,7 +55,7 @@ func TestMetadata_DocumentedKeysExist(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var used []string
+	used := []string{"argocd.zaentrum.io/enabled"} // the chart joins it to a configurable prefix
 	collect := func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
