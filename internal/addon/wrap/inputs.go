@@ -12,14 +12,17 @@ var (
 	validTag        = lazy.Regexp(`^[A-Za-z0-9_][A-Za-z0-9_.-]*(@sha256:[a-f0-9]{64})?$`)
 )
 
+// imageSchema allows other keys, because public charts read many that their values.yaml mentions only in comments.
 const imageSchema = `{
   "type": "object",
   "properties": {
     %q: {
       "type": "object",
+      "additionalProperties": true,
       "properties": {
         "image": {
           "type": "object",
+          "additionalProperties": true,
           "properties": {
             "repository": {"type": "string", "title": "Image", "pattern": %q, "description": "The repository of the application's image."},
             "tag": {"type": %s, "title": "Version", "pattern": %q, "description": "The tag of the application's image."}
