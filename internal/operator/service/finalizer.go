@@ -85,7 +85,8 @@ func (p *pass) checkDeletable(ctx context.Context) error {
 	hold := pending.Classify(err)
 	p.SetCondition(services.ConditionDeleting, true, hold.Reason, hold.Message)
 	if status.Datastore != nil && status.Applied.Target == serviceplan.Target(p.Service) {
-		if err := cmp.Or(p.connect(ctx), p.syncBindings(ctx)); err != nil {
+		connectErr := p.connect(ctx) // bindings follow their consumers even if this fails
+		if err := cmp.Or(connectErr, p.syncBindings(ctx)); err != nil {
 			hold.Cause = pending.Classify(err).Cause
 		}
 	}

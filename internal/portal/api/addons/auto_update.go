@@ -117,7 +117,8 @@ func leftUnhealthy(a *v1alpha1.ZaentrumAddon, last *apitype.AutoUpdateResult) bo
 func releaseUpdatePin(a *v1alpha1.ZaentrumAddon, next *v1alpha1.ZaentrumAddonSpec) {
 	status := UpdateStatusOf(a)
 	interrupts := next.Suspend || !sameInputs(a.Spec, *next)
-	if status.Started() && status.Unpin && status.Generation == a.Generation && interrupts && next.Chart == a.Spec.Chart {
+	pinnedByUpdate := status.Started() && status.Unpin && status.Generation == a.Generation
+	if pinnedByUpdate && interrupts && next.Chart == a.Spec.Chart {
 		next.Chart.Digest = ""
 	}
 }

@@ -19,9 +19,7 @@ import (
 // Patch serves PATCH /api/portal/addon-charts/{name}.
 func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAnswer, error) {
 	var zero apitype.WriteAnswer
-	if in.Chart == nil && in.Version == nil && in.Digest == nil && in.Values == nil && in.Suspend == nil &&
-		in.ValuesFrom == nil && in.ValuesRevision == 0 && in.Route == nil && !in.ClearRoute &&
-		in.Repo == "" && in.Adopt == nil && len(in.SecretValues) == 0 && len(in.SecretRefs) == 0 && len(in.ClearSecrets) == 0 {
+	if !setsAnything(in) {
 		return zero, httpx.Invalid("the patch is empty").
 			WithHint("set chart, repo, version, digest, values, valuesFrom, secretValues, secretRefs, clearSecrets, route, clearRoute, adopt or suspend")
 	}
@@ -33,6 +31,14 @@ func (s *Service) Patch(c *httpx.Call, in apitype.PatchRequest) (apitype.WriteAn
 }
 
 // patchMutation validates a patch. Its version is resolved once the addon has been read.
+func setsAnything(in apitype.PatchRequest) bool {
+	setsChart := in.Chart != nil || in.Repo != "" || in.Version != nil || in.Digest != nil
+	setsValues := in.Values != nil || in.ValuesFrom != nil || in.ValuesRevision != 0
+	setsSecrets := len(in.SecretValues)+len(in.SecretRefs)+len(in.ClearSecrets) > 0
+	setsRoute := in.Route != nil || in.ClearRoute
+	return setsChart || setsValues || setsSecrets || setsRoute || in.Suspend != nil || in.Adopt != nil
+}
+
 func (s *Service) patchMutation(ctx context.Context, name string, in apitype.PatchRequest) (mutation, error) {
 	var zero mutation
 	adopt := ptr.Deref(in.Adopt, "")
@@ -85,8 +91,8 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 			return rejectPlainSecrets(addon, source.Ref, *in.Values)
 		},
 		change: func(spec *v1alpha1.ZaentrumAddonSpec) {
-			// Suspend by default, so that a new chart or an adoption can be reviewed before it is applied.
-			spec.Suspend = staySuspended || ptr.Deref(in.Suspend, spec.Suspend || source != spec.Chart || adopt != "")
+			needsReview := source != spec.Chart || adopt != ""
+			spec.Suspend = staySuspended || ptr.Deref(in.Suspend, spec.Suspend || needsReview)
 			spec.Chart = source
 			if in.Values != nil || in.ValuesRevision != 0 {
 				spec.Values = tree

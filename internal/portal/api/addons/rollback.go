@@ -120,7 +120,9 @@ func recordRollback(ctx context.Context, r *cluster.Resource, generation, revisi
 func RollbackTarget(a *v1alpha1.ZaentrumAddon, number int64) (v1alpha1.Installation, error) {
 	var available []string
 	for _, revision := range a.Status.History {
-		if number == 0 && revision.Ready && len(differences(a, revision)) > 0 || number != 0 && revision.Revision == number {
+		isDefault := number == 0 && revision.Ready && len(differences(a, revision)) > 0
+		isRequested := number != 0 && revision.Revision == number
+		if isDefault || isRequested {
 			return revision, nil
 		}
 		available = append(available, strconv.FormatInt(revision.Revision, 10))
@@ -207,7 +209,8 @@ func sourceState(a *v1alpha1.ZaentrumAddon, revision v1alpha1.Installation, entr
 	}
 	// The revision was recorded by an earlier release.
 	listed := slices.ContainsFunc(a.Status.ValuesSecrets, func(s v1alpha1.ValuesSecret) bool { return s.Name == entry.Name })
-	if entry.Kind == v1alpha1.ValuesFromSecret && !listed && !entry.Optional && !slices.Contains(a.Spec.ValuesFrom, entry) {
+	isRequiredSecret := entry.Kind == v1alpha1.ValuesFromSecret && !entry.Optional
+	if exists := listed || slices.Contains(a.Spec.ValuesFrom, entry); isRequiredSecret && !exists {
 		return v1alpha1.SourceDeleted
 	}
 	return ""

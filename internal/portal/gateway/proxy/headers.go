@@ -153,7 +153,8 @@ func (ex *exchange) rewriteResponseHeaders(res *http.Response) error {
 	if len(challenges) > 0 {
 		h["Www-Authenticate"] = challenges
 	}
-	if h.Get("Content-Type") == "" && res.StatusCode >= 200 && res.StatusCode != http.StatusNoContent && res.StatusCode != http.StatusNotModified {
+	hasBody := res.StatusCode >= 200 && res.StatusCode != http.StatusNoContent && res.StatusCode != http.StatusNotModified
+	if hasBody && h.Get("Content-Type") == "" {
 		h.Set("Content-Type", "application/octet-stream") // prevent content sniffing
 	}
 	if ex.mount == mountAPI {
@@ -230,15 +231,20 @@ func (ex *exchange) location(raw string) (string, bool) {
 		return "", false
 	}
 	u, err := url.Parse(raw)
-	if err != nil || u.Opaque != "" || u.User != nil || u.Host == "" && strings.HasPrefix(raw, "//") {
+	if err != nil || u.Opaque != "" || u.User != nil {
 		return "", false
 	}
+	hidesHost := u.Host == "" && strings.HasPrefix(raw, "//") // browsers read ///host as //host
+	hasWebScheme := u.Scheme == "" || u.Scheme == "http" || u.Scheme == "https"
+	onPortal := ex.origin != nil && strings.EqualFold(u.Host, ex.origin.Host) && (u.Scheme == "" || u.Scheme == ex.origin.Scheme)
 	switch {
+	case hidesHost:
+		return "", false
 	case u.Scheme == "" && u.Host == "", sameHost(u, ex.target):
 		return ex.portalPath(u)
-	case u.Scheme != "" && u.Scheme != "http" && u.Scheme != "https" || u.Host == "":
+	case !hasWebScheme, u.Host == "":
 		return "", false
-	case ex.origin != nil && strings.EqualFold(u.Host, ex.origin.Host) && (u.Scheme == "" || u.Scheme == ex.origin.Scheme) && ex.isAppPath(u.EscapedPath()):
+	case onPortal && ex.isAppPath(u.EscapedPath()):
 		return ex.portalPath(&url.URL{Path: u.Path, RawPath: u.RawPath, RawQuery: u.RawQuery, Fragment: u.Fragment, RawFragment: u.RawFragment})
 	}
 	return raw, ex.mount == mountConsole
