@@ -257,7 +257,7 @@ func TestAPI_Contract(t *testing.T) {
 	h.waitPhase("example", "Planned")
 	shown := h.request(admin, http.MethodGet, one, "")
 	h.checkKeys("GET of an addon", shown.doc, "name chart suspended phase message generation observedGeneration plan components values secretKeys secretRefs registered",
-		"registrationError inputs groups jobs lastAppliedChart deleting desiredVersion planDigest planSummary features registrationState valuesFrom operations")
+		"registrationError inputs groups jobs lastAppliedChart deleting desiredVersion planDigest planSummary features registrationState valuesFrom operations backupWarning")
 	if fmt.Sprint(shown.doc["secretKeys"]) != "[database.url]" || shown.doc["suspended"] != true || shown.doc["registered"] != false {
 		t.Errorf("GET: %s", shown.text)
 	}
@@ -281,7 +281,7 @@ func TestAPI_Contract(t *testing.T) {
 	if len(addons) != 1 {
 		t.Fatalf("GET /addons: %s", list.text)
 	}
-	h.checkKeys("an addon of the list", addons[0].(map[string]any), "name chart phase suspended registered components", "title registrationError changedAt desiredVersion deployedVersion update url hasSetup access")
+	h.checkKeys("an addon of the list", addons[0].(map[string]any), "name chart phase suspended registered components", "title registrationError changedAt desiredVersion deployedVersion update url hasSetup access appVersion")
 	for path, field := range map[string]string{"/api/portal/apps": "apps", "/api/portal/tiles": "tiles", "/api/portal/slots": "slots"} {
 		got := h.request(viewer, http.MethodGet, path, "")
 		if rows, ok := got.doc[field].([]any); got.status != http.StatusOK || !ok || field == "apps" && len(rows) != 1 {
