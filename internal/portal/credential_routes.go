@@ -45,7 +45,7 @@ func (s *Server) credentialRoutes() []route {
 		endpoint(s, route{
 			method: "PUT", path: apitype.PathOwnPassword, id: "changeOwnPassword", access: signedIn, personal: true, status: http.StatusOK,
 			summary: "Change the caller's password at the bundled provider, and end their other sign-ins.",
-			detail:  "The caller must have signed in within five minutes.",
+			detail:  "This needs the token of a lasting sign-in that is at most five minutes old.",
 			codes:   dexCodes,
 		}, s.sessions.ChangePassword),
 		endpoint(s, route{

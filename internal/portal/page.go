@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"html"
 	"io/fs"
 	"mime"
 	"net/http"
@@ -18,6 +19,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
@@ -164,6 +166,10 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 	if name == pageIndex {
 		w.Header().Set("Content-Security-Policy", pagePolicy(append(strings.Fields(p.appOrigins), p.s.auth.BrowserOrigins(r.Context())...)))
 		w.Header().Set("Cache-Control", "no-store") // so that Back after signing out reloads the page
+		if token := auth.PageToken(r); token != "" {
+			writeSignedInPage(w, f, token)
+			return
+		}
 	}
 	if f.immutable {
 		w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
@@ -187,6 +193,13 @@ func (p *page) get(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Length", strconv.Itoa(len(send.body)))
 	w.WriteHeader(http.StatusOK)
 	_, _ = w.Write(send.body)
+}
+
+// writeSignedInPage writes index.html with the token of the browser's sign-in.
+func writeSignedInPage(w http.ResponseWriter, index pageFile, token string) {
+	meta := `<meta name="zae-sign-in" content="` + html.EscapeString(token) + `">`
+	w.Header().Set("Content-Type", index.media)
+	_, _ = w.Write(bytes.Replace(index.plain.body, []byte("<title>"), []byte(meta+"<title>"), 1))
 }
 
 const pageMissing = `<!doctype html>

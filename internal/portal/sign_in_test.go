@@ -83,7 +83,7 @@ func (h *hostFixture) browserSignIn(idToken string) func(*http.Request) {
 	h.t.Helper()
 	r := h.do("POST", apitype.PathSignIns, `{"cookie": true}`, bearer(idToken))
 	token := decoded[apitype.NewSignIn](h.fixture, r).Token
-	if set := r.lastCookie(); !strings.HasPrefix(set, "__Host-") || !strings.HasSuffix(set, "Max-Age=2592000; HttpOnly; Secure; SameSite=Strict") {
+	if set := r.lastCookie(); !strings.HasPrefix(set, "__Host-") || !strings.HasSuffix(set, "Max-Age=2592000; HttpOnly; Secure; SameSite=Lax") {
 		h.t.Errorf("the cookie is %q", set)
 	}
 	return func(request *http.Request) {
@@ -121,6 +121,32 @@ func TestSignIn_BundledProvider(t *testing.T) {
 	h.expectMe(phone, http.StatusUnauthorized)
 }
 
+func TestSignIn_OnlyThePageLearnsTheToken(t *testing.T) {
+	t.Parallel()
+	h := newDexFixture(t)
+	h.changeDev(apitype.AccountChange{Action: "add"})
+	page := h.restarted(func(o *portal.Options) { h.withDex(o); withPage(o) })
+	first := h.do("POST", apitype.PathSignIns, `{"cookie": true}`, bearer(h.enterPassword()))
+	token := decoded[apitype.NewSignIn](h.fixture, first).Token
+	withCookie := func(r *http.Request) { r.Header.Set("Cookie", strings.TrimPrefix(first.cookie(), "Cookie: ")) }
+	for _, c := range []struct{ mode, destination string }{{"navigate", "document"}, {"navigate", "iframe"}, {"navigate", "empty"}, {"cors", "empty"}, {}} {
+		got := page.do("GET", apitype.PathHomePage, nil, func(r *http.Request) {
+			r.Header = http.Header{"Sec-Fetch-Mode": {c.mode}, "Sec-Fetch-Dest": {c.destination}}
+		}, withCookie)
+		if strings.Contains(string(got.body), token) != (c.destination == "document") || strings.Contains(string(got.body), "zaesi_") {
+			t.Errorf("%+v: got %s", c, got)
+		}
+		if got.header.Get("Cache-Control") != "no-store" || got.header.Get("Cross-Origin-Opener-Policy") != "same-origin" {
+			t.Errorf("%+v: a console could read a page with the headers %v", c, got.header)
+		}
+	}
+	again := h.do("POST", apitype.PathSignIns, `{"cookie": true}`, bearer(h.enterPassword()), withCookie)
+	if decoded[apitype.NewSignIn](h.fixture, again).Token != token {
+		t.Error("a new sign-in of the same user changed the token of their open tabs")
+	}
+	h.must(h.do("GET", apitype.PathMe, nil, bearer(token), withCookie).wantStatus(http.StatusUnauthorized))
+}
+
 func TestSignIn_ChosenPassword(t *testing.T) {
 	t.Parallel()
 	h := newDexFixture(t)
@@ -148,6 +174,7 @@ func TestSignIn_ChosenPassword(t *testing.T) {
 	h.skew.Add(int64(6 * time.Minute))
 	fresh, change := h.browserSignIn(h.enterPassword()), apitype.OwnPasswordRequest{Password: second}
 	h.must(h.do("PUT", apitype.PathOwnPassword, change, old).wantStatus(http.StatusForbidden))
+	h.must(h.do("PUT", apitype.PathOwnPassword, change, bearer(h.enterPassword())).wantStatus(http.StatusForbidden))
 	h.must(h.do("PUT", apitype.PathOwnPassword, change, fresh).wantStatus(http.StatusOK))
 	h.must(bcrypt.CompareHashAndPassword(h.devAccount().Hash, []byte(second)))
 	h.onBoth("the other sign-in", func(b *fixture) error {

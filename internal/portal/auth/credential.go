@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"strings"
 
-	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -14,12 +13,9 @@ import (
 const (
 	PrefixAPIToken = "zaetk_"
 	PrefixSignIn   = "zaesi_"
-	// prefixCookie starts a token that is valid only together with SignInCookie.
+	// prefixCookie starts a token that is valid only together with a SignInCookie.
 	prefixCookie = "zaeck_"
 )
-
-// SignInCookie holds the secret of a browser's sign-in, on the portal's host.
-const SignInCookie = "__Host-zae-portal"
 
 // ErrSignedOut refuses every credential of a sign-in that has ended.
 var ErrSignedOut = challenge(fault.Unauthenticated, "invalid_token", "this sign-in has ended",
@@ -39,12 +35,6 @@ func NewID() string { return NewSecret("")[:10] }
 // IsOwnToken reports whether a bearer token claims to come from zae. No addon may receive it.
 func IsOwnToken(token string) bool {
 	return strings.HasPrefix(token, PrefixAPIToken) || strings.HasPrefix(token, PrefixSignIn) || strings.HasPrefix(token, prefixCookie)
-}
-
-// CookieToken returns the bearer token that must accompany a cookie with this secret. Another origin can neither read it
-// nor set the header, and it binds a tab to one sign-in.
-func CookieToken(secret string) string {
-	return prefixCookie + route.SecretHash(prefixCookie + secret)[:32]
 }
 
 // Credential is what a request has proved, before its account is consulted. One of Token, Secret and Account is set.
@@ -82,17 +72,6 @@ func (a *Authenticator) read(ctx context.Context, r *http.Request) (p presented,
 		p.Device = deviceOf(r.UserAgent())
 	}
 	return p, err
-}
-
-func cookieSecret(r *http.Request, token string) (string, error) {
-	if site := r.Header.Get("Sec-Fetch-Site"); site != "" && site != "same-origin" {
-		return "", invalidToken("only the portal's own pages can use its sign-in")
-	}
-	cookie, err := r.Cookie(SignInCookie)
-	if err != nil || CookieToken(cookie.Value) != token {
-		return "", ErrSignedOut
-	}
-	return cookie.Value, nil
 }
 
 // Credential returns a request's credential for an addon, without consulting its account. It accepts what Identify does.

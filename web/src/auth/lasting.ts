@@ -1,4 +1,5 @@
-// A browser's sign-in with the bundled provider. Its secret is an HttpOnly cookie, without which the stored token is useless.
+// A browser's sign-in with the bundled provider. It needs an HttpOnly cookie and a token. The server writes the token into
+// the document, and it is never stored, because the consoles of shared addons can read this origin's storage.
 import type { Me, NewSignIn } from '../api/types'
 
 export const lastingKey = 'zae.sign-in'
@@ -7,16 +8,28 @@ export const signedOutKey = 'zae.signed-out'
 
 const timeoutMs = 20_000
 
-export interface Lasting {
-  token: string
+/** What the tabs share. expiresAt distinguishes the sign-ins of one user. */
+export interface StoredLasting {
   sub: string
   userName: string
+  expiresAt: string
 }
 
-export function storedLasting(): Lasting | undefined {
+export interface Lasting extends StoredLasting {
+  token: string
+}
+
+/** The sign-in that the browser had when it loaded this page. */
+export function loadedLasting(): Lasting | undefined {
+  const token = document.querySelector<HTMLMetaElement>('meta[name="zae-sign-in"]')?.content
+  const stored = storedLasting()
+  return token && stored ? { ...stored, token } : undefined
+}
+
+export function storedLasting(): StoredLasting | undefined {
   try {
-    const { token, sub, userName } = JSON.parse(localStorage.getItem(lastingKey) ?? '{}') as Partial<Lasting>
-    return token && sub && userName ? { token, sub, userName } : undefined
+    const { sub, userName, expiresAt } = JSON.parse(localStorage.getItem(lastingKey) ?? '{}') as Partial<StoredLasting>
+    return sub && userName && expiresAt ? { sub, userName, expiresAt } : undefined
   } catch {
     return undefined
   }
@@ -34,7 +47,7 @@ function store(key: string, value: string | undefined) {
 /** Exchanges a new token for a lasting sign-in. Without one, as for a connector's user, the tab uses the provider's tokens. */
 export async function startLasting(bearer: string): Promise<Lasting | undefined> {
   const lasting = await exchange(bearer).catch(() => undefined)
-  store(lastingKey, lasting && JSON.stringify(lasting))
+  store(lastingKey, lasting && JSON.stringify(lasting, ['sub', 'userName', 'expiresAt']))
   return lasting
 }
 
@@ -43,7 +56,7 @@ async function exchange(bearer: string): Promise<Lasting | undefined> {
   const me = (await (await fetch('/api/portal/me', init)).json()) as Me
   if (!me.hasPassword) return undefined
   const response = await fetch('/api/portal/sign-ins', { ...init, method: 'POST', body: JSON.stringify({ cookie: true }) })
-  return response.ok ? { token: ((await response.json()) as NewSignIn).token, sub: me.subject, userName: me.username } : undefined
+  return response.ok ? { ...((await response.json()) as NewSignIn), sub: me.subject, userName: me.username } : undefined
 }
 
 /** Signs out the browser's other tabs, with any provider. */

@@ -5,7 +5,7 @@ import { errorFromResponse, providerUnavailable } from '../api/problem'
 import { signedInAgain } from '../api/auth-events'
 import type { PageConfig } from '../api/types'
 import { currentAddress, pathOf, routeOf, type Route } from '../router'
-import { announceSignOut, lastingKey, signedOutKey, startLasting, storedLasting, type Lasting } from './lasting'
+import { announceSignOut, lastingKey, loadedLasting, signedOutKey, startLasting, storedLasting, type Lasting, type StoredLasting } from './lasting'
 import { TabLock } from './tab-lock'
 
 export type AuthState =
@@ -233,7 +233,7 @@ export class Session implements TokenSource {
 
   /** Continues the browser's sign-in, unless the server refuses it. */
   private async restoreLasting(): Promise<boolean> {
-    const lasting = storedLasting()
+    const lasting = loadedLasting()
     if (!lasting) return false
     const valid = (await this.testToken(lasting.token)) === undefined
     const user = await this.manager.getUser()
@@ -257,10 +257,17 @@ export class Session implements TokenSource {
     if (key === signedOutKey) {
       void this.forget()
       this.setState({ state: 'out', why: 'left' })
-    } else if (lasting?.sub === current.sub) {
-      this.setLasting(lasting)
-      if (current.ended) window.dispatchEvent(new Event(signedInAgain))
-    } else if (lasting) this.resetAndReload()
+    } else if (lasting?.sub === current.sub) void this.followSignIn(lasting)
+    else if (lasting) this.resetAndReload()
+  }
+
+  /** The user has signed in again. This tab's token stays valid, unless the previous sign-in had already ended. */
+  private async followSignIn(stored: StoredLasting) {
+    const held = this.lasting
+    const valid = held !== undefined && (await this.testToken(held.token)) === undefined
+    if (this.current.state !== 'in') return
+    if (valid) this.setLasting({ ...stored, token: held.token })
+    else if (withoutInput.has(routeOf(currentAddress()).page)) this.resetAndReload()
   }
 
   /** Gets a token of the provider before a link opens a console in this tab. */
@@ -377,7 +384,7 @@ export class Session implements TokenSource {
     this.unloading = false
     if (!e.persisted) return
     const { current } = this
-    if (this.lasting && this.lasting.token !== storedLasting()?.token) return this.resetAndReload()
+    if (this.lasting && this.lasting.expiresAt !== storedLasting()?.expiresAt) return this.resetAndReload()
     if (current.state === 'in' && !this.user) return // it holds none of the provider's tokens
     if (current.state === 'in' && this.user?.access_token === this.storedToken()) {
       void this.tab.claim().then((own) => {

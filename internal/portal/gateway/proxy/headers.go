@@ -165,7 +165,7 @@ func (ex *exchange) rewriteResponseHeaders(res *http.Response) error {
 		return nil
 	}
 	h["Content-Security-Policy"] = append([]string{consolePolicy}, policies...)
-	h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
+	h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups") // must differ from the page's; see auth.PageToken
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("X-Frame-Options", "SAMEORIGIN")
 	if h.Get("Cache-Control") == "" {

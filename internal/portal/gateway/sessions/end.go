@@ -33,7 +33,7 @@ func (s *Service) End(c *httpx.Call, _ httpx.Empty) (out apitype.SessionsEnded, 
 		out, err = s.endSignIn(c.WriteCtx, user.ID, user.SignIn)
 	}
 	if out.SignIns > 0 && user.HasPassword {
-		setCookie(c, "", -1)
+		auth.SignInCookie{}.Set(c.Header, -1)
 	}
 	if out.Ended += s.ended(c.WriteCtx, ids).Ended; out.Ended+out.SignIns > 0 {
 		s.Audit.UserEvent(c.WriteCtx, store.VerbSignOut, user, "")

@@ -2,7 +2,6 @@ package sessions
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -73,28 +72,27 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 	s.People.Cache.Sync(c.WriteCtx)
 	s.Audit.UserEvent(c.WriteCtx, store.VerbSignIn, user, "")
 	if in.Cookie {
-		setCookie(c, secret, int(s.People.SignInLifetime.Seconds()))
-		secret = auth.CookieToken(secret)
+		cookie := auth.SignInCookie{Secret: secret, Token: auth.NewCookieToken()}
+		if previous != nil && previous.UserID == user.ID { // the user's open tabs continue
+			cookie.Token = auth.SignInCookieOf(c.Request).Token
+		}
+		cookie.Set(c.Header, int(s.People.SignInLifetime.Seconds()))
+		secret = cookie.Token
 	}
 	return apitype.NewSignIn{Token: secret, ExpiresAt: metav1.NewTime(expires)}, nil
 }
 
 // cookieSignIn returns the sign-in that the browser has so far, or nil.
 func (s *Service) cookieSignIn(c *httpx.Call) (*store.Credential, error) {
-	cookies := c.Request.CookiesNamed(auth.SignInCookie)
-	if len(cookies) == 0 {
+	secret := auth.SignInCookieOf(c.Request).Secret
+	if secret == "" {
 		return nil, nil
 	}
-	found, err := s.Store.CredentialByHash(c.Ctx, route.SecretHash(cookies[0].Value))
+	found, err := s.Store.CredentialByHash(c.Ctx, route.SecretHash(secret))
 	if found == nil || found.Kind != store.KindSignIn {
 		return nil, err
 	}
 	return found, nil
-}
-
-func setCookie(c *httpx.Call, secret string, maxAge int) {
-	cookie := http.Cookie{Name: auth.SignInCookie, Value: secret, Path: "/", MaxAge: maxAge, Secure: true, HttpOnly: true, SameSite: http.SameSiteStrictMode}
-	c.Header.Add("Set-Cookie", cookie.String())
 }
 
 // ListSignIns serves GET /api/portal/sign-ins.
@@ -154,6 +152,10 @@ func (s *Service) ChangePassword(c *httpx.Call, in apitype.OwnPasswordRequest) (
 	user, err := s.freshUser(c)
 	if err != nil {
 		return apitype.Account{}, err
+	}
+	if token, _ := auth.BearerToken(c.Request); !auth.IsOwnToken(token) { // shared addons receive the provider's tokens
+		return apitype.Account{}, fault.New(fault.Forbidden, "a token of the identity provider cannot change the password").
+			WithHint("allow cookies and site data, and change it on the home page")
 	}
 	return s.People.ChangePassword(c.WriteCtx, user, in.Password)
 }
