@@ -290,7 +290,7 @@ func TestPage_Catalog(t *testing.T) {
 
 func TestPage_BuiltinCatalog(t *testing.T) {
 	slow(t)
-	newPageHarness(t, oidc.Options{}, "--no-builtin-catalog=false").browse("builtin.test.ts")
+	newPageHarness(t, oidc.Options{}, "--no-builtin-catalog=false").browse("builtin-catalog.test.ts")
 }
 
 func TestPage_ServicesAndTemplates(t *testing.T) {
