@@ -58,6 +58,8 @@ type OwnPasswordRequest struct {
 type LinkPasswordRequest struct {
 	// The fragment of the link.
 	Secret string `json:"secret"`
+	// Only checks the link, and ignores the password.
+	DryRun bool `json:"dryRun,omitempty"`
 	// At least 12 characters, and at most 72 bytes.
 	Password string `json:"password"`
 }

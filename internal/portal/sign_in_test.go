@@ -154,20 +154,24 @@ func TestSignIn_ChosenPassword(t *testing.T) {
 	redeem := func(secret, password string) reply {
 		return h.do("POST", apitype.PathLinkPassword, apitype.LinkPasswordRequest{Secret: secret, Password: password}, bearer(""))
 	}
+	check := func(secret string) reply {
+		return h.do("POST", apitype.PathLinkPassword, apitype.LinkPasswordRequest{Secret: secret, Password: second, DryRun: true}, bearer(""))
+	}
 	invite := func(action, secret string) {
 		change := apitype.AccountChange{Action: action, User: "dev@example.org", LinkHash: dex.LinkHash(secret)}
 		h.expect("POST", apitype.PathAccountChanges, change, http.StatusOK, &apitype.Account{})
-		h.eventually("the link", func() error { return redeem(secret, "short").wantStatus(http.StatusBadRequest) })
+		h.eventually("the link", func() error { return check(secret).wantStatus(http.StatusOK) })
 	}
 	invite("add", "link")
 	h.must(redeem("", first).wantStatus(http.StatusForbidden))
-	for _, weak := range []string{"dev@example.org", "abababababababab", strings.Repeat("abcdef", 13)} {
+	for _, weak := range []string{"short", "dev@example.org", "abababababababab", strings.Repeat("abcdef", 13)} {
 		h.must(redeem("link", weak).wantStatus(http.StatusBadRequest))
 	}
 	h.must(redeem("link", first).wantStatus(http.StatusOK))
 	if r := redeem("link", second); r.status == http.StatusOK {
 		t.Error("the link worked twice")
 	}
+	h.eventually("the used link", func() error { return check("link").wantStatus(http.StatusForbidden) })
 	h.must(bcrypt.CompareHashAndPassword(h.devAccount().Hash, []byte(first)))
 
 	old := h.browserSignIn(h.enterPassword())

@@ -3,27 +3,32 @@ import { requestTimeoutMs, type Api } from '../api/client'
 import { errorFromResponse, unreachable } from '../api/problem'
 import type { Account } from '../api/types'
 import { useRequest } from '../flow/request'
+import { useFetch } from '../flow/watch'
 import { ErrorNotice } from '../pages/common'
 import { pathOf } from '../router'
-import { Button, TextInput } from '../ui'
-import { AuthCard } from './pages'
+import { Button, TextInput, useEvent } from '../ui'
+import { AuthCard, Waiting } from './pages'
 
 const minLength = 12
 
-async function redeemLink(password: string): Promise<Account> {
+async function redeemLink(password: string, dryRun = false): Promise<Account> {
   const response = await fetch('/api/portal/link-password', {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
-    body: JSON.stringify({ secret: window.location.hash.slice(1), password }),
+    body: JSON.stringify({ secret: window.location.hash.slice(1), password, dryRun }),
     signal: AbortSignal.timeout(requestTimeoutMs),
   }).catch(() => Promise.reject(unreachable()))
   if (!response.ok) throw await errorFromResponse(response)
   return (await response.json()) as Account
 }
 
+const checkLink = () => redeemLink('', true)
+
 /** Sets the password of the signed-in user or, without `api`, of the person whose link opened the page. */
 export default function ChoosePasswordPage({ api }: { api?: Api }) {
   const [account, setAccount] = useState<Account>()
+  const link = useFetch(api ? undefined : checkLink)
+  useEvent(window, 'hashchange', () => window.location.reload()) // another link was pasted into this tab
   const home = pathOf({ page: 'home' })
   if (account) {
     return (
@@ -37,8 +42,21 @@ export default function ChoosePasswordPage({ api }: { api?: Api }) {
       </AuthCard>
     )
   }
+  if (link.error) {
+    const refused = link.error.status === 403
+    return (
+      <AuthCard title={refused ? 'This link cannot be used' : 'Cannot check your link'}>
+        <ErrorNotice error={link.error} onRetry={refused ? undefined : link.reload} />
+        <p>
+          If you have already chosen a password, <a href={home}>sign in</a>.
+        </p>
+      </AuthCard>
+    )
+  }
+  if (!api && !link.doc) return <Waiting label="Checking your link" />
   return (
     <AuthCard title="Choose a password">
+      {link.doc ? <p>You will sign in as {link.doc.email}.</p> : null}
       <PasswordForm save={(password) => (api ? api.changePassword(password) : redeemLink(password)).then(setAccount)}>
         {api ? (
           <a className="button" href={home}>

@@ -1,9 +1,12 @@
-import type { ReactNode } from 'react'
+import { useEffect, type ReactNode } from 'react'
 import type { ApiError } from '../api/problem'
 import { Button, Dialog, Icon } from '../ui'
 import type { ExpiryPrompt } from './session'
 
 export function AuthCard({ title, children, busy }: { title: string; children: ReactNode; busy?: boolean }) {
+  useEffect(() => {
+    document.title = title
+  }, [title])
   return (
     <main className="auth-page" aria-busy={busy}>
       <div className="card auth-card">

@@ -28,6 +28,9 @@ func (s *Service) RedeemLink(c *httpx.Call, in apitype.LinkPasswordRequest) (non
 	if err != nil {
 		return none, err
 	}
+	if in.DryRun {
+		return all[i].Public(), nil
+	}
 	return s.choosePassword(c.WriteCtx, user, all[i], in.Password)
 }
 
