@@ -226,10 +226,8 @@ func (m *accessModel) signOut(p *accessPerson) {
 	m.end(p, providerToken, cliSignIn, hostSession, accessToken)
 }
 
-func (m *accessModel) restart() {
-	for _, stop := range m.stops {
-		stop()
-	}
+// startReplica starts a server with its own connections to the database.
+func (m *accessModel) startReplica() *fixture {
 	db, err := store.Open(m.t.Context(), m.database)
 	m.must(err)
 	m.t.Cleanup(func() { _ = db.Close() })
@@ -239,9 +237,18 @@ func (m *accessModel) restart() {
 			o.Dex = m.issuer.url
 		}
 	})
+	replica := m.replica(adjust...)
+	m.stops = append(m.stops, replica.run(), func() { _ = db.Close() })
+	return replica
+}
+
+func (m *accessModel) restart() {
+	for _, stop := range m.stops {
+		stop()
+	}
+	m.stops = nil
 	m.token = m.personToken("root", "root", map[string]any{"iss": m.issuerURL, "groups": []string{"zaentrum-admin"}})
-	m.fixture, m.second = m.replica(adjust...), m.replica(adjust...)
-	m.stops = []func(){m.run(), m.second.run(), func() { _ = db.Close() }}
+	m.fixture, m.second = m.startReplica(), m.startReplica()
 	m.onBoth("the restart", func(b *fixture) error {
 		return errors.Join(b.visit("notes", "GET", "/").wantStatus(http.StatusOK), b.visit("wiki", "GET", "/v1").wantStatus(http.StatusOK),
 			b.do("GET", apitype.PathUsers, nil).wantStatus(http.StatusOK))

@@ -15,6 +15,38 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
+// consoleTemplate is a shared addon that serves one page.
+const consoleTemplate = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: console}
+spec:
+  selector: {matchLabels: {app: console}}
+  template:
+    metadata: {labels: {app: console}}
+    spec:
+      securityContext: {runAsUser: 65532, fsGroup: 65532}
+      volumes: [{name: data, emptyDir: {}}]
+      containers:
+        - name: web
+          image: REGISTRY/busybox:1
+          volumeMounts: [{name: data, mountPath: /data}]
+          command: [sh, -ec]
+          args:
+            - |
+              mkdir -p /data/.well-known
+              echo '{"service": "console", "kind": "addon", "version": "1", "ui": {"console": true}}' > /data/.well-known/zaentrum-capability.json
+              echo '<h1>Console</h1>' > /data/index.html
+              exec httpd -f -p 8080 -h /data
+---
+apiVersion: v1
+kind: Service
+metadata: {name: console}
+spec:
+  selector: {app: console}
+  ports: [{port: 80, targetPort: 8080}]
+`
+
 // browse runs a script in testdata with Chromium, and returns its output.
 func (d *dexHarness) browse(script string, args ...string) (string, error) {
 	chromium, err := exec.LookPath(cmp.Or(os.Getenv("CHROMIUM"), "chromium-headless-shell"))
@@ -59,6 +91,8 @@ func TestAccounts(t *testing.T) {
 	files, err := d.PushFS(d.ctx, "files", os.DirFS(filepath.Join(testbed.Root(), "catalog/webdav")), "webdav", "files")
 	d.must(err)
 	d.cli(0, "addon add "+files+" --version "+d.get("zaddon/webdav", ".spec.chart.version")+" --oidc-callback /callback --yes --wait")
+	d.must(d.PushBusybox(d.ctx))
+	d.cli(0, "addon add "+d.pushChart("console", "", consoleTemplate)+" --mode shared --yes --wait")
 	d.awaitAccess(d.tokenOf(dexGuest, guest), http.StatusForbidden, http.StatusForbidden)
 
 	t.Log("the released CLI signs in, and a sign-out also ends its refresh token")

@@ -25,6 +25,8 @@ func saturate(ctx context.Context, p *proxy, header string, values []string, dur
 		requests[i] = fmt.Appendf(nil, "GET /small HTTP/1.1\r\nHost: %s\r\nUser-Agent: proxyload\r\n%s: %s\r\n\r\n", p.host, header, value)
 	}
 	var sent atomic.Int64
+	sent.Store(p.sent) // one round is too short to use every value
+	defer func() { p.sent = sent.Load() }()
 	latencies := make([][]time.Duration, connections)
 	until := time.Now().Add(duration)
 	repeat := func(i int) error {

@@ -29,6 +29,7 @@ type proxy struct {
 	address, host, cookie string
 	provider              *oidc.Provider
 	addon                 string
+	sent                  int64 // requests in earlier rounds
 }
 
 func (p *proxy) request(ctx context.Context, method, path string) *http.Request {

@@ -81,6 +81,7 @@ try {
   await shows(tab, 'Home')
   await shows(await open(laptop, home), 'Home')
   await shows(await open(laptop, home), 'Home')
+  await shows(await open(laptop, link), 'This link cannot be used')
   await openApp(laptop, firstApp)
   await laptop.close()
   laptop = await start('laptop')
@@ -94,12 +95,25 @@ try {
   await tab.getByRole('button', { name: 'End the sign-in of Chrome on Linux' }).waitFor()
 
   console.log("a page on an addon's host cannot use the sign-in, even with the page's token")
-  const { token } = await tab.evaluate(() => JSON.parse(localStorage.getItem('zae.sign-in')))
+  const token = await tab.getAttribute('meta[name=zae-sign-in]', 'content')
   const me = `${portal}/api/portal/me`
   const ask = (page, init) => page.evaluate(([url, more]) => fetch(url, { credentials: 'include', ...more }).then((r) => r.status, () => 'blocked'), [me, init])
   const headers = { Authorization: `Bearer ${token}` }
   assert.deepEqual([await ask(tab, { headers }), await ask(tab, {}), await ask(onLaptop, { headers })], [200, 401, 'blocked'])
   assert.ok((await laptop.cookies(secondApp)).every(({ name }) => name !== '__Host-zae-portal'))
+
+  console.log("a shared addon's console does not learn the token")
+  const shared = await open(laptop, `${portal}/portal/app/console/`)
+  await shows(shared, 'Console')
+  const visible = await shared.evaluate(async (url) => {
+    const page = await fetch(url, { cache: 'force-cache' })
+    return JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, await page.text()])
+  }, home)
+  assert.ok(visible.includes('<title>') && !visible.includes(token))
+  assert.equal(await ask(shared, {}), 401)
+  const [opened] = await Promise.all([laptop.waitForEvent('page'), shared.evaluate((url) => void (window.opened = window.open(url)), home)])
+  await shows(opened, 'Home')
+  assert.ok(await shared.evaluate(() => window.opened.closed)) // the browser has disconnected the two windows
 
   console.log('an application asks for a new authentication, and gets its code in a form')
   const callback = `${secondApp}callback`
@@ -111,6 +125,7 @@ try {
   assert.equal(await posted.request().headerValue('sec-fetch-site'), 'same-origin')
 
   console.log('a new password ends the other device, and signing out ends every tab')
+  assert.equal(await ask(tab, { headers }), 200, 'the new authentication has ended an open tab')
   await press(tab, 'Change your password', 'link')
   await enter(tab, email, chosen)
   await choose(tab, changed)
