@@ -2503,6 +2503,9 @@ components:
       additionalProperties: false
       description: LinkPasswordRequest is the body of POST /api/portal/link-password.
       properties:
+        dryRun:
+          description: Only checks the link, and ignores the password.
+          type: boolean
         password:
           description: At least 12 characters, and at most 72 bytes.
           type: string
@@ -16403,7 +16406,8 @@ paths:
       x-access: any valid token
   /api/portal/me/password:
     put:
-      description: The caller must have signed in within five minutes.
+      description: This needs the token of a lasting sign-in that is at most five
+        minutes old.
       operationId: changeOwnPassword
       requestBody:
         content:
