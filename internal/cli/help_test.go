@@ -279,7 +279,7 @@ database: {url: "postgres://c4n4ry"}
 -- none.json --
 {"name": "example", "events": [], "secrets": []}
 -- user.json --
-{"id": "5d41402abc4b2a76b971", "name": "new", "email": "dev@example.org"}
+{"id": "5d41402abc4b2a76b971", "name": "new", "email": "dev@example.org", "emailWithheld": true}
 -- migration.json --
 {"users": 1, "issuers": ["https://old.example.org"]}
 -- catalog.json --
