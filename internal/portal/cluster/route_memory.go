@@ -28,6 +28,9 @@ func (m *routeMemory) restore(addon *v1alpha1.ZaentrumAddon, log *slog.Logger) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	known := m.routes[addon.UID]
+	if known.dropped && addon.Spec.Route == known.spec {
+		return // an informer transforms each object of a streamed list twice
+	}
 	complete := addon.Spec.Route.Inherit(known.spec)
 	dropped := (known.dropped || known.generation == addon.Generation) && !complete.Equal(addon.Spec.Route)
 	if dropped {
