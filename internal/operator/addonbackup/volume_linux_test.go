@@ -187,7 +187,8 @@ func (c *fakeCluster) limitVolume(options string) (unmount func()) {
 	}
 	c.must(syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_PRIVATE, ""))
 	c.must(syscall.Mount("tmpfs", c.volume("notes"), "tmpfs", 0, "mode=777,"+options))
-	return func() { c.must(syscall.Unmount(c.volume("notes"), 0)) }
+	// A process that a parallel test has just forked can still hold this test's files.
+	return func() { c.must(syscall.Unmount(c.volume("notes"), syscall.MNT_DETACH)) }
 }
 
 // shortHoles occupies 80 KiB. restic restores only long holes, so it returns as 5 MiB.
