@@ -26,7 +26,8 @@ func TestImageUpdates_AreListedAndInstalled(t *testing.T) {
 	h.zae(0, strings.Fields(command+" --yes --wait")...)
 	h.waitField("deploy/notes", ".spec.template.spec.containers[0].image", repository+":1.10.0-slim")
 	h.checkOutput(h.zae(0, "addon", "list"), "1.10.0-slim")
-	h.zae(0, "addon", "add", filepath.Join(testbed.Root(), "examples/tiny"), "--yes", "--wait")
+	h.zae(0, "addon", "add", filepath.Join(testbed.Root(), "examples/tiny"), "--yes")
+	h.waitPhase("tiny", "Ready") // it has no manifest, so it never registers
 	h.checkOutput(h.zae(0, "addon", "outdated", "--images"), "no updates found", "tiny: the image is not checked")
 
 	h.checkOutput(h.zae(0, "addon", "upgrade", "notes", "--set", "image.tag=1.0.0-slim", "--dry-run"),
