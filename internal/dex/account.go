@@ -57,11 +57,12 @@ type Account struct {
 	Stamp int64 `json:"zaeStamp,omitempty"`
 	// Changed is the time of an admin's last change in Unix milliseconds, or 0 for a first admin as installed.
 	Changed int64 `json:"zaeChanged,omitempty"`
-	// Chosen is set if the user chose the password. ChosenBy is the sign-in with which they did, which stays valid.
-	Chosen   bool   `json:"zaeChosen,omitempty"`
+	// ChosenBy is the sign-in with which the user changed the password, which stays valid.
 	ChosenBy string `json:"zaeChosenBy,omitempty"`
 	// LinkHash is the hash of the secret with which the user can choose a password, for LinkLifetime after Stamp.
 	LinkHash string `json:"zaeLinkHash,omitempty"`
+	// StagedHash is set in a placeholder, which holds a restored hash until the account itself is restored.
+	StagedHash []byte `json:"zaeStagedHash,omitempty"`
 }
 
 // Subject returns the claim sub of the account's tokens.
@@ -168,7 +169,7 @@ func changed(all []Account, c apitype.AccountChange, now time.Time) (Account, er
 	if c.Action != apitype.AccountSetRoles {
 		account.Hash = []byte(cmp.Or(c.PasswordHash, unusableHash))
 		account.Stamp = account.Changed
-		account.Chosen, account.ChosenBy, account.LinkHash = false, "", c.LinkHash
+		account.ChosenBy, account.LinkHash = "", c.LinkHash
 	}
 	if c.Action == apitype.AccountResetPassword {
 		c.Roles = account.Roles()

@@ -34,16 +34,6 @@ func (a Account) AcceptsLink(secret string, now time.Time) bool {
 	return !a.Removed && a.LinkHash == LinkHash(secret) && now.Before(time.UnixMilli(a.Stamp).Add(LinkLifetime))
 }
 
-// ForBackup returns the account without its link, which a restore must not revive, and without the hash of a chosen
-// password, which could be guessed from it.
-func (a Account) ForBackup() Account {
-	if a.Chosen {
-		a.Hash = []byte(unusableHash)
-	}
-	a.ChosenBy, a.LinkHash = "", ""
-	return a
-}
-
 // NeedsPassword reports whether the user cannot sign in until they choose a password.
 func (a Account) NeedsPassword() bool { return !a.Removed && string(a.Hash) == unusableHash }
 
@@ -68,15 +58,15 @@ func (s Storage) Choose(ctx context.Context, seen Account, password, signIn stri
 	if err != nil {
 		return err
 	}
-	err = s.update(ctx, func(all []Account) ([]Account, error) {
-		i := slices.IndexFunc(all, func(a Account) bool { return a.Email == seen.Email && a.Stamp == seen.Stamp && !a.Removed })
+	err = s.update(ctx, func(stored content) ([]Account, error) {
+		i := slices.IndexFunc(stored.accounts, func(a Account) bool { return a.Email == seen.Email && a.Stamp == seen.Stamp && !a.Removed })
 		if i < 0 {
 			return nil, fault.New(fault.Conflict, "the password has just been changed by another request")
 		}
-		account := all[i]
+		account := stored.accounts[i]
 		account.Changed = max(now.UnixMilli(), account.Changed+1, account.Stamp+1)
 		account.Hash, account.Stamp = hash, account.Changed
-		account.Chosen, account.ChosenBy, account.LinkHash = true, signIn, ""
+		account.ChosenBy, account.LinkHash = signIn, ""
 		account.setRoles(account.Roles())
 		return []Account{account}, s.Revoke(ctx, seen.Subject(), "") // first, because a refresh would obtain the new stamp
 	})

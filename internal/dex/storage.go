@@ -47,8 +47,8 @@ type Storage struct {
 
 // Change applies an admin's change. Except for a change of roles, it also ends the user's sign-ins at Dex.
 func (s Storage) Change(ctx context.Context, c apitype.AccountChange, now time.Time) (account Account, _ error) {
-	err := s.update(ctx, func(all []Account) (_ []Account, err error) {
-		if account, err = changed(all, c, now); err == nil && c.Action != apitype.AccountSetRoles {
+	err := s.update(ctx, func(stored content) (_ []Account, err error) {
+		if account, err = changed(stored.accounts, c, now); err == nil && c.Action != apitype.AccountSetRoles {
 			err = s.Revoke(ctx, account.Subject(), "") // first, because a refresh would obtain the new stamp
 		}
 		return []Account{account}, err
@@ -62,8 +62,8 @@ func (s Storage) Change(ctx context.Context, c apitype.AccountChange, now time.T
 // AddFirstAdmin adds a user if there is none, and returns their password. Otherwise it returns "".
 func (s Storage) AddFirstAdmin(ctx context.Context, email, role string, now time.Time) (password string, _ error) {
 	password, hash := NewPassword()
-	err := s.update(ctx, func(all []Account) ([]Account, error) {
-		if len(all) > 0 {
+	err := s.update(ctx, func(stored content) ([]Account, error) {
+		if len(stored.accounts) > 0 {
 			password = ""
 			return nil, nil
 		}
@@ -75,31 +75,43 @@ func (s Storage) AddFirstAdmin(ctx context.Context, email, role string, now time
 	return password, err
 }
 
-// Restore creates the saved accounts that are missing.
-func (s Storage) Restore(ctx context.Context, saved []Account) error {
-	return s.update(ctx, func(all []Account) ([]Account, error) { return restored(all, saved), nil })
+// content is the Password objects of a namespace.
+type content struct {
+	accounts, placeholders []Account
+	// versions has the resource version of each object by name.
+	versions map[string]string
+}
+
+func (s Storage) read(ctx context.Context) (content, error) {
+	list, stored := NewList("Password"), content{versions: map[string]string{}}
+	if err := s.Client.List(ctx, list, client.InNamespace(s.Namespace)); err != nil {
+		return stored, s.Fault(err)
+	}
+	for _, object := range list.Items {
+		stored.versions[object.GetName()] = object.GetResourceVersion()
+		if account := Decode(&object); account.IsPlaceholder() {
+			stored.placeholders = append(stored.placeholders, account)
+		} else {
+			stored.accounts = append(stored.accounts, account)
+		}
+	}
+	return stored, nil
 }
 
 // update writes the accounts that decide returns, and starts again after a concurrent write to one of them.
-func (s Storage) update(ctx context.Context, decide func(all []Account) ([]Account, error)) error {
+func (s Storage) update(ctx context.Context, decide func(content) ([]Account, error)) error {
 	isConflict := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
 	return retry.OnError(retry.DefaultBackoff, isConflict, func() error {
-		list := NewList("Password")
-		if err := s.Client.List(ctx, list, client.InNamespace(s.Namespace)); err != nil {
-			return s.Fault(err)
+		stored, err := s.read(ctx)
+		if err != nil {
+			return err
 		}
-		var all []Account
-		versions := map[string]string{}
-		for _, object := range list.Items {
-			all = append(all, Decode(&object))
-			versions[object.GetName()] = object.GetResourceVersion()
-		}
-		writes, err := decide(all)
+		writes, err := decide(stored)
 		if err != nil {
 			return err
 		}
 		for _, account := range writes {
-			if err := s.write(ctx, account, versions[objectName(account.Email)]); err != nil {
+			if err := s.write(ctx, account, stored.versions[objectName(account.Email)]); err != nil {
 				return s.Fault(err)
 			}
 		}

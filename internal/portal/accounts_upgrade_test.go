@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/pressly/goose/v3"
+	"golang.org/x/crypto/bcrypt"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -135,5 +136,48 @@ func TestReleasedPeople_Restore(t *testing.T) {
 		}
 		h.awaitPerson(p, "Authorization: Bearer "+token)
 		h.expectIssuedSubject(p, h.signIn("notes", token))
+	}
+}
+
+// The test takes the operator's steps itself.
+func TestAccounts_RestoredPasswordsBypassConfigMaps(t *testing.T) {
+	t.Parallel()
+	storage := func(h *hostFixture) dex.Storage {
+		return dex.Storage{Client: h.cluster, Namespace: h.namespace, Fault: func(err error) error { return err }}
+	}
+	const password = "plum kettle orbit lantern"
+	lost := newDexFixture(t)
+	mirrored := func() []byte {
+		data := lost.savedPeople(fmt.Sprint(`"zaeStamp":`, lost.devAccount().Stamp))["people"]
+		if _, accounts := dex.SplitBackup(data); len(accounts) != 1 || !accounts[0].NeedsPassword() {
+			t.Fatalf("the ConfigMap has %+v, want one account without a hash", accounts)
+		}
+		return data
+	}
+	lost.changeDev(apitype.AccountChange{Action: "add"})
+	mirrored()
+	lost.must(storage(lost).Choose(t.Context(), lost.devAccount(), password, "", time.Now()))
+	backup, err := storage(lost).AddHashes(t.Context(), mirrored())
+	lost.must(err)
+
+	h := newDexFixture(t)
+	public, accounts := dex.SplitBackup(backup)
+	h.must(storage(h).StageHashes(t.Context(), accounts))
+	signIn := func() error { return bcrypt.CompareHashAndPassword(h.devAccount().Hash, []byte(password)) }
+	if signIn() == nil {
+		t.Error("the password works before the blocks are restored")
+	}
+	h.must(h.cluster.Create(t.Context(), &corev1.ConfigMap{
+		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-people-restored"}, BinaryData: map[string][]byte{"a": public},
+	}))
+	h.setRoute("notes", oidcRoute(), true)
+	h.eventually("the password", signIn)
+	h.expectName(h.enterPassword(), "dev")
+
+	h.changeDev(apitype.AccountChange{Action: "reset-password"})
+	h.must(storage(h).StageHashes(t.Context(), accounts))
+	h.must(storage(h).Restore(t.Context(), accounts))
+	if signIn() == nil {
+		t.Error("a second restore reverted a reset")
 	}
 }

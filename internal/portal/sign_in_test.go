@@ -186,8 +186,6 @@ func TestSignIn_ChosenPassword(t *testing.T) {
 	})
 	h.expectMe(fresh, http.StatusOK)
 	h.expectAudited("dev choose password")
-	h.savedPeople(`"zaeChosen":true`)
-	h.savedPeople(`"hash":"JDJhJDEwJC4uLi4uLi4u`) // $2a$10$ and dots
 
 	invite("reset-password", "next")
 	h.onBoth("the reset", func(b *fixture) error {

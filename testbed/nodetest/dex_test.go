@@ -1,11 +1,15 @@
 package nodetest
 
 import (
+	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/base64"
+	"encoding/json"
 	"net/http"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -268,9 +272,31 @@ func TestBundledProvider(t *testing.T) {
 	}
 }
 
+// savedUsers returns the entries of a backup of people, with their hashes apart.
+func savedUsers(data []byte) (entries []map[string]any, hashes []any) {
+	r, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil || json.NewDecoder(r).Decode(&entries) != nil {
+		return nil, nil
+	}
+	for _, entry := range entries {
+		if account, ok := entry["dex"].(map[string]any); ok {
+			hashes = append(hashes, account["hash"])
+			delete(account, "hash")
+		}
+	}
+	return entries, hashes
+}
+
 func (d *dexHarness) awaitSavedUsers() {
 	d.eventually("the repository has the current users", func() bool {
-		saved, _ := d.resticCommand("dump", "--no-lock", "--tag", "part=installation", "latest", "/users").Output()
-		return base64.StdEncoding.EncodeToString(saved) == d.get("configmap/zae-people", ".binaryData.people")
+		mirror, err := base64.StdEncoding.DecodeString(d.get("configmap/zae-people", ".binaryData.people"))
+		d.must(err)
+		current, hashes := savedUsers(mirror)
+		if len(slices.Compact(hashes)) != 1 {
+			d.Fatal("the ConfigMap must have the same unusable hash for every user")
+		}
+		dump, _ := d.resticCommand("dump", "--no-lock", "--tag", "part=installation", "latest", "/users").Output()
+		saved, _ := savedUsers(dump)
+		return reflect.DeepEqual(saved, current)
 	})
 }

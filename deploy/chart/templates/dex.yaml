@@ -48,7 +48,21 @@ rules:
   - apiGroups: [dex.coreos.com]
     resources: [authcodes, authrequests, refreshtokens] # to end a user's sign-ins
     verbs: [list, delete]
-{{- range $role, $account := dict "zae-dex" "zae-dex" "zae-api-dex" "zae-api" }}
+{{- $accounts := dict "zae-dex" "zae-dex" "zae-api-dex" "zae-api" }}
+{{- if .Values.operator.enabled }}
+{{- $_ := set $accounts "zae-operator-dex" "zae-operator" }}
+{{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: zae-operator-dex
+  namespace: {{ $ns }}
+rules:
+  - apiGroups: [dex.coreos.com]
+    resources: [passwords] # to back up and restore their hashes
+    verbs: [list, create, update]
+{{- range $role, $account := $accounts }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -11,10 +11,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"zaentrum.io/zae/internal/dex"
 )
 
 // The API server mirrors its user names and blocks into one ConfigMap, and merges every key of another before it admits
-// anyone. Here they are opaque. Each installation has snapshots of its own, so a successor cannot hide a lost cluster's.
+// anyone. Each installation has snapshots of its own, so a successor cannot hide a lost cluster's.
 const (
 	usersName         = "zae-people"
 	usersKey          = "people"
@@ -34,7 +36,11 @@ func syncDigest(l *ledger, users []byte) string {
 	if len(l.Removed)+len(users) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%x", sha256.Sum256(append(fmt.Append(nil, l.Removed), users...)))
+	content := append(fmt.Append(nil, l.Removed), users...)
+	if len(users) > 0 { // during an upgrade, an earlier operator may have saved them without their passwords
+		content = append(content, "with passwords"...)
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(content))
 }
 
 // syncSteps saves and restores what belongs to the installation rather than to an addon.
@@ -78,7 +84,7 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 	users := r.cached.cachedUsers(r.task.Namespace)
 	if len(users) > 0 {
 		tags = append(tags, tagUsers+own)
-		if err := r.blobs.put(ctx, blobUsers, users); err != nil {
+		if err := r.putUsers(ctx, users); err != nil {
 			return nil, err
 		}
 	}
@@ -103,9 +109,9 @@ func (r syncSteps) keepUsers(ctx context.Context, out result, first string) erro
 	}
 	kept, room := map[string][]byte{}, corev1.MaxSecretSize
 	for _, id := range installations {
-		if users := out.Users[id]; len(users) > 0 && len(users) <= room {
-			kept[id] = users
-			room -= len(users)
+		if public, _ := dex.SplitBackup(out.Users[id]); len(public) > 0 && len(public) <= room {
+			kept[id] = out.Users[id]
+			room -= len(public)
 		} else {
 			r.warn("the user names and blocks of installation %s are unreadable or too large, and are not restored", id)
 		}
@@ -124,6 +130,9 @@ func (r syncSteps) restoreUsers(ctx context.Context) error {
 	}
 	var users map[string][]byte
 	if err := json.Unmarshal(data, &users); err != nil {
+		return err
+	}
+	if err := r.stageHashes(ctx, users); err != nil {
 		return err
 	}
 	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.task.Namespace, Name: restoredUsersName}}

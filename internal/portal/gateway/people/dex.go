@@ -84,7 +84,9 @@ func (s *Service) dexAccounts() (all []dex.Account, _ error) {
 		return nil, errDexNotRead
 	}
 	for _, object := range s.dex.cache.List() {
-		all = append(all, dex.Decode(object))
+		if account := dex.Decode(object); !account.IsPlaceholder() {
+			all = append(all, account)
+		}
 	}
 	slices.SortFunc(all, func(a, b dex.Account) int { return cmp.Compare(a.Email, b.Email) })
 	return all, nil

@@ -125,7 +125,7 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	return nil
 }
 
-// mirrorEntry is an account, an address, or an account at the bundled provider.
+// mirrorEntry is an account, an address, or an account at the bundled provider, which package dex also reads.
 type mirrorEntry struct {
 	*store.Account
 	Address *store.Address `json:"address,omitempty"`
@@ -138,7 +138,7 @@ func (s *Service) mirrorEntries(ctx context.Context) (entries []mirrorEntry, _ e
 		return nil, err
 	}
 	for _, account := range bundled {
-		entries = append(entries, mirrorEntry{Dex: new(account.ForBackup())})
+		entries = append(entries, mirrorEntry{Dex: new(account.WithoutSecrets())})
 	}
 	stored, err := s.storedEntries(ctx)
 	return append(entries, stored...), err
