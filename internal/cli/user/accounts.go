@@ -124,6 +124,9 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 			return
 		}
 		a.Out.Printf("name:     %s\nroles:    %s\n", result.Name, ui.OrDash(strings.Join(result.Roles, ", ")))
+		if o.change.Action == apitype.AccountSetRoles {
+			a.Err.Printf("note: an application's own keys, and copies of its cookies, can keep a withdrawn role; withdraw it there too\n")
+		}
 		if result.Link != "" {
 			a.Out.Printf("email:    %s\nlink:     %s\n", result.Email, result.Link)
 			a.Err.Printf("Send the link privately; it is not shown again. It works once, within 7 days.\n")
