@@ -13,7 +13,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
@@ -93,7 +93,13 @@ func runUninstall(ctx context.Context, a *cmdutil.App, o *uninstallOptions) erro
 			return cmdutil.KubeError(err)
 		}
 	}
+	if err := r.cancelBackups(ctx, a, o); err != nil {
+		return err
+	}
 	if err := r.Helm.Uninstall(ctx, r.Key, o.timeout); err != nil {
+		return cmdutil.KubeError(err)
+	}
+	if err := r.releaseTasks(ctx, a, o); err != nil {
 		return cmdutil.KubeError(err)
 	}
 	if err := r.delete(ctx, a, o, slices.Concat(r.data, r.crds)); err != nil {
@@ -143,6 +149,9 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 		r.keptAddons = addons
 		r.keep("", display.Count(len(addons), "addon"))
 	}
+	if err := r.findTasks(ctx, o); err != nil {
+		return cmdutil.KubeError(err)
+	}
 	if err := r.findAddonData(ctx); err != nil {
 		return cmdutil.KubeError(err)
 	}
@@ -170,14 +179,8 @@ func (r *removal) find(ctx context.Context, o *uninstallOptions) error {
 	return cmdutil.KubeError(r.findCRDs(ctx))
 }
 
-// findData finds the release's Zaentrum resource and PVCs, including those that earlier revisions kept, and the
-// operator's backup tasks.
-func (r *removal) findData(ctx context.Context) (err error) {
-	if deploys(r.Stored, operatorName) {
-		if r.tasks, err = list(ctx, r.Kube, addonKind.GroupVersion().WithKind(v1alpha1.KindZaentrumBackupTask), client.InNamespace(r.Namespace)); err != nil {
-			return err
-		}
-	}
+// findData finds the release's Zaentrum resource and PVCs, including those that earlier revisions kept.
+func (r *removal) findData(ctx context.Context) error {
 	for _, kind := range []schema.GroupVersionKind{platformKind, corev1.SchemeGroupVersion.WithKind(kindPVC)} {
 		found, err := list(ctx, r.Kube, kind, client.InNamespace(r.Namespace))
 		if err != nil {

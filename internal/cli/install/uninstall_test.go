@@ -145,6 +145,8 @@ func TestUninstall_PlansAndKeptValues(t *testing.T) {
 		t.Errorf("after the reinstall, --database = %q, or the kept values were not removed", got)
 	}
 
+	c.checkUnfinishedTasks(install)
+
 	t.Log("deleting the data deletes the values")
 	for _, o := range addons { // --delete-addons would wait for the garbage collector
 		c.must(c.kube.Delete(t.Context(), o.Unstructured()))

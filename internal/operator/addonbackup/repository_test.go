@@ -265,3 +265,11 @@ func TestCandidates(t *testing.T) {
 		}
 	}
 }
+
+func TestSync_DoesNotNeedTheOperatorToBeDeleted(t *testing.T) {
+	c := newCluster(t)
+	sync := c.await(c.start(taskSpec{Action: v1alpha1.ActionSync}), v1alpha1.BackupSyncing)
+	c.equal("has the finalizer", slices.Contains(sync.Finalizers, v1alpha1.FinalizerBackupTask), false)
+	c.finish(sync, "")
+	c.equal("the Secrets, including the repository's", len(items[client.Object](c, &corev1.SecretList{})), 1)
+}

@@ -96,7 +96,8 @@ func (r *run) pollInterval() time.Duration {
 // advance runs steps until one has to wait.
 func (r *run) advance(ctx context.Context) error {
 	for status := &r.task.Status; !status.Phase.Finished(); {
-		if r.task.DeletionTimestamp == nil {
+		// A Sync has nothing to undo. It follows the removal of each addon, and so is often running when zae is uninstalled.
+		if !r.canceled() && r.task.Spec.Action != v1alpha1.ActionSync {
 			if err := r.setFinalizer(ctx, true); err != nil {
 				return err
 			}
