@@ -95,8 +95,9 @@ func isStopped(a *v1alpha1.ZaentrumAddon, deployment metav1.Object) bool {
 // can follow the acknowledgment.
 func (r *reconciler) stop(ctx context.Context, a *v1alpha1.ZaentrumAddon, requests []unstructured.Unstructured, bindings string) (*outcome, error) {
 	err := r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
+		changed := preserveModes(d, r.backups.HidesFiles(a))
 		if *d.Spec.Replicas == 0 {
-			return false
+			return changed
 		}
 		if !isStopped(a, d) {
 			state, _ := json.Marshal(resumeState{*d.Spec.Replicas, bindings}) // plain data

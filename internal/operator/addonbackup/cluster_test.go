@@ -249,7 +249,8 @@ func (c *fakeCluster) settle() {
 		}
 		// Like an application with a torn file, it does not start while one named corrupt exists.
 		if _, err := os.Stat(filepath.Join(c.volume(a.Name), "corrupt")); err == nil {
-			a.Status.Phase, a.Status.Message = v1alpha1.PhaseDegraded, "CrashLoopBackOff"
+			a.Status.Phase, a.Status.Message = v1alpha1.PhaseInstalling, "CrashLoopBackOff"
+			a.Status.Components = []v1alpha1.Component{{Failing: true, Crashes: 3}}
 		}
 		c.must(c.api.Update(c.Context(), a))
 	}

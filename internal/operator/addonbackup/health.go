@@ -16,7 +16,7 @@ import (
 const (
 	// settleTime is how long the addon must stay Ready. Without a readiness probe, a container is ready until it crashes.
 	settleTime = 10 * time.Second
-	// failingTimeout and startingTimeout end the wait for an addon that is Degraded or Failed, and for one that is neither.
+	// failingTimeout and startingTimeout end the wait for an addon that is failing, and for one that is not.
 	failingTimeout  = time.Minute
 	startingTimeout = 10 * time.Minute
 )
@@ -24,6 +24,13 @@ const (
 // observed reports whether an addon's status describes its current spec, rather than a stop.
 func observed(a *v1alpha1.ZaentrumAddon) bool {
 	return a.Status.ObservedGeneration == a.Generation && !a.Stopped()
+}
+
+// crashLoops reports whether a container keeps exiting although no Job is left that it could be waiting for. After a stop, such
+// an addon is Installing rather than Degraded until its progress deadline.
+func crashLoops(a *v1alpha1.ZaentrumAddon) bool {
+	crashes := slices.ContainsFunc(a.Status.Components, func(c v1alpha1.Component) bool { return c.Crashes > 0 })
+	return crashes && observed(a) && v1alpha1.JobsFinished(a.Status.Jobs)
 }
 
 func (r restoreSteps) healthy() bool {
@@ -47,6 +54,9 @@ func (r restoreSteps) start(ctx context.Context) error {
 		return r.awaitStart(ctx, false)
 	}
 	status.Restore.Started = true
+	if err := r.sealPreviousFiles(ctx); err != nil {
+		return err
+	}
 	err := r.awaitStart(ctx, r.replacesData())
 	status.Restore.Accepted = err == nil
 	return err
@@ -67,7 +77,7 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	applied := observed(a) && !failed && a.Status.LastAppliedChart != nil
 	stalled := failed && meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionStalled)
 	timeout := startingTimeout
-	if failed || a.Status.Phase == v1alpha1.PhaseDegraded {
+	if failed || a.Status.Phase == v1alpha1.PhaseDegraded || crashLoops(a) {
 		timeout = failingTimeout
 	}
 	switch {
@@ -98,14 +108,13 @@ func (r restoreSteps) awaitDecision(ctx context.Context) error {
 	if err := r.awaitLaterTasks(ctx); err != nil {
 		return err
 	}
+	sealing := r.sealPreviousFiles(ctx)
 	switch {
 	case r.canceled():
 		return failf(v1alpha1.BackupCanceled, "the task was canceled")
 	case r.task.Spec.Accept, r.healthy():
-		r.task.Status.Restore.Accepted = true
-		return nil
-	case r.elapsed() < time.Minute:
-		r.sealPreviousFiles(ctx)
+		r.task.Status.Restore.Accepted = sealing == nil
+		return sealing
 	}
 	return waitf("the restored addon is not healthy, so its previous data is kept; to switch back, which discards what it has written since: "+
 		"zae addon restore --cancel %[1]s; to delete the previous data: zae addon restore --accept %[1]s; the cause: %[2]s",
@@ -126,19 +135,4 @@ func (r restoreSteps) awaitLaterTasks(ctx context.Context) error {
 		}
 	}
 	return err
-}
-
-// sealPreviousFiles hides them again, because the kubelet resets the modes on a volume when it applies an fsGroup.
-func (r restoreSteps) sealPreviousFiles(ctx context.Context) {
-	rec, err := r.target(ctx)
-	if err == nil {
-		var jobs []job
-		for _, v := range slices.DeleteFunc(rec.only(r.beside).Volumes, volume.exclusive) {
-			jobs = append(jobs, r.volumes.job(stepSealVolume, "hiding the previous files of", rec, v))
-		}
-		err = r.jobs.run(ctx, jobs...)
-	}
-	if isFailure(err) {
-		r.warn("%v", err)
-	}
 }

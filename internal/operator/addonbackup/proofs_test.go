@@ -61,7 +61,10 @@ func (c *fakeCluster) unhealthyRestore() *task {
 	c.write("corrupt")
 	c.backUp()
 	c.write("current")
-	restore := c.await(c.start(restoreNotes), v1alpha1.BackupUnhealthy)
+	restore := c.await(c.start(restoreNotes), v1alpha1.BackupStarting)
+	started := c.clock
+	c.await(restore, v1alpha1.BackupUnhealthy)
+	c.equal("the crash loop is reported within two simulated minutes", c.clock.Sub(started) < 2*time.Minute, true)
 	c.contains(restore.Status.Message, "--accept "+restore.Name)
 	return restore
 }

@@ -186,6 +186,7 @@ revert-volume)
 	if [ -e "$stage/shows-new" ] || [ -n "$(entries "$stage/old" 2>/dev/null; ls -d "$stage".old.* 2>/dev/null)" ]; then
 		show old new
 	fi
+	seal
 	;;
 overwrite-volume)
 	shift

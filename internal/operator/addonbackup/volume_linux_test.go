@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -282,7 +283,21 @@ func TestRestore_HidesItsCopyFromTheAddon(t *testing.T) {
 	c.equal("before the switch", visible(), "./current\n")
 	c.await(restore, v1alpha1.BackupStarting)
 	c.equal("after the switch", visible(), "./corrupt\n")
-	c.files("chmod -R ug+rwX .") // as the kubelet does for an fsGroup
-	c.await(restore, v1alpha1.BackupUnhealthy)
-	c.equal("while the task waits", visible(), "./corrupt\n")
+	for _, phase := range []v1alpha1.BackupPhase{v1alpha1.BackupStarting, v1alpha1.BackupUnhealthy} {
+		if c.await(restore, phase); phase == v1alpha1.BackupUnhealthy {
+			c.clock = c.clock.AddDate(0, 1, 0)
+		}
+		var d appsv1.Deployment
+		c.get("notes", &d)
+		pod := &corev1.Pod{ObjectMeta: named("notes", v1alpha1.LabelAddon, "notes"), Spec: d.Spec.Template.Spec}
+		pod.Spec.SecurityContext.FSGroup, pod.Status.ContainerStatuses = new(int64(sharedGroup)), []corev1.ContainerStatus{{ContainerID: "1"}}
+		c.files("chmod -R ug+rwX .") // as the kubelet does for this pod
+		c.create(pod)
+		c.contains(c.await(restore, phase).Status.Warnings, "set fsGroupChangePolicy")
+		c.equal("after a new pod in "+string(phase), visible(), "./corrupt\n")
+		c.must(c.api.Delete(t.Context(), pod))
+	}
+	c.decide(restore, false)
+	c.await(restore, v1alpha1.BackupStarting)
+	c.equal("after switching back", visible(), "./current\n")
 }
