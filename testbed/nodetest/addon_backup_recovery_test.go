@@ -1,6 +1,8 @@
 package nodetest
 
 import (
+	"regexp"
+	"strings"
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/tier"
@@ -14,9 +16,11 @@ func TestAddonBackup_Recovery(t *testing.T) {
 	b.runCases([]backupCase{
 		{"hung migration", (*backupHarness).testHungMigration},
 		{"unhealthy restore", (*backupHarness).testUnhealthyRestore},
+		{"fsGroup", (*backupHarness).testPreviousFilesStayHidden},
 		{"expanded volume", (*backupHarness).testExpandedVolume},
 		{"refused chart", (*backupHarness).testRefusedChart},
 	})
+	b.testUninstallWithoutRepository()
 }
 
 func (b *backupHarness) checkEntries(want int) {
@@ -57,6 +61,18 @@ func (b *backupHarness) testUnhealthyRestore() {
 	b.checkEntries(5)
 }
 
+// testPreviousFilesStayHidden uses a chart whose pods have the kubelet reset all modes on the volume.
+func (b *backupHarness) testPreviousFilesStayHidden() {
+	b.pushLedger("version: 1.0.0", "version: 1.1.1", ", fsGroupChangePolicy: OnRootMismatch", "",
+		"mkdir -p /data/entries", "mkdir -p /data/entries; stat -c mode=%a /data/.zae-restore-*")
+	b.run(0, "addon upgrade ledger --version 1.1.1 --yes --wait")
+	b.run(0, "addon backup ledger --live")
+	b.run(0, "addon restore ledger --yes")
+	if log := b.kubectl("logs", b.ledgerPod()); !regexp.MustCompile(`mode=(0|2000)\n`).MatchString(log) {
+		b.Errorf("the restored pod did not find the previous files closed: %s", log)
+	}
+}
+
 func (b *backupHarness) testExpandedVolume() {
 	b.setEntries(2)
 	b.kubectl("patch", "storageclass", b.get("pvc/ledger", ".spec.storageClassName"), "-p", `{"allowVolumeExpansion": true}`)
@@ -89,5 +105,20 @@ func (b *backupHarness) testRefusedChart() {
 	b.Log(b.run(1, "addon restore ledger --yes --backup "+b.get("zaddon/ledger", ".status.backups.last.id"), "that the operator accepts", "Service/ledger"))
 	if b.get("pod/"+pod, ".status.phase}{.metadata.deletionTimestamp") != "Running" {
 		b.Error("the refused restore stopped the addon")
+	}
+}
+
+// testUninstallWithoutRepository uninstalls while a backup has stopped the addon, and other tasks wait for it.
+func (b *backupHarness) testUninstallWithoutRepository() {
+	b.awaitTask(b.startTask(backUpLedger), "Stopping")
+	b.stopS3()
+	b.startTask("action: Sync")
+	b.startTask("action: Check")
+	b.run(0, "uninstall --yes", "is canceled")
+	if left := b.kubectl("get", "zbackup", "-o", "jsonpath={.items[*].metadata.finalizers}"); strings.TrimSpace(left) != "" {
+		b.Errorf("tasks still have the finalizers %s", left)
+	}
+	if got := b.get("deploy/ledger", ".spec.replicas"); got != "1" {
+		b.Errorf("the addon has %s replicas, want 1", got)
 	}
 }

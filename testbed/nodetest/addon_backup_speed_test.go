@@ -6,12 +6,13 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
 
 // TestAddonBackup_Benchmark reports how long 1 GiB in 10,000 files takes through zae and with restic alone. It asserts only
-// that the data returns.
+// that the data returns. BENCH=short omits restic alone and the restore of a removed addon, to compare two values of ZAE_BIN.
 func TestAddonBackup_Benchmark(t *testing.T) {
 	if os.Getenv("BENCH") == "" {
 		t.Skip("a benchmark: run make test-node RUN=AddonBackup_Benchmark BENCH=1")
@@ -31,6 +32,18 @@ func TestAddonBackup_Benchmark(t *testing.T) {
 		start := time.Now()
 		work()
 		return time.Since(start).Seconds()
+	}
+	if os.Getenv("BENCH") == "short" {
+		b.runRestic("init")
+		b.runTask("action: List", "") // pulls the images
+		syscall.Sync()
+		for _, action := range []string{"Backup", "Backup", "Backup", "Restore"} {
+			var status taskStatus
+			total := measure(func() { status = b.runTask("addon: webdav, confirmed: true, action: "+action, "") })
+			t.Logf("%s: %.1f s, stopped for %d s", action, total, status.DowntimeSeconds)
+			b.waitPhase("webdav", "Ready")
+		}
+		return
 	}
 	alone := []string{"--repo", repository + "-alone", "--quiet"}
 	b.runRestic(append(alone, "init")...)
