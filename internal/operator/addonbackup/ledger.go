@@ -123,9 +123,10 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	if len(l.Addons)+len(l.Removed) == 0 {
 		return nil
 	}
-	// A failed Sync is repeated once its task has expired.
+	// A failed Sync is repeated after the next check, or once its task has expired.
 	syncing := slices.ContainsFunc(c.tasks.List(), func(t *v1alpha1.ZaentrumBackupTask) bool {
-		return t.Namespace == namespace && t.Spec.Action == v1alpha1.ActionSync && t.Status.Phase != v1alpha1.BackupSucceeded
+		checkedSince := t.Status.Phase == v1alpha1.BackupFailed && t.Status.Since.Before(l.Health.CheckedAt)
+		return t.Namespace == namespace && t.Spec.Action == v1alpha1.ActionSync && t.Status.Phase != v1alpha1.BackupSucceeded && !checkedSince
 	})
 	if digest := syncDigest(l, c.cachedUsers(namespace)); digest != "" && digest != l.Synced && !syncing {
 		return c.startTask(ctx, namespace, "sync", digest+object.ResourceVersion, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSync})
