@@ -109,6 +109,9 @@ func printStatus(a *cmdutil.App, s apitype.Service) {
 	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionPasswordRotated); c != nil {
 		t.Row("last rotation", strings.Join(ui.NonEmpty(a.Since(&c.LastTransitionTime), c.Message), ": "))
 	}
+	if c := meta.FindStatusCondition(s.Status.Conditions, servicesv1.ConditionLicensed); c != nil {
+		t.Row("license", c.Message)
+	}
 	t.Row("used by", listText(s.Status.UsedBy))
 	t.Print(p)
 	if len(s.Status.Capabilities) > 0 {
