@@ -278,3 +278,21 @@ func TestProblems_ExpiringToken(t *testing.T) {
 	b.must(b.do(http.MethodDelete, apitype.PathTokens+"/"+token.ID, nil).wantStatus(http.StatusOK))
 	b.awaitProblems()
 }
+
+// Two servers with different dates stand in for the upgrade that the next step asks for.
+func TestProblems_OldRelease(t *testing.T) {
+	t.Parallel()
+	b, to := newFixture(t), newReceiver(t)
+	release := func(days int) *fixture {
+		return b.replica(to.configure, func(o *portal.Options) { o.Health.PinnedAt = time.Now().AddDate(0, 0, -days) })
+	}
+	const id = "release-old/zae"
+	old, upgraded := release(91), release(89)
+	stop := old.run()
+	old.awaitProblems(id)
+	to.await(b, "+"+id)
+	stop()
+	upgraded.run()
+	upgraded.awaitProblems()
+	to.await(b, "+"+id, "-"+id)
+}

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/api/addons"
 	"zaentrum.io/zae/internal/portal/health/problem"
+	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
 )
 
@@ -66,6 +67,7 @@ type Monitor struct {
 	provider *providerProbe
 	notifier *notifier
 	probing  rate.Sometimes
+	logging  rate.Sometimes
 
 	mu    sync.Mutex
 	found map[string]time.Time // the start of each problem in the last list
@@ -77,7 +79,8 @@ func New(o Options) (*Monitor, error) {
 		return nil, errors.New("portal: the notification delay must be at least 1s")
 	}
 	c := o.Addons.Cluster
-	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c), probing: rate.Sometimes{Interval: time.Minute}}
+	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c)}
+	m.probing.Interval, m.logging.Interval = time.Minute, time.Minute
 	m.provider = &providerProbe{transport: o.Provider}
 	m.notifier = &notifier{dir: o.SecretDir, delay: o.Delay, installation: o.Installation, state: m.state, log: c.Log}
 	return m, nil
@@ -111,6 +114,9 @@ func (m *Monitor) examine(ctx context.Context) (*problem.Input, []apitype.Health
 	in := &problem.Input{Namespace: c.Namespace, PinnedAt: m.o.PinnedAt, Unread: map[problem.Source]string{}, Provider: m.provider.last(ctx)}
 	if err := m.readDatabase(ctx, in); err != nil {
 		in.Unread[problem.Database] = "the API server cannot read its database"
+		m.logging.Do(func() {
+			c.Log.Warn("cannot read the database", telemetry.KeyError, cmp.Or(store.Cause(err), err.Error()))
+		})
 	}
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()

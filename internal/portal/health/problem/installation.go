@@ -132,6 +132,10 @@ func heartbeatFailing(in *Input, report func(string, *finding)) {
 
 func notExamined(in *Input, report func(string, *finding)) {
 	for source, cause := range in.Unread {
-		report(string(source), &finding{severity: apitype.SeverityUnknown, detail: cause})
+		f := &finding{severity: apitype.SeverityUnknown, detail: cause}
+		if source == Database {
+			f.next = step("Correct the cause that the API server logs", "kubectl -n NAMESPACE logs deployment/zae-api", "")
+		}
+		report(string(source), f)
 	}
 }

@@ -2,6 +2,7 @@ package problem
 
 import (
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -142,6 +143,7 @@ var faults = []struct {
 	{"service-not-ready/postgres/main", "warning services", func(i *installation) { i.service.Phase = servicesv1.PhaseProgressing }},
 	{"service-not-ready/postgres/main", "warning services", func(i *installation) { i.service.Copy = &servicesv1.CopyStatus{Phase: servicesv1.CopyFailed} }},
 	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "Connected", "Unreachable", 0) }},
+	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "PasswordRotated", "RotationRefused", day) }},
 	{"service-backup-failed/postgres/main", "warning backups", func(i *installation) { setFalse(&i.service.Conditions, "BackedUp", "ArchivingFailed", 0) }},
 	{"capability-failed/cloudnative-pg", "warning services", func(i *installation) { i.capability.Ready, i.capability.Reason = false, "InstallFailed" }},
 	{"capability-failed/cloudnative-pg", "warning services", func(i *installation) {
@@ -208,6 +210,25 @@ func TestFind_ReportsEachFaultOnce(t *testing.T) {
 	}
 }
 
+func TestRules_HaveATestOfTheirNextStep(t *testing.T) {
+	var tests []byte
+	for _, dir := range []string{"testbed/e2e", "testbed/nodetest", "internal/operator/addonbackup", "internal/portal"} {
+		files, _ := filepath.Glob("../../../../" + dir + "/problems*_test.go") // the pattern is valid
+		for _, file := range files {
+			source, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			tests = append(tests, source...)
+		}
+	}
+	for _, r := range rules {
+		if !strings.Contains(string(tests), `"`+r.kind+"/") {
+			t.Errorf("%s needs a test that causes it, follows its next step and sees it end", r.kind)
+		}
+	}
+}
+
 func TestFind_OrdinaryStatesNeedNoAction(t *testing.T) {
 	for name, change := range map[string]func(*installation){
 		"a rollout":        func(i *installation) { i.setPhase(v1alpha1.PhaseInstalling, "Progressing", 10*time.Minute) },
@@ -226,6 +247,7 @@ func TestFind_OrdinaryStatesNeedNoAction(t *testing.T) {
 		"a new certificate": func(i *installation) { i.addonFalse(v1alpha1.ConditionCertificateReady, "Pending") },
 		"a token for a day": func(i *installation) { i.Tokens = []store.Credential{{Created: now, Expires: now.Add(day)}} },
 		"a rotation":        func(i *installation) { setFalse(&i.service.Conditions, "PasswordRotated", "Rotating", 0) },
+		"an old refusal":    func(i *installation) { setFalse(&i.service.Conditions, "PasswordRotated", "RotationRefused", 8*day) },
 		"a past migration":  func(i *installation) { setFalse(&i.service.Conditions, "Migrating", "MigrationCompleted", day) },
 		"an unused operator": func(i *installation) {
 			i.capability.CapabilityState = servicesv1.CapabilityState{Reason: "CRDsIncomplete"}

@@ -92,7 +92,7 @@ var rules = []rule{
 	{
 		kind: "backup-shrunk", check: checkBackups, finder: eachBackup(backupShrunk),
 		summary: "the last backup of addon NAME is much smaller than an earlier one",
-		next:    step("If data is missing, choose a backup to restore", "zae addon backups NAME", viewStatus),
+		next:    step("If data is missing, restore an earlier backup and take a new one", "zae addon backups NAME", viewStatus),
 	},
 	{
 		kind: "trial-failed", check: checkBackups, finder: eachBackup(trialFailed),
@@ -118,7 +118,7 @@ var rules = []rule{
 	{
 		kind: "secret-missing", check: checkBackups, finder: theRepository(secretMissing),
 		summary: "the Secret of the backup repository is missing",
-		next:    step("Create it again with the same password, and check the repository", "zae addon backups --check", ""),
+		next:    step("Create it with the repository's password, and check the repository", "zae addon backups --check", ""),
 	},
 
 	{
@@ -170,11 +170,13 @@ var rules = []rule{
 	},
 	{
 		kind: "certificate-failed", check: checkCertificates, failure: true, finder: eachAddon(certificateFailed),
-		summary: "a certificate was not issued or not renewed for NAME", next: addonStatus,
+		summary: "a certificate was not issued or not renewed for NAME",
+		next:    step("Correct the cause that the addon's status shows, and request it again", "zae install -n NAMESPACE", viewStatus),
 	},
 	{
 		kind: "renewal-overdue", check: checkCertificates, finder: finder{Certificates, "host", renewalsOverdue},
-		summary: "the certificate of NAME is overdue", next: step("Request it again, and read the cause", "zae install -n NAMESPACE", ""),
+		summary: "the certificate of NAME is overdue",
+		next:    step("Check that cert-manager is running, and request it again", "zae install -n NAMESPACE", ""),
 	},
 	{
 		kind: "token-expiring", check: "tokens", finder: finder{Database, "token", tokensExpiring},

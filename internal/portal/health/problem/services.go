@@ -14,6 +14,9 @@ import (
 // maxProgress is how long a service, an operator or a template instance may take to become ready.
 const maxProgress = 15 * time.Minute
 
+// refusalWindow is how long a refused rotation is reported. Its condition stays until one succeeds, which may be impossible.
+const refusalWindow = 7 * 24 * time.Hour
+
 func eachService(examine func(*Input, *servicesv1.Service) *finding) finder {
 	return finder{Services, "service", func(in *Input, report func(string, *finding)) {
 		for _, service := range in.Services {
@@ -56,12 +59,13 @@ func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
 	return nil
 }
 
-func serviceCondition(_ *Input, service *servicesv1.Service) *finding {
+func serviceCondition(in *Input, service *servicesv1.Service) *finding {
 	except := []string{
 		servicesv1.ConditionReady, servicesv1.ConditionCapabilitiesReady, servicesv1.ConditionDatastoreReady,
 		servicesv1.ConditionMigrating, servicesv1.ConditionDeleting, servicesv1.ConditionBackedUp,
 	}
-	if condition(service.Status.Conditions, servicesv1.ConditionPasswordRotated).Reason == servicesv1.ReasonRotating {
+	rotation := condition(service.Status.Conditions, servicesv1.ConditionPasswordRotated)
+	if rotation.Reason == servicesv1.ReasonRotating || in.older(rotation.LastTransitionTime.Time, refusalWindow) {
 		except = append(except, servicesv1.ConditionPasswordRotated)
 	}
 	return firstFalse(service.Status.Conditions, except...)
