@@ -3,6 +3,8 @@ package apitype
 import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -88,7 +90,7 @@ func (r SecretRef) Binding(addon, path string) (servicesv1.Binding, bool) {
 func NewServiceChange(service Service, plan serviceplan.Plan) ServiceChange {
 	change := ServiceChange{Service: service, Plan: plan, Fields: []FieldChange{}}
 	for _, e := range plan.Effects {
-		if e.Kind == serviceplan.EffectSetting {
+		if e.Kind == effect.Setting {
 			change.Fields = append(change.Fields, FieldChange{Path: e.Subject, From: e.From, To: e.To})
 		}
 	}

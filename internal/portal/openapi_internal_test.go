@@ -111,7 +111,7 @@ func newOpenAPIGenerator(t *testing.T) *openAPIGenerator {
 	t.Helper()
 	d := &openAPIGenerator{t: t, schemas: map[string]any{}, names: map[string]reflect.Type{}}
 	d.reflect = &jsonschema.Reflector{Anonymous: true, Mapper: d.special, Namer: d.name}
-	for _, dir := range []string{"../apitype", "../values/inputs", "../addon/plan", "../addon/operation", "../service/serviceplan", "../../api/v1alpha1", "../../api/services/v1alpha1"} {
+	for _, dir := range []string{"../apitype", "../base/effect", "../values/inputs", "../addon/plan", "../addon/operation", "../service/serviceplan", "../../api/v1alpha1", "../../api/services/v1alpha1"} {
 		if err := d.reflect.AddGoComments("zaentrum.io/zae/internal/portal", dir, jsonschema.WithFullComment()); err != nil {
 			t.Fatal(err)
 		}

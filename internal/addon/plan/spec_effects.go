@@ -103,27 +103,3 @@ func revisionChanges(p *v1alpha1.Plan, addon *v1alpha1.ZaentrumAddon) (parts []s
 	}
 	return parts
 }
-
-// seriousness orders the effects that come before all others.
-var seriousness = map[string]int{v1alpha1.DetailDataDeleted: 3, v1alpha1.DetailAccessWidened: 2, v1alpha1.DetailAddressRemoved: 1}
-
-// sortEffects moves the most serious effects to the top, where they also survive the truncation of a status.
-func sortEffects(p *v1alpha1.Plan) {
-	type effect struct {
-		text   string
-		detail v1alpha1.PlanDetail
-	}
-	var all []effect
-	for text, d := range described(p, v1alpha1.PlanEffects, p.Details) {
-		all = append(all, effect{text, d})
-	}
-	slices.SortStableFunc(all, func(a, b effect) int { return seriousness[b.detail.ID] - seriousness[a.detail.ID] })
-	Clear(p, v1alpha1.PlanEffects)
-	for _, e := range all {
-		if e.detail.ID == "" {
-			p.Effects = append(p.Effects, e.text)
-		} else {
-			Add(p, e.text, e.detail)
-		}
-	}
-}

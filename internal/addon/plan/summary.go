@@ -87,7 +87,7 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 			continue
 		}
 		s.Effects = append(s.Effects, text)
-		if d.ID == v1alpha1.DetailDataDeleted || d.ID == v1alpha1.DetailAccessWidened {
+		if decodeEffect(text, d).Serious() {
 			s.Serious = append(s.Serious, text)
 		}
 	}

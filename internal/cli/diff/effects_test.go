@@ -112,7 +112,7 @@ func TestEffects_WiderAccessComesFirst(t *testing.T) {
 	a.Spec.Route.SignInPaths, a.Spec.Route.Passwords = []string{"/admin"}, true
 	r := newReport(previewOf(a))
 	want := []string{"passwords: none → allowed for other clients", "sign-in paths: none → /admin"}
-	if first := r.EffectDetails[0]; !slices.Equal(r.Effects, want) || first.ID != v1alpha1.DetailAccessWidened || first.Path != "route.passwords" {
+	if first := r.EffectDetails[0]; !slices.Equal(r.Effects, want) || !first.Widens || first.Subject != "route.passwords" {
 		t.Errorf("got %q with %+v, want %q", r.Effects, r.EffectDetails, want)
 	}
 }

@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/cli/ui"
 )
@@ -26,23 +28,22 @@ type report struct {
 	Warnings        []string              `json:"warnings,omitempty"`
 	// Errors are the reasons why the plan is refused.
 	Errors []string `json:"errors,omitempty"`
-	// EffectDetails has the IDs and fields of the effects, each with its index.
-	EffectDetails []v1alpha1.PlanDetail `json:"effectDetails,omitempty"`
+	// EffectDetails lists every effect, including those on objects.
+	EffectDetails []effect.Effect `json:"effectDetails,omitempty"`
 }
 
 func newReport(p *apitype.Preview) *report {
-	r := &report{Name: p.Addon.Name, Version: p.Addon.Chart.Version, Diff: p.Diff, Changed: true}
+	r := &report{Name: p.Addon.Name, Version: p.Addon.Chart.Version, Diff: p.Diff, Changed: true, EffectDetails: plan.Effects(p.Addon.Plan)}
 	if deployed := p.Addon.LastAppliedChart; deployed != nil {
 		r.DeployedVersion = deployed.Version
 	}
-	plan := p.Addon.Plan
-	if plan == nil {
+	planned := p.Addon.Plan
+	if planned == nil {
 		r.Errors = []string{p.Addon.Message}
 		return r
 	}
-	r.Version, r.Changed = plan.Chart.Version, !plan.ChangesNothing()
-	r.Effects, r.Warnings, r.Errors = plan.Effects, (&planview.View{Doc: &p.Addon}).Warnings(), slices.Concat(plan.Violations, plan.ValuesErrors)
-	r.EffectDetails = slices.DeleteFunc(slices.Clone(plan.Details), func(d v1alpha1.PlanDetail) bool { return d.List != v1alpha1.PlanEffects })
+	r.Version, r.Changed = planned.Chart.Version, !planned.ChangesNothing()
+	r.Effects, r.Warnings, r.Errors = planned.Effects, (&planview.View{Doc: &p.Addon}).Warnings(), slices.Concat(planned.Violations, planned.ValuesErrors)
 	return r
 }
 
@@ -65,17 +66,13 @@ func (r *report) summary() string {
 	if len(r.Diff) == 0 {
 		text = display.Count(len(r.Effects), "effect") + ", on no object"
 	}
-	if r.has(v1alpha1.DetailAccessWidened) {
+	if slices.ContainsFunc(r.EffectDetails, func(e effect.Effect) bool { return e.Widens }) {
 		text = "widens access; " + text
 	}
-	if r.has(v1alpha1.DetailDataDeleted) {
+	if slices.ContainsFunc(r.EffectDetails, func(e effect.Effect) bool { return e.Kind == effect.Data }) {
 		text = "deletes data; " + text
 	}
 	return text
-}
-
-func (r *report) has(effect string) bool {
-	return slices.ContainsFunc(r.EffectDetails, func(d v1alpha1.PlanDetail) bool { return d.ID == effect })
 }
 
 // print writes the report without its errors, which the command returns with their fixes.

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 )
 
 // addressChange is an isolated addon whose URL stops working. To is empty if it gets no other URL.
@@ -44,11 +45,11 @@ func (p *preflight) findAddressChanges(ctx context.Context) error {
 	return err
 }
 
-func addressEffect(subject, from, to string) effect {
-	return effect{Kind: effectAddress, Subject: subject, From: from, To: to, Message: subject + ": " + from + " -> " + cmp.Or(to, "none")}
+func addressEffect(subject, from, to string) effect.Effect {
+	return effect.Effect{Kind: effect.Address, Subject: subject, From: from, To: to, Message: subject + ": " + from + " -> " + cmp.Or(to, "none")}
 }
 
-func addressEffects(changes []addressChange) (effects []effect) {
+func addressEffects(changes []addressChange) (effects []effect.Effect) {
 	for _, c := range changes {
 		e := addressEffect(c.Addon, c.From, c.To)
 		e.Hint = "the old addresses do not redirect, and addons that use their own address in a pod will roll"
@@ -61,18 +62,18 @@ func addressEffects(changes []addressChange) (effects []effect) {
 }
 
 // lostAddresses returns the addresses that stop working with the API server, which proxies every addon.
-func (r *removal) lostAddresses() []effect {
+func (r *removal) lostAddresses() []effect.Effect {
 	if !deploys(r.Stored, apiName) {
 		return nil
 	}
-	effects := []effect{addressEffect("zae and its shared addons", text(r.Stored.Values, "url"), "")}
+	effects := []effect.Effect{addressEffect("zae and its shared addons", text(r.Stored.Values, "url"), "")}
 	for _, o := range slices.Concat(r.addons, r.keptAddons) {
 		if url := text(o.Tree, "status.route.url"); url != "" {
 			effects = append(effects, addressEffect(o.ID().Name, url, ""))
 		}
 	}
 	if len(r.keptAddons) > 0 {
-		effects = append(effects, effect{Kind: effectDowntime, Message: "the pods of addons keep running, but no user can open them until zae is reinstalled"})
+		effects = append(effects, effect.Effect{Kind: effect.Downtime, Message: "the pods of addons keep running, but no user can open them until zae is reinstalled"})
 	}
 	return effects
 }

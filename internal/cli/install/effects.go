@@ -2,71 +2,42 @@ package install
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-type effectKind string
-
-const (
-	effectData     effectKind = "data"
-	effectAccess   effectKind = "access"
-	effectObject   effectKind = "object"
-	effectAddress  effectKind = "address"
-	effectDowntime effectKind = "downtime"
-	effectBackups  effectKind = "backups"
-	effectOperator effectKind = "operator"
-	effectKept     effectKind = "kept"
-	effectWarning  effectKind = "warning"
-)
-
-var effectOrder = []effectKind{
-	effectData, effectAccess, effectObject, effectAddress, effectDowntime, effectBackups, effectOperator, effectKept, effectWarning,
-}
-
-// effect is one thing that an install or uninstall does, directly or through a controller. Message is complete without
-// the other fields, which are for scripts.
-type effect struct {
-	Kind    effectKind `json:"kind"`
-	Message string     `json:"message"`
-	Subject string     `json:"subject,omitempty"`
-	From    string     `json:"from,omitempty"`
-	To      string     `json:"to,omitempty"`
-	UsedBy  []string   `json:"usedBy,omitempty"`
-	Hint    string     `json:"hint,omitempty"`
-}
-
 // releasePlan is the plan of an install or uninstall. Effects is complete; the embedded plan has the details of its
 // objects and data.
 type releasePlan struct {
 	*templates.Plan
-	Effects []effect `json:"effects"`
+	Effects []effect.Effect `json:"effects"`
 }
 
-func newReleasePlan(objects *templates.Plan, consequences []effect) releasePlan {
-	effects := append([]effect{}, consequences...)
+func newReleasePlan(objects *templates.Plan, consequences []effect.Effect) releasePlan {
+	effects := append([]effect.Effect{}, consequences...)
 	for _, name := range cmp.Or(objects.Data, &templates.DataList{}).Objects {
-		effects = append(effects, effect{Kind: effectData, Subject: name, Message: "deletes the data in " + name})
+		effects = append(effects, effect.DataLoss(name))
 	}
 	for _, c := range objects.Changes {
 		name := manifest.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}.String()
-		effects = append(effects, effect{Kind: effectObject, Subject: name, Message: string(c.Action) + " " + name})
+		effects = append(effects, effect.OnObject(string(c.Action), name))
 	}
-	slices.SortStableFunc(effects, func(a, b effect) int { return slices.Index(effectOrder, a.Kind) - slices.Index(effectOrder, b.Kind) })
+	effect.Sort(effects)
 	return releasePlan{objects, effects}
 }
 
 func (plan releasePlan) print(p *ui.Printer, r *helmcmd.Release) {
-	var before, after []effect
+	var before, after []effect.Effect
 	for _, e := range plan.Effects {
 		switch e.Kind {
-		case effectData, effectObject: // PrintPlan lists them
-		case effectAccess:
+		case effect.Data, effect.Object: // PrintPlan lists them
+		case effect.Access:
 			before = append(before, e)
 		default:
 			after = append(after, e)
@@ -78,10 +49,10 @@ func (plan releasePlan) print(p *ui.Printer, r *helmcmd.Release) {
 }
 
 // printEffects prints a hint that consecutive effects share only once.
-func printEffects(p *ui.Printer, effects []effect) {
+func printEffects(p *ui.Printer, effects []effect.Effect) {
 	for i, e := range effects {
 		label := string(e.Kind) + ":"
-		if e.Kind != effectWarning {
+		if e.Kind != effect.Warning {
 			label = strings.ToUpper(label[:1]) + label[1:]
 		}
 		p.Printf("%s %s\n", ui.Style(ui.Changed, label), e.Message)

@@ -10,6 +10,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -41,7 +42,7 @@ func (r *removal) findLeftovers(ctx context.Context) error {
 func (r *removal) accountsFor(o manifest.Object) bool {
 	id, u := o.QualifiedID(), o.Unstructured()
 	planned := helmcmd.Index(slices.Concat(r.Stored.Objects, r.data, r.indirectData), id) >= 0
-	listed := slices.ContainsFunc(r.effects, func(e effect) bool { return e.Subject == id.String() })
+	listed := slices.ContainsFunc(r.effects, func(e effect.Effect) bool { return e.Subject == id.String() })
 	isRecord := u.GetLabels()["owner"] == "helm" && helmrelease.RecordKey(u) == r.Key
 	if planned || listed || isRecord || id.Name == keptValuesSecret || id.Name == "kube-root-ca.crt" {
 		return true
@@ -90,7 +91,7 @@ func (r *removal) findOperatorLeftovers(ctx context.Context) error {
 				crds = append(crds, name)
 			}
 		}
-		if !slices.ContainsFunc(r.effects, func(e effect) bool { return e.Subject == id.String() }) {
+		if !slices.ContainsFunc(r.effects, func(e effect.Effect) bool { return e.Subject == id.String() }) {
 			r.keep(id.String(), id.String())
 		}
 		if len(crds) > 0 {

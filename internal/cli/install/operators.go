@@ -12,6 +12,7 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -23,7 +24,7 @@ import (
 const catalogFile = "/etc/zae/catalog/catalog.yaml"
 
 // operatorEffects predicts what the desired services controller does to third-party operators once it starts.
-func (in *installation) operatorEffects(ctx context.Context) ([]effect, error) {
+func (in *installation) operatorEffects(ctx context.Context) ([]effect.Effect, error) {
 	controller, enabled := in.desired.Objects.Find(manifest.ID{APIVersion: "apps/v1", Kind: kindDeployment, Name: servicesName})
 	if !enabled {
 		return nil, nil
@@ -33,7 +34,7 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect, error) {
 		return values[len(values)-1]
 	}
 	if flag("--capability-catalog", catalogFile) != catalogFile {
-		return []effect{{Kind: effectOperator, Message: "operators may change; the plan cannot read the file in --capability-catalog", Hint: "set services.catalog instead"}}, nil
+		return []effect.Effect{{Kind: effect.Operator, Message: "operators may change; the plan cannot read the file in --capability-catalog", Hint: "set services.catalog instead"}}, nil
 	}
 	catalog, err := capability.CatalogWith([]byte(text(in.spec.Values, "services.catalog")))
 	if err != nil {
@@ -43,7 +44,7 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect, error) {
 	marks = helmrelease.Marks{Manager: flag("--provenance-manager", marks.Manager), Prefix: flag("--provenance-prefix", marks.Prefix)}
 	predictions, err := capability.Predict(ctx, in.Config, catalog, marks, capability.UpgradePolicy(flag("--capability-upgrade", string(capability.UpgradePinned))))
 	if fault.CodeOf(err) == fault.Forbidden {
-		return []effect{{Kind: effectOperator, Message: "operators may change; " + err.Error()}}, nil
+		return []effect.Effect{{Kind: effect.Operator, Message: "operators may change; " + err.Error()}}, nil
 	} else if err != nil {
 		return nil, err
 	}
@@ -61,7 +62,7 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect, error) {
 			consumers[id] = append(consumers[id], direct[p.Name]...)
 		}
 	}
-	var effects []effect
+	var effects []effect.Effect
 	for _, p := range predictions {
 		if e, changes := operatorEffect(p, slices.Compact(slices.Sorted(slices.Values(consumers[p.Name])))); changes {
 			effects = append(effects, e)
@@ -70,11 +71,11 @@ func (in *installation) operatorEffects(ctx context.Context) ([]effect, error) {
 	return effects, nil
 }
 
-func operatorEffect(p capability.Prediction, consumers []string) (_ effect, changes bool) {
+func operatorEffect(p capability.Prediction, consumers []string) (_ effect.Effect, changes bool) {
 	if len(consumers) == 0 {
 		return operatorUninstall(p.Name, p.InstalledChartVersion), p.Provenance == capability.Owned
 	}
-	e := effect{Kind: effectOperator, Subject: p.Name, From: p.InstalledChartVersion, To: p.Version, UsedBy: consumers}
+	e := effect.Effect{Kind: effect.Operator, Subject: p.Name, From: p.InstalledChartVersion, To: p.Version, UsedBy: consumers}
 	versions := e.To
 	switch p.Action {
 	case "upgrade":
@@ -87,8 +88,8 @@ func operatorEffect(p capability.Prediction, consumers []string) (_ effect, chan
 	return e, p.Action != ""
 }
 
-func operatorUninstall(id, version string) effect {
-	return effect{Kind: effectOperator, Subject: id, From: version, Message: fmt.Sprintf("uninstall %s %s, unless other resources use it", id, version)}
+func operatorUninstall(id, version string) effect.Effect {
+	return effect.Effect{Kind: effect.Operator, Subject: id, From: version, Message: fmt.Sprintf("uninstall %s %s, unless other resources use it", id, version)}
 }
 
 // directConsumers returns the services and requests that need each capability, including the requests among planned.

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -32,7 +34,7 @@ func (in *installation) plan(ctx context.Context) (installPlan, error) {
 	plan := installPlan{Addresses: in.addresses, Interruption: in.interruption(), Certificates: in.certificates}
 	objects, effects := in.planObjects(), slices.Concat(in.valueEffects(), addressEffects(in.addresses))
 	if plan.Interruption != "" {
-		effects = append(effects, effect{Kind: effectDowntime, Message: plan.Interruption})
+		effects = append(effects, effect.Effect{Kind: effect.Downtime, Message: plan.Interruption})
 	}
 	if len(objects.Changes) > 0 { // otherwise the running controller already has this catalog
 		operators, err := in.operatorEffects(ctx)

@@ -15,6 +15,7 @@ import (
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/fault"
@@ -118,12 +119,12 @@ type removal struct {
 	operators          []string       // that the services controller uninstalls
 	indirectData       manifest.Set   // deleted by a controller
 	keptAddons         manifest.Set
-	effects            []effect
+	effects            []effect.Effect
 }
 
 // keep adds something that stays to the plan. subject is empty unless that is one object.
 func (r *removal) keep(subject, message string) {
-	r.effects = append(r.effects, effect{Kind: effectKept, Subject: subject, Message: message})
+	r.effects = append(r.effects, effect.Effect{Kind: effect.Kept, Subject: subject, Message: message})
 }
 
 // extra returns the objects that are deleted in addition to the release.

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/fault"
@@ -113,7 +114,7 @@ func (r *removal) deleteServices(ctx context.Context, a *cmdutil.App, o *uninsta
 	if err := r.delete(ctx, a, o, r.services); err != nil {
 		return err
 	}
-	var blocked []effect
+	var blocked []effect.Effect
 	err := await(ctx, a, o.timeout, "check it with kubectl describe capabilities", func() (pending string, _ error) {
 		capabilities, err := listAs[services.Capability](ctx, r.Kube, capabilityKind)
 		pending, blocked = pendingUninstall(capabilities, r.operators)
@@ -124,12 +125,12 @@ func (r *removal) deleteServices(ctx context.Context, a *cmdutil.App, o *uninsta
 }
 
 // pendingUninstall describes an uninstall that is still to come, and returns those that custom resources prevent.
-func pendingUninstall(capabilities []*services.Capability, ids []string) (pending string, blocked []effect) {
+func pendingUninstall(capabilities []*services.Capability, ids []string) (pending string, blocked []effect.Effect) {
 	var staying []string
 	for _, c := range capabilities {
 		if condition := meta.FindStatusCondition(c.Status.Conditions, services.ConditionUninstallBlocked); condition != nil {
 			staying = slices.Concat(staying, []string{c.Name}, c.Status.Prerequisites)
-			blocked = append(blocked, effect{Kind: effectKept, Message: condition.Message + "; its prerequisites stay too"})
+			blocked = append(blocked, effect.Effect{Kind: effect.Kept, Message: condition.Message + "; its prerequisites stay too"})
 		}
 	}
 	for _, c := range capabilities {

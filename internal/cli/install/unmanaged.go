@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -67,8 +68,8 @@ func (p *preflight) checkUnmanaged(ctx context.Context) error {
 // server will finish.
 func (r *removal) findUnmanaged(ctx context.Context) error {
 	warn := func(resources string) {
-		r.effects = append(r.effects, effect{
-			Kind: effectWarning, Message: resources + " cannot be updated or deleted until zae is reinstalled",
+		r.effects = append(r.effects, effect.Effect{
+			Kind: effect.Warning, Message: resources + " cannot be updated or deleted until zae is reinstalled",
 			Hint: "deleting their namespace would delete its data and then hang; delete them first, for example with --delete-addons and --delete-services",
 		})
 	}
@@ -79,8 +80,8 @@ func (r *removal) findUnmanaged(ctx context.Context) error {
 		var addon v1alpha1.ZaentrumAddon
 		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(map[string]any{"metadata": o.Tree["metadata"]}, &addon) // the cluster has validated it
 		if addon.AtomicOpen() && deploys(r.Stored, apiName) {
-			r.effects = append(r.effects, effect{
-				Kind: effectWarning, Message: "addon " + addon.Name + " has an atomic install in progress, which cannot be undone until zae is reinstalled",
+			r.effects = append(r.effects, effect.Effect{
+				Kind: effect.Warning, Message: "addon " + addon.Name + " has an atomic install in progress, which cannot be undone until zae is reinstalled",
 				Hint: "to wait for it: zae addon status " + addon.Name + " --watch",
 			})
 		}

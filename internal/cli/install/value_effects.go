@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 )
 
 // valueEffects returns what changed values mean for the users of an existing installation.
-func (in *installation) valueEffects() (effects []effect) {
+func (in *installation) valueEffects() (effects []effect.Effect) {
 	before, after := in.Stored.Values, in.spec.Values
 	if backsUp(in.Stored, before) && !backsUp(in.desired, after) {
 		effects = append(effects, backupsStop)
@@ -31,8 +32,8 @@ func (in *installation) valueEffects() (effects []effect) {
 	slices.Sort(paths)
 	for _, path := range slices.Compact(paths) {
 		if from, to := setting(before, path), setting(after, path); from != to {
-			effects = append(effects, effect{
-				Kind: effectAccess, Subject: path, From: from, To: to,
+			effects = append(effects, effect.Effect{
+				Kind: effect.Access, Subject: path, From: from, To: to,
 				Message: fmt.Sprintf("%s: %s -> %s", path, cmp.Or(from, "default"), cmp.Or(to, "default")),
 				Hint:    "this decides who can sign in and who is an admin; you lose access unless your own account matches",
 			})
@@ -50,7 +51,7 @@ func setting(values map[string]any, path string) string {
 	return fmt.Sprint(value)
 }
 
-var backupsStop = effect{Kind: effectBackups, Message: "scheduled backups of addons stop; the repository is kept"}
+var backupsStop = effect.Effect{Kind: effect.Backups, Message: "scheduled backups of addons stop; the repository is kept"}
 
 func backsUp(r *helmrelease.Rendered, values map[string]any) bool {
 	scheduled := field(values, "addonBackups.schedule") != "" // nil selects the default

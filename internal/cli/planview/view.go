@@ -14,8 +14,10 @@ import (
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/client"
@@ -190,13 +192,15 @@ type planEvent struct {
 	Refused    int    `json:"refused"`
 	Adopt      int    `json:"adopt,omitempty"`
 	Effects    int    `json:"effects,omitempty"`
+
+	EffectDetails []effect.Effect `json:"effectDetails,omitempty"`
 }
 
 // EmitPlan emits a plan event.
 func EmitPlan(e *ui.Emitter, v *View) {
-	c := v.counts()
+	c, effects := v.counts(), effect.Sanitize(plan.Effects(v.Doc.Plan), e.Printer.Sanitize)
 	e.Emit(planEvent{
 		e.Head("plan"), e.Printer.Sanitize(v.Doc.Name), v.Doc.Generation, c["add"], c["update"], c["re-run"], c["delete"], c["keep"], v.refusals(), c["adopt"],
-		len(v.Doc.Plan.Effects),
+		len(effects), effects,
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -79,7 +80,7 @@ func TestPlan_EveryFieldHasAnEffect(t *testing.T) {
 			before, after := decode[map[string]any](t, baseSpec), decode[map[string]any](t, baseSpec)
 			values.Set(after, strings.Split(path, "."), decode[any](t, want.value))
 			plan := serviceplan.Compute(serviceWithSpec(t, kind, before), serviceWithSpec(t, kind, after), nil)
-			if len(plan.Effects) == 0 || (!seen[path] && plan.Effects[0].Kind != want.kind) {
+			if len(plan.Effects) == 0 || (!seen[path] && string(plan.Effects[0].Kind) != want.kind) {
 				t.Errorf("%s %s: got %v, want %s first", kind, path, plan.Effects, want.kind)
 			}
 			outputs := formats(t, plan)

@@ -4,7 +4,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -20,18 +22,14 @@ type planEvent struct {
 	Keep    int    `json:"keep"`
 	Refused int    `json:"refused"`
 	Adopt   int    `json:"adopt,omitempty"`
+	Effects int    `json:"effects,omitempty"`
 
-	Effects []serviceplan.ServiceEffect `json:"effects,omitempty"`
+	EffectDetails []effect.Effect `json:"effectDetails,omitempty"`
 }
 
 func emitPlan(e *ui.Emitter, ref servicesv1.Ref, plan serviceplan.Plan) {
 	event := planEvent{EventHead: e.Head("plan"), Service: ref.String(), Refused: len(plan.BlockedBy)}
-	for _, effect := range plan.Effects {
-		show := e.Printer.Sanitize
-		event.Effects = append(event.Effects, serviceplan.ServiceEffect{
-			Kind: show(effect.Kind), Subject: show(effect.Subject), Message: show(effect.Message), From: show(effect.From), To: show(effect.To),
-		})
-	}
+	event.Effects, event.EffectDetails = len(plan.Effects), effect.Sanitize(plan.Effects, e.Printer.Sanitize)
 	if plan.Protected {
 		event.Refused++
 	}

@@ -8,7 +8,9 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/client"
@@ -78,9 +80,9 @@ func printPlan(p *ui.Printer, id string, plan serviceplan.Plan, fields []apitype
 	}
 	for _, e := range plan.Effects { // the steps and settings show the other kinds
 		switch {
-		case e.Kind == serviceplan.EffectData && !slices.Contains(plan.Data, e.Subject):
+		case e.Kind == effect.Data && !slices.Contains(plan.Data, e.Subject):
 			p.Printf("  %s %s\n", ui.Style(ui.Bad, "Deletes data:"), e.Message)
-		case e.Kind == serviceplan.EffectAccess:
+		case e.Kind == effect.Access:
 			p.Printf("  %s %s\n", ui.Style(ui.Changed, "Access:"), e.Message)
 		}
 	}

@@ -10,56 +10,33 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 )
-
-// The kinds of effect.
-const (
-	EffectData     = "data"
-	EffectAccess   = "access"
-	EffectOperator = "operator"
-	EffectObject   = "object"
-	EffectSetting  = "setting"
-)
-
-// ServiceEffect is one thing that a change to a service does.
-type ServiceEffect struct {
-	// Kind is data, access, operator, object or setting.
-	Kind string `json:"kind"`
-	// Subject is an object as KIND/NAME, or the path of a setting.
-	Subject string `json:"subject"`
-	Message string `json:"message"`
-	// From and To are the values of a setting.
-	From string `json:"from,omitempty"`
-	To   string `json:"to,omitempty"`
-}
-
-func (p *planner) addEffect(kind, subject, message string) {
-	p.Effects = append(p.Effects, ServiceEffect{Kind: kind, Subject: subject, Message: message})
-}
 
 // listEffects completes a plan that has its steps. current is nil for a creation, and desired is nil for a deletion.
 func (p *planner) listEffects(current, desired *services.Service) {
 	for _, name := range p.Data {
-		p.addEffect(EffectData, name, "deletes the data in "+name)
+		p.Effects = append(p.Effects, effect.DataLoss(name))
 	}
 	if current != nil && desired != nil && shortensRetention(current, desired) {
-		p.addEffect(EffectData, "backup.retention", "backups older than "+desired.Spec.Backup.Retention)
+		p.Effects = append(p.Effects, effect.Effect{Kind: effect.Data, Subject: "backup.retention", Message: "backups older than " + desired.Spec.Backup.Retention})
 	}
 	if current != nil {
 		p.listAccess(current, desired)
 	}
 	for _, step := range p.Steps {
-		kind, name := EffectObject, step.Kind+"/"+step.Name
+		e := effect.OnObject(string(step.Action), step.Kind+"/"+step.Name)
 		if step.Kind == KindCapability {
-			kind = EffectOperator
+			e.Kind = effect.Operator
 		}
 		if !slices.Contains([]Action{Use, Adopt, Keep, Wait}, step.Action) {
-			p.addEffect(kind, name, string(step.Action)+" "+name)
+			p.Effects = append(p.Effects, e)
 		}
 	}
 	if desired != nil {
 		p.listSettings(cmp.Or(current, &services.Service{}).Spec, desired.Spec)
 	}
+	effect.Sort(p.Effects)
 }
 
 func shortensRetention(current, desired *services.Service) bool {
@@ -84,9 +61,11 @@ func (p *planner) listAccess(current, desired *services.Service) {
 	toggled := desired != nil && desired.Mode() == services.ModeManaged && managed(desired).ConsumersOnly != restricted
 	switch {
 	case restricted && (handedOver || toggled):
-		p.addEffect(EffectAccess, datastore.String(), "any pod can connect to "+datastore.String()+", instead of only its consumers")
+		message := "any pod can connect to " + datastore.String() + ", instead of only its consumers"
+		p.Effects = append(p.Effects, effect.Effect{Kind: effect.Access, Subject: datastore.String(), Message: message, Widens: true})
 	case toggled:
-		p.addEffect(EffectAccess, Primary(desired).String(), "pods other than its consumers can no longer connect to "+Primary(desired).String())
+		name := Primary(desired).String()
+		p.Effects = append(p.Effects, effect.Effect{Kind: effect.Access, Subject: name, Message: "pods other than its consumers can no longer connect to " + name})
 	}
 }
 
@@ -97,7 +76,7 @@ func (p *planner) listSettings(before, after services.ServiceSpec) {
 	for _, path := range slices.Sorted(maps.Keys(all)) {
 		if from[path] != to[path] {
 			message := fmt.Sprintf("%s: %s → %s", path, cmp.Or(from[path], "not set"), cmp.Or(to[path], "not set"))
-			p.Effects = append(p.Effects, ServiceEffect{Kind: EffectSetting, Subject: path, Message: message, From: from[path], To: to[path]})
+			p.Effects = append(p.Effects, effect.Effect{Kind: effect.Setting, Subject: path, Message: message, From: from[path], To: to[path]})
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 )
 
 // Action is what a step does.
@@ -51,7 +52,7 @@ type Step struct {
 // Plan is the predicted effect of a change.
 type Plan struct {
 	// Effects lists everything that changes, starting with deleted data and changed access.
-	Effects []ServiceEffect `json:"effects,omitempty"`
+	Effects []effect.Effect `json:"effects,omitempty"`
 	// Data names the objects, as KIND/NAME, whose data the change permanently deletes.
 	Data []string `json:"data,omitempty"`
 	// Steps are in execution order. There are none if the spec is unchanged.

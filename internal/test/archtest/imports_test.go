@@ -32,7 +32,7 @@ var layers = [][]string{
 	{"internal/addon/route"},
 	{"internal/values"},
 	{"hack/epoch", "internal/fault", "internal/redact", "internal/kube/manifest", "internal/telemetry/trace", "internal/base/imageref", "internal/base/lru", "internal/base/async", "internal/kube/lastwrite", "internal/base/netguard", "internal/base/atomicfile", "api"},
-	{"internal/base/display", "internal/base/lazy"},
+	{"internal/base/display", "internal/base/effect", "internal/base/lazy"},
 	{"web", "docs", "examples", "catalog", "internal/cli/scaffold"}, // embedded files
 }
 
@@ -57,7 +57,7 @@ var exempt = []string{
 // pure lists the packages that do no I/O.
 var pure = []string{
 	"internal/values/inputs", "internal/values", "internal/guard", "internal/addon/plan", "internal/addon/operation", "internal/service/serviceplan",
-	"internal/addon/route", "internal/addon/compare", "internal/fault", "internal/kube/manifest", "internal/redact", "internal/base/display", "api",
+	"internal/addon/route", "internal/addon/compare", "internal/fault", "internal/kube/manifest", "internal/redact", "internal/base/display", "internal/base/effect", "api",
 }
 
 // impure lists the imports that pure packages must not have.
