@@ -11,9 +11,10 @@ import (
 func (c *testCluster) checkConsequences(install string, addon manifest.Object) {
 	c.Log("plans name what controllers do in consequence, and what stays")
 	c.must(c.kube.Status().Patch(c.Context(), addon.Unstructured(),
-		client.RawPatch(types.MergePatchType, []byte(`{"status": {"route": {"mode": "Isolated", "url": "https://notes.apps.invalid"}}}`))))
+		client.RawPatch(types.MergePatchType, []byte(`{"status": {"route": {"mode": "Isolated", "publicPaths": ["/api"], "signInPaths": ["/api/admin"], "url": "https://notes.apps.invalid"}}}`))))
 	c.create("apiVersion: v1, kind: Secret, metadata: {name: zae-people}")
 	c.run(NewInstall, install+"--set addonBackups.repository=s3:https://s3.invalid/b,signIn.adminRole=ops",
+		"Access: ZaentrumAddon/zaentrum/notes: public paths: /api -> none", "first set spec.route", "!sign-in paths",
 		"Access: signIn.adminRole: default -> ops", "you lose access", "Operator: install cloudnative-pg", "used by zaentrum/postgres/main", "zae upgraded")
 	c.run(NewUninstall, "--dry-run -o json", "Address: notes: https://notes.apps.invalid -> none", "Backups: scheduled backups of addons stop",
 		"Kept: Secret/zaentrum/zae-people", "Kept: service zaentrum/postgres/main", "!sh.helm.release", `"from": "https://notes.apps.invalid"`, `"kind": "backups"`)

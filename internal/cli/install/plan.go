@@ -36,12 +36,16 @@ func (in *installation) plan(ctx context.Context) (installPlan, error) {
 	if plan.Interruption != "" {
 		effects = append(effects, effect.Effect{Kind: effect.Downtime, Message: plan.Interruption})
 	}
-	if len(objects.Changes) > 0 { // otherwise the running controller already has this catalog
+	if len(objects.Changes) > 0 { // otherwise the running controllers stay as they are
 		operators, err := in.operatorEffects(ctx)
 		if err != nil {
 			return plan, err
 		}
-		effects = append(effects, operators...)
+		routes, err := in.inheritedRouteEffects(ctx)
+		if err != nil {
+			return plan, err
+		}
+		effects = slices.Concat(effects, operators, routes)
 	}
 	plan.releasePlan = newReleasePlan(objects, effects)
 	return plan, nil
