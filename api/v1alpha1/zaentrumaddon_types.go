@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// ZaentrumAddon installs a Helm chart as an addon in the platform's namespace.
+// ZaentrumAddon installs a Helm chart as an addon.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status

@@ -41,8 +41,7 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: ZaentrumAddon installs a Helm chart as an addon in the platform's
-          namespace.
+        description: ZaentrumAddon installs a Helm chart as an addon.
         properties:
           apiVersion:
             description: |-

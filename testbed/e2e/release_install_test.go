@@ -77,6 +77,17 @@ func upgradeInstallation(t *testing.T, release string) {
 	h.install(0, "", "zae unchanged")
 	h.run(0, "addon upgrade example --version 1.3.0 --yes --wait")
 	useRecords()
+
+	t.Log("the release replaces the newer CRD only on request")
+	h.must(os.Remove(binary))
+	h.must(os.Symlink(filepath.Join(releaseDir(t, release), "bin", "zae"), binary))
+	schemas := func() string { return h.kubectl("get", "crds", "-o", "jsonpath={.items[*].metadata.generation}") }
+	before = schemas()
+	h.install(1, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io exists and is not part of this installation")
+	if after := schemas(); after != before {
+		t.Errorf("the generations of the CRDs changed from %s to %s", before, after)
+	}
+	h.install(0, h.pushFlags()+" --dry-run --take-over crd", "take-over CustomResourceDefinition/zaentrumaddons.zaentrum.io")
 }
 
 // recordObjects writes zae's resources, the objects that carry its marks and the Helm releases to a file. Of other

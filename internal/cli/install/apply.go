@@ -33,6 +33,7 @@ func (in *installation) apply(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", t.QualifiedID(), err)
 		}
 	}
+	in.spec.CRDManager = crdManager
 	in.spec.SkipCRD = func(name string) bool { return !slices.Contains(crds, name) }
 	if err := in.Helm.Apply(ctx, in.spec); err != nil {
 		return err
@@ -56,8 +57,9 @@ func (in *installation) takeOver(ctx context.Context, t target) error {
 	for key, value := range object.Map(t.Clone().Tree["spec"]) {
 		object.Map(next.Object["spec"])[key] = value
 	}
-	if next.GetKind() != kindCRD {
-		helmrelease.Assign(next, in.Key)
+	if next.GetKind() == kindCRD {
+		return in.Kube.Update(ctx, next, client.FieldOwner(crdManager))
 	}
+	helmrelease.Assign(next, in.Key)
 	return in.Kube.Update(ctx, next, client.FieldOwner(helmcmd.Manager))
 }

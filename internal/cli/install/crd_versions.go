@@ -19,6 +19,10 @@ import (
 // annotationCRDVersion on a CRD is the version of zae that last installed its schema.
 const annotationCRDVersion = "zaentrum.io/installed-version"
 
+// crdManager is the field manager of the CRDs. Releases up to 0.5.0 overwrite any CRD that has their field manager or
+// their description. The ZaentrumAddon CRD has neither, so they stop unless they are run with --take-over crd.
+const crdManager = "zae-crds"
+
 // checkCRDVersions keeps the CRDs that are newer than the chart's. All installations share them, and Kubernetes drops
 // a field, such as a restriction of access, from every resource once its schema lacks it. The fields decide, because
 // Helm, kubectl and earlier releases record no version.

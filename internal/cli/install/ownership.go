@@ -82,6 +82,7 @@ func fromManifests(desired manifest.Object, live *unstructured.Unstructured) boo
 // releasedDescriptions are the CRD schema descriptions of earlier zae versions.
 var releasedDescriptions = []any{
 	"ZaentrumAddon asks for one addon chart in the platform's namespace. Its name is the addon's name.",
+	"ZaentrumAddon installs a Helm chart as an addon in the platform's namespace.",
 	"Zaentrum is the platform. Another controller owns it; zae reads the fields declared here and keeps\nevery other one.",
 }
 
@@ -89,7 +90,7 @@ var releasedDescriptions = []any{
 // this checks the schema's field manager, and its description in case kubectl or Helm applied it.
 func isZaeCRD(desired manifest.Object, live *unstructured.Unstructured) bool {
 	for _, entry := range live.GetManagedFields() {
-		if entry.Manager == helmcmd.Manager && entry.FieldsV1 != nil {
+		if (entry.Manager == crdManager || entry.Manager == helmcmd.Manager) && entry.FieldsV1 != nil {
 			if fields, _ := entry.FieldsV1.MarshalJSON(); bytes.Contains(fields, []byte(`"f:versions"`)) {
 				return true
 			}

@@ -67,6 +67,8 @@ type Spec struct {
 	KeepValues bool
 	// SkipCRD, if set, selects the CRDs in the crds directory that are not applied.
 	SkipCRD func(name string) bool
+	// CRDManager is the field manager of the CRDs in the crds directories, if it differs from that of the release.
+	CRDManager string
 	// Timeout limits the wait for each hook and CRD.
 	Timeout time.Duration
 	// OnHookProblem, if set, is called when the problem of a running hook's pods changes. It receives "" if there is none.

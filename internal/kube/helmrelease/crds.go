@@ -2,6 +2,7 @@ package helmrelease
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -128,7 +129,7 @@ func (c *Client) applyCRD(ctx context.Context, spec Spec, crd *unstructured.Unst
 	if other := ReleaseOf(live); other.Name != "" && other != spec.Release {
 		return nil
 	}
-	err := c.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(crd), client.FieldOwner(c.marks.Manager), client.ForceOwnership)
+	err := c.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(crd), client.FieldOwner(cmp.Or(spec.CRDManager, c.marks.Manager)), client.ForceOwnership)
 	if err != nil {
 		return err
 	}
