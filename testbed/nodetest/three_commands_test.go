@@ -20,6 +20,7 @@ import (
 // logs whether the provider is the real Dex.
 func TestThreeCommands(t *testing.T) {
 	h, values := newTutorialNode(t)
+	original := h.inventory()
 	h.followTutorial(values)
 
 	t.Log("an addon that does not call its own address is served as soon as --wait ends")
@@ -33,6 +34,10 @@ func TestThreeCommands(t *testing.T) {
 	t.Log("cert-manager renews a certificate that is due")
 	h.kubectl("annotate", "ingress/zae-apps."+host, "cert-manager.io/renew-before=2159h59m") // of 90 days
 	h.awaitCertificate(host, first)
+
+	t.Log("the complete removal, with applications, a database and backup tasks")
+	h.run(0, "addon add miniflux --create-services --yes --wait")
+	h.followRemoval(original)
 }
 
 // newTutorialNode starts a node for the tutorial, and returns the values that zae needs there.
