@@ -25,10 +25,33 @@ spec:
     spec: {containers: [{name: app, image: "registry.invalid/journal:1", envFrom: [{secretRef: {name: journal}}]}]}
 `
 
-// Argo CD is real. Pods are simulated, and CloudNativePG is a fake.
+// gitOpsTool is a real controller that applies and prunes one repository.
+type gitOpsTool struct {
+	start                                    func(repository string)
+	refresh, waitHealthy, waitFailed, remove func()
+}
+
 func TestArgoCD_GitOpsGuide(t *testing.T) {
 	const name = "journal"
 	h := newArgoHarness(t)
+	h.followGuide(gitOpsTool{
+		start: func(repository string) {
+			h.startArgoCD("annotation")
+			h.application(name, "default", repository, h.Namespace)
+		},
+		refresh:     func() { h.kubectl("annotate", "--overwrite", "application/"+name, "argocd.argoproj.io/refresh=hard") },
+		waitHealthy: func() { h.waitHealth(name, "Healthy") },
+		waitFailed: func() {
+			h.waitApplication(name, `{.status.resources[?(@.kind=="ZaentrumAddon")].health.status}`, "Degraded")
+		},
+		remove: h.deleteApplications,
+	})
+}
+
+// followGuide follows docs/addons/gitops.md. Pods are simulated, and CloudNativePG is a fake.
+func (h *gitOpsHarness) followGuide(tool gitOpsTool) {
+	const name = "journal"
+	t := h.T
 	h.startServices()
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	_, _, err := h.PushArchive(h.ctx, tarball(t,
@@ -60,9 +83,8 @@ func TestArgoCD_GitOpsGuide(t *testing.T) {
 	commit := func(service string) string {
 		return h.repository("guide", file, "{apiVersion: services.zaentrum.io/v1alpha1, kind: PostgresCluster, metadata: {name: "+service+"}, spec: {mode: managed}}")
 	}
-	h.startArgoCD("annotation")
-	h.application(name, "default", commit(name), h.Namespace)
-	h.waitHealth(name, "Healthy")
+	tool.start(commit(name))
+	tool.waitHealthy()
 	edit := func(service, pattern, replacement string) {
 		t.Helper()
 		edited := regexp.MustCompile(pattern).ReplaceAllString(file, replacement)
@@ -71,20 +93,20 @@ func TestArgoCD_GitOpsGuide(t *testing.T) {
 		}
 		file = edited
 		commit(service)
-		h.kubectl("annotate", "--overwrite", "application/"+name, "argocd.argoproj.io/refresh=hard")
+		tool.refresh()
 	}
 
 	t.Log("remove a public path")
 	edit(name, `\s+publicPaths:\s+- \S+`, "")
 	waitAnonymous(http.StatusUnauthorized)
-	h.waitHealth(name, "Healthy")
+	tool.waitHealthy()
 
 	t.Log("a failing re-binding keeps the pruned database")
 	file = strings.Replace(file, "state: working", "state: broken", 1)
 	edit("next", `bind\.postgres\.journal`, "bind.postgres.next")
 	h.waitField("postgrescluster/journal", ".status.phase", "Deleting")
 	h.waitPhase(name, "Degraded")
-	h.waitApplication(name, `{.status.resources[?(@.kind=="ZaentrumAddon")].health.status}`, "Degraded")
+	tool.waitFailed()
 	h.waitField("postgrescluster/journal", ".status.usedBy[*]", "addon/journal")
 	h.kubectl("get", "clusters.postgresql.cnpg.io/journal")
 
@@ -93,7 +115,7 @@ func TestArgoCD_GitOpsGuide(t *testing.T) {
 	h.eventually("the old database is deleted", func() bool {
 		return h.kubectl("get", "clusters.postgresql.cnpg.io/journal", "--ignore-not-found") == ""
 	})
-	h.waitHealth(name, "Healthy")
-	h.deleteApplications()
+	tool.waitHealthy()
+	tool.remove()
 	h.waitOperatorsAbsent()
 }
