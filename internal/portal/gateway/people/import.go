@@ -191,7 +191,7 @@ func differences(saved, stored []mirrorEntry) (accounts []store.Account, address
 	for _, entry := range stored {
 		if entry.Address != nil {
 			storedAddresses.Insert(*entry.Address)
-		} else {
+		} else if entry.Account != nil {
 			storedAccounts[entry.Identity] = entry.Account
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"reflect"
 	"sync/atomic"
 	"time"
 
@@ -100,7 +99,7 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	}
 	// The database may have been replaced with an older copy, so nothing is overwritten before it is merged.
 	saved, damage := decodeAccounts(mirror.BinaryData[mirrorKey])
-	if damage == nil && len(mirror.OwnerReferences) == 0 && !reflect.DeepEqual(saved, accounts) {
+	if damage == nil && len(mirror.OwnerReferences) == 0 && !covers(accounts, saved) {
 		if err := s.mergeEntries(ctx, saved); err != nil {
 			return err
 		}
@@ -123,6 +122,12 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	}
 	s.mirror.current.Store(false) // check again, because this may have overwritten another replica's newer write
 	return nil
+}
+
+// covers reports whether stored has each of the saved accounts and addresses, unchanged.
+func covers(stored, saved []mirrorEntry) bool {
+	accounts, addresses := differences(saved, stored)
+	return len(accounts)+len(addresses) == 0
 }
 
 // mirrorEntry is an account, an address, or an account at the bundled provider, which package dex also reads.
