@@ -11,6 +11,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/client"
 )
 
 // New returns the zae problem command.
@@ -43,11 +44,7 @@ Problems do not change the exit status; for that, run zae check --strict.`,
 }
 
 func runList(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.Problems(ctx)
+	got, err := cmdutil.Fetch(ctx, a, (*client.Client).Problems)
 	if err != nil {
 		return err
 	}
@@ -96,11 +93,7 @@ func newTestNotification(a *cmdutil.App) *cobra.Command {
 }
 
 func runTestNotification(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
-	c, err := a.Connect(ctx)
-	if err != nil {
-		return err
-	}
-	got, err := c.TestNotification(ctx)
+	got, err := cmdutil.Fetch(ctx, a, (*client.Client).TestNotification)
 	if err != nil {
 		return err
 	}

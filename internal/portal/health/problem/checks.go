@@ -31,8 +31,6 @@ const (
 	checkNotifications = "notifications"
 )
 
-const maxRegistries = 32
-
 // checkOfName assigns components and sources to lines. Any other has a line of its own.
 var checkOfName = map[string]string{
 	Operator: checkOperator, ServicesController: checkServices, TemplatesController: checkTemplates, Provider: checkProvider,
@@ -131,7 +129,7 @@ func registryChecks(in *Input) (checks []apitype.PartCheck) {
 	isPlanned := func(addon *v1alpha1.ZaentrumAddon) bool {
 		return addon.Status.Plan != nil && addon.Status.ObservedGeneration == addon.Generation
 	}
-	for _, host := range slices.Sorted(maps.Keys(hosts))[:min(len(hosts), maxRegistries)] {
+	for _, host := range slices.Sorted(maps.Keys(hosts)) {
 		check := apitype.PartCheck{Name: checkRegistry, About: host, State: apitype.CheckUnknown, Note: "no addon from this registry has been planned"}
 		if pulled := addonNames(hosts[host], isPlanned); len(pulled) > 0 {
 			check.State, check.Note = apitype.CheckOK, "last pull succeeded for "+fault.JoinFirst(pulled)

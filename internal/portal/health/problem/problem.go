@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 )
 
@@ -101,7 +102,7 @@ func (in *Input) Undecided(id string) bool {
 	case r.kind == kindComponentDown:
 		return in.Unread[Source(name)] != ""
 	case r.finder.source == Addons && r.check == checkAddons:
-		return slices.Contains(in.addonsInProgress(), name)
+		return slices.ContainsFunc(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return addon.Name == name && inProgress(addon) })
 	case r.finder.source == Services:
 		return slices.Contains(in.servicesInProgress(), name)
 	}
