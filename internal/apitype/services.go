@@ -3,7 +3,6 @@ package apitype
 import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )

@@ -139,6 +139,9 @@ func (d *openAPIGenerator) name(t reflect.Type) string {
 	if strings.HasSuffix(t.PkgPath(), "/plan") {
 		name = "Plan" + name
 	}
+	if strings.HasSuffix(t.PkgPath(), "/effect") {
+		name = "Effect" + strings.TrimPrefix(name, "Effect")
+	}
 	if other, taken := d.names[name]; taken && other != t {
 		d.t.Errorf("two types are named %s: %s and %s", name, other, t)
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/kube/apply"

@@ -13,7 +13,6 @@ import (
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	templates "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"

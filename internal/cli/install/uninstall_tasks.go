@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -69,11 +70,11 @@ func (r *removal) findTasks(ctx context.Context, o *uninstallOptions) error {
 		case o.data, o.addons && t.hasFinalizer():
 			r.tasks = append(r.tasks, t.Object)
 		case t.needsOperator() && t.action() == v1alpha1.ActionRestore:
-			r.effects = append(r.effects, effect{
-				Kind: effectWarning, Message: t.unfinished(), Hint: "wait for it, or run zae addon restore --cancel " + t.ID().Name,
+			r.effects = append(r.effects, effect.Effect{
+				Kind: effect.Warning, Message: t.unfinished(), Hint: "wait for it, or run zae addon restore --cancel " + t.ID().Name,
 			})
 		case t.hasFinalizer():
-			r.effects = append(r.effects, effect{Kind: effectWarning, Message: "the running task " + t.ID().Name + " is canceled"})
+			r.effects = append(r.effects, effect.Effect{Kind: effect.Warning, Message: "the running task " + t.ID().Name + " is canceled"})
 		}
 	}
 	return err

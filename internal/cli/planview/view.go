@@ -14,7 +14,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
 	addonplan "zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/effect"
@@ -198,7 +197,7 @@ type planEvent struct {
 
 // EmitPlan emits a plan event.
 func EmitPlan(e *ui.Emitter, v *View) {
-	c, effects := v.counts(), effect.Sanitize(plan.Effects(v.Doc.Plan), e.Printer.Sanitize)
+	c, effects := v.counts(), effect.Sanitize(addonplan.Effects(v.Doc.Plan), e.Printer.Sanitize)
 	e.Emit(planEvent{
 		e.Head("plan"), e.Printer.Sanitize(v.Doc.Name), v.Doc.Generation, c["add"], c["update"], c["re-run"], c["delete"], c["keep"], v.refusals(), c["adopt"],
 		len(effects), effects,

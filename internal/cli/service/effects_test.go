@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"

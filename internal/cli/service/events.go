@@ -4,7 +4,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/ui"

@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/cmdutil"
