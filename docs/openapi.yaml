@@ -1929,6 +1929,40 @@ components:
       - issuer
       - clientId
       type: object
+    Effect:
+      description: Effect is one thing that a plan does, directly or through a controller.
+      properties:
+        from:
+          description: From is the value before the change.
+          type: string
+        hint:
+          description: Hint explains the effect, or how to avoid it.
+          type: string
+        kind:
+          type: string
+        message:
+          description: Message is complete without the other fields, which are for
+            scripts.
+          type: string
+        subject:
+          description: Subject is an object, an operator, an addon or the path of
+            a setting.
+          type: string
+        to:
+          description: To is the value after the change.
+          type: string
+        usedBy:
+          description: UsedBy lists the consumers of an operator.
+          items:
+            type: string
+          type: array
+        widens:
+          description: Widens marks a change of access that is known to admit more.
+          type: boolean
+      required:
+      - kind
+      - message
+      type: object
     EventLog:
       description: 'EventLog is the response to GET /api/portal/addon-charts/{name}/event-log:
         the operator''s Kubernetes events for an addon, oldest first. By default,
@@ -4489,27 +4523,6 @@ components:
             ready.
           type: string
       type: object
-    ServiceEffect:
-      description: ServiceEffect is one thing that a change to a service does.
-      properties:
-        from:
-          description: From and To are the values of a setting.
-          type: string
-        kind:
-          description: Kind is data, access, operator, object or setting.
-          type: string
-        message:
-          type: string
-        subject:
-          description: Subject is an object as KIND/NAME, or the path of a setting.
-          type: string
-        to:
-          type: string
-      required:
-      - kind
-      - subject
-      - message
-      type: object
     ServiceExternal:
       description: External describes a datastore that runs elsewhere.
       properties:
@@ -4622,7 +4635,7 @@ components:
           description: Effects lists everything that changes, starting with deleted
             data and changed access.
           items:
-            $ref: '#/components/schemas/ServiceEffect'
+            $ref: '#/components/schemas/Effect'
           type: array
         protected:
           description: Protected is true if deletion protection refuses the change.
@@ -5004,10 +5017,16 @@ components:
       additionalProperties: false
       description: SignInRequest is the body of POST /api/portal/sign-ins.
       properties:
+        accessToken:
+          description: The access token that was issued together with the ID token.
+            Unlike that, it never reaches a shared addon.
+          type: string
         cookie:
           description: Sets the secret as an HttpOnly cookie. The returned token then
             works only together with it.
           type: boolean
+      required:
+      - accessToken
       type: object
     SignIns:
       description: SignIns is the response to GET /api/portal/sign-ins.

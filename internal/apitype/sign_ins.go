@@ -37,6 +37,8 @@ type SignIns struct {
 
 // SignInRequest is the body of POST /api/portal/sign-ins.
 type SignInRequest struct {
+	// The access token that was issued together with the ID token. Unlike that, it never reaches a shared addon.
+	AccessToken string `json:"accessToken"`
 	// Sets the secret as an HttpOnly cookie. The returned token then works only together with it.
 	Cookie bool `json:"cookie,omitempty"`
 }

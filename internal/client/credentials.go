@@ -23,9 +23,10 @@ func (c *Client) RevokeToken(ctx context.Context, ref string) (*Response[apitype
 	return call[apitype.Token](ctx, c, request{method: http.MethodDelete, path: apitype.PathTokens + "/" + url.PathEscape(ref)})
 }
 
-// StartSignIn exchanges the client's new token of the bundled provider for one that lasts.
-func (c *Client) StartSignIn(ctx context.Context) (*Response[apitype.NewSignIn], error) {
-	return call[apitype.NewSignIn](ctx, c, request{method: http.MethodPost, path: apitype.PathSignIns, body: apitype.SignInRequest{}})
+// StartSignIn exchanges the client's new ID token of the bundled provider, with its access token, for a token that lasts.
+func (c *Client) StartSignIn(ctx context.Context, accessToken string) (*Response[apitype.NewSignIn], error) {
+	body := apitype.SignInRequest{AccessToken: accessToken}
+	return call[apitype.NewSignIn](ctx, c, request{method: http.MethodPost, path: apitype.PathSignIns, body: body})
 }
 
 // EndSignIn ends the sign-in of the client's token.

@@ -129,7 +129,7 @@ func (m *accessModel) newToken(p *accessPerson) string {
 				p.subject, claims["groups"] = account.Subject(), account.Groups
 			}
 		}
-		claims["auth_time"], claims["c_hash"] = nil, m.unique("code")
+		claims["auth_time"], claims["c_hash"], claims["at_hash"] = nil, m.unique("code"), dexAccessTokenHash
 	}
 	token := m.personToken(p.subject, p.login, claims)
 	m.add(providerToken, p, "Authorization: Bearer "+token)
@@ -171,7 +171,7 @@ func (m *accessModel) join(other *accessPerson) {
 func (m *accessModel) signIn(p *accessPerson) {
 	token := m.newToken(p)
 	if m.bundled {
-		token = fmt.Sprint(m.call(token, "POST", "/api/portal/sign-ins", `{}`)["token"])
+		token = fmt.Sprint(m.call(token, "POST", apitype.PathSignIns, cliExchange)["token"])
 		m.add(cliSignIn, p, "Authorization: Bearer "+token)
 	}
 	callback, nonce := m.anyReplica().beginSignIn("notes", token, authorizeTarget(""))

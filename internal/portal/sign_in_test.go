@@ -45,7 +45,7 @@ func TestSignIn_ExternalProvider(t *testing.T) {
 	if len(list) != 2 || !list[0].Current || list[1].Current {
 		t.Fatalf("got %+v, want the phone and the laptop", list)
 	}
-	h.must(h.do("POST", apitype.PathSignIns, `{}`, bearer(phone)).wantStatus(http.StatusBadRequest))
+	h.must(h.do("POST", apitype.PathSignIns, cliExchange, bearer(phone)).wantStatus(http.StatusBadRequest))
 	h.must(h.do("DELETE", apitype.PathSignIns+"/"+list[1].ID, nil).wantStatus(http.StatusNotFound)) // another person's
 	expect(laptop, http.StatusOK)
 	h.must(h.do("DELETE", apitype.PathSignIns+"/"+list[1].ID, nil, bearer(phone)).wantStatus(http.StatusOK))
@@ -67,11 +67,21 @@ func (h *hostFixture) devAccount() dex.Account {
 	return dex.Decode(&list.Items[0])
 }
 
+// The example of an access token and its at_hash in OpenID Connect Core, appendix A.3.
+const dexAccessToken, dexAccessTokenHash = "jHkWEdUXMU1BwAsC4vtUsZwnNvTIxEl0z9K3vx5KF0Y", "77QmUPtjPfzWtF2AnpK9RQ"
+
+var (
+	cliExchange     = apitype.SignInRequest{AccessToken: dexAccessToken}
+	browserExchange = apitype.SignInRequest{AccessToken: dexAccessToken, Cookie: true}
+)
+
 // enterPassword returns the ID token that Dex would issue for a code.
 func (h *hostFixture) enterPassword() string {
 	h.t.Helper()
 	account, now := h.devAccount(), time.Now().Add(time.Duration(h.skew.Add(int64(2*time.Second))))
-	token := h.personToken(account.Subject(), account.Name, map[string]any{"iss": dexIssuer, "groups": account.Groups, "iat": now.Unix(), "c_hash": now.String()})
+	token := h.personToken(account.Subject(), account.Name, map[string]any{
+		"iss": dexIssuer, "groups": account.Groups, "iat": now.Unix(), "c_hash": now.String(), "at_hash": dexAccessTokenHash,
+	})
 	h.onBoth("the account", func(b *fixture) error {
 		return b.do("GET", apitype.PathMe, nil, bearer(token)).wantStatus(http.StatusOK)
 	})
@@ -81,7 +91,7 @@ func (h *hostFixture) enterPassword() string {
 // browserSignIn returns the headers with which the portal's page uses a new sign-in.
 func (h *hostFixture) browserSignIn(idToken string) func(*http.Request) {
 	h.t.Helper()
-	r := h.do("POST", apitype.PathSignIns, `{"cookie": true}`, bearer(idToken))
+	r := h.do("POST", apitype.PathSignIns, browserExchange, bearer(idToken))
 	token := decoded[apitype.NewSignIn](h.fixture, r).Token
 	if set := r.lastCookie(); !strings.HasPrefix(set, "__Host-") || !strings.HasSuffix(set, "Max-Age=2592000; HttpOnly; Secure; SameSite=Lax") {
 		h.t.Errorf("the cookie is %q", set)
@@ -97,9 +107,12 @@ func TestSignIn_BundledProvider(t *testing.T) {
 	h := newDexFixture(t)
 	h.changeDev(apitype.AccountChange{Action: "add"})
 	idToken := h.enterPassword()
+	for _, guess := range []string{"", idToken} { // a shared addon has only the ID token
+		h.must(h.do("POST", apitype.PathSignIns, apitype.SignInRequest{AccessToken: guess}, bearer(idToken)).wantStatus(http.StatusForbidden))
+	}
 	laptop, phone, refreshed := h.browserSignIn(idToken), h.browserSignIn(h.enterPassword()), h.refreshed(idToken)
-	for _, token := range []string{idToken, refreshed} { // a shared addon may have received these
-		h.must(h.do("POST", apitype.PathSignIns, `{}`, bearer(token)).wantStatus(http.StatusForbidden))
+	for _, token := range []string{idToken, refreshed} { // a shared addon's console can read both tokens
+		h.must(h.do("POST", apitype.PathSignIns, cliExchange, bearer(token)).wantStatus(http.StatusForbidden))
 	}
 	h.second.expectMe(laptop, http.StatusOK)
 	for header, value := range map[string]string{"Cookie": "", "Authorization": "", "Sec-Fetch-Site": "same-site"} {
@@ -126,7 +139,7 @@ func TestSignIn_OnlyThePageLearnsTheToken(t *testing.T) {
 	h := newDexFixture(t)
 	h.changeDev(apitype.AccountChange{Action: "add"})
 	page := h.restarted(func(o *portal.Options) { h.withDex(o); withPage(o) })
-	first := h.do("POST", apitype.PathSignIns, `{"cookie": true}`, bearer(h.enterPassword()))
+	first := h.do("POST", apitype.PathSignIns, browserExchange, bearer(h.enterPassword()))
 	token := decoded[apitype.NewSignIn](h.fixture, first).Token
 	withCookie := func(r *http.Request) { r.Header.Set("Cookie", strings.TrimPrefix(first.cookie(), "Cookie: ")) }
 	for _, c := range []struct{ mode, destination string }{{"navigate", "document"}, {"navigate", "iframe"}, {"navigate", "empty"}, {"cors", "empty"}, {}} {
@@ -140,7 +153,7 @@ func TestSignIn_OnlyThePageLearnsTheToken(t *testing.T) {
 			t.Errorf("%+v: a console could read a page with the headers %v", c, got.header)
 		}
 	}
-	again := h.do("POST", apitype.PathSignIns, `{"cookie": true}`, bearer(h.enterPassword()), withCookie)
+	again := h.do("POST", apitype.PathSignIns, browserExchange, bearer(h.enterPassword()), withCookie)
 	if decoded[apitype.NewSignIn](h.fixture, again).Token != token {
 		t.Error("a new sign-in of the same user changed the token of their open tabs")
 	}

@@ -131,7 +131,7 @@ func runLogin(ctx context.Context, a *cmdutil.App, o loginOptions) error {
 	}
 	doc, user := newLoginResult(i, sess.Session, location), ""
 	if tested.me.HasPassword && !o.tokenStdin {
-		if lasting := startLasting(ctx, a, i, sess.Session); lasting != nil {
+		if lasting := startLasting(ctx, a, i, sess); lasting != nil {
 			if _, err := b.Store.Save(ctx, *lasting); err != nil {
 				return err
 			}

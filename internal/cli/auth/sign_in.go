@@ -46,8 +46,8 @@ func authTime(s login.Session) (_ int64, known bool) {
 const lastingOffset = time.Millisecond
 
 // startLasting returns a session of the server itself, or nil. The bundled provider renews only one device's session.
-func startLasting(ctx context.Context, a *cmdutil.App, i client.Instance, s login.Session) *login.Session {
-	got, err := a.TokenClient(i, s.AccessToken).StartSignIn(ctx)
+func startLasting(ctx context.Context, a *cmdutil.App, i client.Instance, s *signedIn) *login.Session {
+	got, err := a.TokenClient(i, s.AccessToken).StartSignIn(ctx, s.response.AccessToken)
 	if err != nil {
 		a.Err.Printf("note: this session ends when you sign in on another machine: %s\n", fault.From(err).Message)
 		return nil

@@ -251,7 +251,7 @@ func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented,
 	user := a.userOf(token.Subject, token.Expiry, claims)
 	return presented{claims: claims, Credential: Credential{
 		Token: user, Untrusted: a.checkClient(claims) != nil, Machine: a.isServiceAccount(claims, user.Client),
-		ProviderSession: stringClaim(claims, "sid"), CodeHash: stringClaim(claims, "c_hash"),
+		ProviderSession: stringClaim(claims, "sid"), CodeHash: stringClaim(claims, "c_hash"), accessTokenHash: stringClaim(claims, "at_hash"),
 	}}, nil
 }
 

@@ -6,6 +6,9 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/go-jose/go-jose/v4"
+	"github.com/zitadel/oidc/v3/pkg/oidc"
+
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -51,6 +54,14 @@ type Credential struct {
 	Secret string
 	// Account is the ID of the owner of a session or a password.
 	Account string
+
+	accessTokenHash string
+}
+
+// IssuedWith reports whether the credential is an ID token that the bundled provider issued together with an access token.
+func (c *Credential) IssuedWith(accessToken string) bool {
+	hash, err := oidc.ClaimHash(accessToken, jose.RS256)
+	return err == nil && hash == c.accessTokenHash
 }
 
 // presented is a request's credential. claims is nil unless it is the provider's token.

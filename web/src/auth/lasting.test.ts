@@ -21,7 +21,7 @@ beforeEach(async () => {
   window.history.replaceState(null, '', pathOf({ page: 'home' }))
   sessionStorage.clear()
   respond(200)
-  await startLasting('id-token')
+  await startLasting('id-token', 'access-token')
 })
 
 afterEach(() => {

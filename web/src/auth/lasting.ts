@@ -45,17 +45,17 @@ function store(key: string, value: string | undefined) {
 }
 
 /** Exchanges a new token for a lasting sign-in. Without one, as for a connector's user, the tab uses the provider's tokens. */
-export async function startLasting(bearer: string): Promise<Lasting | undefined> {
-  const lasting = await exchange(bearer).catch(() => undefined)
+export async function startLasting(bearer: string, accessToken: string): Promise<Lasting | undefined> {
+  const lasting = await exchange(bearer, accessToken).catch(() => undefined)
   store(lastingKey, lasting && JSON.stringify(lasting, ['sub', 'userName', 'expiresAt']))
   return lasting
 }
 
-async function exchange(bearer: string): Promise<Lasting | undefined> {
+async function exchange(bearer: string, accessToken: string): Promise<Lasting | undefined> {
   const init = { headers: { Authorization: `Bearer ${bearer}`, 'Content-Type': 'application/json' }, signal: AbortSignal.timeout(timeoutMs) }
   const me = (await (await fetch('/api/portal/me', init)).json()) as Me
   if (!me.hasPassword) return undefined
-  const response = await fetch('/api/portal/sign-ins', { ...init, method: 'POST', body: JSON.stringify({ cookie: true }) })
+  const response = await fetch('/api/portal/sign-ins', { ...init, method: 'POST', body: JSON.stringify({ cookie: true, accessToken }) })
   return response.ok ? { ...((await response.json()) as NewSignIn), sub: me.subject, userName: me.username } : undefined
 }
 

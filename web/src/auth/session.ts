@@ -227,7 +227,7 @@ export class Session implements TokenSource {
   }
 
   private async adopt(user: User) {
-    if (this.config.bundled) this.lasting = await startLasting(this.bearer(user))
+    if (this.config.bundled) this.lasting = await startLasting(this.bearer(user), user.access_token)
     this.setUser(user)
   }
 

@@ -34,12 +34,19 @@ func (s *Service) freshUser(c *httpx.Call) (*auth.User, error) {
 	return user, nil
 }
 
-// StartSignIn serves POST /api/portal/sign-ins. A sign-in gets a secret only once, so a shared addon that later receives
-// the provider's token cannot obtain one.
+// StartSignIn serves POST /api/portal/sign-ins. A sign-in gets a secret only once, and not for the ID token alone,
+// which shared addons receive.
 func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none apitype.NewSignIn, _ error) {
 	user, err := s.freshUser(c)
 	if err != nil {
 		return none, err
+	}
+	credential, err := s.Auth.Credential(c.Ctx, c.Request)
+	if err != nil {
+		return none, err
+	}
+	if !credential.IssuedWith(in.AccessToken) {
+		return none, fault.New(fault.Forbidden, "accessToken was not issued together with this ID token").WithHint("sign in again")
 	}
 	previous, err := s.cookieSignIn(c)
 	if err != nil {
