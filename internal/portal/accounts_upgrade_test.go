@@ -154,7 +154,7 @@ func TestAccounts_RestoredPasswordsBypassConfigMaps(t *testing.T) {
 		}
 		return data
 	}
-	lost.changeDev(apitype.AccountChange{Action: "add"})
+	lost.changeDev(apitype.AccountChange{Action: "add", Roles: []string{"staff"}})
 	mirrored()
 	lost.must(storage(lost).Choose(t.Context(), lost.devAccount(), password, "", time.Now()))
 	backup, err := storage(lost).AddHashes(t.Context(), mirrored())
