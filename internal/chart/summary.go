@@ -18,8 +18,9 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
-// annotationChanges lists what changed in a version, in Artifact Hub's format.
-const annotationChanges = "artifacthub.io/changes"
+// AnnotationChanges lists what changed in a version, in Artifact Hub's format.
+// AnnotationChanges holds a chart's release notes.
+const AnnotationChanges = "artifacthub.io/changes"
 
 // Limits for what a publisher can make the API server decode, hold and return.
 const (
@@ -128,7 +129,7 @@ var releaseNoteKinds = []string{"added", "changed", "deprecated", "removed", "fi
 // ReleaseNotes parses the artifacthub.io/changes annotation, a YAML list of strings or of objects with a kind and a
 // description. Any other text becomes a single note.
 func ReleaseNotes(annotations map[string]string) []apitype.ReleaseNote {
-	text := strings.TrimSpace(annotations[annotationChanges])
+	text := strings.TrimSpace(annotations[AnnotationChanges])
 	var items []yaml.Node
 	if len(text) > maxSummaryFile || yaml.Unmarshal([]byte(text), &items) != nil {
 		return []apitype.ReleaseNote{{Description: shorten(text, maxDescription)}}

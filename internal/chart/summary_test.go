@@ -20,7 +20,7 @@ func TestReleaseNotes(t *testing.T) {
 		"- {kind: odd, description: Text}\n- kind: fixed\n":                                                {{Description: "Text"}},
 		"- kind: Security\n  description: Update TLS\n  links: [{name: PR, url: 'https://example.org'}]\n": {{Kind: "security", Description: "Update TLS"}},
 	} {
-		if got := ReleaseNotes(map[string]string{annotationChanges: text}); !slices.Equal(got, want) {
+		if got := ReleaseNotes(map[string]string{AnnotationChanges: text}); !slices.Equal(got, want) {
 			t.Errorf("%q: got %+v, want %+v", text, got, want)
 		}
 	}
@@ -28,7 +28,7 @@ func TestReleaseNotes(t *testing.T) {
 
 func TestReleaseNotes_CountsOmitted(t *testing.T) {
 	t.Parallel()
-	notes := ReleaseNotes(map[string]string{annotationChanges: strings.Repeat("- A fix\n", maxReleaseNotes+3)})
+	notes := ReleaseNotes(map[string]string{AnnotationChanges: strings.Repeat("- A fix\n", maxReleaseNotes+3)})
 	if last := notes[len(notes)-1]; len(notes) != maxReleaseNotes+1 || last.Description != "and 3 more" {
 		t.Errorf("got %d notes that end with %+v", len(notes), last)
 	}
@@ -55,7 +55,7 @@ func FuzzReleaseNotes(f *testing.F) {
 	f.Add("- kind: added\n  description: x\n- y\n")
 	f.Add("- &a [*a]")
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, note := range ReleaseNotes(map[string]string{annotationChanges: text}) {
+		for _, note := range ReleaseNotes(map[string]string{AnnotationChanges: text}) {
 			if strings.Contains(note.Description, "\n") || len(note.Description) > maxDescription+len("…") {
 				t.Errorf("the note %q is not one short line", note.Description)
 			}

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/operator/addon/statuslimit"
 	"zaentrum.io/zae/internal/redact"
@@ -61,10 +62,26 @@ func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		p.Workloads[i].Ports = slices.DeleteFunc(w.Ports, func(port int32) bool { return slices.Contains(s.numbers, int64(port)) })
 	}
 	manifest, hasManifest := p.Chart.Annotations[v1alpha1.ChartAnnotationManifest]
+	notes, hasNotes := p.Chart.Annotations[chart.AnnotationChanges]
 	redact.Fields(status, func(text string) string { return display.Fit(r.Line(text), statuslimit.MaxMessage) }, exception)
 	if hasManifest {
 		p.Chart.Annotations[v1alpha1.ChartAnnotationManifest] = display.Visible(manifest) // registration needs all of it
 	}
+	if hasNotes {
+		p.Chart.Annotations[chart.AnnotationChanges] = visibleLines(notes)
+	}
+}
+
+// maxReleaseNotes limits the release notes in a plan, in bytes.
+const maxReleaseNotes = 16 << 10
+
+// visibleLines keeps the lines of release notes, which are YAML.
+func visibleLines(notes string) string {
+	lines := strings.Split(display.Fit(notes, maxReleaseNotes), "\n")
+	for i, line := range lines {
+		lines[i] = display.Visible(line)
+	}
+	return strings.Join(lines, "\n")
 }
 
 // checkedFields lists the fields that RedactStatus keeps or drops as a whole.

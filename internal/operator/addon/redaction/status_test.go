@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/test/fields"
@@ -283,5 +286,15 @@ func TestRedact_Names(t *testing.T) {
 		if got := known.Redactor().Line(text); got != want {
 			t.Errorf("%q becomes %q, want %q", text, got, want)
 		}
+	}
+}
+
+func TestRedactStatus_KeepsReleaseNotesReadable(t *testing.T) {
+	p := &v1alpha1.Plan{}
+	p.Chart.Annotations = map[string]string{chart.AnnotationChanges: "- kind: security\n  description: a\x1b fix\n- a feature\n"}
+	new(Secrets).RedactStatus(&v1alpha1.ZaentrumAddonStatus{Plan: p})
+	want := []apitype.ReleaseNote{{Kind: "security", Description: "a fix"}, {Description: "a feature"}}
+	if got := chart.ReleaseNotes(p.Chart.Annotations); !slices.Equal(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
