@@ -10,17 +10,20 @@ import (
 
 // Tokens lists the API tokens of all admins.
 func (c *Client) Tokens(ctx context.Context) (*Response[apitype.Tokens], error) {
-	return call[apitype.Tokens](ctx, c, request{method: http.MethodGet, path: apitype.PathTokens})
+	got, err := call[apitype.Tokens](ctx, c, request{method: http.MethodGet, path: apitype.PathTokens})
+	return got, explainMissingEndpoint(err, "API tokens", upgradeHint)
 }
 
 // CreateToken creates an API token, and returns it with its secret.
 func (c *Client) CreateToken(ctx context.Context, body apitype.TokenRequest) (*Response[apitype.Token], error) {
-	return call[apitype.Token](ctx, c, request{method: http.MethodPost, path: apitype.PathTokens, body: body})
+	got, err := call[apitype.Token](ctx, c, request{method: http.MethodPost, path: apitype.PathTokens, body: body})
+	return got, explainMissingEndpoint(err, "API tokens", upgradeHint)
 }
 
 // RevokeToken revokes an API token by name or ID.
 func (c *Client) RevokeToken(ctx context.Context, ref string) (*Response[apitype.Token], error) {
-	return call[apitype.Token](ctx, c, request{method: http.MethodDelete, path: apitype.PathTokens + "/" + url.PathEscape(ref)})
+	got, err := call[apitype.Token](ctx, c, request{method: http.MethodDelete, path: apitype.PathTokens + "/" + url.PathEscape(ref)})
+	return got, explainMissingEndpoint(err, "API tokens", upgradeHint)
 }
 
 // StartSignIn exchanges the client's new ID token of the bundled provider, with its access token, for a token that lasts.

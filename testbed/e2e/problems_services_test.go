@@ -89,6 +89,7 @@ func TestProblems_Services(t *testing.T) {
 	h.finishBackup("completed")
 	h.checkOutput(<-done, "has completed")
 	h.awaitEnd("service-backup-failed/postgres/main")
+	h.zae(0, "service", "update", "postgres/main", "--no-backup", "--yes", "--wait") // or the deletion would wait for the fake to shut down
 }
 
 func TestProblems_Templates(t *testing.T) {

@@ -178,9 +178,8 @@ func TestProblems_LastingStates(t *testing.T) {
 	r := h.installUpdated("lasting")
 
 	r.release("1.0.1", "fault: none", "fault: never-ready", "  strategy:", "  progressDeadlineSeconds: 86400\n  strategy:")
-	r.run(0, "upgrade --version 1.0.1 --yes")
-	h.waitPhase("lasting", "Installing")
-	h.checkOutput(h.followStep("addon-stuck/lasting"), "0/1|0 of 1")
+	r.run(0, "upgrade --version 1.0.1 --yes", "undoes no migration of data")
+	h.eventually("the status names the cause", func() bool { return strings.Contains(h.followStep("addon-stuck/lasting").Stdout, "0/1") })
 	r.deploy("rollback")
 	h.awaitEnd("addon-stuck/lasting")
 
