@@ -33,10 +33,20 @@ func TestPermissions_Documented(t *testing.T) {
 		}
 		resources[r] = append(resources[r], "`"+apply.ResourceName(n.Group, n.Resource)+"`")
 	}
-	var b strings.Builder
-	b.WriteString("| Resource | Verb | Purpose | Impact if missing |\n|---|---|---|---|\n")
+	type line struct{ resources, what, without string }
+	var lines []line
+	verbs := map[line][]string{}
 	for _, r := range order {
-		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", strings.Join(resources[r], " "), r.verb, r.what, r.without)
+		l := line{strings.Join(resources[r], " "), r.what, r.without}
+		if verbs[l] == nil {
+			lines = append(lines, l)
+		}
+		verbs[l] = append(verbs[l], r.verb)
+	}
+	var b strings.Builder
+	b.WriteString("| Resource | Verbs | Purpose | Impact if missing |\n|---|---|---|---|\n")
+	for _, l := range lines {
+		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", l.resources, strings.Join(verbs[l], ", "), l.what, l.without)
 	}
 
 	const file, begin, end = "../../../docs/reference/permissions.md", "<!-- permissions: begin -->\n", "<!-- permissions: end -->\n"
