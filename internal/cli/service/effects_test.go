@@ -53,11 +53,11 @@ var fieldEffects = map[string]struct{ value, kind string }{
 	"managed.instances":     {"2", "object"},
 	"deletionPolicy":        {"Retain", "object"},
 	"managed.storage":       {"2Gi", "object"},
-	"managed.memory":        {"2Gi", "object"},
-	"managed.cpu":           {"500m", "object"},
-	"managed.version":       {"18.1.1", "object"},
+	"managed.memory":        {"2Gi", "downtime"},
+	"managed.cpu":           {"500m", "downtime"},
+	"managed.version":       {"18.1.1", "downtime"},
 	"managed.extensions":    {"[citext]", "object"},
-	"managed.overrides":     {"{a: b}", "object"},
+	"managed.overrides":     {"{a: b}", "downtime"},
 }
 
 const baseSpec = `{managed: {consumersOnly: true}, external: {secretName: theirs}, backup: {destination: "s3://a", retention: 30d}}`

@@ -196,11 +196,11 @@ func (p *Plan) addBackupSettings(current, desired *services.Service, now metav1.
 		}
 	case current == nil || Primary(current) != Primary(desired):
 	case from == nil:
-		p.warn("enabling backups restarts PostgreSQL")
+		p.interrupt("enabling backups restarts PostgreSQL")
 	case to == nil:
-		p.warn("disabling backups restarts PostgreSQL; existing backups are kept, and no longer expire")
+		p.interrupt("disabling backups restarts PostgreSQL; existing backups are kept, and no longer expire")
 	case !sameArchive(from, to):
-		p.warn("a new archive starts with a full backup, and PostgreSQL may restart; existing backups are kept, and no longer expire")
+		p.interrupt("a new archive starts with a full backup, and PostgreSQL may restart; existing backups are kept, and no longer expire")
 	case retentionDays(to) < retentionDays(from):
 		p.warn("backups that are only needed to restore a time more than %s ago are permanently deleted", to.Retention)
 	}

@@ -39,6 +39,7 @@ func TestCheck(t *testing.T) {
 		{pg, "", "storage: 3Gi", "storage: 3Gi, instances: 2", ""}, // unrelated to it
 		{pg, "", "", "storage: 1500Mi", ""},                        // the user expanded the volumes
 		{pg, "", "", "name: new, storage: 9Gi, storageClass: fast", "consumers switch"},
+		{pg, "", "", "memory: 1Gi", "each instance restarts"},
 		{pg, "17.5", "", "version: '17.5'", ""},
 		{pg, "17.5", "", "version: '17'", ""},
 		{pg, "17.5", "version: '17.5'", "", ""},

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 )
 
 func (p *Plan) warn(format string, args ...any) {
@@ -53,10 +54,26 @@ func (p *planner) addWarnings(current, desired *services.Service) {
 	}
 	if keepsDatastore(current, desired) {
 		p.warnAboutVersion(current, managed(desired).Version)
+		p.warnAboutRestart(current, desired)
 	}
 	if p.DeletesData && desired.Spec.SkipVerify && desired.DeletionTimestamp == nil {
 		p.warn("the new datastore is not tested before the existing data is deleted; to keep the data, set the deletion policy to Retain")
 	}
+}
+
+func (p *planner) warnAboutRestart(current, desired *services.Service) {
+	switch from, to := managed(current), managed(desired); {
+	case from.Memory != to.Memory, from.CPU != to.CPU:
+		p.interrupt("each instance restarts with its new resources")
+	case !equality.Semantic.DeepEqual(from.Overrides, to.Overrides):
+		p.interrupt("the changed overrides may restart each instance")
+	}
+}
+
+// interrupt records a warning that is also an effect, because consumers lose their connections.
+func (p *Plan) interrupt(format string, args ...any) {
+	p.warn(format, args...)
+	p.Effects = append(p.Effects, effect.Effect{Kind: effect.Downtime, Message: fmt.Sprintf(format, args...)})
 }
 
 func (p *planner) warnAboutVersion(current *services.Service, to string) {
@@ -64,7 +81,7 @@ func (p *planner) warnAboutVersion(current *services.Service, to string) {
 	case to == "" && running == VersionLatest:
 		p.warn("the image tag is latest, so a restart can change the version; pin it with --version and the result of SELECT version()")
 	case to != "" && !strings.HasPrefix(running+".", to+".") && to != managed(current).Version:
-		p.warn("the version changes from %s to %s: %s", cmp.Or(running, "an unknown one"), to, versionEffect(current.Kind, running, to))
+		p.interrupt("the version changes from %s to %s: %s", cmp.Or(running, "an unknown one"), to, versionEffect(current.Kind, running, to))
 	}
 }
 
