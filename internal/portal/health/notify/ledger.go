@@ -185,7 +185,7 @@ func (l *Ledger) unsent(o Observation) *Message {
 	}
 	for _, id := range slices.Sorted(maps.Keys(l.Records)) {
 		if r := l.Records[id]; r.Phase == ending {
-			m.Ended = append(m.Ended, newEnd(id, r.Absent))
+			m.Ended = append(m.Ended, newEnd(id, r))
 		}
 	}
 	if len(m.Started)+len(m.Ended) == 0 {

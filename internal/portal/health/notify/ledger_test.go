@@ -56,6 +56,9 @@ func (s *simulation) deliver(ledger *Ledger, m *Message) {
 	}
 	for _, end := range m.Ended {
 		events = append(events, "-"+end.ID)
+		if announced := strings.Contains(strings.Join(s.sent, " "), "+"+end.ID); !announced && !strings.Contains(end.text(), "it lasted from 2001-") {
+			s.t.Errorf("an end without a start reads %q", end.text())
+		}
 	}
 	s.sent = append(s.sent, strings.Join(events, " "))
 }

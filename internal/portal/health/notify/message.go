@@ -30,10 +30,23 @@ type Message struct {
 type End struct {
 	ID      string    `json:"id"`
 	Summary string    `json:"summary"`
+	Since   time.Time `json:"since"`
 	EndedAt time.Time `json:"endedAt"`
+	// StartUnsent is true if no message about the problem's start was delivered.
+	StartUnsent bool `json:"startUnsent,omitempty"`
 }
 
-func newEnd(id string, at time.Time) End { return End{id, problem.Summary(id), at} }
+func newEnd(id string, r Record) End {
+	return End{ID: id, Summary: problem.Summary(id), Since: r.Found, EndedAt: r.Absent, StartUnsent: r.Unsent}
+}
+
+func (e End) text() string {
+	text := "resolved: " + display.Visible(e.Summary)
+	if e.StartUnsent {
+		text += fmt.Sprintf("\n  it lasted from %s to %s UTC; its start was not sent", e.Since.UTC().Format(time.DateTime), e.EndedAt.UTC().Format(time.DateTime))
+	}
+	return text
+}
 
 func (m *Message) title() string {
 	var parts []string
@@ -58,7 +71,7 @@ func (m *Message) text() string {
 		entries = append(entries, fmt.Sprintf("%s: %s\n  %s: %s", p.Severity, display.Visible(p.Summary), p.Next.Text, display.Visible(p.Next.Command)))
 	}
 	for _, end := range m.Ended {
-		entries = append(entries, "resolved: "+display.Visible(end.Summary))
+		entries = append(entries, end.text())
 	}
 	shown, size := 0, 0
 	for ; shown < len(entries) && size+len(entries[shown]) < maxText; shown++ {
