@@ -37,20 +37,29 @@ func taskOf(addon *v1alpha1.ZaentrumAddon) Operation {
 	if backups == nil || backups.TaskPhase == "" || backups.TaskPhase == v1alpha1.BackupPending {
 		return Operation{}
 	}
-	cancel := "to cancel that: kubectl -n " + addon.Namespace + " delete zbackup " + backups.Task
+	cancel := CancelHint(backups.TaskAction, backups.Task)
 	switch {
 	case backups.TaskPhase == v1alpha1.BackupBlocked:
 		return Operation{RestoreBlocked, "is stopped by a restore that cannot continue (" + backups.TaskMessage + ")",
 			"restore another backup, or start it on its data as it is: zae addon restore --give-up " + backups.Task}
 	case backups.TaskPhase == v1alpha1.BackupUnhealthy:
 		return Operation{RestoreUnhealthy, "is not healthy after a restore, and still has its previous data",
-			"to switch back: zae addon restore --cancel " + backups.Task + "; to delete that data: zae addon restore --accept " + backups.Task}
+			"to switch back, which discards its writes since: zae addon restore --cancel " + backups.Task +
+				"; to delete that data: zae addon restore --accept " + backups.Task}
 	case backups.TaskAction == v1alpha1.ActionRestore:
 		return Operation{Restoring, "is being restored", cancel}
 	case backups.TaskAction == v1alpha1.ActionBackup:
 		return Operation{BackingUp, "is being backed up", cancel}
 	}
 	return Operation{}
+}
+
+// CancelHint returns the command that cancels a backup task, with what that loses.
+func CancelHint(action v1alpha1.BackupAction, task string) string {
+	if action == v1alpha1.ActionRestore {
+		return "to cancel that, which discards any writes to the restored data: zae addon restore --cancel " + task
+	}
+	return "to cancel that: zae addon backup --cancel " + task
 }
 
 func stopOf(addon *v1alpha1.ZaentrumAddon, task Operation) Operation {

@@ -19,6 +19,9 @@ func addUsageRows(a *cmdutil.App, t *ui.Table, all []apitype.Usage) {
 		if usage.Unknown == "" {
 			text += ", measured " + a.Since(&metav1.Time{Time: usage.MeasuredAt})
 		}
+		if usage.Unknown == "" && usage.Resource == "disk" {
+			text += " for its whole file system"
+		}
 		t.Row(usage.Resource, text)
 	}
 }

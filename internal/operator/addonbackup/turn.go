@@ -47,11 +47,7 @@ func (r turnSteps) awaitRepository(ctx context.Context, others []v1alpha1.Zaentr
 }
 
 func waitFor(t *v1alpha1.ZaentrumBackupTask) error {
-	command := "backup"
-	if t.Spec.Action == v1alpha1.ActionRestore {
-		command = "restore"
-	}
-	return waitf("waiting for the %s task %s; to cancel that: zae addon %s --cancel %[2]s", strings.ToLower(string(t.Spec.Action)), t.Name, command)
+	return waitf("waiting for the %s task %s; %s", strings.ToLower(string(t.Spec.Action)), t.Name, operation.CancelHint(t.Spec.Action, t.Name))
 }
 
 func (r turnSteps) conflictsWith(t *v1alpha1.ZaentrumBackupTask) bool {

@@ -18,6 +18,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/api/addons"
 )
 
 // usageTimeout keeps a hung metrics-server from delaying an addon's status for long.
@@ -36,6 +37,9 @@ func diskUsage(addon *v1alpha1.ZaentrumAddon) (all []apitype.Usage) {
 	unknown := "backups measure it, and they are off; run zae addon exec " + addon.Name + " -- df -h"
 	if backups := addon.Status.Backups; backups != nil {
 		measured, unknown = backups.Volumes, "the next backup measures it"
+	}
+	for _, database := range addons.Databases(addon) {
+		all = append(all, apitype.Usage{Resource: "disk", Name: database.String(), Unknown: "zae does not measure the volumes of services"})
 	}
 	for _, claim := range addon.Status.VolumeClaims {
 		usage := apitype.Usage{Resource: "disk", Name: claim, Unknown: unknown}
