@@ -156,3 +156,13 @@ func TestDex_Host(t *testing.T) {
 	}
 	b.must(b.visit("wiki", "GET", "/keys").wantStatus(http.StatusOK))
 }
+
+func TestDex_RenameSparesAnInvitedUsersName(t *testing.T) {
+	t.Parallel()
+	h := newDexFixture(t)
+	h.changeDev(apitype.AccountChange{Action: "add"})
+	invited := h.enterPassword()
+	h.expectName(h.personToken("1", "other", map[string]any{"iss": dexIssuer}), "other")
+	h.expectProblem(h.do("PATCH", apitype.PathUsers+"/other", `{"name": "Dev"}`), http.StatusConflict, "name-taken")
+	h.expectName(invited, "dev")
+}

@@ -92,6 +92,18 @@ func (s *Service) dexAccounts() (all []dex.Account, _ error) {
 	return all, nil
 }
 
+// awaitsName reports whether a user of the bundled provider, other than except, is to get a name with their first application.
+func (s *Service) awaitsName(ctx context.Context, name, except string) bool {
+	all, _ := s.dexAccounts() // the caller could not have signed in before they were read
+	return slices.ContainsFunc(all, func(account dex.Account) bool {
+		if account.Removed || account.Subject() == except || store.FoldName(account.Name) != store.FoldName(name) {
+			return false
+		}
+		found, _ := s.record(ctx, s.keyOf(account).ID())
+		return found == nil || found.user.Username == ""
+	})
+}
+
 // CurrentGroups implements Authenticator.CurrentGroups.
 func (s *Service) CurrentGroups(subject string, groups []string) ([]string, error) {
 	switch account, err := s.dexAccount(subject); {

@@ -195,6 +195,9 @@ func (s *Service) Patch(c *httpx.Call, in apitype.PatchUserRequest) (none apityp
 		return none, httpx.Invalid("set one of blocked, name and takeEmail")
 	case in.Name != nil && !auth.ValidName(*in.Name):
 		return none, httpx.Invalid("a name must have 1 to %d bytes, without control characters or surrounding spaces", auth.MaxName)
+	case in.Name != nil && !in.Take && s.awaitsName(c.Ctx, *in.Name, identity.Subject):
+		return none, fault.New(fault.NameTaken, "the name %s belongs to a user who has not opened an application yet", httpx.Sanitize(*in.Name)).
+			WithHint("choose another name, or first give that user another")
 	case in.Name != nil:
 		entry.SetNote(fmt.Sprintf("name of %s set to %s", Label(target), httpx.Sanitize(*in.Name)))
 	case !*in.Blocked:
