@@ -36,6 +36,16 @@ type Preview struct {
 	Diff []v1alpha1.ObjectDiff `json:"diff"`
 	// The Secrets that secretRefs may reference, including those kept from a removed addon with the same name.
 	ValuesSecrets []ValuesSecret `json:"valuesSecrets,omitempty"`
+	// For a request with spec: what an apply keeps of the stored spec although its file omits it.
+	Undeclared []UndeclaredFields `json:"undeclared,omitempty"`
+}
+
+// UndeclaredFields are the fields of one object in a stored spec that the applied file did not set. They stay while the
+// file has that object.
+type UndeclaredFields struct {
+	// The keys that lead from the spec to the object.
+	Path   []string       `json:"path,omitempty"`
+	Fields map[string]any `json:"fields"`
 }
 
 // PlanDigest identifies what a plan does, so that a stored plan can be compared with a previewed one. It is empty

@@ -95,6 +95,7 @@ func TestAuthors_AccessIsNeverWidenedUnseen(t *testing.T) {
 
 	file := filepath.Join(t.TempDir(), "notes.yaml")
 	h.must(os.WriteFile(file, []byte(h.zae(0, "addon", "export", "notes").Stdout), 0o600))
+	h.kubectl("apply", "--server-side", "--force-conflicts", "-f", file)
 	diff := []string{"addon", "diff", "--file", file, "--exit-code", "-o"}
 	h.checkOutput(h.zae(0, append(diff, "markdown")...), "no changes")
 	h.editFile(file, `access: Roles`, "access: Public")

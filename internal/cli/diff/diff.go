@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/valueflags"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -61,11 +62,12 @@ Secrets and values that may derive from them are masked. A refused plan exits wi
 }
 
 func run(ctx context.Context, a *cmdutil.App, name string, o *options) error {
-	got, err := o.preview(ctx, a, name)
+	got, warning, err := o.preview(ctx, a, name)
 	if err != nil {
 		return err
 	}
 	r := newReport(&got.Doc)
+	r.Warnings = append(ui.NonEmpty(warning), r.Warnings...)
 	if o.output == "markdown" {
 		a.Out.Raw(r.markdown(a.Out.Sanitize))
 	} else if err := a.Print(o.output, r, nil, func() { r.print(a.Out) }); err != nil {
@@ -82,29 +84,30 @@ func run(ctx context.Context, a *cmdutil.App, name string, o *options) error {
 	return nil
 }
 
-func (o *options) preview(ctx context.Context, a *cmdutil.App, name string) (*client.Response[apitype.Preview], error) {
+func (o *options) preview(ctx context.Context, a *cmdutil.App, name string) (_ *client.Response[apitype.Preview], warning string, _ error) {
 	if err := cmdutil.CheckTimeout(o.timeout); err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	if o.file == "" {
 		if cmdutil.CheckName(name) != nil {
-			return nil, fault.New(fault.Usage, "diff takes an addon name, or a ZaentrumAddon resource with --file").
+			return nil, "", fault.New(fault.Usage, "diff takes an addon name, or a ZaentrumAddon resource with --file").
 				WithHint("-f passes a values file, as in zae addon upgrade")
 		}
-		return o.proposal.Preview(ctx, a, name, o.timeout)
+		got, err := o.proposal.Preview(ctx, a, name, o.timeout)
+		return got, "", err
 	}
 	if !o.proposal.Empty() {
-		return nil, fault.New(fault.Usage, "--file cannot be combined with flags that change the chart or values")
+		return nil, "", fault.New(fault.Usage, "--file cannot be combined with flags that change the chart or values")
 	}
-	request, err := readRequest(ctx, a, o.file, name)
+	file, err := readRequest(ctx, a, o.file, name)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	c, err := a.Connect(ctx)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.timeout, fault.New(fault.NotReady, "the diff timed out after %s", o.timeout))
 	defer cancel()
-	return c.Preview(ctx, request)
+	return file.previewApply(ctx, c)
 }

@@ -17,11 +17,17 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
+// resourceFile is a ZaentrumAddon from a file. Unlike the request, resource distinguishes empty fields from omitted ones.
+type resourceFile struct {
+	apitype.PreviewRequest
+	resource unstructured.Unstructured
+}
+
 // readRequest reads the ZaentrumAddon in a file. name, if set, selects one of several.
-func readRequest(ctx context.Context, a *cmdutil.App, file, name string) (apitype.PreviewRequest, error) {
+func readRequest(ctx context.Context, a *cmdutil.App, file, name string) (resourceFile, error) {
 	data, err := a.ReadInput(ctx, file, "a ZaentrumAddon")
 	if err != nil {
-		return apitype.PreviewRequest{}, cmdutil.ReadError(err, fault.New(fault.Usage, "--file %s %s", file, cmdutil.ReadFailure(err)))
+		return resourceFile{}, cmdutil.ReadError(err, fault.New(fault.Usage, "--file %s %s", file, cmdutil.ReadFailure(err)))
 	}
 	request, ignored, err := parseRequest(data, name)
 	if err != nil {
@@ -36,8 +42,8 @@ func readRequest(ctx context.Context, a *cmdutil.App, file, name string) (apityp
 	return request, nil
 }
 
-func parseRequest(data []byte, name string) (_ apitype.PreviewRequest, ignored int, err error) {
-	var zero apitype.PreviewRequest
+func parseRequest(data []byte, name string) (_ resourceFile, ignored int, err error) {
+	var zero resourceFile
 	documents, err := values.Documents(data)
 	if err != nil {
 		return zero, 0, err
@@ -59,7 +65,7 @@ func parseRequest(data []byte, name string) (_ apitype.PreviewRequest, ignored i
 		return zero, 0, fmt.Errorf("found several addons; pass one of these names: %s", fault.JoinFirst(names))
 	}
 	request, err := requestFor(addon)
-	return request, len(all) - 1, err
+	return resourceFile{request, addon}, len(all) - 1, err
 }
 
 // objects returns the objects in documents, expanding the List objects that kubectl and zae addon export print.

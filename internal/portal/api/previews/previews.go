@@ -43,6 +43,13 @@ type Handlers struct {
 func (h *Handlers) Create(c *httpx.Call, in apitype.PreviewRequest) (apitype.Preview, error) {
 	preview, err := h.plan(c.Ctx, c.WriteCtx, c.Caller, in)
 	addons.WarnLockout(&preview.Addon, c.PersonRoles)
+	if exists := preview.Addon.Generation > 0; err != nil || in.Spec == nil || !exists {
+		return preview, err
+	}
+	stored, err := h.Cluster.Get(c.Ctx, in.Name)
+	if err == nil {
+		preview.Undeclared = stored.Undeclared()
+	}
 	return preview, err
 }
 

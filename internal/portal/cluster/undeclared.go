@@ -1,0 +1,49 @@
+package cluster
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/kube/apply/object"
+)
+
+// Undeclared returns the parts of the spec that an apply cannot remove, because the addon's file has not set them.
+func (r *Resource) Undeclared() []apitype.UndeclaredFields {
+	declared := map[string]any{}
+	_, lastApplied := r.lastApplied()
+	addKeys(declared, lastApplied, "")
+	for _, e := range r.Object.GetManagedFields() {
+		// Another applier, which does not name the chart, keeps its own fields.
+		if fields := object.Map(fieldSet(e)["f:spec"]); appliesSpec(e) && fields["f:chart"] != nil {
+			addKeys(declared, fields, "f:")
+		}
+	}
+	object.Child(declared, "chart", "ref") // every file has it, and it can hold a credential
+	return undeclared(nil, object.Map(r.Object.Object["spec"]), declared)
+}
+
+// addKeys adds the keys of tree that have a prefix to a tree of keys, without that prefix.
+func addKeys(keys, tree map[string]any, prefix string) {
+	for key, value := range tree {
+		if name, ok := strings.CutPrefix(key, prefix); ok {
+			addKeys(object.Child(keys, name), object.Map(value), prefix)
+		}
+	}
+}
+
+func undeclared(path []string, stored, declared map[string]any) (all []apitype.UndeclaredFields) {
+	fields := map[string]any{}
+	for _, key := range slices.Sorted(maps.Keys(stored)) {
+		if declared[key] == nil {
+			fields[key] = stored[key]
+		} else {
+			all = append(all, undeclared(slices.Concat(path, []string{key}), object.Map(stored[key]), object.Map(declared[key]))...)
+		}
+	}
+	if len(fields) > 0 {
+		all = append(all, apitype.UndeclaredFields{Path: path, Fields: fields})
+	}
+	return all
+}
