@@ -2624,6 +2624,12 @@ components:
     Me:
       description: Me is the response to GET /api/portal/me.
       properties:
+        addons:
+          description: The only addons that an API token may manage. Omitted if it
+            has no such limit.
+          items:
+            type: string
+          type: array
         adminRole:
           type: string
         client:
@@ -3430,6 +3436,12 @@ components:
             if a values error or a guardrail blocks the plan.
           items:
             $ref: '#/components/schemas/ObjectDiff'
+          type: array
+        undeclared:
+          description: 'For a request with spec: what an apply keeps of the stored
+            spec although its file omits it.'
+          items:
+            $ref: '#/components/schemas/UndeclaredFields'
           type: array
         valuesSecrets:
           description: The Secrets that secretRefs may reference, including those
@@ -5386,6 +5398,20 @@ components:
           type: array
       required:
       - tokens
+      type: object
+    UndeclaredFields:
+      description: UndeclaredFields are the fields of one object in a stored spec
+        that the applied file did not set. They stay while the file has that object.
+      properties:
+        fields:
+          type: object
+        path:
+          description: The keys that lead from the spec to the object.
+          items:
+            type: string
+          type: array
+      required:
+      - fields
       type: object
     UnsilenceRequest:
       additionalProperties: false

@@ -20,6 +20,8 @@ type Me struct {
 	// The OAuth client that the token was issued to.
 	Client    string      `json:"client"`
 	ExpiresAt metav1.Time `json:"expiresAt"`
+	// The only addons that an API token may manage. Omitted if it has no such limit.
+	Addons []string `json:"addons,omitempty"`
 	// The ID of the caller's sign-in, if zae has recorded one.
 	SignIn string `json:"signIn,omitempty"`
 	// Whether the caller has a password at the bundled provider.

@@ -3,6 +3,7 @@ package portal_test
 import (
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -36,6 +37,10 @@ func TestAPIToken_LimitedToItsAddon(t *testing.T) {
 		if r := b.do("GET", chartPath(addon), nil, ci); r.status != http.StatusOK || strings.Contains(r.String(), "mauve") != want {
 			t.Errorf("got %s, want values: %t", r, want)
 		}
+	}
+	b.must(b.do("GET", apitype.PathCheck, nil, ci).wantStatus(http.StatusOK))
+	if me := decoded[apitype.Me](b, b.do("GET", apitype.PathMe, nil, ci)); !slices.Equal(me.Addons, []string{"own"}) {
+		t.Errorf("the token is described as %+v", me)
 	}
 	b.expectRejected("POST", apitype.PathAddonCharts, create("other"), http.StatusForbidden, "forbidden", ci)
 	b.expectRejected("POST", apitype.PathPreviews, `{"create": `+create("other")+`}`, http.StatusForbidden, "forbidden", ci)

@@ -35,6 +35,8 @@ func (rt route) admitAPIToken(from auth.Caller, r *http.Request) error {
 	switch {
 	case rt.peopleOnly:
 		return auth.ErrNotAPerson
+	case rt.path == apitype.PathCheck: // scripts run it first, and it summarizes what a viewer can read
+		return nil
 	case strings.HasPrefix(rt.path, apitype.PathAddonCharts+"/{name}"):
 		return checkScope(from, r.PathValue("name"))
 	case rt.in == bodyType[apitype.CreateRequest](), rt.in == bodyType[apitype.PreviewRequest]():

@@ -70,6 +70,8 @@ type identity struct {
 	Admin   *bool      `json:"admin,omitempty"`
 	Viewer  bool       `json:"viewer,omitempty"`
 	Expires *time.Time `json:"expires,omitempty"`
+	// Addons are the only ones that an API token may manage.
+	Addons []string `json:"addons,omitempty"`
 	// Renewed is true if the token is renewed automatically.
 	Renewed bool `json:"renewed,omitempty"`
 	// HasRole is set only with --role.
@@ -207,6 +209,7 @@ func printIdentityTable(a *cmdutil.App, w *identity, role string) {
 	} else if w.Admin != nil {
 		t.Field("admin", map[bool]string{true: "yes", false: "no (cannot manage addons)"}[*w.Admin])
 	}
+	t.Field("only for", strings.Join(w.Addons, ", "))
 	if w.HasRole != nil {
 		t.Field("role "+role, map[bool]string{true: "yes", false: "no"}[*w.HasRole])
 	}

@@ -32,6 +32,10 @@ func (w *identity) addServerRoles(ctx context.Context, c *client.Client) {
 	if me, err := c.Me(ctx); err == nil && me.Doc.AdminRole != "" { // not every server has this endpoint
 		w.Roles, w.adminRole, w.Viewer = slices.Sorted(slices.Values(me.Doc.Roles)), me.Doc.AdminRole, me.Doc.IsViewer
 		w.User, w.Subject, w.Client = cmp.Or(w.User, me.Doc.Username), cmp.Or(w.Subject, me.Doc.Subject), cmp.Or(w.Client, me.Doc.Client)
+		w.Addons = me.Doc.Addons
+		if w.Expires == nil && !me.Doc.ExpiresAt.IsZero() {
+			w.Expires = &me.Doc.ExpiresAt.Time
+		}
 	}
 }
 

@@ -308,7 +308,7 @@ func (a *Authenticator) checkAdmin(v verified) error {
 		return nil
 	case v.Untrusted:
 		return a.Config.clientError(v.Client)
-	case v.Token == nil:
+	case v.Token == nil, v.user.HasPassword:
 		return forbidden(v.user.Username+" does not have the role "+role, "ask an admin")
 	case slices.Contains(v.Token.Roles, role):
 		return forbidden("the role "+role+" was withdrawn after this token was issued", "if you have it again, run zae login")

@@ -13,11 +13,15 @@ func (a *Authenticator) Me(c *httpx.Call, _ httpx.Empty) (apitype.Me, error) {
 	if err != nil {
 		return apitype.Me{}, err
 	}
-	return apitype.Me{
+	me := apitype.Me{
 		Username: who.Name, Subject: who.Subject, Client: who.Client, ExpiresAt: metav1.NewTime(who.Expires),
 		Roles:   append([]string{}, who.user.Roles...),
 		IsAdmin: who.isAdmin(a.Config), AdminRole: a.Config.AdminRole,
 		IsViewer: who.Viewer, ViewerRole: a.Config.ViewerRole,
 		SignIn: who.user.SignIn, HasPassword: who.user.HasPassword,
-	}, nil
+	}
+	if who.APIToken != nil {
+		me.Addons = who.APIToken.Addons
+	}
+	return me, nil
 }
