@@ -64,6 +64,9 @@ func (r checkSteps) check(ctx context.Context) error {
 func (r checkSteps) notePassed(ctx context.Context) error {
 	var loss string
 	err := r.ledger.edit(ctx, func(l *ledger) {
+		if repaired := l.Health.DamagedAt != nil && r.shares() == 1; repaired {
+			l.Synced = "" // the repair may have dropped the users
+		}
 		if l.Health.DamagedAt == nil || r.shares() == 1 {
 			l.Health.DamagedAt, l.Health.Error = nil, ""
 		} else {

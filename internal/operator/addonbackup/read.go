@@ -99,6 +99,10 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, out result) error
 	r.warnOfLimits(b, target)
 	plan := &v1alpha1.RestorePlan{}
 	if r.restores() {
+		if b.Foreign && target.Addon.Spec.Route.Isolated() && len(out.Users[b.Installation]) == 0 {
+			r.warn("the repository has no users of installation %s, so their blocks are lost and others can take their names; "+
+				"add and block them again first", b.Installation)
+		}
 		if err := r.syncer.keepUsers(ctx, out, b.Installation); err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package addonbackup
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -168,6 +169,37 @@ func TestCheck_ReportsLostRepository(t *testing.T) {
 	c.check(true, "")
 	s = c.summary("notes")
 	c.equal("once accepted", []any{s.Last == nil, s.Missing, s.Repository.LostAt != nil, c.summary("wiki").Last != nil}, "[true [] false true]")
+}
+
+func TestCheck_SavesVanishedUsersAgain(t *testing.T) {
+	c := newCluster(t)
+	c.diverge()
+	c.backUp()
+	c.setUsers("ada is blocked")
+	c.shell(`rm -f "$1"/repository/snapshots/*`, c.dir)
+	c.check(true, "")
+	addon := c.addon("notes")
+	addon.Status.Backups = c.controller.Summary(addon)
+	c.equal("has a last backup", c.controller.Summary(addon).Last != nil, false) // the older one still has its task
+	c.backUp()
+	c.maintain()
+
+	c = c.successor()
+	c.restore(taskSpec{}, "")
+	restored := &corev1.ConfigMap{}
+	c.get(restoredUsersName, restored)
+	c.contains(fmt.Sprintf("%s", restored.BinaryData), "ada is blocked")
+}
+
+func TestRestore_WarnsOfMissingUsers(t *testing.T) {
+	c := newCluster(t)
+	addon := c.addon("notes")
+	addon.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
+	c.must(c.api.Update(t.Context(), addon))
+	c.settle()
+	c.diverge()
+	c = c.successor()
+	c.contains(c.restore(taskSpec{}, "").Warnings, "their blocks are lost")
 }
 
 func TestCheck_TriesEachAddonInTurn(t *testing.T) {

@@ -49,6 +49,7 @@ const (
 	// These are only on partInstallation.
 	tagRemoved = "removed="
 	tagUsers   = "users="
+	tagDigest  = "digest=" // see syncDigest
 
 	// The scripts add these to the data.
 	tagExtension     = "extension="

@@ -85,7 +85,9 @@ func isNewer(b, than *v1alpha1.Backup) bool {
 // addTask adds a task's result or progress to a summary.
 func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.ZaentrumBackupTask, gone []goneBackup) {
 	status, isBackup := &t.Status, t.Spec.Action == v1alpha1.ActionBackup
-	replaces := func(b, kept *v1alpha1.Backup) bool { return isNewer(b, kept) && findGone(gone, b) == nil }
+	replaces := func(b, kept *v1alpha1.Backup) bool {
+		return isNewer(b, kept) && !slices.ContainsFunc(gone, func(g goneBackup) bool { return g.follows(b) })
+	}
 	switch {
 	case isBackup && status.Backup != nil:
 		if replaces(status.Backup, s.Last) {

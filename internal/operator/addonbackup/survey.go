@@ -25,13 +25,22 @@ type repositoryIdentity struct {
 
 // goneBackup is a backup that an addon's status named, and that the repository no longer has.
 type goneBackup struct {
-	ID      string      `json:"id"`
-	TakenAt metav1.Time `json:"takenAt"`
-	Since   metav1.Time `json:"since"`
+	ID       string      `json:"id"`
+	TakenAt  metav1.Time `json:"takenAt"`
+	Since    metav1.Time `json:"since"`
+	Sequence int64       `json:"sequence,omitempty"`
 	// Accepted is true if an admin has deleted it, or accepted its loss.
 	Accepted bool `json:"accepted,omitempty"`
 	// Fallback is the addon's newest backup that did exist.
 	Fallback *v1alpha1.Backup `json:"fallback,omitempty"`
+}
+
+// follows reports whether g is b or a later backup. The listing that missed g then knew better than b's task whether b exists.
+func (g goneBackup) follows(b *v1alpha1.Backup) bool {
+	if min(g.Sequence, b.Sequence) > 0 {
+		return g.Sequence >= b.Sequence
+	}
+	return g.ID == b.ID || (b.Time.Before(&g.TakenAt) && b.Time.Before(&g.Since))
 }
 
 // maxGone limits these for each addon.
@@ -65,7 +74,8 @@ func (l *ledger) compare(uid types.UID, named *v1alpha1.AddonBackups, existing [
 	gone := slices.DeleteFunc(l.Gone[uid], func(g goneBackup) bool { return exists(g.ID) || (g.Accepted && now.Sub(g.Since.Time) > 2*taskTTL) })
 	for _, b := range []*v1alpha1.Backup{named.Last, named.BeforeUpgrade} {
 		if b != nil && !exists(b.ID) && findGone(gone, b) == nil {
-			gone = append(gone, goneBackup{ID: b.ID, TakenAt: b.Time, Since: now})
+			gone = append(gone, goneBackup{ID: b.ID, TakenAt: b.Time, Since: now, Sequence: b.Sequence})
+			l.Sequence = max(l.Sequence, b.Sequence) // so that it follows no new backup
 		}
 	}
 	for i := range gone {
@@ -133,6 +143,10 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 	spec, now := r.task.Spec, metav1.NewTime(r.now())
 	return r.ledger.note(ctx, func(l *ledger) {
 		lost := l.identify(r.options.Repository, listing.Repository, now)
+		isLastSync := func(s snapshot) bool { return s.Host == r.task.Namespace && s.value(tagDigest) == l.Synced }
+		if !slices.ContainsFunc(listing.Snapshots, isLastSync) {
+			l.Synced = ""
+		}
 		installed := map[types.UID]bool{}
 		for i := range addons.Items {
 			a := &addons.Items[i]

@@ -88,7 +88,9 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 			return nil, err
 		}
 	}
-	if err := r.blobs.put(ctx, blobDigest, []byte(syncDigest(l, users))); err != nil {
+	digest := syncDigest(l, users)
+	tags = append(tags, tagDigest+digest)
+	if err := r.blobs.put(ctx, blobDigest, []byte(digest)); err != nil {
 		return nil, err
 	}
 	pod := r.pods.newPod(r.pods.ownSettings(), stepSync, tags, series)

@@ -56,7 +56,7 @@ func Document(a *v1alpha1.ZaentrumAddon, registered Registration) (apitype.Addon
 		Route: a.DesiredRoute(), DeployedRoute: a.Status.Route, URL: registered.URL, HasSetup: registered.HasSetup,
 		NetworkWarning: networkWarning(a), IssuerWarning: conditionWarning(a, v1alpha1.ConditionIssuerReachable), Certificate: CertificateOf(a),
 	}
-	out.Backups, out.BackupWait, out.BackupWarning = a.Status.Backups, a.BackupWait(), backupWarning(a)
+	out.Backups, out.BackupWait, out.BackupWarning = backupsOf(a), a.BackupWait(), backupWarning(a)
 	out.RouteUnconfirmed = !access.Confirmed(a).Equal(out.Route)
 	out.Operations = operation.Current(a)
 	out.Repo, _, _ = strings.Cut(originOf(a).Repo, "?") // the query may be a credential

@@ -51,7 +51,7 @@ func (s *Service) All(ctx context.Context) (apitype.Addons, error) {
 			RegistrationError: failures[a.Name].Message, Components: nonNil(a.Status.Components),
 			ChangedAt:       changedAt(a),
 			DeployedVersion: a.DeployedVersion(), DesiredVersion: desiredVersion(a), Pending: pendingChange(a), ManagedBy: cluster.ManagedBy(a),
-			AutoUpdate: AutoUpdateOf(a), Backups: a.Status.Backups, Access: access.Describe(a), AppVersion: appVersion(a),
+			AutoUpdate: AutoUpdateOf(a), Backups: backupsOf(a), Access: access.Describe(a), AppVersion: appVersion(a),
 		}
 		item.Update, _ = s.updateOf(a)
 		switch item.Phase {

@@ -52,3 +52,15 @@ func (s *Service) SetNeedsNoBackup(ctx context.Context, name string, needsNone b
 	_, err := s.write(ctx, mutation{name: name, annotate: func(r *cluster.Resource) { r.SetAnnotation(AnnotationNeedsNoBackup, value) }})
 	return err
 }
+
+// backupsOf returns status.backups without those of a lost repository. The status keeps them until a listing shows that they are
+// gone, since the repository may return.
+func backupsOf(addon *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
+	backups := addon.Status.Backups
+	if backups == nil || backups.Last == nil || len(backups.Missing) > 0 || !backups.Last.Time.Before(backups.Repository.LostAt) {
+		return backups
+	}
+	backups = backups.DeepCopy()
+	backups.Last, backups.BeforeUpgrade = nil, nil
+	return backups
+}
