@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
@@ -26,6 +27,8 @@ const (
 	probeTimeout = 5 * time.Second
 	// routeTimeout is how long an ingress controller may take to serve a new route.
 	routeTimeout = 30 * time.Second
+	// reloadPolls is how many polling intervals it may take to drop an old one.
+	reloadPolls = 5
 )
 
 // trustingTransport returns a transport that also trusts the value privateCA.
@@ -66,6 +69,11 @@ func (in *installation) checkPublicURL(ctx context.Context, a *cmdutil.App, time
 		addresses = append(addresses, addon.String())
 	}
 	problem := probeAll(ctx, transport, addresses)
+	if problem == "" && len(in.routeProblems) > 0 { // the ingress controller may still serve the previous route
+		async.Sleep(ctx, reloadPolls*a.Timing.Poll)
+		transport.CloseIdleConnections()
+		problem = probeAll(ctx, transport, addresses)
+	}
 	routed := slices.ContainsFunc(in.desired.Objects, func(o manifest.Object) bool { return o.ID().Kind == kindIngress || o.ID().Kind == kindHTTPRoute })
 	if problem != "" && routed {
 		a.Err.Printf("waiting for the route to %s\n", public)

@@ -145,20 +145,23 @@ func TestCheckPublicURL_WarnsIfServerCannotReachIssuer(t *testing.T) {
 func TestCheckPublicURL(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
+		stale    int // responses through the previous route
 		failures int // before zae responds
 		problems []string
 		code     fault.Code
 		want     string
 	}{
-		"served despite a warning": {0, []string{"no class"}, "", "is reachable"},
-		"served after a delay":     {2, nil, "", "is reachable"},
-		"not served from here":     {1 << 30, nil, "", "another server responded with status 404"},
-		"not served, with a cause": {1 << 30, []string{"no class"}, fault.NotReady, "waiting for the route"},
+		"served despite a warning": {0, 0, []string{"no class"}, "", "is reachable"},
+		"served after a delay":     {0, 2, nil, "", "is reachable"},
+		"not served from here":     {0, 1 << 30, nil, "", "another server responded with status 404"},
+		"not served, with a cause": {0, 1 << 30, []string{"no class"}, fault.NotReady, "waiting for the route"},
+		"no longer served":         {1, 1 << 30, []string{"no class"}, fault.NotReady, "waiting for the route"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-				if tc.failures--; tc.failures >= 0 {
+				tc.stale--
+				if tc.failures--; tc.stale < 0 && tc.failures >= 0 {
 					http.NotFound(w, r)
 					return
 				}

@@ -24,6 +24,12 @@ func (in *installation) valueEffects() (effects []effect.Effect) {
 		effects = append(effects, addressEffect("zae and its shared addons", from, to))
 	}
 	paths := []string{"issuer"}
+	if field(before, "dex.enabled") == true && field(after, "dex.enabled") == true { // its accounts do not depend on its address
+		paths = nil
+		if from, to := text(before, "issuer"), text(after, "issuer"); from != to {
+			effects = append(effects, addressEffect("the bundled provider", from, to))
+		}
+	}
 	for _, values := range []map[string]any{before, after} {
 		for key := range object.Map(values["signIn"]) {
 			paths = append(paths, "signIn."+key)
