@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/api/addons"
@@ -79,7 +80,7 @@ func addonFailed(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 }
 
 // addonDegraded also covers what the phase hides: a suspended addon, and a crash loop before the rollout's deadline.
-func addonDegraded(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	ready, components := readyOf(addon), addon.Status.Components
 	var detail string
 	switch failing := slices.IndexFunc(components, func(c v1alpha1.Component) bool { return c.Failing }); {
@@ -93,6 +94,11 @@ func addonDegraded(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	f := &finding{since: ready.LastTransitionTime.Time, detail: detail}
 	if causeIsLogged(addon) {
 		f.next = step("Read its logs", "zae addon logs NAME", viewLogs)
+	}
+	for _, service := range in.Services {
+		if service.Status.Phase != servicesv1.PhaseReady && slices.Contains(service.Status.UsedBy, "addon/"+addon.Name) {
+			f.detail += "; its service " + service.Ref().String() + " is " + string(service.Status.Phase)
+		}
 	}
 	return f
 }

@@ -308,3 +308,11 @@ func TestDatastoreOutdated_NextStepEndsIt(t *testing.T) {
 		}
 	}
 }
+
+func TestAddonDegraded_NamesItsUnreadyService(t *testing.T) {
+	i := healthy()
+	i.addon.Status.Phase, i.service.Phase, i.service.UsedBy = v1alpha1.PhaseDegraded, servicesv1.PhaseBlocked, []string{"addon/notes"}
+	if got := addonDegraded(&i.Input, i.addon).detail; !strings.Contains(got, "postgres/main is Blocked") {
+		t.Errorf("the cause is %q", got)
+	}
+}
