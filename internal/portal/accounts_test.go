@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -168,10 +170,18 @@ func TestAccounts_DemotedAdmin(t *testing.T) {
 	expectRoles("staff+zaentrum-admin")
 	h.expectAdminAPI(h.deviceToken("b", "admin-b", "more", "staff", "zaentrum-admin"), http.StatusOK)
 	expectRoles("staff+zaentrum-admin", navigation...) // a gain ends nothing
+	host := &url.URL{Scheme: "https", Host: "notes." + appsDomain, Path: "/"}
+	copied := slices.DeleteFunc(browser.jar.Cookies(host), func(c *http.Cookie) bool { return strings.HasPrefix(c.Name, "__Host-") })
 
 	h.expectAdminAPI(h.deviceToken("b", "admin-b", "staff"), http.StatusForbidden)
 	h.expectAdminAPI(old, http.StatusForbidden)
 	expectRoles("staff")
+	expectRoles("staff", navigation...)
+	h.expectAdminAPI(h.deviceToken("b", "admin-b", "other", "staff"), http.StatusForbidden)
+	expectRoles("staff") // a cookie from after the loss works
+	browser.jar.SetCookies(host, copied)
+	expectRoles("other+staff")
+	h.expectAdminAPI(h.deviceToken("b", "admin-b", "staff"), http.StatusForbidden)
 	expectRoles("staff", navigation...)
 	if r := h.visit("notes", "GET", "/", password); r.status != http.StatusForbidden || !strings.Contains(r.String(), "open it once") {
 		t.Errorf("before the application has learned of the loss, the password got %s", r)

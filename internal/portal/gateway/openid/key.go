@@ -2,8 +2,10 @@ package openid
 
 import (
 	"context"
+	"crypto/hkdf"
 	"crypto/rand"
 	"crypto/rsa"
+	"crypto/sha256"
 	"log/slog"
 	"sync"
 	"time"
@@ -134,4 +136,17 @@ func (k *signingKey) encryptionKey(ctx context.Context) ([]byte, error) {
 		return nil, fault.New(fault.Cluster, "ConfigMap %s has no valid key", KeyConfigMap).WithHint("delete it, and zae creates a new one")
 	}
 	return found.BinaryData[keyField], nil
+}
+
+// DeriveKey returns a secret for one purpose, which is the same on all replicas.
+func (p *Provider) DeriveKey(ctx context.Context, purpose string) ([]byte, error) {
+	key, err := p.key.get(ctx)
+	if err != nil {
+		return nil, err
+	}
+	private, err := key.MarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	return hkdf.Key(sha256.New, private, nil, purpose, sha256.Size)
 }

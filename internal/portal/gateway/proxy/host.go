@@ -97,6 +97,9 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		return errNoSession
 	}
 	ex.cookies = p.cookiePolicyFor(r, addon, who, err == nil && !ex.foreign)
+	if ex.cookies.receipts, err = p.receiptKeyFor(r.Context(), addon, who.user); err != nil {
+		return err
+	}
 	if err := p.isolate(r.Context(), ex, addon, who); err != nil {
 		return err
 	}

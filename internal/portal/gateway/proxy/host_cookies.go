@@ -96,6 +96,8 @@ type cookiePolicy struct {
 	set []string
 	// request is set if the caller has a session.
 	request *http.Request
+	// receipts is set while each of them needs one.
+	receipts receiptKey
 }
 
 // cookiePolicyFor withholds a previous user's cookies. Only a navigation deletes them, so that a background request does
@@ -129,6 +131,9 @@ func (p *Proxy) sessionCookiePolicy(r *http.Request, addon *v1alpha1.ZaentrumAdd
 func (c cookiePolicy) applyToResponse(h http.Header) {
 	if c.request != nil && len(h["Set-Cookie"]) > 0 {
 		trackPathCookies(c.request, h)
+	}
+	if c.receipts != nil {
+		c.receipts.issue(h)
 	}
 	switch {
 	case c.set != nil:

@@ -28,7 +28,7 @@ func (p *Proxy) rewriteForHost(ex *exchange, in, out *http.Request) {
 	if fromSibling := ex.foreign && h.Get("Sec-Fetch-Site") != "cross-site"; fromSibling || ex.cookies.withheld {
 		delete(h, "Cookie")
 	}
-	removeItems(h, "Cookie", ";", isOwnCookie)
+	removeItems(h, "Cookie", ";", func(pair string) bool { return isOwnCookie(pair) || ex.cookies.receipts.withholds(in, pair) })
 	p.setForwardedFor(in, h)
 	h["X-Forwarded-Host"], h["X-Forwarded-Proto"] = []string{in.Host}, []string{p.Apps.Scheme}
 	ex.setIdentity(h)

@@ -164,11 +164,17 @@ func (p *Proxy) tokenCaller(ctx context.Context, addon *v1alpha1.ZaentrumAddon, 
 	return who, err
 }
 
-// awaitsReport reports whether an application may still grant a role that the user has lost. It learns of that only when
-// they sign in through OpenID Connect, which tokens and passwords bypass.
+// hasUnreportedLoss reports whether an application may still grant a role that the user has lost. It learns of that only
+// when they sign in through OpenID Connect.
+func (p *Proxy) hasUnreportedLoss(addon *v1alpha1.ZaentrumAddon, user *auth.User) bool {
+	route := addon.DeployedRoute()
+	return route.HasOIDC() && p.Identity.LastLoss(route, user) > user.Record.Reported[addon.Name]
+}
+
+// awaitsReport reports whether a person's token or password would bypass that sign-in.
 func (p *Proxy) awaitsReport(addon *v1alpha1.ZaentrumAddon, who caller) bool {
-	route, machine := addon.DeployedRoute(), who.token != nil && who.token.Machine
-	return who.explicit() && !machine && route.HasOIDC() && p.Identity.LastLoss(route, who.user) > who.user.Record.Reported[addon.Name]
+	machine := who.token != nil && who.token.Machine
+	return who.explicit() && !machine && p.hasUnreportedLoss(addon, who.user)
 }
 
 // checkShared refuses to forward a token that zae has issued to a shared addon, which would receive it.
