@@ -7,6 +7,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -61,6 +62,15 @@ func TestBackupHold_CoversNewImagesButNotDrift(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "skip"}, Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "web"},
 	}))
 	h.waitFor("the image changes", func() bool { return h.runsTag("2") })
+}
+
+func TestBackupHold_FollowsTheJobThatItWaitsFor(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, withRepository)
+	h.jobAddon()(`{"job":true,"tag":2}`)
+	h.waitFor("the change is held", func() bool { return h.getAddon("jobs").BackupWait() != "" })
+	h.endJob(batchv1.JobComplete)
+	h.waitFor("a backup may start", func() bool { return operation.Check(h.getAddon("jobs"), operation.Backup) == nil })
 }
 
 func TestBackupHold_CancelsBackupAfterUpdateWindow(t *testing.T) {

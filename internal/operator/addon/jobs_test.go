@@ -90,8 +90,16 @@ func (h *fixture) waitNewJob(but string) string {
 	return uid
 }
 
-// finishJob sets the status that the Job controller would.
+// finishJob ends the Job, and waits until the addon reports that.
 func (h *fixture) finishJob(how batchv1.JobConditionType) string {
+	h.Helper()
+	uid := h.endJob(how)
+	h.waitJob(v1alpha1.JobState(how), false)
+	return uid
+}
+
+// endJob sets the status that the Job controller would.
+func (h *fixture) endJob(how batchv1.JobConditionType) string {
 	h.Helper()
 	j := &batchv1.Job{}
 	h.must(h.Get(h.Context(), h.key("setup"), j))
@@ -110,7 +118,6 @@ func (h *fixture) finishJob(how batchv1.JobConditionType) string {
 		j.Status.Conditions = append(j.Status.Conditions, batchv1.JobCondition{Type: c, Status: corev1.ConditionTrue, Reason: reason, Message: "of the controller", LastTransitionTime: now})
 	}
 	h.must(h.Status().Update(h.Context(), j))
-	h.waitJob(v1alpha1.JobState(how), false)
 	return string(j.UID)
 }
 

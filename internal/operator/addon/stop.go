@@ -174,7 +174,7 @@ func setHeld(s *v1alpha1.ZaentrumAddonStatus, a *v1alpha1.ZaentrumAddon, o *outc
 	if !a.Spec.Suspend {
 		s.Phase = v1alpha1.PhaseInstalling
 	}
-	s.Components = slices.Clone(o.health.Components)
+	s.Components, s.Jobs = slices.Clone(o.health.Components), slices.Clone(o.health.Jobs)
 	setCondition(s, a, v1alpha1.ConditionReady, o.ready, now)
 	setAbnormalConditions(s, a, o.ready, now)
 }
