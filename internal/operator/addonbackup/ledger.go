@@ -123,12 +123,7 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	if len(l.Addons)+len(l.Removed) == 0 {
 		return nil
 	}
-	// A failed Sync is repeated after the next check, or once its task has expired.
-	syncing := slices.ContainsFunc(c.tasks.List(), func(t *v1alpha1.ZaentrumBackupTask) bool {
-		checkedSince := t.Status.Phase == v1alpha1.BackupFailed && t.Status.Since.Before(l.Health.CheckedAt)
-		return t.Namespace == namespace && t.Spec.Action == v1alpha1.ActionSync && t.Status.Phase != v1alpha1.BackupSucceeded && !checkedSince
-	})
-	if digest := syncDigest(l, c.cachedUsers(namespace)); digest != "" && digest != l.Synced && !syncing {
+	if digest := syncDigest(l, c.cachedUsers(namespace)); digest != "" && digest != l.Synced && !c.syncIsOpen(namespace, l) {
 		return c.startTask(ctx, namespace, "sync", digest+object.ResourceVersion, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSync})
 	}
 	due := nextRun(c.options.CheckSchedule, cmp.Or(l.Health.CheckedAt, &object.CreationTimestamp).Time)
@@ -137,6 +132,22 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	}
 	return c.startTask(ctx, namespace, "check", due.UTC().String(),
 		v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: c.options.CheckPercent})
+}
+
+// syncIsOpen reports whether a Sync is running, or has failed since the last check and the last complete backup.
+func (c *Controller) syncIsOpen(namespace string, l *ledger) bool {
+	tasks := slices.DeleteFunc(c.tasks.List(), func(t *v1alpha1.ZaentrumBackupTask) bool { return t.Namespace != namespace })
+	usedSince := func(failure *metav1.Time) bool {
+		return failure.Before(l.Health.CheckedAt) || slices.ContainsFunc(tasks, func(t *v1alpha1.ZaentrumBackupTask) bool {
+			return t.Status.Backup != nil && failure.Before(&t.Status.Since)
+		})
+	}
+	return slices.ContainsFunc(tasks, func(t *v1alpha1.ZaentrumBackupTask) bool {
+		if t.Spec.Action != v1alpha1.ActionSync || t.Status.Phase == v1alpha1.BackupSucceeded {
+			return false
+		}
+		return t.Status.Phase != v1alpha1.BackupFailed || !usedSince(&t.Status.Since)
+	})
 }
 
 // track updates the addons of a ledger, and reports whether they have changed. An installation without a schedule that has only

@@ -118,7 +118,7 @@ func TestProblems_Repository(t *testing.T) {
 	c.resolve("no-backup/notes")
 }
 
-func TestProblems_CheckRepeatsFailedSync(t *testing.T) {
+func TestProblems_FailedSyncIsRepeated(t *testing.T) {
 	c := newCluster(t)
 	c.diverge()
 	c.setPassword("wrong")
@@ -127,6 +127,14 @@ func TestProblems_CheckRepeatsFailedSync(t *testing.T) {
 	before := c.snapshots()
 	c.resolve("check-failed/repository")
 	c.equal("the users were saved", c.snapshots() != before, true)
+
+	c.setPassword("wrong")
+	c.setUsers("ada is blocked")
+	c.setPassword("password")
+	c.backUp()
+	before = c.snapshots()
+	c.maintain()
+	c.equal("the users were saved after a backup", c.snapshots() != before, true)
 }
 
 func (c *fakeCluster) setPassword(password string) {
