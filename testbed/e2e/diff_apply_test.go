@@ -29,7 +29,7 @@ func TestDiff_PredictsTheApply(t *testing.T) {
 				return diff
 			}
 			h.checkOutput(diffAndApply(0, "route: {mode: Isolated}, values: {image: {tag: '2'}}", "registry.invalid/other|2|/feed"),
-				"an apply keeps .*spec.route.publicPaths", "spec.values.image.repository")
+				"an apply keeps .*spec.route.publicPaths, spec.values.image.repository")
 			h.checkOutput(diffAndApply(1, "route: {mode: Isolated, publicPaths: []}, values: {image: {tag: '3'}}", "registry.invalid/other|3|"),
 				"/feed → none", `\+ .*registry.invalid/other:3`)
 			h.checkOutput(diffAndApply(1, "route: {mode: Isolated}", "||"), `\+ .*registry.invalid/notes:1`)
