@@ -21,7 +21,7 @@ func (r *Resource) Undeclared() []apitype.UndeclaredFields {
 		}
 	}
 	object.Child(declared, "chart", "ref") // every file has it, and it can hold a credential
-	if !r.Addon.Spec.Suspend { // zae stores the default
+	if !r.Addon.Spec.Suspend {             // zae stores the default
 		object.Child(declared, "suspend")
 	}
 	return undeclared(nil, object.Map(r.Object.Object["spec"]), declared)
