@@ -179,6 +179,7 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 	d.awaitEnd("no-backup/notes")
 	d.cli(0, "addon upgrade notes --set memory=32Mi --yes --wait")
 	d.cli(0, "addon backups --check")
+	d.eventually("the check's trial has ended", func() bool { return d.get("zaddon/notes", ".status.backups.trial.backup") != "" })
 	// The node's volumes share the host's disk, and the checkout may be old.
 	for id := range strings.FieldsSeq(d.cli(0, "problem list -o name").Stdout) {
 		if environmental(id) {
