@@ -47,7 +47,8 @@ func (r *removal) accountsFor(o manifest.Object) bool {
 	if planned || listed || isRecord || id.Name == keptValuesSecret || id.Name == "kube-root-ca.crt" {
 		return true
 	}
-	if len(u.GetOwnerReferences()) > 0 {
+	followsDatabases := id.Name == "cnpg-default-monitoring" // CloudNativePG deletes it with the namespace's last one
+	if len(u.GetOwnerReferences()) > 0 || followsDatabases {
 		return true
 	}
 	if ref, err := services.ParseRef(u.GetAnnotations()[serviceplan.AnnotationOwner]); err == nil && slices.Contains(r.localServices, ref) {
