@@ -105,6 +105,7 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		a.Err.Printf("last backup of %s: %s\n", name, addonview.LastBackupText(a, before.Backups))
 		if before.Backups.Last != nil {
 			a.Err.Printf("removal takes no new backup; to return to that one: zae addon restore %s --backup %s\n", name, before.Backups.Last.ID)
+			a.Err.Printf("to confirm first that it is still readable: zae addon backups %s --verify\n", name)
 		}
 	}
 	if o.dryRun {
