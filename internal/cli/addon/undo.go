@@ -86,7 +86,7 @@ func (ch *change) printUndo() {
 	default:
 		ch.a.Err.Printf("to undo it: %s\n", undo)
 	}
-	if undo != "" && ch.reached(stageInstalled) && mayMigrateData(ch.planned) {
+	if upgraded := ch.reached(stageInstalled) && !ch.flags.rollback; undo != "" && upgraded && mayMigrateData(ch.planned) {
 		ch.a.Err.Printf("that undoes no migration of data; with a backup, this does: zae addon rollback %s --with-data\n", ch.name)
 	}
 }
