@@ -37,7 +37,7 @@ func TestAddonBackup_Benchmark(t *testing.T) {
 		b.runRestic("init")
 		b.runTask("action: List", "") // pulls the images
 		syscall.Sync()
-		for _, action := range []string{"Backup", "Backup", "Backup", "Restore"} {
+		for _, action := range []string{"Backup", "Backup", "Restore", "Restore", "Restore"} {
 			var status taskStatus
 			total := measure(func() { status = b.runTask("addon: webdav, confirmed: true, action: "+action, "") })
 			t.Logf("%s: %.1f s, stopped for %d s", action, total, status.DowntimeSeconds)
