@@ -58,16 +58,6 @@ func (h *harness) awaitEnd(id string) {
 	h.eventually(id+" has ended", func() bool { return h.nextCommand(id) == "" })
 }
 
-// installUpdated is like newUpdated, for a harness with other options.
-func (h *harness) installUpdated(name string) *revisions {
-	h.Helper()
-	h.login()
-	r := &revisions{harness: h, name: name, token: h.token("admin", "zae")}
-	r.release("1.0.0")
-	r.deploy("add")
-	return r
-}
-
 func TestProblems_Addon(t *testing.T) {
 	var repaired atomic.Bool
 	manifest := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

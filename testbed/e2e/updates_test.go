@@ -48,7 +48,11 @@ var (
 // newUpdated installs version 1.0.0 of updatedChart under a name that no other test may use.
 func newUpdated(t *testing.T, name string) *revisions {
 	t.Helper()
-	h := newHarnessWith(t, options{apiArgs: []string{"--update-interval=1s"}})
+	return newHarnessWith(t, options{apiArgs: []string{"--update-interval=1s"}}).installUpdated(name)
+}
+
+func (h *harness) installUpdated(name string) *revisions {
+	h.Helper()
 	h.login()
 	r := &revisions{harness: h, name: name, token: h.token("admin", "zae")}
 	r.release("1.0.0")
