@@ -65,7 +65,7 @@ func TestCatalog_UpgradeFromRelease(t *testing.T) {
 		t.Helper()
 		pin, err := images.ReadPin(name)
 		h.must(err)
-		t.Log(h.run(0, "addon upgrade "+name+" --version "+pin.ChartVersion+" --yes --wait"))
+		h.upgradeOutdatedChart(name, pin.ChartVersion)
 		if got := h.get("deploy/"+name, "..containers[*].image"); got != "docker.io/"+pin.Name() {
 			t.Errorf("%s runs %s, want %s", name, got, pin.Name())
 		}

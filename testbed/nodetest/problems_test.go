@@ -142,6 +142,15 @@ func (d *dexHarness) awaitEnd(id string) {
 	d.eventually(id+" has ended", func() bool { return !strings.Contains(d.cli(0, "problem list -o name").Stdout, id) })
 }
 
+// upgradeOutdatedChart follows the next step for a built-in chart of an earlier release.
+func (h *harness) upgradeOutdatedChart(name, version string) {
+	h.Helper()
+	id, step := "chart-outdated/"+name, "addon upgrade "+name
+	h.run(0, "problem list", id, "zae "+step)
+	h.Log(h.run(0, step+" --version "+version+" --yes --wait"))
+	h.eventually(id+" has ended", func() bool { return !strings.Contains(h.run(0, "problem list -o name").Stdout, id) })
+}
+
 // writeDatabase replaces the file of the addon notes with zae addon exec.
 func (d *dexHarness) writeDatabase(content string) {
 	d.Helper()

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -37,6 +39,23 @@ func datastoreOutdated(_ *Input, service *servicesv1.Service) *finding {
 				next:   step("Upgrade it to this version or a later one", "zae service update NAME --version "+patched, ""),
 			}
 		}
+	}
+	return nil
+}
+
+// patchedCharts has the oldest version without a serious flaw, for each built-in chart that had one.
+var patchedCharts = map[string]string{
+	chart.BuiltinRepository + "/gitea":  "2.0.0",
+	chart.BuiltinRepository + "/webdav": "2.0.0",
+}
+
+func chartOutdated(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	deployed := addon.Status.LastAppliedChart
+	if deployed == nil {
+		return nil
+	}
+	if patched, known := patchedCharts[deployed.Ref]; known && serviceplan.Older(deployed.Version, patched, 3) {
+		return &finding{detail: fmt.Sprintf("it runs chart %s, and %s has the fix", deployed.Version, patched)}
 	}
 	return nil
 }

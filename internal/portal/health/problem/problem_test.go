@@ -120,6 +120,7 @@ var faults = []struct {
 		i.addon.Annotations[v1alpha1.AnnotationAutoUpdate] = `{"range":"*"}`
 		i.addon.Annotations[v1alpha1.AnnotationAutoUpdateStatus] = `{"planned":[{"version":"2.0.0","review":{"version":"2.0.0","outcome":"Held"}}]}`
 	}},
+	{"chart-outdated/notes", "warning addons", func(i *installation) { i.addon.Status.LastAppliedChart.Ref = "oci://zae.alt/builtin/gitea" }},
 	{"volume-full/notes", "warning addons", func(i *installation) { i.backups.Volumes[0].UsedBytes++ }},
 	{"out-of-memory/notes", "warning addons", func(i *installation) { i.killedForMemory(2, time.Hour); i.killedForMemory(3, 0) }},
 

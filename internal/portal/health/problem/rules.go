@@ -64,6 +64,10 @@ var rules = []rule{
 		summary: "an update of addon NAME needs a review", next: addonStatus,
 	},
 	{
+		kind: "chart-outdated", check: checkAddons, finder: eachAddon(chartOutdated),
+		summary: "addon NAME runs a built-in chart with a serious flaw", next: step("Back it up, and upgrade it", "zae addon upgrade NAME", viewUpgrade),
+	},
+	{
 		kind: "volume-full", check: checkAddons, finder: eachAddon(volumeFull),
 		summary: "a volume of addon NAME is nearly full",
 		next:    step("Delete files or enlarge the volume, then measure it with a backup", "zae addon backup NAME", viewValues),
