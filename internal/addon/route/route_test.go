@@ -31,6 +31,7 @@ func TestChanges_WidenInOneDirection(t *testing.T) {
 		{"access: Roles, roles: [a]", "access: Roles, roles: [a, b]"}, {"access: Roles, roles: [a]", ""}, {"", "access: Public"}, {"", "none"},
 		{"publicPaths: [/a]", "publicPaths: [/a, /b]"}, {"", "passThrough: true"}, {"signInPaths: [/a]", ""}, {"userHeader: X-User", "userHeader: Remote-User"},
 		{"groups: [a]", ""}, {"groups: [a]", "groups: [a, b]"}, {"", "peers: [{namespace: a}]"}, {"", "clients: [a]"},
+		{"publicPaths: [/a]", "access: Public"}, {"passThrough: true", "access: Public"},
 	} {
 		narrow, wide := parse(t, pair[0]), parse(t, pair[1])
 		widens := func(c Change) bool { return c.Widens }

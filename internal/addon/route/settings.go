@@ -25,8 +25,8 @@ var Settings = append([]Setting{
 }, optionalSettings...)
 
 var optionalSettings = []Setting{
-	listSetting("publicPaths", "public paths", func(r *v1alpha1.Route) []string { return r.PublicPaths }, gains),
-	switchSetting("passThrough", "pass-through", "all requests, without sign-in", func(r *v1alpha1.Route) bool { return r.PassThrough }),
+	skipsSignIn(listSetting("publicPaths", "public paths", func(r *v1alpha1.Route) []string { return r.PublicPaths }, gains)),
+	skipsSignIn(switchSetting("passThrough", "pass-through", "all requests, without sign-in", func(r *v1alpha1.Route) bool { return r.PassThrough })),
 	listSetting("oidcCallbacks", "OIDC callbacks", func(r *v1alpha1.Route) []string { return r.OIDCCallbacks }, gains),
 	listSetting("signInPaths", "sign-in paths", func(r *v1alpha1.Route) []string { return r.SignInPaths }, loses),
 	switchSetting("passwords", "passwords", "allowed for other clients", func(r *v1alpha1.Route) bool { return r.Passwords }),
@@ -49,6 +49,16 @@ func switchSetting(field, label, meaning string, on func(*v1alpha1.Route) bool) 
 		}
 		return nil
 	}, gains)
+}
+
+// skipsSignIn marks a setting that cannot widen a route whose paths are all public.
+func skipsSignIn(s Setting) Setting {
+	widens := s.widens
+	s.widens = func(from, to *v1alpha1.Route) bool {
+		whollyPublic := from.Access == v1alpha1.AccessPublic && len(from.SignInPaths) == 0
+		return !whollyPublic && widens(from, to)
+	}
+	return s
 }
 
 func additionalUserHeaders(r *v1alpha1.Route) []string {
