@@ -539,7 +539,7 @@ function failure(err: unknown): AuthState {
   return {
     state: 'failed',
     what: 'Cannot reach the sign-in provider',
-    hint: `Check that the provider allows the web origin ${window.location.origin} (CORS), that this device trusts its certificate, and your network connection`,
+    hint: `Check that the provider is running and allows the web origin ${window.location.origin} (CORS), that this device trusts its certificate, and your network connection`,
   }
 }
 
