@@ -23,30 +23,30 @@ import (
 var update = flag.Bool("update", false, "regenerate the permissions table in docs/reference/permissions.md")
 
 func TestPermissions_Documented(t *testing.T) {
-	type row struct{ verb, what, without string }
+	type row struct{ verb, purpose string }
 	var order []row
 	resources := map[row][]string{}
 	for _, n := range operator.RequiredPermissions(addonController{Options{Certificates: CertificatesAddons, Backups: addonbackup.Options{Repository: "s3:example"}}}, true) {
-		r := row{n.Verb, n.Purpose, n.Impact}
+		r := row{n.Verb, n.Purpose}
 		if resources[r] == nil {
 			order = append(order, r)
 		}
 		resources[r] = append(resources[r], "`"+apply.ResourceName(n.Group, n.Resource)+"`")
 	}
-	type line struct{ resources, what, without string }
+	type line struct{ resources, purpose string }
 	var lines []line
 	verbs := map[line][]string{}
 	for _, r := range order {
-		l := line{strings.Join(resources[r], " "), r.what, r.without}
+		l := line{strings.Join(resources[r], " "), r.purpose}
 		if verbs[l] == nil {
 			lines = append(lines, l)
 		}
 		verbs[l] = append(verbs[l], r.verb)
 	}
 	var b strings.Builder
-	b.WriteString("| Resource | Verbs | Purpose | Impact if missing |\n|---|---|---|---|\n")
+	b.WriteString("| Resource | Verbs | Purpose |\n|---|---|---|\n")
 	for _, l := range lines {
-		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", l.resources, strings.Join(verbs[l], ", "), l.what, l.without)
+		fmt.Fprintf(&b, "| %s | %s | %s |\n", l.resources, strings.Join(verbs[l], ", "), l.purpose)
 	}
 
 	const file, begin, end = "../../../docs/reference/permissions.md", "<!-- permissions: begin -->\n", "<!-- permissions: end -->\n"
