@@ -109,6 +109,10 @@ func setUpNetwork() error {
 	if err := syscall.Sethostname([]byte(hostname)); err != nil {
 		return err
 	}
+	// Chromium cancels its requests whenever an address changes, such as the link-local one of a pod's interface.
+	if err := writeValue("/proc/sys/net", "ipv6/conf/default/disable_ipv6", "1"); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
 	cmd := exec.Command("ip", "-batch", "-") //nolint:noctx // it returns at once
 	cmd.Stdin = strings.NewReader(`link set lo up
 link add eth0 type veth peer name void

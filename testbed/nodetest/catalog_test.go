@@ -192,7 +192,7 @@ func (app catalogApp) check(h *harness, chart string) {
 		program, err := app.client(h.ctx, os.Stderr)
 		h.must(err)
 		h.browse("clients.test.ts", "ZAE_E2E_ADDON="+app.name, "ZAE_E2E_CLIENT="+program)
-		h.Parallel() // only now, because Chromium aborts its requests whenever a pod's network interface appears
+		h.Parallel() // only now, so that one browser runs at a time
 	}
 	text := rand.Text()
 	admin := app.signIn(h)

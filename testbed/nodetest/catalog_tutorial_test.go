@@ -97,10 +97,9 @@ func (app catalogApp) use(h *harness) {
 			"addon": app.name, "domain": node.Domain, "text": text, "passwords": h.passwords, "zae": h.Binary(), "env": h.Env(),
 		})
 		h.must(err)
-		h.awaitQuietNetwork()
 		h.browse("builtin.test.ts", "ZAE_E2E_VISIT="+string(visit))
 	})
-	h.Parallel() // only now, because Chromium aborts its requests whenever a pod's network interface appears
+	h.Parallel() // only now, so that one browser runs at a time
 	if app.name == "webdav" {
 		h.subtest("uploads", func(h *harness) {
 			v := visitApp(h, app.name, "admin")

@@ -105,7 +105,6 @@ func (h *harness) confirmAs(user string) func(string) error {
 
 func (h *harness) openMiniflux(user string) {
 	h.Helper()
-	h.awaitQuietNetwork()
 	text, err := oidcprovider.VisitPage(h.ctx, oidcprovider.Visit{
 		ApplicationURL: h.AddonURL("miniflux"), User: user + "@" + node.Domain, Password: h.passwords[user], Enter: h.Enter,
 	})
@@ -113,12 +112,6 @@ func (h *harness) openMiniflux(user string) {
 	if !strings.Contains(text, "There are no unread entries") {
 		h.Errorf("Miniflux shows %s:\n%s", user, text)
 	}
-}
-
-// awaitQuietNetwork waits for short-lived pods, because Chromium cancels its requests when a network interface is removed.
-func (h *harness) awaitQuietNetwork() {
-	h.Helper()
-	h.eventually("the solver has stopped", func() bool { return len(h.list("pod", "acme.cert-manager.io/http01-solver")) == 0 })
 }
 
 func (h *harness) wantNoRestart(app string) {
