@@ -12,6 +12,7 @@ import (
 	"go/token"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/tools/go/packages"
@@ -50,7 +51,7 @@ func check(dir, target string) error {
 	loaded, err := packages.Load(&packages.Config{
 		Dir: dir, Tests: tests,
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps |
-			packages.NeedTypes | packages.NeedSyntax | packages.NeedTypesSizes | packages.NeedModule,
+			packages.NeedTypes | packages.NeedSyntax | packages.NeedTypesSizes,
 		Env: append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+arch),
 		// Skip function bodies in dependencies, which take most of the time.
 		ParseFile: func(set *token.FileSet, name string, source []byte) (*ast.File, error) {
@@ -67,8 +68,8 @@ func check(dir, target string) error {
 	var problems []string
 	for p := range packages.Postorder(loaded) {
 		for _, e := range p.Errors {
-			// Stripping bodies causes unused-import errors in dependencies.
-			if e.Kind != packages.TypeError || p.Module != nil && p.Module.Main {
+			// Stripping bodies causes unused-import errors in dependencies, and in the generated main package of a test.
+			if e.Kind != packages.TypeError || slices.ContainsFunc(p.GoFiles, ours) {
 				problems = append(problems, e.Error())
 			}
 		}

@@ -13,6 +13,7 @@ func TestCheck_FindsPlatformSpecificErrors(t *testing.T) {
 	for name, text := range map[string]string{
 		"go.mod":               "module example.org/it\n\ngo 1.26\n",
 		"cmd/it/main.go":       "package main\n\nimport \"example.org/it/part\"\n\nfunc main() { println(part.Name()) }\n",
+		"part/part_test.go":    "package part\n\nimport \"testing\"\n\nfunc TestName(*testing.T) {}\n",
 		"part/name_unix.go":    "//go:build unix\n\npackage part\n\nimport \"os\"\n\nfunc Name() string { return os.Args[0] }\n",
 		"part/name_windows.go": "package part\n\nimport \"syscall\"\n\nfunc Name() string { return syscall.Getpgrp() }\n",
 	} {

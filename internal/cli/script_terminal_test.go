@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,7 +13,7 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
-	"golang.org/x/sys/unix"
+	"golang.org/x/term"
 )
 
 // term [-pipe] [-width N] STATUS DIALOGUE zae … runs zae on a pseudo-terminal. DIALOGUE has the steps "expect TEXT",
@@ -40,7 +39,7 @@ func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 	master, slave, err := openTerminal(width)
 	ts.Check(err)
 	defer func() { _ = master.Close() }()
-	before, err := unix.IoctlGetTermios(int(master.Fd()), unix.TCGETS)
+	before, err := term.GetState(int(master.Fd()))
 	ts.Check(err)
 	cmd := command(ts, args[2:])
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = slave, slave, slave
@@ -79,7 +78,7 @@ func cmdTerm(ts *testscript.TestScript, _ bool, args []string) {
 	if asked := terminalQuery.Find(s.text()); asked != nil {
 		ts.Fatalf("zae queried the terminal with %q", asked)
 	}
-	if after, err := unix.IoctlGetTermios(int(master.Fd()), unix.TCGETS); err == nil && *after != *before {
+	if after, err := term.GetState(int(master.Fd())); err == nil && *after != *before {
 		ts.Fatalf("terminal mode is %+v, want %+v", *after, *before)
 	}
 	checkExit(ts, err, want)
@@ -165,28 +164,4 @@ func (s *screen) follow(keyboard io.Writer, p *os.Process, dialogue string) erro
 
 var keyCodes = map[string]string{
 	"ctrl-c": "\x03", "ctrl-d": "\x04", "esc": "\x1b", "enter": "\r", "left": "\x1b[D", "down": "\x1b[B", "y": "y", "n": "n", "ctrl-u": "\x15", "latin-1": "\xe4",
-}
-
-// openTerminal makes a pseudo-terminal.
-func openTerminal(width int) (master, slave *os.File, err error) {
-	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_CLOEXEC, 0)
-	if err != nil {
-		return nil, nil, err
-	}
-	master = os.NewFile(uintptr(fd), "/dev/ptmx")
-	if err := unix.IoctlSetPointerInt(fd, unix.TIOCSPTLCK, 0); err != nil {
-		return nil, nil, errors.Join(err, master.Close())
-	}
-	n, err := unix.IoctlGetInt(fd, unix.TIOCGPTN)
-	if err != nil {
-		return nil, nil, errors.Join(err, master.Close())
-	}
-	if err := unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, &unix.Winsize{Row: 40, Col: uint16(width)}); err != nil {
-		return nil, nil, errors.Join(err, master.Close())
-	}
-	slave, err = os.OpenFile("/dev/pts/"+strconv.Itoa(n), os.O_RDWR|unix.O_NOCTTY, 0)
-	if err != nil {
-		return nil, nil, errors.Join(err, master.Close())
-	}
-	return master, slave, nil
 }
