@@ -202,7 +202,7 @@ func exampleScript(example string) string {
 }
 
 // testedElsewhere matches the examples that need their own fixtures. Here they are only parsed.
-var testedElsewhere = regexp.MustCompile(`^zae (service|capability|template|extension|require|doctor|install|uninstall|addon (adopt|backups?|restore|diff|logs|refresh|rerun|restart|suspend))( |$)| \./notes$| --create-services| --dry-run| --with-data| --keep-data| --kept| --revision `)
+var testedElsewhere = regexp.MustCompile(`^zae (service|capability|template|extension|require|doctor|install|uninstall|addon (adopt|backups?|restore|diff|logs|refresh|rerun|restart|suspend))( |$)| \./notes$|^zae addon init .* --chart | --create-services| --dry-run| --with-data| --keep-data| --kept| --revision `)
 
 var usesCharts = regexp.MustCompile(`^zae addon (inputs|lint|package|plan|push|render) `)
 
@@ -277,7 +277,7 @@ database: {url: "postgres://c4n4ry"}
 -- service.json --
 {"status": {"phase": "Ready", "binding": {"name": "main-postgres-connection"}}}
 -- none.json --
-{"name": "example", "events": [], "secrets": []}
+{"name": "example", "events": [], "images": [], "secrets": []}
 -- user.json --
 {"id": "5d41402abc4b2a76b971", "name": "new", "email": "dev@example.org", "emailWithheld": true}
 -- migration.json --

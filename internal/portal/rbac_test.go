@@ -72,6 +72,8 @@ func TestRole_EffectivePermissions(t *testing.T) {
 	b.must(err)
 	_, lists, err := found.ServerGroupsAndResources()
 	b.must(err)
+	// The test cluster has no metrics-server.
+	lists = append(lists, &metav1.APIResourceList{GroupVersion: "metrics.k8s.io/v1beta1", APIResources: []metav1.APIResource{{Name: "pods"}, {Name: "nodes"}}})
 	asked, got := 0, map[string]bool{}
 	for _, list := range lists {
 		group, _, _ := strings.Cut(list.GroupVersion, "/")

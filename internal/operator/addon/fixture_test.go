@@ -140,8 +140,8 @@ type fixture struct {
 	as             string        // user to impersonate; empty for admin
 	fetchWait      time.Duration // long by default, so that a slow machine does not affect the status
 	api            *interceptor
-	metrics        *prometheus.Registry // of the most recently started operator
-	collector      string               // OTLP endpoint; empty disables tracing
+	metrics        atomic.Pointer[prometheus.Registry] // of the most recently started operator
+	collector      string                              // OTLP endpoint; empty disables tracing
 	apps           route.Apps
 	certificates   string
 	backups        addonbackup.Options
@@ -253,8 +253,8 @@ func (h *fixture) startOperator(cacheDir string) (stop func()) {
 		tracing, err = telemetry.NewTracing(ctx, telemetry.TracingOptions{Endpoint: h.collector, Service: "zae-operator", Log: logger})
 		h.must(err)
 	}
-	h.metrics = prometheus.NewRegistry()
-	reported, err := telemetry.NewOperator(telemetry.OperatorOptions{Registerer: h.metrics, Tracing: tracing, Chart: fetcher.Stats, Worker: renderPool.Stats})
+	h.metrics.Store(prometheus.NewRegistry())
+	reported, err := telemetry.NewOperator(telemetry.OperatorOptions{Registerer: h.metrics.Load(), Tracing: tracing, Chart: fetcher.Stats, Worker: renderPool.Stats})
 	h.must(err)
 	done := make(chan error, 1)
 	go func() {

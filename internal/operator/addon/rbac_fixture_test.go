@@ -221,6 +221,7 @@ func newRBACSuite(t *testing.T, config *rest.Config) *rbacSuite {
 	for _, dir := range []string{"example/1.2.0", "tiny"} {
 		c.registry.Push(filepath.Join("..", "..", "..", "examples", dir))
 	}
+	c.registry.Push(tinyExample(t))
 	var err error
 	if c.fetcher, err = chartregistry.NewFetcher(chartregistry.FetcherOptions{CacheDir: t.TempDir(), AllowLoopback: []string{c.registry.Host}}); err != nil {
 		t.Fatal(err)
@@ -231,6 +232,18 @@ func newRBACSuite(t *testing.T, config *rest.Config) *rbacSuite {
 		}
 	})
 	return c
+}
+
+// tinyExample returns the chart tiny under the name example. A change to a chart of another name would keep the PVCs.
+func tinyExample(t *testing.T) (dir string) {
+	t.Helper()
+	dir = t.TempDir()
+	const metadata = `{apiVersion: v2, name: example, version: 2.0.0, appVersion: 1.0.0, annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: tiny}}`
+	copied := os.CopyFS(dir, os.DirFS("../../../examples/tiny"))
+	if err := errors.Join(copied, os.WriteFile(filepath.Join(dir, "Chart.yaml"), []byte(metadata), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	return dir
 }
 
 func (c *rbacSuite) newFixture(t *testing.T) *fixture {
@@ -262,16 +275,16 @@ func (c *rbacSuite) operate(h *fixture, config *rest.Config, lists bool, options
 	o.Config = config
 	o.MetricsAddr, o.SkipNameValidation, o.Now, o.FetchWait = "0", true, h.clock.now, time.Minute
 	o.Log = slog.New(slog.NewJSONHandler(h.log, nil))
-	h.metrics = prometheus.NewRegistry()
-	var err error
-	o.Telemetry, err = telemetry.NewOperator(telemetry.OperatorOptions{Registerer: h.metrics})
-	h.must(err)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() {
 		var err error
 		for range 5 { // another process may have taken the port
 			o.ProbeAddr = probes
+			h.metrics.Store(prometheus.NewRegistry())
+			if o.Telemetry, err = telemetry.NewOperator(telemetry.OperatorOptions{Registerer: h.metrics.Load()}); err != nil {
+				break
+			}
 			if err = addon.Run(ctx, o); !errors.Is(err, syscall.EADDRINUSE) {
 				break
 			}

@@ -88,26 +88,25 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 			return l.logged(text)
 		}
 	}
-	phase := func(ref string) func() bool {
+	phase := func(version string) func() bool {
 		return func() bool {
 			a := &v1alpha1.ZaentrumAddon{}
 			l.must(l.Get(l.Context(), l.key("example"), a))
 			applied := a.Status.LastAppliedChart
-			return a.Status.Phase == v1alpha1.PhaseInstalling && applied != nil && strings.HasSuffix(applied.Ref, ref)
+			return a.Status.Phase == v1alpha1.PhaseInstalling && applied != nil && applied.Version == version
 		}
 	}
 	a := l.example()
 	a.Annotations = map[string]string{v1alpha1.AnnotationKeepValues: "true"}
 	a.Annotations[v1alpha1.AnnotationAdopt] = v1alpha1.AdoptRestored // makes the operator get each object
 	l.must(l.Create(l.Context(), a))
-	if l.waitDoneOrReported("add", reported, phase("/example")) {
+	if l.waitDoneOrReported("add", reported, phase("1.2.0")) {
 		return true
 	}
 	l.change("example", func(a *v1alpha1.ZaentrumAddon) {
-		tiny := l.addon("example", "tiny", "0.1.0")
-		a.Spec.Chart, a.Spec.Values = tiny.Spec.Chart, nil
+		a.Spec.Chart.Version, a.Spec.Values = "2.0.0", nil
 	})
-	if l.waitDoneOrReported("change", reported, phase("/tiny")) {
+	if l.waitDoneOrReported("change", reported, phase("2.0.0")) {
 		return true
 	}
 	l.rollout("tiny", 1, 1) // only a healthy revision prunes everything
@@ -128,7 +127,7 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 	}) {
 		return true
 	}
-	l.must(l.Delete(l.Context(), l.addon("example", "tiny", "0.1.0")))
+	l.must(l.Delete(l.Context(), a))
 	return l.waitDoneOrReported("remove", reported, func() bool {
 		return apierrors.IsNotFound(l.Get(l.Context(), l.key("example"), &v1alpha1.ZaentrumAddon{}))
 	})

@@ -22,7 +22,7 @@ import (
 // metric sums the series that match labels (name=value). For a histogram it returns the sample count.
 func (h *fixture) metric(name string, labels ...string) float64 {
 	h.Helper()
-	families, err := h.metrics.Gather()
+	families, err := h.metrics.Load().Gather()
 	h.must(err)
 	sum := 0.0
 	for _, f := range families {
