@@ -314,22 +314,25 @@ describe('reauthentication in a new tab', () => {
 })
 
 describe('duplicated tabs', () => {
-  /** Fakes Web Locks. Calls `waited` when a lock is contended. */
-  const locks = (waited = () => {}) => {
+  /** Fakes Web Locks. Calls `waited` when a lock is contended. The browser takes `delayMs` to answer. */
+  const locks = (waited = () => {}, delayMs = 0) => {
     const held = new Set<string>()
-    const request = (name: string, { signal }: { signal: AbortSignal }, hold: () => Promise<void>) =>
+    const request = (name: string, { signal, ifAvailable }: LockOptions, hold: (lock: object | null) => Promise<void>) =>
       new Promise<void>((done, fail) => {
+        const answerAt = Date.now() + delayMs
         const go = () => {
-          if (held.has(name)) return waited()
+          if (Date.now() < answerAt) return
+          if (held.has(name) && !ifAvailable) return waited()
           clearInterval(timer)
+          if (held.has(name)) return void hold(null).then(done)
           held.add(name)
-          void hold().then(() => {
+          void hold({ name }).then(() => {
             held.delete(name)
             done()
           })
         }
         const timer = setInterval(go, 10)
-        signal.addEventListener('abort', () => {
+        signal?.addEventListener('abort', () => {
           clearInterval(timer)
           fail(new DOMException('aborted', 'AbortError'))
         })
@@ -354,6 +357,14 @@ describe('duplicated tabs', () => {
     expect(first.getSnapshot()).toMatchObject({ state: 'in' })
     expect(first.token()).toBe('first')
     expect(asked()).toBe(0)
+  })
+
+  it('does not treat a slow browser as a duplicate', async () => {
+    locks(undefined, 10_000)
+    stored(600)
+    const session = new Session(config)
+    await runOutClock(session.start(pageUrl))
+    expect(session.getSnapshot()).toMatchObject({ state: 'in', userName: 'ada' })
   })
 
   it('does not treat a reload as a duplicate', async () => {

@@ -37,20 +37,23 @@ export class TabLock {
     this.store.removeItem(key)
   }
 
-  private hold(name: string): Promise<boolean> {
+  private async hold(name: string): Promise<boolean> {
     // Web Locks are missing only in insecure contexts, where sign-in cannot work anyway.
-    const locks = (navigator as Partial<Navigator>).locks
-    if (!locks) return Promise.resolve(true)
+    if (!(navigator as Partial<Navigator>).locks) return true
+    // The timeout starts only once the lock is known to be taken, since a busy browser is slow to grant even a free one.
+    if (await this.request(name, { ifAvailable: true })) return true
+    const wait = new AbortController()
+    const timer = setTimeout(() => wait.abort(), lockTimeoutMs)
+    return this.request(name, { signal: wait.signal }).finally(() => clearTimeout(timer))
+  }
+
+  private request(name: string, options: LockOptions): Promise<boolean> {
     return new Promise((done) => {
-      const wait = new AbortController()
-      const timer = setTimeout(() => wait.abort(), lockTimeoutMs)
-      const held = () =>
-        new Promise<void>((free) => {
-          clearTimeout(timer)
-          this.free = free
-          done(true)
-        })
-      locks.request(`${key}.${name}`, { signal: wait.signal }, held).catch(() => done(false))
+      const keep = async (lock: Lock | null) => {
+        done(lock !== null)
+        if (lock) await new Promise<void>((free) => (this.free = free))
+      }
+      navigator.locks.request(`${key}.${name}`, options, keep).catch(() => done(false))
     })
   }
 }
