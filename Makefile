@@ -233,9 +233,10 @@ test-integration: need testbed $(ZAE_HELM) $(RESTIC) $(SLOW_PROGRAMS)
 test-race-fast: need
 	ZAE_TEST_ALL= CGO_ENABLED=1 $(GOTEST) -race -short $(RACE_FAST)
 
+# Without -v, a failure's messages stand at the end of the log.
 .PHONY: test-e2e
 test-e2e: $(E2E_NEEDS)
-	$(E2E) -skip '^TestMainJob$$'
+	$(E2E) $(if $(ZAE_TEST_ALL),,-v=false) -skip '^TestMainJob$$'
 
 .PHONY: test-testbed
 test-testbed: $(E2E_NEEDS)

@@ -38,10 +38,13 @@ func TestPage_Isolation(t *testing.T) {
 	second, err := h.AddAPI(h.ctx, "--session-lifetime", "5s")
 	h.must(err)
 
-	// The replicas take turns, except that only the addon brief gets its sessions from the second.
+	// The replicas take turns, unless a request names one. Only the addon brief gets its sessions from the second.
 	var requests atomic.Int32
 	front.Config.Handler = &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
 		useSecond := requests.Add(1)%2 == 0
+		if named := r.In.URL.Query().Get("replica"); named != "" {
+			useSecond = named == "second"
+		}
 		if r.In.URL.Path == "/.zae/callback" {
 			useSecond = strings.HasPrefix(r.In.Host, "brief.")
 		}

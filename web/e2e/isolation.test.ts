@@ -56,6 +56,8 @@ function status(page: Page, url: string, init: RequestInit = {}): Promise<number
   )
 }
 
+const statusOnReplicas = async (page: Page) => [await status(page, '/?replica=first'), await status(page, '/?replica=second')]
+
 /** Opens a WebSocket, and reports whether that worked. The page's title changes when it closes. */
 function connects(page: Page, url: string): Promise<boolean> {
   return page.evaluate(
@@ -173,7 +175,7 @@ test('a user without the role is refused', async () => {
 test('a session ends when it expires', async () => {
   const v = await signedIn('viewer', notes, originOf('brief'))
   await expect.poll(() => status(v.page, '/')).toBe(401)
-  expect([await status(v.page, '/'), await status(v.page, '/')]).toEqual([401, 401]) // on both replicas
+  expect(await statusOnReplicas(v.page)).toEqual([401, 401])
   await open(v.page, `${originOf('brief')}/again`) // through the portal, without a prompt
 })
 
@@ -182,12 +184,14 @@ test('signing out ends the sessions and their streams', async () => {
   const tab = await v.context.newPage()
   await open(tab, notes)
   expect(await connects(tab, `${notes}/stream`)).toBe(true)
-  expect([await status(tab, '/'), await status(tab, '/')]).toEqual([200, 200])
+  expect(await statusOnReplicas(tab)).toEqual([200, 200])
   await status(tab, setting('Set-Cookie: login=auditor; HttpOnly'))
   await v.go('/home')
+  await waitVisible(v.link('notes'))
   await v.button('Sign out').click()
+  await waitVisible(v.page.getByText('You have been signed out')) // also at the provider
   await expect.poll(() => tab.title()).toBe('socket closed')
-  await expect.poll(async () => [await status(tab, '/'), await status(tab, '/')]).toEqual([401, 401])
+  await expect.poll(() => statusOnReplicas(tab)).toEqual([401, 401])
 
   // The next user of this browser does not inherit the application's own session.
   await tab.goto(`${notes}/next-user`)
