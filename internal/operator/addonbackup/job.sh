@@ -135,8 +135,11 @@ read-back) read_back ;;
 record)
 	[ -z "${PARTS+set}" ] || check_parts
 	save_blobs --time "$TIME"
-	[ -z "${READ_BACK:-}" ] || read_back
+	# A restore's addon is stopped meanwhile, so these run at once, each with its own file of errors.
+	[ -z "${READ_BACK:-}" ] || (WORK=$(mktemp -d) && read_back) &
+	reader=$!
 	list
+	wait "$reader" || exit
 	;;
 sync)
 	prepare

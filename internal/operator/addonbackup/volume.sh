@@ -102,13 +102,14 @@ save_files() {
 	save "$@" || { reported 'storing the file again' && save "$@"; }
 }
 
-# snapshot_id prints the ID of the volume's last snapshot with these tags.
+# snapshot_id prints the ID of the last snapshot in $WORK/passes whose tags begin with these.
 snapshot_id() {
-	attempt snapshots --json --no-lock --host "$HOST" --tag "$1" --path "$DATA" | sed -En 's/.*"id":"([0-9a-f]{64})".*/\1/p'
+	tr -d '"' <"$WORK/passes" | sed 's/,short_id:/\n/g' | grep -F "tags:[$1" | sed -En '$s/.*,id:([0-9a-f]{64})$/\1/p'
 }
 
 # read_changes reads back the files that differ from the first pass. It fails if they are many, or anything is in doubt.
 read_changes() {
+	attempt snapshots --json --no-lock --host "$HOST" --tag "$FIRST_PASS" --tag "$TAGS" --path "$DATA" >"$WORK/passes" || return
 	last=$(snapshot_id "$TAGS")
 	attempt diff --json --no-lock --no-cache "$(snapshot_id "$FIRST_PASS")" "$last" >"$WORK/diff" || return
 	grep -Ev '^[{]"message_type":"statistics"|"modifier":"-"[}]$|/","modifier":"[+]"[}]$' "$WORK/diff" |
