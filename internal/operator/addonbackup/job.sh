@@ -136,7 +136,7 @@ record)
 	[ -z "${PARTS+set}" ] || check_parts
 	save_blobs --time "$TIME"
 	# A restore's addon is stopped meanwhile, so these run at once, each with its own file of errors.
-	[ -z "${READ_BACK:-}" ] || (WORK=$(mktemp -d) && read_back) &
+	[ -z "${READ_BACK:-}" ] || WORK=$(mktemp -d) read_back &
 	reader=$!
 	list
 	wait "$reader" || exit
