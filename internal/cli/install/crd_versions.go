@@ -33,7 +33,7 @@ func (p *preflight) checkCRDVersions(ctx context.Context) error {
 			continue
 		}
 		live, desired := schemaFields(t.live.Object), schemaFields(t.Tree)
-		dropped, missing := sets.List(live.Difference(desired)), sets.List(desired.Difference(live))
+		dropped, missing := live.prunedBy(desired), desired.prunedBy(live)
 		version := t.live.GetAnnotations()[annotationCRDVersion]
 		newer := len(missing) == 0 && isNewer(version, p.desired.AppVersion)
 		if len(dropped) == 0 && !newer {
@@ -79,15 +79,31 @@ func isNewer(a, b string) bool {
 	return firstErr == nil && secondErr == nil && first.GreaterThan(second)
 }
 
-// schemaFields returns the paths of all fields of a CRD, such as v1alpha1.spec.route.
-func schemaFields(crd map[string]any) sets.Set[string] {
-	paths := sets.New[string]()
+// fieldPaths are the fields of a CRD, such as v1alpha1.spec.route.
+type fieldPaths struct {
+	all sets.Set[string]
+	// schemaless are the fields that keep whatever they contain.
+	schemaless []string
+}
+
+// prunedBy returns the fields that Kubernetes drops under another schema.
+func (f fieldPaths) prunedBy(other fieldPaths) []string {
+	return slices.DeleteFunc(sets.List(f.all.Difference(other.all)), func(path string) bool {
+		return slices.ContainsFunc(other.schemaless, func(parent string) bool { return strings.HasPrefix(path, parent+".") })
+	})
+}
+
+func schemaFields(crd map[string]any) fieldPaths {
+	paths := fieldPaths{all: sets.New[string]()}
 	var walk func(path string, schema map[string]any)
 	walk = func(path string, schema map[string]any) {
 		if schema == nil {
 			return
 		}
-		paths.Insert(path)
+		paths.all.Insert(path)
+		if schema["x-kubernetes-preserve-unknown-fields"] == true && schema["properties"] == nil && schema["items"] == nil {
+			paths.schemaless = append(paths.schemaless, path)
+		}
 		for name, property := range object.Map(schema["properties"]) {
 			walk(path+"."+name, object.Map(property))
 		}

@@ -46,5 +46,8 @@ func (c *testCluster) checkSecondInstallation(install string) {
 	patch(`{"op": "test", "path": "` + spec + `/properties/later/type", "value": "string"}, {"op": "remove", "path": "` + spec + `/properties/suspend"}`)
 	c.run(NewInstall, second, "lacks v1alpha1.spec.suspend, but updating it would drop v1alpha1.spec.later", "nothing was changed")
 	patch(`{"op": "remove", "path": "` + spec + `/properties/later"}`)
+
+	c.Log("a field that becomes schemaless loses nothing, as in an upgrade from the first release")
+	patch(`{"op": "add", "path": "` + spec + `/properties/values", "value": {"type": "object", "properties": {"typed": {"type": "string"}}}}`)
 	c.run(NewInstall, second, "update CustomResourceDefinition/"+id.Name, "zae upgraded")
 }
