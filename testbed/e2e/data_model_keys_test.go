@@ -43,10 +43,10 @@ func (s *searchSubject) operations(bool) []operation {
 			{"kubectl delete", 4, func() { s.remove(); s.delete(s.object(), s.cascade()) }},
 			{"delete", 1, func() { s.remove(); s.zae("service delete meilisearch/%s --yes", s.service) }},
 		},
-		// The revision that helm upgrade writes lacks this annotation.
+		// The revision that helm upgrade writes lacks this annotation. After an interrupted install, the first is not the newest.
 		when(!s.takenOver, operation{"take over the release", 4, func() {
 			s.takenOver = true
-			s.kubectl("annotate", s.record(), "zaentrum.io/provenance-")
+			s.kubectl("annotate", "secrets", "--selector=status=deployed,name="+s.service+"-meilisearch", "zaentrum.io/provenance-")
 		}}),
 	)
 }
