@@ -92,6 +92,24 @@ func TestPartial_EnforcesWhateverTheHistory(t *testing.T) {
 	f.awaitLevel("overwritten", "restricted")
 }
 
+func TestPartial_FieldsAreNewAfterAnUnseenReplace(t *testing.T) {
+	f := newFixture(t)
+	f.grant("", "list watch patch", "namespaces")
+	stop := f.start()
+	f.setTeam("app", "a")
+	f.template("x", restrict)
+	f.instance("x", selectNamespaces)
+	f.await("x", "Ready")
+	stop()
+
+	replaced := f.ref(namespaceKind, f.ns+"-app")
+	replaced.SetLabels(map[string]string{f.ns + "/team": "a", levelLabel: "privileged"})
+	f.must(f.admin.Update(t.Context(), replaced))
+	f.start()
+	f.await("x", "Failed", v1alpha1.AnnotationOverwrite)
+	f.awaitLevel("app", "privileged")
+}
+
 func TestPartial_ReleasesCountTowardTheBrake(t *testing.T) {
 	f := newLabelFixture(t)
 	names := numbered("app", 11)
