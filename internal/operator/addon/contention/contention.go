@@ -12,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -29,12 +30,18 @@ const (
 
 // Detector tracks one addon. The zero value is ready to use.
 type Detector struct {
-	applied map[types.UID]int64 // Unix time of our last apply
+	applied map[types.UID]ownApply
 	losses  []loss
 
 	conflict   error
 	until      time.Time
 	generation int64
+}
+
+// ownApply is zae's last apply of an object.
+type ownApply struct {
+	lastwrite.Write
+	at int64 // Unix time
 }
 
 // loss records that an object lost the zaentrum.io/applied annotation.
@@ -45,10 +52,10 @@ type loss struct {
 
 // Record stores when zae last applied each object. Call it with the live objects after an apply.
 func (d *Detector) Record(live manifest.Set) {
-	d.applied = make(map[types.UID]int64, len(live))
+	d.applied = make(map[types.UID]ownApply, len(live))
 	for _, o := range live {
 		if at, ok := appliedAt(o); ok && annotated(o) {
-			d.applied[o.Unstructured().GetUID()] = at
+			d.applied[o.Unstructured().GetUID()] = ownApply{lastwrite.Of(o.Unstructured()), at}
 		}
 	}
 }
@@ -75,12 +82,12 @@ func (d *Detector) overwritten(o manifest.Object, now time.Time) bool {
 	u := o.Unstructured()
 	ours, recorded := d.applied[u.GetUID()]
 	last, managed := appliedAt(o)
-	if !recorded || !managed || last < ours { // an earlier time means that the cache is behind
+	if !recorded || !managed || ours.AheadOf(u) {
 		return false
 	}
 	d.losses = append(d.losses, loss{u.GetUID(), now})
 	delete(d.applied, u.GetUID()) // count one loss per apply
-	return last > ours || len(slices.DeleteFunc(slices.Clone(d.losses), func(l loss) bool { return l.uid != u.GetUID() })) >= repeatLimit
+	return last > ours.at || len(slices.DeleteFunc(slices.Clone(d.losses), func(l loss) bool { return l.uid != u.GetUID() })) >= repeatLimit
 }
 
 func annotated(o manifest.Object) bool {
