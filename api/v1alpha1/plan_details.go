@@ -72,6 +72,8 @@ const (
 	DetailRerun       = "job-rerun"
 	DetailRecreated   = "object-recreated" // it is, or was, deleted outside the plan
 	DetailRollout     = "pods-rolled"
+	DetailPodsStopped = "pods-stopped"      // the old pods stop before the new ones start
+	DetailStaleEnv    = "environment-stale" // running pods keep variables whose source changes
 	DetailNoDryRun    = "dry-run-unsupported"
 	DetailDataDeleted = "data-deleted"
 	DetailKept        = "object-kept"
