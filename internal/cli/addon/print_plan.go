@@ -1,0 +1,33 @@
+package addon
+
+import (
+	"zaentrum.io/zae/internal/cli/addonview"
+	"zaentrum.io/zae/internal/cli/planview"
+)
+
+// printPlan prints to stdout. With -o it prints to stderr, and only in an interactive session.
+func (ch *change) printPlan(v *planview.View) {
+	if v.Empty() {
+		return
+	}
+	if e := ch.a.Err.Events; e != nil {
+		planview.EmitPlan(e, v)
+	}
+	to := ch.a.Out
+	if ch.flags.output != "" {
+		if !ch.a.Interactive() {
+			return
+		}
+		to = ch.a.Err
+	}
+	ch.printServices(to)
+	addonview.PrintReleaseNotes(to, v.Doc.Name+" "+v.Doc.Plan.Chart.Version, v.Doc.ReleaseNotes)
+	v.Rollback = ch.flags.rollback
+	v.Print(to)
+	if v.Doc.Plan.ChangesNothing() && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) && !v.Doc.PlanIncomplete {
+		ch.a.Err.Printf("note: no objects of %s will change\n", ch.name)
+	}
+	for _, note := range ch.values.Notes(v.Schema) {
+		ch.a.Err.Printf("note: %s\n", note)
+	}
+}
