@@ -54,6 +54,25 @@ const (
 	DifferenceNotCompared = "not-compared"
 )
 
+// The IDs of other differences that need review.
+const (
+	DifferenceTagMismatch      = "tag-mismatch"
+	DifferenceVersionNotRaised = "version-not-raised"
+	DifferenceMountChanged     = "mount-changed"
+	DifferenceGeneratedDropped = "generated-value-dropped"
+	DifferenceImageRepository  = "image-repository-changed"
+	DifferenceImmutableField   = "immutable-field"
+	DifferenceReplicasChanged  = "replicas-changed"
+	DifferencePrimaryChanged   = "primary-changed"
+	DifferenceAccessChanged    = "access-changed"
+	DifferenceInputRemoved     = "input-removed"
+	DifferenceInputChanged     = "input-changed"
+	DifferenceObjectRemoved    = "object-removed"
+	DifferenceObjectAdded      = "object-added"
+	DifferenceDefaultChanged   = "default-changed"
+	DifferenceFieldChanged     = "field-changed"
+)
+
 // Harmless reports whether the plan may be installed without review. It is false if no comparison was made.
 func (p *Plan) Harmless() bool {
 	return p != nil && !p.Blocked() && p.Comparison != nil && p.Comparison.Harmless

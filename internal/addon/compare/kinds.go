@@ -7,25 +7,25 @@ const (
 	NotCompared      = v1alpha1.DifferenceNotCompared
 	Unverified       = v1alpha1.DifferenceUnverified
 	SignerChanged    = v1alpha1.DifferenceSignerChanged
-	TagMismatch      = "tag-mismatch"
-	VersionNotRaised = "version-not-raised"
+	TagMismatch      = v1alpha1.DifferenceTagMismatch
+	VersionNotRaised = v1alpha1.DifferenceVersionNotRaised
 	ClaimDeleted     = v1alpha1.DifferenceClaimDeleted
 	InputRequired    = v1alpha1.DifferenceInputRequired
-	MountChanged     = "mount-changed"
-	GeneratedDropped = "generated-value-dropped"
-	ImageRepository  = "image-repository-changed"
-	ImmutableField   = "immutable-field"
-	ReplicasChanged  = "replicas-changed"
-	PrimaryChanged   = "primary-changed"
-	AccessChanged    = "access-changed"
+	MountChanged     = v1alpha1.DifferenceMountChanged
+	GeneratedDropped = v1alpha1.DifferenceGeneratedDropped
+	ImageRepository  = v1alpha1.DifferenceImageRepository
+	ImmutableField   = v1alpha1.DifferenceImmutableField
+	ReplicasChanged  = v1alpha1.DifferenceReplicasChanged
+	PrimaryChanged   = v1alpha1.DifferencePrimaryChanged
+	AccessChanged    = v1alpha1.DifferenceAccessChanged
 	Deprecated       = "chart-deprecated"
-	InputRemoved     = "input-removed"
-	InputChanged     = "input-changed"
-	ObjectRemoved    = "object-removed"
-	ObjectAdded      = "object-added"
+	InputRemoved     = v1alpha1.DifferenceInputRemoved
+	InputChanged     = v1alpha1.DifferenceInputChanged
+	ObjectRemoved    = v1alpha1.DifferenceObjectRemoved
+	ObjectAdded      = v1alpha1.DifferenceObjectAdded
 	NewWarning       = v1alpha1.DifferenceNewWarning
-	DefaultChanged   = "default-changed"
-	FieldChanged     = "field-changed"
+	DefaultChanged   = v1alpha1.DifferenceDefaultChanged
+	FieldChanged     = v1alpha1.DifferenceFieldChanged
 )
 
 // The kinds of change that are harmless.
