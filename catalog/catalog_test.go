@@ -3,6 +3,7 @@ package catalog_test
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -122,6 +123,55 @@ func TestCharts_RefusePassThroughWithoutOwnSignIn(t *testing.T) {
 		}
 		if got.Blocked() == checksRequests[m.Name] || strings.Contains(fmt.Sprint(got.Warnings), "annotation") {
 			t.Errorf("%s: blocked is %t: %v %q", m.Name, got.Blocked(), got.Findings, got.Warnings)
+		}
+	}
+}
+
+func TestCharts_AcceptKubernetesQuantities(t *testing.T) {
+	e, fetcher := newEngine(t)
+	// Kubernetes would read "30" as bytes and "512m" as half a byte, which no user means.
+	valid := map[string]bool{
+		"1.5Gi": true, "0.5Gi": true, "2G": true, "500M": true, "1048576Ki": true, "1e9": true, "1073741824": true,
+		"30GB": false, "2gi": false, "30": false, "512m": false, "0Gi": false, "": false,
+	}
+	for _, m := range fetcher.ListBuiltin() {
+		for size, want := range valid {
+			r := request(m.Name, m.Version, isolated)
+			r.Spec = map[string]any{"memory": size, "storage": map[string]any{"size": size}}
+			got, err := e.Check(t.Context(), r)
+			if err != nil {
+				t.Fatalf("%s with %q: %v", m.Name, size, err)
+			}
+			if got.Blocked() == want {
+				t.Errorf("%s with %q: blocked is %t: %v %v", m.Name, size, got.Blocked(), got.ValuesErrors, got.Findings)
+			}
+		}
+	}
+}
+
+func TestCharts_DescribeEachInput(t *testing.T) {
+	_, fetcher := newEngine(t)
+	for _, m := range fetcher.ListBuiltin() {
+		text, err := catalog.Charts.ReadFile(m.Name + "/values.schema.json")
+		if err != nil {
+			t.Fatal(err)
+		}
+		schema, err := inputs.Parse(text)
+		if err != nil {
+			t.Fatalf("%s: %v", m.Name, err)
+		}
+		for _, in := range schema.Inputs() {
+			if in.Title == "" || in.Description == "" {
+				t.Errorf("%s: %s lacks a title or description", m.Name, in.Path)
+			}
+			if in.Pattern != "" && len(in.Examples) == 0 {
+				t.Errorf("%s: %s has a pattern but no example", m.Name, in.Path)
+			}
+			for _, example := range in.Examples {
+				if !regexp.MustCompile(in.Pattern).MatchString(fmt.Sprint(example)) {
+					t.Errorf("%s: %s refuses its example %v", m.Name, in.Path, example)
+				}
+			}
 		}
 	}
 }

@@ -2220,6 +2220,10 @@ components:
           description: Enum lists the allowed values. Integers are int64.
           items: true
           type: array
+        examples:
+          description: Examples lists sample values. It is omitted for secrets.
+          items: true
+          type: array
         exclusiveMaximum:
           type: number
         exclusiveMinimum:

@@ -1,14 +1,14 @@
 apiVersion: v2
 name: actual
 description: Budgets for your household
-version: 1.1.0
+version: 1.1.1
 appVersion: "26.9.0"
 home: https://actualbudget.org
 annotations:
   zaentrum.io/addon: "true"
   zaentrum.io/primary: actual
   zaentrum.io/title: Actual
-  zaentrum.io/icon: chart
+  zaentrum.io/icon: wallet
   zaentrum.io/category: Productivity
   zaentrum.io/any-user: "true"
   zaentrum.io/manifest: "{}"

@@ -1,7 +1,7 @@
 apiVersion: v2
 name: code-server
 description: VS Code in the browser
-version: 1.1.0
+version: 1.1.1
 appVersion: "4.146.0"
 home: https://github.com/coder/code-server
 annotations:

@@ -1,14 +1,14 @@
 apiVersion: v2
 name: gitea
 description: Git repositories, issues and code review
-version: 2.0.0
+version: 2.0.1
 appVersion: "28.4.0"
 home: https://about.gitea.com
 annotations:
   zaentrum.io/addon: "true"
   zaentrum.io/primary: gitea
   zaentrum.io/title: Gitea
-  zaentrum.io/icon: code
+  zaentrum.io/icon: branch
   zaentrum.io/category: Development
   zaentrum.io/any-user: "true"
   # The tile signs in through OpenID Connect, which updates the admin role.

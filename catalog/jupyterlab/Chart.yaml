@@ -1,14 +1,14 @@
 apiVersion: v2
 name: jupyterlab
 description: Python notebooks
-version: 1.1.0
+version: 1.1.1
 appVersion: "4.6.4"
 home: https://jupyter.org
 annotations:
   zaentrum.io/addon: "true"
   zaentrum.io/primary: jupyterlab
   zaentrum.io/title: JupyterLab
-  zaentrum.io/icon: chart
+  zaentrum.io/icon: notebook
   zaentrum.io/category: Development
   zaentrum.io/any-user: "true"
   zaentrum.io/manifest: "{}"

@@ -2,7 +2,7 @@ apiVersion: v2
 name: miniflux
 description: A minimalist feed reader
 type: application
-version: 1.1.0
+version: 1.1.1
 appVersion: "2.3.6"
 home: https://miniflux.app
 annotations:

@@ -1,14 +1,14 @@
 apiVersion: v2
 name: node-red
 description: Automation with flows that you draw
-version: 1.1.0
+version: 1.1.1
 appVersion: "5.0.7"
 home: https://nodered.org
 annotations:
   zaentrum.io/addon: "true"
   zaentrum.io/primary: node-red
   zaentrum.io/title: Node-RED
-  zaentrum.io/icon: settings
+  zaentrum.io/icon: flow
   zaentrum.io/category: Automation
   zaentrum.io/any-user: "true"
   zaentrum.io/manifest: "{}"

@@ -1,7 +1,7 @@
 apiVersion: v2
 name: radicale
 description: Calendars and contacts over CalDAV and CardDAV
-version: 1.1.0
+version: 1.1.1
 appVersion: "3.7.8"
 home: https://radicale.org
 annotations:

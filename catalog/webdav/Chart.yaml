@@ -2,7 +2,7 @@ apiVersion: v2
 name: webdav
 description: A shared folder over WebDAV
 type: application
-version: 2.0.0
+version: 2.0.1
 appVersion: "2.4.72"
 home: https://httpd.apache.org/docs/2.4/mod/mod_dav.html
 annotations:

@@ -1,5 +1,5 @@
 {{- if not (.Values.zaentrum).oidc }}
-{{- fail "this chart signs in through zae: set apps.domain in zae's chart, and pass --mode isolated --oidc-callback /user/oauth2/zae/callback" }}
+{{- fail "this chart signs in through zae: run zae install --set apps.domain=DOMAIN, and pass --mode isolated --oidc-callback /user/oauth2/zae/callback" }}
 {{- end }}
 {{- $oidc := .Values.zaentrum.oidc }}
 apiVersion: v1

@@ -1,5 +1,5 @@
 {{- if not (.Values.zaentrum).url }}
-{{- fail "this chart relies on zae's sign-in, so it must be isolated: set apps.domain in zae's chart and choose the isolated mode" }}
+{{- fail "this chart relies on zae's sign-in, so it must be isolated: run zae install --set apps.domain=DOMAIN and choose the isolated mode" }}
 {{- end }}
 apiVersion: apps/v1
 kind: Deployment

@@ -1,5 +1,5 @@
 {{- if not (.Values.zaentrum).url }}
-{{- fail "Miniflux relies on zae's sign-in, so it must be isolated: set apps.domain in zae's chart and choose the isolated mode" }}
+{{- fail "Miniflux relies on zae's sign-in, so it must be isolated: run zae install --set apps.domain=DOMAIN and choose the isolated mode" }}
 {{- end }}
 {{- $oidc := and (not .Values.admin.username) .Values.zaentrum.oidc }}
 apiVersion: apps/v1
@@ -52,6 +52,7 @@ spec:
             - {name: LISTEN_ADDR, value: ":8080"}
             - {name: BASE_URL, value: {{ .Values.zaentrum.url | quote }} }
             - {name: RUN_MIGRATIONS, value: "1"}
+            - {name: PGCONNECT_TIMEOUT, value: "5"} # a dropped connection attempt would otherwise hang for minutes
             {{- with $oidc }}
             - {name: OAUTH2_PROVIDER, value: oidc}
             - {name: OAUTH2_OIDC_PROVIDER_NAME, value: zae}

@@ -69,6 +69,7 @@ func (c *comparer) compareInputs(objectsHeld bool) {
 // because a plan is refused unless its values are valid.
 func handling(in inputs.Input) inputs.Input {
 	in.Title, in.Description, in.Default = "", "", nil
+	in.Examples = nil
 	in.Required, in.RequiredInGroup, in.RequiredWhen, in.Conditional = false, false, "", false
 	in.Type, in.ListOf, in.MapOf, in.Enum, in.Format, in.Pattern = "", "", "", nil, "", ""
 	in.MinLength, in.MaxLength, in.MultipleOf = "", "", ""

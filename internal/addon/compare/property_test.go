@@ -179,6 +179,7 @@ func TestPlan_EverySchemaFieldIsHeldOrListed(t *testing.T) {
 		"Description":      {schemas: add(text, `"description": "A"`)},
 		"Default":          {schemas: add(text, `"default": "a"`)},
 		"Enum":             {schemas: add(text, `"enum": ["a", "b"]`)},
+		"Examples":         {schemas: add(text, `"examples": ["a"]`)},
 		"Format":           {schemas: add(text, `"format": "email"`)},
 		"Pattern":          {schemas: add(text, `"pattern": "^a"`)},
 		"MinLength":        {schemas: add(text, `"minLength": `+limit)},

@@ -245,6 +245,10 @@ func (m Sampler) stringCandidates(in inputs.Input) []string {
 		out = append(out, m.parsableSample(function, in.Path))
 	}
 	if text := quantityFor(in.Path); text != "" && !in.Secret {
+		// A schema cannot set a minimum for a quantity, so its examples are better than a guess.
+		for _, example := range in.Examples {
+			out = append(out, fmt.Sprint(example))
+		}
 		out = append(out, text)
 	}
 	if in.Pattern != "" {

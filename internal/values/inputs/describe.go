@@ -326,9 +326,15 @@ func (d *describer) input(v, more view, at position, path, kind, generate string
 	}
 	if in.Secret || in.HoldsSecrets {
 		d.secrets = append(d.secrets, v, more)
+		return in
 	}
-	if n := v.first("default"); n != nil && !in.Secret && !in.HoldsSecrets && d.fits(n) {
+	if n := v.first("default"); n != nil && d.fits(n) {
 		in.Default = n.Convert(number)
+	}
+	if n := v.first("examples"); n != nil && d.fits(n) {
+		for _, example := range n.Items {
+			in.Examples = append(in.Examples, example.Convert(number))
+		}
 	}
 	return in
 }

@@ -42,6 +42,8 @@ type Input struct {
 	Default any `json:"default,omitempty"`
 	// Enum lists the allowed values. Integers are int64.
 	Enum []any `json:"enum,omitempty"`
+	// Examples lists sample values. It is omitted for secrets.
+	Examples []any `json:"examples,omitempty"`
 
 	// Secret means that the input or one of its parents is writeOnly.
 	Secret bool `json:"secret"`
