@@ -162,6 +162,12 @@ components:
         beforeUpgrade:
           $ref: '#/components/schemas/Backup'
           description: BeforeUpgrade is the backup from before the last upgrade.
+        databases:
+          description: Databases is the usage of the addon's databases at their last
+            backup.
+          items:
+            $ref: '#/components/schemas/DatabaseUsage'
+          type: array
         dueAt:
           description: DueAt is the first scheduled time that no complete backup has
             followed.
@@ -174,6 +180,10 @@ components:
             last complete one.
           format: date-time
           type: string
+        failure:
+          $ref: '#/components/schemas/TaskFailure'
+          description: Failure describes those failures, unless an earlier release
+            recorded them.
         last:
           $ref: '#/components/schemas/Backup'
           description: Last is the last complete backup.
@@ -903,6 +913,10 @@ components:
         foreign:
           description: Foreign is true if another installation took the backup.
           type: boolean
+        healthy:
+          description: Healthy is whether the addon's workloads were healthy when
+            the backup began. It is unset in older backups, and if the addon was starting.
+          type: boolean
         id:
           type: string
         installation:
@@ -921,6 +935,10 @@ components:
         removed:
           description: Removed is true if that addon has been removed since.
           type: boolean
+        restoredFrom:
+          description: RestoredFrom is the ID of the backup of another origin that
+            this addon was restored from.
+          type: string
         revision:
           type: integer
         sequence:
@@ -928,6 +946,10 @@ components:
             was wrong. Older backups have none.
           type: integer
         time:
+          format: date-time
+          type: string
+        trialFailedAt:
+          description: TrialFailedAt is set instead if its last trial restore failed.
           format: date-time
           type: string
         verifiedAt:
@@ -1092,6 +1114,11 @@ components:
           items:
             $ref: '#/components/schemas/Backup'
           type: array
+        databases:
+          description: Databases is the usage of the databases that the task saved.
+          items:
+            $ref: '#/components/schemas/DatabaseUsage'
+          type: array
         downtimeSeconds:
           type: integer
         error:
@@ -1146,7 +1173,9 @@ components:
           description: Backup is the ID of the backup.
           type: string
         error:
-          description: Error is empty if the backup passed.
+          type: string
+        reason:
+          description: Reason and Error are empty if the backup passed.
           type: string
         time:
           format: date-time
@@ -1806,6 +1835,28 @@ components:
       required:
       - kind
       - name
+      type: object
+    DatabaseUsage:
+      description: DatabaseUsage describes the size of a bound database.
+      properties:
+        measuredAt:
+          format: date-time
+          type: string
+        service:
+          description: Service is named as in Backup.Data.
+          type: string
+        usedBytes:
+          description: UsedBytes includes the indexes, but not the server's write-ahead
+            log or its other databases.
+          type: integer
+        volumeBytes:
+          description: VolumeBytes is the size of the server's volume, if zae knows
+            it.
+          type: integer
+      required:
+      - service
+      - usedBytes
+      - measuredAt
       type: object
     DeleteAnswer:
       description: DeleteAnswer is the response to deleting an addon.
@@ -3558,6 +3609,42 @@ components:
       - ready
       - checks
       type: object
+    Recovery:
+      description: Recovery is what a restore brings back of another installation,
+        besides the addon.
+      properties:
+        commands:
+          items:
+            type: string
+          type: array
+        leftOut:
+          description: LeftOut describes what the repository does not hold.
+          items:
+            type: string
+          type: array
+        secrets:
+          description: Secrets lists the missing Secrets that the restore creates.
+          items:
+            type: string
+          type: array
+        skippedValues:
+          description: SkippedValues lists the paths of its values that this installation
+            sets differently, or that depend on the cluster.
+          items:
+            type: string
+          type: array
+        usersSavedAt:
+          description: UsersSavedAt is when its users and blocks were last saved.
+            It is unset if the repository has none.
+          format: date-time
+          type: string
+        values:
+          description: Values lists the paths of its values that this installation
+            does not set, and Commands apply them after the restore.
+          items:
+            type: string
+          type: array
+      type: object
     ReleaseNote:
       description: ReleaseNote is an entry of a chart's artifacthub.io/changes annotation.
       properties:
@@ -3673,6 +3760,9 @@ components:
     RepositoryHealth:
       description: RepositoryHealth is what is known about damage to the backup repository.
       properties:
+        checkFailure:
+          $ref: '#/components/schemas/TaskFailure'
+          description: CheckFailure is set while checks cannot run.
         checkedAt:
           description: CheckedAt is when the last check ended, whatever its result.
           format: date-time
@@ -3697,6 +3787,12 @@ components:
             in it, was found to be missing.
           format: date-time
           type: string
+        syncError:
+          type: string
+        syncFailure:
+          $ref: '#/components/schemas/TaskFailure'
+          description: SyncFailure and SyncError are set while changes to the users,
+            the installation's values or the removals are not saved.
       type: object
     RerunRequest:
       additionalProperties: false
@@ -3819,12 +3915,19 @@ components:
           items:
             type: string
           type: array
+        lastHealthy:
+          description: LastHealthy is the ID of the newest backup that was taken while
+            the addon was healthy. It is empty if Backup was.
+          type: string
         needs:
           description: Needs lists what is missing. Unless it is empty, the restore
             fails without changing anything.
           items:
             type: string
           type: array
+        recovery:
+          $ref: '#/components/schemas/Recovery'
+          description: Recovery is set if another installation took the backup.
         replaces:
           description: Replaces lists the existing data that is backed up and then
             replaced.
@@ -3885,6 +3988,10 @@ components:
           items:
             type: string
           type: array
+        valuesStored:
+          description: ValuesStored is true once the commands in plan.recovery can
+            be run.
+          type: boolean
       type: object
     RestoreRequest:
       additionalProperties: false
@@ -5146,6 +5253,33 @@ components:
           - limit
           type: string
       required:
+      - reason
+      type: object
+    TaskFailure:
+      description: TaskFailure describes the consecutive failures of a backup, a check
+        or a sync.
+      properties:
+        attempts:
+          type: integer
+        reason:
+          description: Reason is that of the last failed task, such as WrongPassword.
+          type: string
+        retryAt:
+          description: RetryAt is when the operator tries again. Without it, the work
+            waits for its next scheduled time.
+          format: date-time
+          type: string
+        since:
+          description: Since is the time of the first one.
+          format: date-time
+          type: string
+        transient:
+          description: Transient is true while the cause may be a short outage, which
+            needs no admin.
+          type: boolean
+      required:
+      - since
+      - attempts
       - reason
       type: object
     TemplateInstance:

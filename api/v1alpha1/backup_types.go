@@ -64,7 +64,7 @@ const (
 	ActionCheck BackupAction = "Check"
 	// ActionVerify reads a backup's files and loads its dumps into a temporary server. It does not affect the addon.
 	ActionVerify BackupAction = "Verify"
-	// ActionSync saves the installation's users and removed addons. The operator starts it when they change.
+	// ActionSync saves the installation's users, values and removed addons. The operator starts it when they change.
 	ActionSync BackupAction = "Sync"
 	// ActionDelete deletes the backup in spec.backup, or the retained database in spec.database.
 	ActionDelete BackupAction = "Delete"
@@ -274,6 +274,10 @@ type BackupTaskStatus struct {
 	// +optional
 	// +listType=atomic
 	Volumes []VolumeUsage `json:"volumes,omitempty"`
+	// Databases is the usage of the databases that the task saved.
+	// +optional
+	// +listType=atomic
+	Databases []DatabaseUsage `json:"databases,omitempty"`
 	// Plan is what a restore does. For Verify, it only names the backup.
 	// +optional
 	Plan *RestorePlan `json:"plan,omitempty"`
@@ -315,6 +319,9 @@ type RestoreProgress struct {
 	// +optional
 	// +listType=atomic
 	Recoverable []string `json:"recoverable,omitempty"`
+	// ValuesStored is true once the commands in plan.recovery can be run.
+	// +optional
+	ValuesStored bool `json:"valuesStored,omitempty"`
 	// Started is true once the addon may have run on the restored data.
 	// +optional
 	Started bool `json:"started,omitempty"`
@@ -344,6 +351,10 @@ type Backup struct {
 	// Live is true if the addon was not stopped.
 	// +optional
 	Live bool `json:"live,omitempty"`
+	// Healthy is whether the addon's workloads were healthy when the backup began. It is unset in older backups, and if the
+	// addon was starting.
+	// +optional
+	Healthy *bool `json:"healthy,omitempty"`
 	// Data lists the PVCs and databases in the backup, such as pvc/files and postgres/notes.
 	// +optional
 	// +listType=atomic
@@ -358,6 +369,9 @@ type Backup struct {
 	// AddonUID distinguishes addons that had the same name.
 	// +optional
 	AddonUID types.UID `json:"addonUID,omitempty"`
+	// RestoredFrom is the ID of the backup of another origin that this addon was restored from.
+	// +optional
+	RestoredFrom string `json:"restoredFrom,omitempty"`
 	// Foreign is true if another installation took the backup.
 	// +optional
 	Foreign bool `json:"foreign,omitempty"`
@@ -370,15 +384,30 @@ type Backup struct {
 	// VerifiedAt is when the backup last passed a trial restore in this installation.
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`
+	// TrialFailedAt is set instead if its last trial restore failed.
+	// +optional
+	TrialFailedAt *metav1.Time `json:"trialFailedAt,omitempty"`
 	// Extensions lists the PostgreSQL extensions of its databases.
 	// +optional
 	// +listType=atomic
 	Extensions []string `json:"extensions,omitempty"`
 }
 
+// WasHealthy reports whether the addon is known to have been healthy.
+func (b *Backup) WasHealthy() bool { return b.Healthy != nil && *b.Healthy }
+
+// WasUnhealthy reports whether the addon is known to have been failing.
+func (b *Backup) WasUnhealthy() bool { return b.Healthy != nil && !*b.Healthy }
+
 // RestorePlan is what a restore does. Data is named as in Backup.Data.
 type RestorePlan struct {
 	Backup Backup `json:"backup"`
+	// LastHealthy is the ID of the newest backup that was taken while the addon was healthy. It is empty if Backup was.
+	// +optional
+	LastHealthy string `json:"lastHealthy,omitempty"`
+	// Recovery is set if another installation took the backup.
+	// +optional
+	Recovery *Recovery `json:"recovery,omitempty"`
 	// DeployedVersion is the version that is replaced. It is empty if the addon is not installed.
 	// +optional
 	DeployedVersion string `json:"deployedVersion,omitempty"`
@@ -407,6 +436,47 @@ type RestorePlan struct {
 	Needs []string `json:"needs,omitempty"`
 }
 
+// Recovery is what a restore brings back of another installation, besides the addon.
+type Recovery struct {
+	// UsersSavedAt is when its users and blocks were last saved. It is unset if the repository has none.
+	// +optional
+	UsersSavedAt *metav1.Time `json:"usersSavedAt,omitempty"`
+	// Values lists the paths of its values that this installation does not set, and Commands apply them after the restore.
+	// +optional
+	// +listType=atomic
+	Values []string `json:"values,omitempty"`
+	// +optional
+	// +listType=atomic
+	Commands []string `json:"commands,omitempty"`
+	// SkippedValues lists the paths of its values that this installation sets differently, or that depend on the cluster.
+	// +optional
+	// +listType=atomic
+	SkippedValues []string `json:"skippedValues,omitempty"`
+	// Secrets lists the missing Secrets that the restore creates.
+	// +optional
+	// +listType=atomic
+	Secrets []string `json:"secrets,omitempty"`
+	// LeftOut describes what the repository does not hold.
+	// +optional
+	// +listType=atomic
+	LeftOut []string `json:"leftOut,omitempty"`
+}
+
+// TaskFailure describes the consecutive failures of a backup, a check or a sync.
+type TaskFailure struct {
+	// Since is the time of the first one.
+	Since    metav1.Time `json:"since"`
+	Attempts int32       `json:"attempts"`
+	// Reason is that of the last failed task, such as WrongPassword.
+	Reason string `json:"reason"`
+	// RetryAt is when the operator tries again. Without it, the work waits for its next scheduled time.
+	// +optional
+	RetryAt *metav1.Time `json:"retryAt,omitempty"`
+	// Transient is true while the cause may be a short outage, which needs no admin.
+	// +optional
+	Transient bool `json:"transient,omitempty"`
+}
+
 // AddonBackups summarizes the backups of an addon.
 type AddonBackups struct {
 	// Last is the last complete backup.
@@ -423,6 +493,9 @@ type AddonBackups struct {
 	FailedAt *metav1.Time `json:"failedAt,omitempty"`
 	// +optional
 	Error string `json:"error,omitempty"`
+	// Failure describes those failures, unless an earlier release recorded them.
+	// +optional
+	Failure *TaskFailure `json:"failure,omitempty"`
 	// Task names the backup or restore that is in progress.
 	// +optional
 	Task string `json:"task,omitempty"`
@@ -460,6 +533,10 @@ type AddonBackups struct {
 	// +optional
 	// +listType=atomic
 	Volumes []VolumeUsage `json:"volumes,omitempty"`
+	// Databases is the usage of the addon's databases at their last backup.
+	// +optional
+	// +listType=atomic
+	Databases []DatabaseUsage `json:"databases,omitempty"`
 	// Repository is the same for all addons of a namespace.
 	// +optional
 	Repository RepositoryHealth `json:"repository,omitzero"`
@@ -483,6 +560,14 @@ type RepositoryHealth struct {
 	// Error describes the damage, or else why the last check could not run.
 	// +optional
 	Error string `json:"error,omitempty"`
+	// CheckFailure is set while checks cannot run.
+	// +optional
+	CheckFailure *TaskFailure `json:"checkFailure,omitempty"`
+	// SyncFailure and SyncError are set while changes to the users, the installation's values or the removals are not saved.
+	// +optional
+	SyncFailure *TaskFailure `json:"syncFailure,omitempty"`
+	// +optional
+	SyncError string `json:"syncError,omitempty"`
 }
 
 // BackupTrial is the result of a trial restore.
@@ -490,7 +575,9 @@ type BackupTrial struct {
 	// Backup is the ID of the backup.
 	Backup string      `json:"backup"`
 	Time   metav1.Time `json:"time"`
-	// Error is empty if the backup passed.
+	// Reason and Error are empty if the backup passed.
+	// +optional
+	Reason string `json:"reason,omitempty"`
 	// +optional
 	Error string `json:"error,omitempty"`
 }
@@ -512,4 +599,16 @@ type VolumeUsage struct {
 	// TotalBytes excludes the blocks that only root can use.
 	TotalBytes int64       `json:"totalBytes"`
 	MeasuredAt metav1.Time `json:"measuredAt"`
+}
+
+// DatabaseUsage describes the size of a bound database.
+type DatabaseUsage struct {
+	// Service is named as in Backup.Data.
+	Service string `json:"service"`
+	// UsedBytes includes the indexes, but not the server's write-ahead log or its other databases.
+	UsedBytes int64 `json:"usedBytes"`
+	// VolumeBytes is the size of the server's volume, if zae knows it.
+	// +optional
+	VolumeBytes int64       `json:"volumeBytes,omitempty"`
+	MeasuredAt  metav1.Time `json:"measuredAt"`
 }

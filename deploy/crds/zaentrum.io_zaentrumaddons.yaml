@@ -354,6 +354,11 @@ spec:
                         description: Foreign is true if another installation took
                           the backup.
                         type: boolean
+                      healthy:
+                        description: |-
+                          Healthy is whether the addon's workloads were healthy when the backup began. It is unset in older backups, and if the
+                          addon was starting.
+                        type: boolean
                       id:
                         type: string
                       installation:
@@ -374,6 +379,10 @@ spec:
                         description: Removed is true if that addon has been removed
                           since.
                         type: boolean
+                      restoredFrom:
+                        description: RestoredFrom is the ID of the backup of another
+                          origin that this addon was restored from.
+                        type: string
                       revision:
                         format: int64
                         type: integer
@@ -383,6 +392,11 @@ spec:
                         format: int64
                         type: integer
                       time:
+                        format: date-time
+                        type: string
+                      trialFailedAt:
+                        description: TrialFailedAt is set instead if its last trial
+                          restore failed.
                         format: date-time
                         type: string
                       verifiedAt:
@@ -399,6 +413,35 @@ spec:
                     - id
                     - time
                     type: object
+                  databases:
+                    description: Databases is the usage of the addon's databases at
+                      their last backup.
+                    items:
+                      description: DatabaseUsage describes the size of a bound database.
+                      properties:
+                        measuredAt:
+                          format: date-time
+                          type: string
+                        service:
+                          description: Service is named as in Backup.Data.
+                          type: string
+                        usedBytes:
+                          description: UsedBytes includes the indexes, but not the
+                            server's write-ahead log or its other databases.
+                          format: int64
+                          type: integer
+                        volumeBytes:
+                          description: VolumeBytes is the size of the server's volume,
+                            if zae knows it.
+                          format: int64
+                          type: integer
+                      required:
+                      - measuredAt
+                      - service
+                      - usedBytes
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   dueAt:
                     description: DueAt is the first scheduled time that no complete
                       backup has followed.
@@ -411,6 +454,35 @@ spec:
                       since the last complete one.
                     format: date-time
                     type: string
+                  failure:
+                    description: Failure describes those failures, unless an earlier
+                      release recorded them.
+                    properties:
+                      attempts:
+                        format: int32
+                        type: integer
+                      reason:
+                        description: Reason is that of the last failed task, such
+                          as WrongPassword.
+                        type: string
+                      retryAt:
+                        description: RetryAt is when the operator tries again. Without
+                          it, the work waits for its next scheduled time.
+                        format: date-time
+                        type: string
+                      since:
+                        description: Since is the time of the first one.
+                        format: date-time
+                        type: string
+                      transient:
+                        description: Transient is true while the cause may be a short
+                          outage, which needs no admin.
+                        type: boolean
+                    required:
+                    - attempts
+                    - reason
+                    - since
+                    type: object
                   last:
                     description: Last is the last complete backup.
                     properties:
@@ -456,6 +528,11 @@ spec:
                         description: Foreign is true if another installation took
                           the backup.
                         type: boolean
+                      healthy:
+                        description: |-
+                          Healthy is whether the addon's workloads were healthy when the backup began. It is unset in older backups, and if the
+                          addon was starting.
+                        type: boolean
                       id:
                         type: string
                       installation:
@@ -476,6 +553,10 @@ spec:
                         description: Removed is true if that addon has been removed
                           since.
                         type: boolean
+                      restoredFrom:
+                        description: RestoredFrom is the ID of the backup of another
+                          origin that this addon was restored from.
+                        type: string
                       revision:
                         format: int64
                         type: integer
@@ -485,6 +566,11 @@ spec:
                         format: int64
                         type: integer
                       time:
+                        format: date-time
+                        type: string
+                      trialFailedAt:
+                        description: TrialFailedAt is set instead if its last trial
+                          restore failed.
                         format: date-time
                         type: string
                       verifiedAt:
@@ -515,6 +601,34 @@ spec:
                   repository:
                     description: Repository is the same for all addons of a namespace.
                     properties:
+                      checkFailure:
+                        description: CheckFailure is set while checks cannot run.
+                        properties:
+                          attempts:
+                            format: int32
+                            type: integer
+                          reason:
+                            description: Reason is that of the last failed task, such
+                              as WrongPassword.
+                            type: string
+                          retryAt:
+                            description: RetryAt is when the operator tries again.
+                              Without it, the work waits for its next scheduled time.
+                            format: date-time
+                            type: string
+                          since:
+                            description: Since is the time of the first one.
+                            format: date-time
+                            type: string
+                          transient:
+                            description: Transient is true while the cause may be
+                              a short outage, which needs no admin.
+                            type: boolean
+                        required:
+                        - attempts
+                        - reason
+                        - since
+                        type: object
                       checkedAt:
                         description: CheckedAt is when the last check ended, whatever
                           its result.
@@ -540,6 +654,38 @@ spec:
                           or the password in it, was found to be missing.
                         format: date-time
                         type: string
+                      syncError:
+                        type: string
+                      syncFailure:
+                        description: SyncFailure and SyncError are set while changes
+                          to the users, the installation's values or the removals
+                          are not saved.
+                        properties:
+                          attempts:
+                            format: int32
+                            type: integer
+                          reason:
+                            description: Reason is that of the last failed task, such
+                              as WrongPassword.
+                            type: string
+                          retryAt:
+                            description: RetryAt is when the operator tries again.
+                              Without it, the work waits for its next scheduled time.
+                            format: date-time
+                            type: string
+                          since:
+                            description: Since is the time of the first one.
+                            format: date-time
+                            type: string
+                          transient:
+                            description: Transient is true while the cause may be
+                              a short outage, which needs no admin.
+                            type: boolean
+                        required:
+                        - attempts
+                        - reason
+                        - since
+                        type: object
                     type: object
                   restoredFrom:
                     description: RestoredFrom is the ID of the last backup of another
@@ -619,6 +765,11 @@ spec:
                         description: Foreign is true if another installation took
                           the backup.
                         type: boolean
+                      healthy:
+                        description: |-
+                          Healthy is whether the addon's workloads were healthy when the backup began. It is unset in older backups, and if the
+                          addon was starting.
+                        type: boolean
                       id:
                         type: string
                       installation:
@@ -639,6 +790,10 @@ spec:
                         description: Removed is true if that addon has been removed
                           since.
                         type: boolean
+                      restoredFrom:
+                        description: RestoredFrom is the ID of the backup of another
+                          origin that this addon was restored from.
+                        type: string
                       revision:
                         format: int64
                         type: integer
@@ -648,6 +803,11 @@ spec:
                         format: int64
                         type: integer
                       time:
+                        format: date-time
+                        type: string
+                      trialFailedAt:
+                        description: TrialFailedAt is set instead if its last trial
+                          restore failed.
                         format: date-time
                         type: string
                       verifiedAt:
@@ -694,7 +854,9 @@ spec:
                         description: Backup is the ID of the backup.
                         type: string
                       error:
-                        description: Error is empty if the backup passed.
+                        type: string
+                      reason:
+                        description: Reason and Error are empty if the backup passed.
                         type: string
                       time:
                         format: date-time

@@ -226,6 +226,11 @@ spec:
                     description: Foreign is true if another installation took the
                       backup.
                     type: boolean
+                  healthy:
+                    description: |-
+                      Healthy is whether the addon's workloads were healthy when the backup began. It is unset in older backups, and if the
+                      addon was starting.
+                    type: boolean
                   id:
                     type: string
                   installation:
@@ -245,6 +250,10 @@ spec:
                   removed:
                     description: Removed is true if that addon has been removed since.
                     type: boolean
+                  restoredFrom:
+                    description: RestoredFrom is the ID of the backup of another origin
+                      that this addon was restored from.
+                    type: string
                   revision:
                     format: int64
                     type: integer
@@ -254,6 +263,11 @@ spec:
                     format: int64
                     type: integer
                   time:
+                    format: date-time
+                    type: string
+                  trialFailedAt:
+                    description: TrialFailedAt is set instead if its last trial restore
+                      failed.
                     format: date-time
                     type: string
                   verifiedAt:
@@ -317,6 +331,11 @@ spec:
                       description: Foreign is true if another installation took the
                         backup.
                       type: boolean
+                    healthy:
+                      description: |-
+                        Healthy is whether the addon's workloads were healthy when the backup began. It is unset in older backups, and if the
+                        addon was starting.
+                      type: boolean
                     id:
                       type: string
                     installation:
@@ -337,6 +356,10 @@ spec:
                       description: Removed is true if that addon has been removed
                         since.
                       type: boolean
+                    restoredFrom:
+                      description: RestoredFrom is the ID of the backup of another
+                        origin that this addon was restored from.
+                      type: string
                     revision:
                       format: int64
                       type: integer
@@ -346,6 +369,11 @@ spec:
                       format: int64
                       type: integer
                     time:
+                      format: date-time
+                      type: string
+                    trialFailedAt:
+                      description: TrialFailedAt is set instead if its last trial
+                        restore failed.
                       format: date-time
                       type: string
                     verifiedAt:
@@ -361,6 +389,35 @@ spec:
                   - addon
                   - id
                   - time
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              databases:
+                description: Databases is the usage of the databases that the task
+                  saved.
+                items:
+                  description: DatabaseUsage describes the size of a bound database.
+                  properties:
+                    measuredAt:
+                      format: date-time
+                      type: string
+                    service:
+                      description: Service is named as in Backup.Data.
+                      type: string
+                    usedBytes:
+                      description: UsedBytes includes the indexes, but not the server's
+                        write-ahead log or its other databases.
+                      format: int64
+                      type: integer
+                    volumeBytes:
+                      description: VolumeBytes is the size of the server's volume,
+                        if zae knows it.
+                      format: int64
+                      type: integer
+                  required:
+                  - measuredAt
+                  - service
+                  - usedBytes
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
@@ -435,6 +492,11 @@ spec:
                         description: Foreign is true if another installation took
                           the backup.
                         type: boolean
+                      healthy:
+                        description: |-
+                          Healthy is whether the addon's workloads were healthy when the backup began. It is unset in older backups, and if the
+                          addon was starting.
+                        type: boolean
                       id:
                         type: string
                       installation:
@@ -455,6 +517,10 @@ spec:
                         description: Removed is true if that addon has been removed
                           since.
                         type: boolean
+                      restoredFrom:
+                        description: RestoredFrom is the ID of the backup of another
+                          origin that this addon was restored from.
+                        type: string
                       revision:
                         format: int64
                         type: integer
@@ -464,6 +530,11 @@ spec:
                         format: int64
                         type: integer
                       time:
+                        format: date-time
+                        type: string
+                      trialFailedAt:
+                        description: TrialFailedAt is set instead if its last trial
+                          restore failed.
                         format: date-time
                         type: string
                       verifiedAt:
@@ -504,6 +575,10 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  lastHealthy:
+                    description: LastHealthy is the ID of the newest backup that was
+                      taken while the addon was healthy. It is empty if Backup was.
+                    type: string
                   needs:
                     description: Needs lists what is missing. Unless it is empty,
                       the restore fails without changing anything.
@@ -511,6 +586,51 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  recovery:
+                    description: Recovery is set if another installation took the
+                      backup.
+                    properties:
+                      commands:
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      leftOut:
+                        description: LeftOut describes what the repository does not
+                          hold.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      secrets:
+                        description: Secrets lists the missing Secrets that the restore
+                          creates.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      skippedValues:
+                        description: SkippedValues lists the paths of its values that
+                          this installation sets differently, or that depend on the
+                          cluster.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      usersSavedAt:
+                        description: UsersSavedAt is when its users and blocks were
+                          last saved. It is unset if the repository has none.
+                        format: date-time
+                        type: string
+                      values:
+                        description: Values lists the paths of its values that this
+                          installation does not set, and Commands apply them after
+                          the restore.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                   replaces:
                     description: Replaces lists the existing data that is backed up
                       and then replaced.
@@ -726,6 +846,10 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  valuesStored:
+                    description: ValuesStored is true once the commands in plan.recovery
+                      can be run.
+                    type: boolean
                 type: object
               since:
                 description: Since is when the phase began.
