@@ -140,24 +140,31 @@ func (r backupSteps) runSaveJobs(ctx context.Context, rec *record) error {
 		return configure(r.databases.dumpJob(stepSaveDump, stepDump, "dumping", rec, s.Ref())).withIf(canStage(s), "HAS_READER", "true")
 	})
 	outcomes, err := r.jobs.observe(ctx, jobs...)
-	for i := range outcomes {
-		o, part := &outcomes[i], jobs[i].part
-		r.noteUsage(part, o.pods)
-		if reader, ok := readers[part]; ok && exitedWith(o.err, exitRowSecurity) {
-			o.err = r.jobs.run(ctx, reader.as(fmt.Sprint("dump-as-reader-", i)))
-		}
-		if !isFailure(o.err) || !mayBePartial {
-			continue
-		}
-		parts := &r.task.Status.Restore.Unsaved
-		if exitedWith(o.err, exitPartial) {
-			parts = &r.task.Status.Restore.PartlySaved
-		}
-		*parts = distinct(append(*parts, part))
-		r.warn("the safety backup is incomplete: %v", o.err)
-		o.err = nil
+	if err != nil {
+		return err
 	}
-	return cmp.Or(err, combine(outcomes))
+	for i := range outcomes {
+		outcome := &outcomes[i]
+		r.noteUsage(outcome.part, outcome.pods)
+		if reader, ok := readers[outcome.part]; ok && exitedWith(outcome.err, exitRowSecurity) {
+			outcome.err = r.jobs.run(ctx, reader.as(fmt.Sprint("dump-as-reader-", i)))
+		}
+		if mayBePartial && isFailure(outcome.err) {
+			r.noteUnsaved(*outcome)
+			outcome.err = nil
+		}
+	}
+	return combine(outcomes)
+}
+
+func (r backupSteps) noteUnsaved(failed jobOutcome) {
+	progress := r.task.Status.Restore
+	if exitedWith(failed.err, exitPartial) {
+		progress.PartlySaved = distinct(append(progress.PartlySaved, failed.part))
+	} else {
+		progress.Unsaved = distinct(append(progress.Unsaved, failed.part))
+	}
+	r.warn("the safety backup is incomplete: %v", failed.err)
 }
 
 // noteUsage adds what a Job has reported about its volume to the status.

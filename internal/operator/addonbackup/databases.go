@@ -175,7 +175,7 @@ func (r databaseJobs) readerJob(rec *record, ref services.Ref) job {
 // trialJob loads a dump into a server that exists only in the Job's pod.
 func (r databaseJobs) trialJob(rec *record, recorded *services.Service) job {
 	ref := recorded.Ref()
-	return job{step: stepTryDump, activity: "loading " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+	return job{step: stepTryDump, part: ref.String(), activity: "loading " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
 		s, err := r.findServer(ctx, ref)
 		if err != nil {
 			return nil, err
@@ -204,7 +204,7 @@ func (r databaseJobs) trialJob(rec *record, recorded *services.Service) job {
 
 // superuserJob renames or drops databases on a managed server. It does not use the repository.
 func (r databaseJobs) superuserJob(step, verb string, ref services.Ref, args ...string) job {
-	return job{step: step, activity: verb + " " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+	return job{step: step, part: ref.String(), activity: verb + " " + ref.String(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
 		s, err := r.connect(ctx, ref)
 		if err != nil {
 			return nil, err

@@ -25,7 +25,7 @@ import (
 // job is a Job that a phase needs.
 type job struct {
 	step     string
-	part     string // the PVC or the database that it saves or overwrites
+	part     string // the PVC or the database that it works on, if any
 	activity string // such as "copying pvc/files"
 	pod      func(context.Context) (*corev1.PodSpec, error)
 }
@@ -65,9 +65,12 @@ func (j job) as(step string) job {
 
 // jobOutcome is the state of a Job. err is like the result of a step.
 type jobOutcome struct {
+	part string // that of the job
 	pods []corev1.Pod
 	err  error
 }
+
+func (o jobOutcome) succeeded() bool { return o.err == nil }
 
 // rolledBack reports whether a dump is known not to have been committed.
 func (o jobOutcome) rolledBack() bool {
@@ -137,30 +140,57 @@ func (r jobRunner) observe(ctx context.Context, jobs ...job) (outcomes []jobOutc
 	}
 	for i, j := range jobs {
 		meta := r.owner.objectMeta(fmt.Sprintf("%s-%d-%d", j.step, i, r.task.Status.Attempt))
-		n := slices.IndexFunc(existing.Items, func(e batchv1.Job) bool { return e.Name == meta.Name })
-		o := jobOutcome{pods: podsOf(meta.Name, pods.Items)}
-		switch {
-		case n < 0 && len(o.pods) > 0, n >= 0 && existing.Items[n].DeletionTimestamp != nil:
-			o.err = failf(v1alpha1.BackupJobFailed, "%s: Job %s was deleted", j.activity, meta.Name)
-		case n < 0:
-			if o.err = r.create(ctx, meta, j); o.err == nil {
-				o.err = waiting(j.activity)
-			}
-		case slices.ContainsFunc(o.pods, succeeded):
-			if skipped := reported(o.pods, "skipped"); len(skipped) > 0 && j.part != "" {
-				r.warn("%s differs from the backup, because a role is missing or its user lacks a privilege; not applied: %s", j.part, display.JoinFirst(skipped, 10))
-			}
-		case slices.ContainsFunc(o.pods, operator.HasExited), existing.Items[n].Status.Failed+existing.Items[n].Status.Succeeded > 0:
-			o.err = j.explain(o.pods)
-		default:
-			progress, failed := r.progress(ctx, &existing.Items[n], o.pods)
-			if o.err = waiting(j.activity + progress); failed != nil {
-				o.err = failf(failed.reason, "%s: %s", j.activity, failed.message)
-			}
+		outcome := jobOutcome{part: j.part, pods: podsOf(meta.Name, pods.Items)}
+		if n := slices.IndexFunc(existing.Items, func(e batchv1.Job) bool { return e.Name == meta.Name }); n >= 0 {
+			outcome.err = r.assess(ctx, j, &existing.Items[n], outcome.pods)
+		} else {
+			outcome.err = r.start(ctx, j, meta, outcome.pods)
 		}
-		outcomes = append(outcomes, o)
+		outcomes = append(outcomes, outcome)
 	}
 	return outcomes, nil
+}
+
+// start creates a Job that does not exist, unless its pods show that it did.
+func (r jobRunner) start(ctx context.Context, j job, meta metav1.ObjectMeta, pods []corev1.Pod) error {
+	if len(pods) > 0 {
+		return j.deleted(meta.Name)
+	}
+	if err := r.create(ctx, meta, j); err != nil {
+		return err
+	}
+	return waiting(j.activity)
+}
+
+func (j job) deleted(name string) *failure {
+	return failf(v1alpha1.BackupJobFailed, "%s: Job %s was deleted", j.activity, name)
+}
+
+// assess returns the state of an existing Job, as the result of a step.
+func (r jobRunner) assess(ctx context.Context, j job, live *batchv1.Job, pods []corev1.Pod) error {
+	if live.DeletionTimestamp != nil {
+		return j.deleted(live.Name)
+	}
+	if slices.ContainsFunc(pods, succeeded) {
+		r.warnOfSkipped(j, pods)
+		return nil
+	}
+	if slices.ContainsFunc(pods, operator.HasExited) || live.Status.Failed+live.Status.Succeeded > 0 {
+		return j.explain(pods)
+	}
+	progress, failed := r.progress(ctx, live, pods)
+	if failed != nil {
+		return failf(failed.reason, "%s: %s", j.activity, failed.message)
+	}
+	return waiting(j.activity + progress)
+}
+
+// warnOfSkipped names the statements that a load has left out. A trial's server lacks the roles anyway.
+func (r jobRunner) warnOfSkipped(j job, pods []corev1.Pod) {
+	restoresDump := j.step == stepStageDump || j.step == stepOverwriteDump
+	if skipped := reported(pods, "skipped"); restoresDump && len(skipped) > 0 {
+		r.warn("%s differs from the backup, because a role is missing or its user lacks a privilege; not applied: %s", j.part, display.JoinFirst(skipped, 10))
+	}
 }
 
 func attemptOf(jobName string) int32 {

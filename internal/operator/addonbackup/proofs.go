@@ -11,7 +11,6 @@ import (
 // prove collects the proofs that deleting data needs: before an overwrite, and again before the replaced databases are dropped.
 // It only records them. The function unproved decides whether they suffice.
 func (r restoreSteps) prove(ctx context.Context) error {
-	progress := r.task.Status.Restore
 	target, err := r.target(ctx)
 	if err != nil {
 		return err
@@ -20,60 +19,89 @@ func (r restoreSteps) prove(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var outcomes []jobOutcome
-	step, affected := stepTryDump+"-replaced", r.setsAside
-	if progress.Accepted {
-		err = r.awaitPruning(ctx)
-	} else {
-		step, affected = stepTryDump, r.overwrites
-		outcomes, err = r.proveRoom(ctx, target.only(affected), safety)
+	if r.task.Status.Restore.Accepted {
+		return r.proveBeforeDrop(ctx, safety)
 	}
+	return r.proveBeforeOverwrite(ctx, target, safety)
+}
+
+// proveBeforeOverwrite measures the volumes that are overwritten, now that the addon is stopped, and tries their safety backup.
+func (r restoreSteps) proveBeforeOverwrite(ctx context.Context, target, safety *record) error {
+	progress := r.task.Status.Restore
+	for _, v := range safety.Volumes {
+		if v.Empty { // it has no files to lose
+			r.markRecoverable(v.part())
+		}
+	}
+	measurements, err := r.room.check(ctx, stepMeasure+"-stopped", target.only(r.overwrites))
 	if err != nil {
 		return err
 	}
-	saved := safety.only(func(part string) bool { return affected(part) && r.savedWhole(part) })
-	recoveries, err := r.room.check(ctx, stepMeasure+"-safety", saved)
+	for _, outcome := range measurements {
+		if outcome.succeeded() {
+			progress.Fits = distinct(append(progress.Fits, outcome.part))
+		}
+	}
+	recoveries, err := r.proveRecoverable(ctx, stepTryDump, safety.only(r.overwrites))
 	if err != nil {
 		return err
+	}
+	return awaitAll(append(measurements, recoveries...))
+}
+
+// proveBeforeDrop tries the safety dumps of the databases that the switch has set aside.
+func (r restoreSteps) proveBeforeDrop(ctx context.Context, safety *record) error {
+	if err := r.awaitPruning(ctx); err != nil {
+		return err
+	}
+	recoveries, err := r.proveRecoverable(ctx, stepTryDump+"-replaced", safety.only(r.setsAside))
+	if err != nil {
+		return err
+	}
+	return awaitAll(recoveries)
+}
+
+// proveRecoverable marks each part of the safety backup that fits on its volume, or whose dump loads. trialStep names the Jobs
+// that load.
+func (r restoreSteps) proveRecoverable(ctx context.Context, trialStep string, safety *record) (outcomes []jobOutcome, _ error) {
+	saved := safety.only(r.savedWhole)
+	measurements, err := r.room.check(ctx, stepMeasure+"-safety", saved)
+	if err != nil {
+		return nil, err
 	}
 	var trials []job
 	for i := range saved.Services {
-		trials = append(trials, r.databases.trialJob(saved, &saved.Services[i]).as(step))
+		trials = append(trials, r.databases.trialJob(saved, &saved.Services[i]).as(trialStep))
 	}
 	loads, err := r.jobs.observe(ctx, trials...)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	for i, o := range append(recoveries, loads...) {
-		if failed, ok := errors.AsType[*failure](o.err); ok {
-			o.err = r.explainUnrecoverable(failed)
-		} else if o.err == nil {
-			progress.Recoverable = distinct(append(progress.Recoverable, saved.parts()[i]))
+	for _, outcome := range append(measurements, loads...) {
+		if outcome.succeeded() {
+			r.markRecoverable(outcome.part)
 		}
-		outcomes = append(outcomes, o)
+		if failed, ok := errors.AsType[*failure](outcome.err); ok {
+			outcome.err = r.explainUnrecoverable(failed)
+		}
+		outcomes = append(outcomes, outcome)
 	}
-	// The task may continue after a failure, so every other proof is awaited.
-	if i := slices.IndexFunc(outcomes, func(o jobOutcome) bool { return unfinished(o.err) }); i >= 0 {
-		return outcomes[i].err
-	}
-	return combine(outcomes)
+	return outcomes, nil
 }
 
-// proveRoom measures the volumes that are overwritten, now that the addon is stopped.
-func (r restoreSteps) proveRoom(ctx context.Context, target, safety *record) ([]jobOutcome, error) {
+func (r restoreSteps) markRecoverable(part string) {
 	progress := r.task.Status.Restore
-	outcomes, err := r.room.check(ctx, stepMeasure+"-stopped", target)
-	for i, o := range outcomes {
-		if o.err == nil {
-			progress.Fits = distinct(append(progress.Fits, target.Volumes[i].part()))
+	progress.Recoverable = distinct(append(progress.Recoverable, part))
+}
+
+// awaitAll is like combine, but reports a failure only once every Job has finished, because the task may continue after it.
+func awaitAll(outcomes []jobOutcome) error {
+	for _, outcome := range outcomes {
+		if unfinished(outcome.err) {
+			return outcome.err
 		}
 	}
-	for _, v := range safety.Volumes {
-		if v.Empty { // it has no files to lose
-			progress.Recoverable = distinct(append(progress.Recoverable, v.part()))
-		}
-	}
-	return outcomes, err
+	return combine(outcomes)
 }
 
 func (r restoreSteps) explainUnrecoverable(f *failure) *failure {

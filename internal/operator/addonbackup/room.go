@@ -83,12 +83,15 @@ func (r roomChecker) check(ctx context.Context, step string, rec *record) ([]job
 		jobs = append(jobs, r.volumes.job(stepMeasure, "measuring", rec, v).as(step))
 	}
 	outcomes, err := r.jobs.observe(ctx, jobs...)
-	for i, o := range outcomes {
-		if o.err == nil {
-			outcomes[i].err = r.judge(rec, jobs[i].part, o.pods)
+	if err != nil {
+		return nil, err
+	}
+	for i := range outcomes {
+		if outcome := &outcomes[i]; outcome.succeeded() {
+			outcome.err = r.judge(rec, outcome.part, outcome.pods)
 		}
 	}
-	return outcomes, err
+	return outcomes, nil
 }
 
 func (r roomChecker) judge(rec *record, part string, pods []corev1.Pod) error {

@@ -167,42 +167,59 @@ const schedulingGrace = 10 * time.Second
 // except for replaced databases: only one whose safety dump has loaded is dropped.
 func (r restoreSteps) clean(ctx context.Context) error {
 	rec, err := r.target(ctx)
-	if err == nil && slices.ContainsFunc(rec.Volumes, volume.exclusive) {
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(rec.Volumes, volume.exclusive) {
 		err = r.stopper.stop(ctx)
-	} else if err == nil {
+	} else {
 		err = r.resume(ctx, rec)
 	}
 	if err != nil {
 		return err
 	}
+	outcomes, err := r.jobs.observe(ctx, r.cleanJobs(*rec)...)
+	if err != nil {
+		return err
+	}
+	if err := combine(outcomes); err != nil {
+		return err
+	}
+	if r.aborted() {
+		return nil
+	}
+	return r.ledger.note(ctx, func(l *ledger) {
+		for _, outcome := range outcomes {
+			retained := reported(outcome.pods, "retained")
+			l.retain(r.task.Spec.Addon, outcome.part, retained, r.now())
+			for _, name := range retained {
+				r.warn("%s keeps the previous database %s, because no backup is known to restore it; to delete it: zae addon backups %s --delete-database %[2]s",
+					outcome.part, name, r.task.Spec.Addon)
+			}
+		}
+	})
+}
+
+func (r restoreSteps) cleanJobs(rec record) []job {
+	const verb = "deleting the unused copy of"
 	id := strings.Repeat("[0-9a-f]", len(r.id())) // both a shell pattern and a regular expression
 	if r.aborted() {
 		id = r.id()
 	}
-	rec.Services = rec.only(r.beside).Services
-	const verb = "deleting the unused copy of"
-	outcomes, err := r.jobs.observe(ctx, jobsFor(rec, func(v volume) job {
-		return r.volumes.job(stepCleanVolume, verb, rec, v, stagePrefix+id+"*")
-	}, func(s *services.Service) job {
+	cleanVolume := func(v volume) job {
+		return r.volumes.job(stepCleanVolume, verb, &rec, v, stagePrefix+id+"*")
+	}
+	cleanDatabase := func(s *services.Service) job {
+		part := s.Ref().String()
 		names := stagedPrefix + id
-		if part := s.Ref().String(); mayDrop(r.task.Status.Restore, part) || (r.creates(part) && !r.aborted()) {
+		replacedIsEmpty := r.creates(part) && !r.aborted()
+		if replacedIsEmpty || mayDrop(r.task.Status.Restore, part) {
 			names += "|" + replacedPrefix + r.id()
 		}
 		return r.databases.superuserJob(stepCleanDatabase, verb, s.Ref(), names)
-	})...)
-	if err = cmp.Or(err, combine(outcomes)); err != nil || r.aborted() {
-		return err
 	}
-	return r.ledger.note(ctx, func(l *ledger) {
-		for i, part := range rec.parts() {
-			retained := reported(outcomes[i].pods, "retained")
-			l.retain(r.task.Spec.Addon, part, retained, r.now())
-			for _, name := range retained {
-				r.warn("%s keeps the previous database %s, because no backup is known to restore it; to delete it: zae addon backups %s --delete-database %[2]s",
-					part, name, r.task.Spec.Addon)
-			}
-		}
-	})
+	rec.Services = rec.only(r.beside).Services
+	return jobsFor(&rec, cleanVolume, cleanDatabase)
 }
 
 // resume lets the addon start, and waits briefly for its pods to be scheduled, because a Job must mount a volume on their node.
