@@ -36,7 +36,8 @@ func (c *Controller) Source() source.Source {
 	return source.Func(func(ctx context.Context, queue queue) error {
 		_, err := c.tasks.AddEventHandler(informer.Handler[*v1alpha1.ZaentrumBackupTask](func(before, after *v1alpha1.ZaentrumBackupTask) {
 			t := cmp.Or(after, before)
-			if affectsAddon(t) && (before == nil || after == nil || before.Status.Phase != after.Status.Phase) {
+			phaseChanged := before == nil || after == nil || before.Status.Phase != after.Status.Phase
+			if affectsAddon(t) && phaseChanged {
 				queue.Add(reconcile.Request{NamespacedName: addonKey(t)})
 			}
 		}))
@@ -120,13 +121,18 @@ func (c *Controller) AwaitBackup(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 	var running bool
 	var failed *v1alpha1.ZaentrumBackupTask
 	for _, t := range c.tasksOf(a) {
-		status, current := t.Status, t.Status.Generation == a.Generation
+		status := t.Status
+		current := t.Status.Generation == a.Generation
 		switch {
 		case status.Phase == v1alpha1.BackupApplying, status.Phase == v1alpha1.BackupStarting: // a restore has backed it up
 			return nil
 		case t.Spec.Action == v1alpha1.ActionSkip && current && status.Phase == v1alpha1.BackupSucceeded:
 			return nil
-		case t.Spec.Action != v1alpha1.ActionBackup:
+		}
+		if t.Spec.Action != v1alpha1.ActionBackup {
+			continue
+		}
+		switch {
 		case current && precedesChange(status.Backup, a):
 			return nil
 		case !status.Phase.Finished():
@@ -162,7 +168,8 @@ func (c *Controller) Effects(a *v1alpha1.ZaentrumAddon) []string {
 		return nil
 	}
 	deployed := &v1alpha1.ZaentrumAddon{ObjectMeta: a.ObjectMeta, Status: a.Status}
-	effect, hasData := "backs up the addon first", len(a.Status.VolumeClaims) > 0
+	effect := "backs up the addon first"
+	hasData := len(a.Status.VolumeClaims) > 0
 	var leftOut []string
 	for _, b := range services.Bindings(deployed) {
 		if b.Service.Kind == services.KindPostgres {
@@ -195,12 +202,22 @@ func (r capturer) cause() v1alpha1.BackupCause {
 	if r.task.Spec.Cause != v1alpha1.CauseUpgrade && r.addon.BackupWait() == "" {
 		return cmp.Or(r.task.Spec.Cause, v1alpha1.CauseRequest)
 	}
-	deployed, err := semver.NewVersion(r.addon.DeployedVersion())
-	desired, desiredErr := semver.NewVersion(r.addon.Spec.Chart.Version)
-	if err == nil && desiredErr == nil && desired.LessThan(deployed) {
+	if isDowngrade(r.addon) {
 		return v1alpha1.CauseDowngrade
 	}
 	return v1alpha1.CauseUpgrade
+}
+
+func isDowngrade(a *v1alpha1.ZaentrumAddon) bool {
+	deployed, err := semver.NewVersion(a.DeployedVersion())
+	if err != nil {
+		return false
+	}
+	desired, err := semver.NewVersion(a.Spec.Chart.Version)
+	if err != nil {
+		return false
+	}
+	return desired.LessThan(deployed)
 }
 
 // createTask starts a backup, once per key.
@@ -211,7 +228,8 @@ func (c *Controller) createTask(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 
 func (c *Controller) startTask(ctx context.Context, namespace, prefix, key string, spec v1alpha1.BackupTaskSpec) error {
 	t := &v1alpha1.ZaentrumBackupTask{Spec: spec}
-	t.Namespace, t.Name = namespace, fmt.Sprintf("%s-%.4x", prefix, sha256.Sum256([]byte(key)))
+	t.Namespace = namespace
+	t.Name = fmt.Sprintf("%s-%.4x", prefix, sha256.Sum256([]byte(key)))
 	if c.tasks.Get(namespace, t.Name) != nil {
 		return nil
 	}
@@ -220,11 +238,14 @@ func (c *Controller) startTask(ctx context.Context, namespace, prefix, key strin
 
 const scheduleInterval = 5 * time.Second
 
-// runSchedule starts the backups that are due, one at a time per namespace, so that a request never waits for all of them.
+// runSchedule starts the work that is due.
 func (c *Controller) runSchedule(ctx context.Context) error {
 	for c.enabled() && async.Sleep(ctx, scheduleInterval) {
+		if usable, _ := c.shard.Cache.Usable(); !usable || !c.tasks.Current() {
+			continue
+		}
 		var addons v1alpha1.ZaentrumAddonList
-		if usable, _ := c.shard.Cache.Usable(); !usable || !c.tasks.Current() || c.cache.List(ctx, &addons, client.UnsafeDisableDeepCopy) != nil {
+		if err := c.cache.List(ctx, &addons, client.UnsafeDisableDeepCopy); err != nil {
 			continue
 		}
 		if c.ledgers.Current() && c.users.Current() {
@@ -232,25 +253,32 @@ func (c *Controller) runSchedule(ctx context.Context) error {
 				ctrl.LoggerFrom(ctx).Info("cannot record a removal, or start a check or a sync", "error", err.Error())
 			}
 		}
-		busy := map[string]bool{}
-		for _, t := range c.tasks.List() {
-			// A task that waits for its own addon must not delay the others.
-			blocked := t.Status.Phase == v1alpha1.BackupPending && c.now().Sub(t.Status.Since.Time) > time.Minute
-			if t.Spec.Cause == v1alpha1.CauseSchedule && !t.Status.Phase.Finished() && !blocked {
-				busy[t.Namespace] = true
-			}
-		}
-		for i := range addons.Items {
-			a := &addons.Items[i]
-			if due := c.dueAt(a); due != nil && !busy[a.Namespace] {
-				busy[a.Namespace] = true
-				if err := c.createTask(ctx, a, v1alpha1.CauseSchedule, due.UTC().String()); err != nil {
-					ctrl.LoggerFrom(ctx).Info("cannot start a scheduled backup", "addon", a.Name, "error", err.Error())
-				}
-			}
-		}
+		c.startDueBackups(ctx, addons.Items)
 	}
 	return nil
+}
+
+// startDueBackups starts one at a time per namespace, so that a request never waits for all of them.
+func (c *Controller) startDueBackups(ctx context.Context, addons []v1alpha1.ZaentrumAddon) {
+	busy := map[string]bool{}
+	for _, t := range c.tasks.List() {
+		// A task that waits for its own addon must not delay the others.
+		blocked := t.Status.Phase == v1alpha1.BackupPending && c.now().Sub(t.Status.Since.Time) > time.Minute
+		if t.Spec.Cause == v1alpha1.CauseSchedule && !t.Status.Phase.Finished() && !blocked {
+			busy[t.Namespace] = true
+		}
+	}
+	for i := range addons {
+		a := &addons[i]
+		due := c.dueAt(a)
+		if due == nil || busy[a.Namespace] {
+			continue
+		}
+		busy[a.Namespace] = true
+		if err := c.createTask(ctx, a, v1alpha1.CauseSchedule, due.UTC().String()); err != nil {
+			ctrl.LoggerFrom(ctx).Info("cannot start a scheduled backup", "addon", a.Name, "error", err.Error())
+		}
+	}
 }
 
 // dueAt returns the scheduled time for which a backup must start now, or nil. A failed one waits for the next such time.

@@ -36,8 +36,12 @@ type backupSteps struct {
 }
 
 func (r backupSteps) prepare(ctx context.Context) error {
-	if jobs, err := r.precopyJobs(ctx); err != nil || len(jobs) == 1 {
+	jobs, err := r.precopyJobs(ctx)
+	if err != nil {
 		return err
+	}
+	if len(jobs) == 1 {
+		return nil
 	}
 	return r.jobs.run(ctx, r.pods.simpleJob(stepPrepare, "opening the repository", nil))
 }
@@ -45,8 +49,11 @@ func (r backupSteps) prepare(ctx context.Context) error {
 // precopyJobs returns the Jobs of the first pass. A single one also prepares the repository, which saves a Job.
 func (r backupSteps) precopyJobs(ctx context.Context) (jobs []job, _ error) {
 	rec, err := r.blobs.requireRecord(ctx, blobDraft)
-	if err != nil || !rec.stops() {
+	if err != nil {
 		return nil, err
+	}
+	if !rec.stops() {
+		return nil, nil
 	}
 	for _, v := range rec.Volumes {
 		if !v.Empty && !v.exclusive() {
@@ -111,16 +118,19 @@ func (r backupSteps) save(ctx context.Context) error {
 		}
 	}
 	// The Jobs are read first, so that the check covers all of their time.
-	err = r.runSaveJobs(ctx, rec)
+	saving := r.runSaveJobs(ctx, rec)
 	if rec.stops() {
 		if err := r.stopper.checkStopped(ctx); err != nil {
 			return err
 		}
 	}
-	if stopped := r.task.Status.StoppedAt; err == nil && stopped != nil && !r.restores() {
+	if saving != nil {
+		return saving
+	}
+	if stopped := r.task.Status.StoppedAt; stopped != nil && !r.restores() {
 		r.task.Status.DowntimeSeconds = int32(r.now().Sub(stopped.Time) / time.Second)
 	}
-	return err
+	return nil
 }
 
 // runSaveJobs reads a restore's safety backup back, since it may share damaged data with earlier backups. With
@@ -170,7 +180,8 @@ func (r backupSteps) noteUnsaved(failed jobOutcome) {
 // noteUsage adds what a Job has reported about its volume to the status.
 func (r backupSteps) noteUsage(part string, pods []corev1.Pod) {
 	var f filesystem
-	name, status := strings.TrimPrefix(part, claimPrefix), &r.task.Status
+	name := strings.TrimPrefix(part, claimPrefix)
+	status := &r.task.Status
 	noted := slices.ContainsFunc(status.Volumes, func(v v1alpha1.VolumeUsage) bool { return v.Name == name })
 	if noted || !f.scan(pods) || f.blocks <= 0 {
 		return
@@ -198,21 +209,7 @@ func (r backupSteps) record(ctx context.Context) error {
 	for _, part := range progress.PartlySaved {
 		rec.Backup.LeftOut = append(rec.Backup.LeftOut, "unreadable parts of "+part)
 	}
-	out, err := r.jobs.runForResult(ctx, job{step: stepRecord, activity: "saving the resources", pod: func(ctx context.Context) (*corev1.PodSpec, error) {
-		pod := r.pods.newPod(r.pods.ownSettings(), stepRecord, recordTags(rec))
-		err := r.blobs.mount(ctx, pod, blobCurrent, blobChart)
-		if r.restores() {
-			setEnv(&pod.Containers[0], "READ_BACK", "true")
-		} else {
-			var parts []string
-			for _, part := range rec.Backup.Data {
-				parts = append(parts, strings.Join(rec.tags(part), ","))
-			}
-			setEnv(&pod.Containers[0], "PARTS", strings.Join(parts, " "))
-		}
-		setEnv(&pod.Containers[0], "TIME", rec.Backup.Time.UTC().Format(time.DateTime))
-		return r.pods.withResult(pod), err
-	}})
+	out, err := r.jobs.runForResult(ctx, r.recordJob(rec))
 	if err != nil {
 		return err
 	}
@@ -240,6 +237,26 @@ func (r backupSteps) record(ctx context.Context) error {
 	return nil
 }
 
+func (r backupSteps) recordJob(rec *record) job {
+	return job{step: stepRecord, activity: "saving the resources", pod: func(ctx context.Context) (*corev1.PodSpec, error) {
+		pod := r.pods.newPod(r.pods.ownSettings(), stepRecord, recordTags(rec))
+		if err := r.blobs.mount(ctx, pod, blobCurrent, blobChart); err != nil {
+			return nil, err
+		}
+		if r.restores() {
+			setEnv(&pod.Containers[0], "READ_BACK", "true")
+		} else {
+			var parts []string
+			for _, part := range rec.Backup.Data {
+				parts = append(parts, strings.Join(rec.tags(part), ","))
+			}
+			setEnv(&pod.Containers[0], "PARTS", strings.Join(parts, " "))
+		}
+		setEnv(&pod.Containers[0], "TIME", rec.Backup.Time.UTC().Format(time.DateTime))
+		return r.pods.withResult(pod), nil
+	}}
+}
+
 // selectExpired decides what the next phase deletes: nothing, while newer backups may be damaged.
 func (r backupSteps) selectExpired(ctx context.Context, snapshots []snapshot) error {
 	known, _, err := r.ledger.load(ctx)
@@ -262,8 +279,11 @@ func (r backupSteps) selectExpired(ctx context.Context, snapshots []snapshot) er
 
 func (r backupSteps) prune(ctx context.Context) error {
 	ids, err := r.blobs.get(ctx, blobExpired)
-	if len(ids) == 0 {
+	if err != nil {
 		return err
+	}
+	if len(ids) == 0 {
+		return nil
 	}
 	activity := "deleting snapshots that belong to no backup"
 	if expired := r.task.Status.Expired; len(expired) > 0 {

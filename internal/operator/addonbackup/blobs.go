@@ -59,8 +59,12 @@ func (b blobStore) put(ctx context.Context, blob string, data []byte) error {
 func (b blobStore) chunks(ctx context.Context, blob string) (chunks [][]byte, _ error) {
 	for len(chunks) == 0 || len(chunks[len(chunks)-1]) == chunkSize {
 		s := &corev1.Secret{}
-		if found, err := b.objects.get(ctx, b.owner.chunkName(blob, len(chunks)), s); !found {
+		found, err := b.objects.get(ctx, b.owner.chunkName(blob, len(chunks)), s)
+		if err != nil {
 			return nil, err
+		}
+		if !found {
+			return nil, nil
 		}
 		chunks = append(chunks, s.Data[chunkKey])
 	}
@@ -69,7 +73,10 @@ func (b blobStore) chunks(ctx context.Context, blob string) (chunks [][]byte, _ 
 
 func (b blobStore) get(ctx context.Context, blob string) ([]byte, error) {
 	chunks, err := b.chunks(ctx, blob)
-	return bytes.Join(chunks, nil), err
+	if err != nil {
+		return nil, err
+	}
+	return bytes.Join(chunks, nil), nil
 }
 
 // mount mounts the files BLOB.NNN, and skips blobs that do not exist.
@@ -100,9 +107,13 @@ func fromSecret(name, secret, key string) corev1.EnvVar {
 
 func (b blobStore) deleteAll(ctx context.Context) error {
 	var secrets corev1.SecretList
-	err := b.objects.list(ctx, &secrets, b.owner.labels())
-	for i := 0; err == nil && i < len(secrets.Items); i++ {
-		err = client.IgnoreNotFound(b.live.Delete(ctx, &secrets.Items[i]))
+	if err := b.objects.list(ctx, &secrets, b.owner.labels()); err != nil {
+		return err
 	}
-	return err
+	for i := range secrets.Items {
+		if err := b.live.Delete(ctx, &secrets.Items[i]); client.IgnoreNotFound(err) != nil {
+			return err
+		}
+	}
+	return nil
 }

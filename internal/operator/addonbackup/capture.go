@@ -49,15 +49,20 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 			return nil, failf(v1alpha1.BackupUnavailable, "%v", err)
 		}
 		rec.Addon = v1alpha1.ZaentrumAddon{ObjectMeta: portable(a), Spec: spec}
-		rec.Addon.UID, rec.Addon.Generation, rec.Digest = a.UID, a.Generation, a.Status.LastAppliedChart.Digest
-		rec.Backup.Version, rec.Backup.Revision = a.DeployedVersion(), a.Status.History[0].Revision
+		rec.Addon.UID = a.UID
+		rec.Addon.Generation = a.Generation
+		rec.Digest = a.Status.LastAppliedChart.Digest
+		rec.Backup.Version = a.DeployedVersion()
+		rec.Backup.Revision = a.Status.History[0].Revision
 		rec.Backup.Live = !r.restores() && (r.task.Spec.Live || a.Annotations[v1alpha1.AnnotationLiveBackup] == "true")
 		summary := r.cached.Summary(a)
 		rec.RestoredFrom = summary.RestoredFrom
 		rec.Backup.Sequence = max(remembered.Sequence, cmp.Or(summary.Last, &v1alpha1.Backup{}).Sequence) + 1
 		claims = slices.Clone(a.Status.VolumeClaims)
 	} else {
-		rec.Addon, rec.Digest, rec.Backup.Version = *target.Addon.DeepCopy(), target.Digest, target.Backup.Version
+		rec.Addon = *target.Addon.DeepCopy()
+		rec.Digest = target.Digest
+		rec.Backup.Version = target.Backup.Version
 		rec.Addon.UID = ""
 	}
 	for _, b := range services.Bindings(&rec.Addon) {
@@ -74,7 +79,8 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		}
 	}
 	if earlier != nil {
-		rec.Backup.Cause, rec.Backup.Live = earlier.Backup.Cause, earlier.Backup.Live
+		rec.Backup.Cause = earlier.Backup.Cause
+		rec.Backup.Live = earlier.Backup.Live
 	}
 	if err := r.captureValues(ctx, rec); err != nil {
 		return nil, err
@@ -106,9 +112,12 @@ func portable(o metav1.Object) metav1.ObjectMeta {
 func (r capturer) captureValues(ctx context.Context, rec *record) error {
 	addon := rec.Addon.Name
 	reads := func(kind v1alpha1.ValuesSourceKind, name string) bool {
+		if !strings.HasPrefix(name, v1alpha1.ValuesObjectPrefix(addon)) {
+			return false
+		}
 		return slices.ContainsFunc(rec.Addon.Spec.ValuesFrom, func(src v1alpha1.ValuesSource) bool {
 			_, bound := services.BindingOf(addon, src)
-			return src.Kind == kind && src.Name == name && !bound && strings.HasPrefix(name, v1alpha1.ValuesObjectPrefix(addon))
+			return src.Kind == kind && src.Name == name && !bound
 		})
 	}
 	var secrets corev1.SecretList
@@ -122,13 +131,15 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 	for _, s := range secrets.Items {
 		if s.Name == v1alpha1.GeneratedSecretName(addon) || reads(v1alpha1.ValuesFromSecret, s.Name) {
 			s.ObjectMeta = portable(&s)
-			rec.Secrets, found = append(rec.Secrets, s), append(found, "Secret/"+s.Name)
+			rec.Secrets = append(rec.Secrets, s)
+			found = append(found, "Secret/"+s.Name)
 		}
 	}
 	for _, c := range configMaps.Items {
 		if reads(v1alpha1.ValuesFromConfigMap, c.Name) {
 			c.ObjectMeta = portable(&c)
-			rec.ConfigMaps, found = append(rec.ConfigMaps, c), append(found, "ConfigMap/"+c.Name)
+			rec.ConfigMaps = append(rec.ConfigMaps, c)
+			found = append(found, "ConfigMap/"+c.Name)
 		}
 	}
 	for _, src := range rec.Addon.Spec.ValuesFrom {
@@ -143,10 +154,11 @@ func (r capturer) captureValues(ctx context.Context, rec *record) error {
 func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []string, known []volume) error {
 	for _, name := range claims {
 		claim, err := r.objects.getClaim(ctx, name)
+		if err != nil {
+			return err
+		}
 		gone := claim == nil || (terminating(claim) && r.addon == nil)
 		switch {
-		case err != nil:
-			return err
 		case r.restores() && gone, r.creates(claimPrefix + name):
 			continue
 		case claim == nil, terminating(claim):
@@ -166,7 +178,8 @@ func (r capturer) captureVolumes(ctx context.Context, rec *record, claims []stri
 		}
 		switch {
 		case v.Spec.VolumeMode != nil && *v.Spec.VolumeMode == corev1.PersistentVolumeBlock:
-			v.Empty, rec.Backup.LeftOut = true, append(rec.Backup.LeftOut, v.part())
+			v.Empty = true
+			rec.Backup.LeftOut = append(rec.Backup.LeftOut, v.part())
 		case !v.Empty:
 			rec.Backup.Data = append(rec.Backup.Data, v.part())
 		}
@@ -193,8 +206,10 @@ func (r capturer) captureServices(ctx context.Context, rec *record, refs []servi
 		case s == nil:
 			return failf(v1alpha1.BackupUnavailable, "service %s does not exist", ref)
 		}
-		s.ObjectMeta, s.Status = portable(s), services.ServiceStatus{Datastore: s.Status.Datastore}
-		rec.Services, rec.Backup.Data = append(rec.Services, *s), append(rec.Backup.Data, ref.String())
+		s.ObjectMeta = portable(s)
+		s.Status = services.ServiceStatus{Datastore: s.Status.Datastore}
+		rec.Services = append(rec.Services, *s)
+		rec.Backup.Data = append(rec.Backup.Data, ref.String())
 	}
 	return nil
 }

@@ -41,8 +41,11 @@ func (r chartStore) ensure(ctx context.Context, target *record) error {
 		return nil
 	}
 	archive, err := r.blobs.get(ctx, blobTargetChart)
+	if err != nil {
+		return err
+	}
 	if len(archive) == 0 || len(archive) > chart.MaxStoredBytes {
-		return cmp.Or(err, unavailable)
+		return unavailable
 	}
 	src := target.Addon.Spec.Chart
 	src.Digest = target.Digest
@@ -50,13 +53,16 @@ func (r chartStore) ensure(ctx context.Context, target *record) error {
 		return err
 	}
 	cached, err := charts.ListStored(ctx, r.cache, addonKey(r.task))
+	if err != nil {
+		return err
+	}
 	for i := range cached {
 		if cached[i].GetName() == chart.StoredName(r.task.Spec.Addon, src) {
 			_, err = r.fetch(ctx, target, target.Digest)
 			return err
 		}
 	}
-	return cmp.Or(err, waitf("storing the backup's chart"))
+	return waitf("storing the backup's chart")
 }
 
 // check reports a chart that the operator could not install, before any data is replaced.
@@ -81,7 +87,8 @@ func (r chartStore) check(ctx context.Context, target *record, p *v1alpha1.Resto
 // addon or some of its data is missing, that is only an estimate, which must not prevent a recovery.
 func (r chartStore) checkSpec(ctx context.Context, target *record, p *v1alpha1.RestorePlan) {
 	addon := &v1alpha1.ZaentrumAddon{ObjectMeta: portable(&target.Addon)}
-	addon.Namespace, addon.UID = r.task.Namespace, r.task.UID
+	addon.Namespace = r.task.Namespace
+	addon.UID = r.task.UID
 	spec := restoredSpec(target, r.addon)
 	spec.Chart.Digest = target.Digest
 	var values []client.Object
@@ -92,13 +99,16 @@ func (r chartStore) checkSpec(ctx context.Context, target *record, p *v1alpha1.R
 		values = append(values, &target.ConfigMaps[i])
 	}
 	refusal, err := r.addons.Plan(ctx, cmp.Or(r.addon, addon), spec, values)
-	switch {
-	case err != nil:
+	if err != nil {
 		r.warn("the backup's chart could not be checked: %v", err)
-	case refusal == "":
-	case r.addon == nil, len(p.Creates) > 0:
-		r.warn("the operator may refuse the backup's chart and values: %s", refusal)
-	default:
-		p.Needs = append(p.Needs, display.Fit("a chart and values that the operator accepts: "+refusal, maxMessage))
+		return
 	}
+	if refusal == "" {
+		return
+	}
+	if r.addon == nil || len(p.Creates) > 0 {
+		r.warn("the operator may refuse the backup's chart and values: %s", refusal)
+		return
+	}
+	p.Needs = append(p.Needs, display.Fit("a chart and values that the operator accepts: "+refusal, maxMessage))
 }

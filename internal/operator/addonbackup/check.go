@@ -39,25 +39,36 @@ func (r checkSteps) check(ctx context.Context) error {
 	}
 	subset := fmt.Sprintf("%d/%d", known.Checks%r.shares()+1, r.shares())
 	checked := r.jobs.run(ctx, r.pods.simpleJob(stepCheck, "checking the repository", nil, subset).withIf(r.task.Spec.Accept, "MAY_CREATE", "true"))
-	var listing result
-	switch {
-	case exitedWith(checked, exitNoRepository):
-	case checked != nil && !exitedWith(checked, exitDamaged):
-		return checked
-	default:
-		if listing, err = r.jobs.runForResult(ctx, r.pods.readJob(nil)); isFailure(err) {
-			return cmp.Or(checked, err)
-		} else if err != nil {
-			return err
-		}
+	listing, err := r.listAfter(ctx, checked)
+	if err != nil {
+		return err
 	}
-	if err := r.surveyor.compare(ctx, listing); err != nil || checked != nil {
-		return cmp.Or(err, checked)
+	if err := r.surveyor.compare(ctx, listing); err != nil {
+		return err
+	}
+	if checked != nil {
+		return checked
 	}
 	if err := r.startTrial(ctx, known, listing.Snapshots); err != nil {
 		return err
 	}
 	return r.notePassed(ctx)
+}
+
+// listAfter lists the repository once the check has a result. A missing repository has an empty listing.
+func (r checkSteps) listAfter(ctx context.Context, checked error) (result, error) {
+	if exitedWith(checked, exitNoRepository) {
+		return result{}, nil
+	}
+	damaged := exitedWith(checked, exitDamaged)
+	if checked != nil && !damaged {
+		return result{}, checked
+	}
+	listing, err := r.jobs.runForResult(ctx, r.pods.readJob(nil))
+	if isFailure(err) && damaged {
+		return result{}, checked
+	}
+	return listing, err
 }
 
 // notePassed records a check that found no damage. It still fails while a loss has not been accepted.
@@ -68,7 +79,8 @@ func (r checkSteps) notePassed(ctx context.Context) error {
 			l.Synced = "" // the repair may have dropped the users
 		}
 		if l.Health.DamagedAt == nil || r.shares() == 1 {
-			l.Health.DamagedAt, l.Health.Error = nil, ""
+			l.Health.DamagedAt = nil
+			l.Health.Error = ""
 		} else {
 			r.warn("damage was found earlier, and only a check of all data clears that")
 		}
@@ -76,10 +88,13 @@ func (r checkSteps) notePassed(ctx context.Context) error {
 		l.Checks++
 		loss = l.loss()
 	})
-	if err == nil && loss != "" {
+	if err != nil {
+		return err
+	}
+	if loss != "" {
 		return failf(v1alpha1.BackupNotFound, "%s", loss)
 	}
-	return err
+	return nil
 }
 
 // startTrial creates a task that tries the last backup of the addon whose trial is oldest.
@@ -120,7 +135,8 @@ func (r checkSteps) verify(ctx context.Context) error {
 	r.task.Status.Plan.Backup.VerifiedAt = now
 	return r.ledger.edit(ctx, func(l *ledger) {
 		r.surveyor.noteTrial(l, "")
-		if l.Verified[rec.Backup.ID] = now; len(l.Verified) > maxRemembered {
+		l.Verified[rec.Backup.ID] = now
+		if len(l.Verified) > maxRemembered {
 			byTime := func(a, b string) int { return l.Verified[a].Compare(l.Verified[b].Time) }
 			delete(l.Verified, slices.MinFunc(slices.Collect(maps.Keys(l.Verified)), byTime))
 		}

@@ -75,7 +75,10 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 	c.users = informer.New(watch("configmaps", usersName), informer.Options[*corev1.ConfigMap]{Name: usersName})
 	c.secrets = informer.New(watch("secrets", o.Secret), informer.Options[*corev1.Secret]{Name: o.Secret})
 	if c.enabled() {
-		err = errors.Join(s.Manager.Add(c.ledgers), s.Manager.Add(c.users), s.Manager.Add(c.secrets))
+		err := errors.Join(s.Manager.Add(c.ledgers), s.Manager.Add(c.users), s.Manager.Add(c.secrets))
+		if err != nil {
+			return nil, err
+		}
 	}
 	c.tasks = informer.New(lenient.ListWatch(s.Live, s.Namespace, &v1alpha1.ZaentrumBackupTaskList{}), informer.Options[*v1alpha1.ZaentrumBackupTask]{
 		Name: "zaentrumbackuptasks",
@@ -84,7 +87,7 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 		}},
 	})
 	return c, errors.Join(
-		err, s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
+		s.Manager.Add(c.tasks), s.Manager.Add(manager.RunnableFunc(c.runSchedule)),
 		b.WatchesRawSource(&source.Informer{Informer: c.tasks, Handler: &handler.EnqueueRequestForObject{}}).
 			Watches(resources.New(resources.ClaimKind), handler.EnqueueRequestsFromMapFunc(c.tasksOfTerminating)).Complete(c),
 	)

@@ -40,8 +40,11 @@ type databaseJobs struct {
 // findServer sets only the cluster and the pod, and neither if the database runs elsewhere.
 func (r databaseJobs) findServer(ctx context.Context, ref services.Ref) (found server, _ error) {
 	s, err := r.objects.getService(ctx, ref)
-	if s == nil || s.Status.Applied == nil {
+	if err != nil {
 		return found, err
+	}
+	if s == nil || s.Status.Applied == nil {
+		return found, nil
 	}
 	cluster, inCluster := strings.CutPrefix(s.Status.Applied.Ref, "Cluster/")
 	if !inCluster {
@@ -49,10 +52,13 @@ func (r databaseJobs) findServer(ctx context.Context, ref services.Ref) (found s
 	}
 	found.cluster = cluster
 	pods, err := r.objects.activePods(ctx, map[string]string{upstream.LabelCluster: cluster, "cnpg.io/podRole": "instance"})
+	if err != nil {
+		return found, err
+	}
 	if len(pods) > 0 {
 		found.pod = &pods[0].Spec
 	}
-	return found, err
+	return found, nil
 }
 
 // connect returns the server of a service, and stores the password in a blob.
@@ -65,17 +71,24 @@ func (r databaseJobs) connect(ctx context.Context, ref services.Ref) (server, er
 		return s, failf(v1alpha1.BackupDatabaseFailed, "service %s has no running server", ref)
 	}
 	secret := &corev1.Secret{}
-	if found, err := r.objects.get(ctx, ref.ConnectionSecretName(), secret); !found {
-		return s, cmp.Or[error](err, failf(v1alpha1.BackupDatabaseFailed, "service %s has no connection Secret", ref))
-	}
-	c, err := connection.Postgres.FromSecret(secret.Data)
-	if err == nil {
-		s.conninfo, err = connection.PostgresConninfo(c)
-	}
+	found, err := r.objects.get(ctx, ref.ConnectionSecretName(), secret)
 	if err != nil {
-		return s, failf(v1alpha1.BackupDatabaseFailed, "cannot use the connection of service %s: %v", ref, err)
+		return s, err
 	}
-	s.name, s.owner = c.Database, c.Username
+	if !found {
+		return s, failf(v1alpha1.BackupDatabaseFailed, "service %s has no connection Secret", ref)
+	}
+	const unusable = "cannot use the connection of service %s: %v"
+	c, err := connection.Postgres.FromSecret(secret.Data)
+	if err != nil {
+		return s, failf(v1alpha1.BackupDatabaseFailed, unusable, ref, err)
+	}
+	s.conninfo, err = connection.PostgresConninfo(c)
+	if err != nil {
+		return s, failf(v1alpha1.BackupDatabaseFailed, unusable, ref, err)
+	}
+	s.name = c.Database
+	s.owner = c.Username
 	return s, r.blobs.put(ctx, blobPassword+ref.Name, []byte(c.Password))
 }
 
@@ -161,7 +174,8 @@ func (r databaseJobs) readerJob(rec *record, ref services.Ref) job {
 		if err != nil {
 			return nil, err
 		}
-		pod, password := r.pods.databasePod(s), blobReader+ref.Name
+		pod := r.pods.databasePod(s)
+		password := blobReader + ref.Name
 		c := r.pods.addSuperuser(pod, s, stepCreateReader)
 		c.Env = append(c.Env, r.owner.fromBlob("READER_PASSWORD", password))
 		runFirst(pod)
@@ -234,8 +248,12 @@ func (r databaseJobs) awaitSuperuser(ctx context.Context, ref services.Ref) erro
 	if err != nil {
 		return err
 	}
-	if found, err := r.objects.get(ctx, s.superuserSecret(), &corev1.Secret{}); found || err != nil {
+	found, err := r.objects.get(ctx, s.superuserSecret(), &corev1.Secret{})
+	if err != nil {
 		return err
+	}
+	if found {
+		return nil
 	}
 	return r.failAfter(shortTimeout, "waiting for the services controller to enable superuser access to "+ref.String())
 }
@@ -243,8 +261,11 @@ func (r databaseJobs) awaitSuperuser(ctx context.Context, ref services.Ref) erro
 func (r databaseJobs) requestSuperuser(ctx context.Context, ref services.Ref) error {
 	secret := &corev1.Secret{}
 	found, err := r.objects.get(ctx, ref.ConnectionSecretName(), secret)
-	if !found || secret.Annotations[services.AnnotationSuperuserAccess] == r.id() {
+	if err != nil {
 		return err
+	}
+	if !found || secret.Annotations[services.AnnotationSuperuserAccess] == r.id() {
+		return nil
 	}
 	before := operator.OptimisticPatch(secret)
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, services.AnnotationSuperuserAccess, r.id())

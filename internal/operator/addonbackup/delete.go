@@ -78,12 +78,16 @@ func (r deleteSteps) deleteDatabase(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	addon, matches := r.task.Spec.Addon, func(d v1alpha1.RetainedDatabase) bool { return d.Name == name }
+	addon := r.task.Spec.Addon
+	matches := func(d v1alpha1.RetainedDatabase) bool { return d.Name == name }
 	if !slices.ContainsFunc(known.Retained[addon], matches) {
 		return failf(v1alpha1.BackupNotFound, "addon %s has no retained database %s", addon, name)
 	}
 	var jobs []job
 	for _, d := range known.Retained[addon] {
+		if !matches(d) {
+			continue
+		}
 		ref, err := services.ParseRef(d.Service)
 		if err != nil {
 			return err
@@ -92,7 +96,6 @@ func (r deleteSteps) deleteDatabase(ctx context.Context, name string) error {
 		switch {
 		case err != nil:
 			return err
-		case !matches(d):
 		case service == nil || !canStage(service):
 			r.warn("zae no longer manages the server of %s, so the database is only removed from the list", ref)
 		default:
@@ -103,7 +106,8 @@ func (r deleteSteps) deleteDatabase(ctx context.Context, name string) error {
 		return err
 	}
 	return r.ledger.edit(ctx, func(l *ledger) {
-		if l.Retained[addon] = slices.DeleteFunc(l.Retained[addon], matches); len(l.Retained[addon]) == 0 {
+		l.Retained[addon] = slices.DeleteFunc(l.Retained[addon], matches)
+		if len(l.Retained[addon]) == 0 {
 			delete(l.Retained, addon)
 		}
 	})

@@ -70,10 +70,13 @@ func decisiveExit(pods []corev1.Pod) (exit *corev1.ContainerStateTerminated) {
 	for _, pod := range pods {
 		for _, c := range append(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses...) {
 			t := c.State.Terminated
-			if t != nil && t.ExitCode != 0 && t.Reason == "OOMKilled" {
+			if t == nil || t.ExitCode == 0 {
+				continue
+			}
+			if t.Reason == "OOMKilled" {
 				return t
 			}
-			if t != nil && t.ExitCode != 0 && (exit == nil || precedence(t.ExitCode) > precedence(exit.ExitCode)) {
+			if exit == nil || precedence(t.ExitCode) > precedence(exit.ExitCode) {
 				exit = t
 			}
 		}
@@ -90,7 +93,8 @@ func (j job) explain(pods []corev1.Pod) *failure {
 	cause, known := exitCodes[exit.ExitCode]
 	switch rejection := pgload.Rejection(exit.Message); {
 	case exit.Reason == "OOMKilled":
-		cause.reason, cause.message = v1alpha1.BackupUnavailable, "the pod ran out of memory; raise addonBackups.resources.limits.memory"
+		cause.reason = v1alpha1.BackupUnavailable
+		cause.message = "the pod ran out of memory; raise addonBackups.resources.limits.memory"
 	case exit.ExitCode == exitNoSnapshot && j.step == stepRead:
 		return failf(cause.reason, "%s", cause.message)
 	case rejection != "":

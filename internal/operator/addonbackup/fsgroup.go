@@ -40,11 +40,14 @@ func (r restoreSteps) sealPreviousFiles(ctx context.Context) error {
 	}
 	var list corev1.PodList
 	err := r.objects.list(ctx, &list, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
+	if err != nil {
+		return err
+	}
 	pods := slices.DeleteFunc(list.Items, func(p corev1.Pod) bool {
 		return !hasResetModes(&p) || p.CreationTimestamp.Before(r.task.Status.StoppedAt)
 	})
 	if len(pods) == 0 {
-		return err
+		return nil
 	}
 	rec, err := r.target(ctx)
 	if err != nil {

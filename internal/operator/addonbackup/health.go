@@ -1,7 +1,6 @@
 package addonbackup
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -57,16 +56,21 @@ func (r restoreSteps) start(ctx context.Context) error {
 	if err := r.sealPreviousFiles(ctx); err != nil {
 		return err
 	}
-	err := r.awaitStart(ctx, r.replacesData())
-	status.Restore.Accepted = err == nil
-	return err
+	if err := r.awaitStart(ctx, r.replacesData()); err != nil {
+		status.Restore.Accepted = false
+		return err
+	}
+	status.Restore.Accepted = true
+	return nil
 }
 
 func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	a := r.addon
-	if removed := a == nil || r.addonRemoved(); removed && needsHealth {
+	removed := a == nil || r.addonRemoved()
+	if removed && needsHealth {
 		return failf(v1alpha1.BackupNotHealthy, "the addon was removed")
-	} else if removed {
+	}
+	if removed {
 		return nil
 	}
 	changed := a.Generation != r.task.Status.Generation && !r.aborted()
@@ -86,11 +90,15 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	case r.healthy(), !needsHealth && (applied || changed):
 		return nil
 	case r.elapsed() < timeout, a.Status.Phase == v1alpha1.PhaseReady:
+		return waitf("starting the addon")
 	case stalled && !changed:
 		// Without pods, nothing was written that switching back would lose.
 		pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: a.Name})
+		if err != nil {
+			return err
+		}
 		if len(pods) == 0 || !needsHealth {
-			return cmp.Or[error](err, failf(v1alpha1.BackupUnavailable, "the spec cannot be applied: %s", a.Status.Message))
+			return failf(v1alpha1.BackupUnavailable, "the spec cannot be applied: %s", a.Status.Message)
 		}
 		return failf(v1alpha1.BackupNotHealthy, "%s", a.Status.Message)
 	case needsHealth:
@@ -124,15 +132,25 @@ func (r restoreSteps) awaitDecision(ctx context.Context) error {
 // awaitLaterTasks waits for the tasks that have begun on the restored data, and fails once one has replaced it.
 func (r restoreSteps) awaitLaterTasks(ctx context.Context) error {
 	others, err := r.objects.otherTasks(ctx)
-	for _, t := range others {
-		earlier := t.Status.StoppedAt.Before(r.task.Status.StoppedAt)
-		switch {
-		case t.Spec.Addon != r.task.Spec.Addon, !changesData(&t), earlier:
-		case t.Status.Restore != nil && t.Status.Restore.Accepted:
-			return failf(v1alpha1.BackupInterrupted, "the restore %s has replaced the data", t.Name)
-		case active(&t):
-			err = waitFor(&t)
+	if err != nil {
+		return err
+	}
+	var wait error
+	for _, other := range others {
+		if !r.isLaterChange(&other) {
+			continue
+		}
+		if other.Status.Restore != nil && other.Status.Restore.Accepted {
+			return failf(v1alpha1.BackupInterrupted, "the restore %s has replaced the data", other.Name)
+		}
+		if active(&other) {
+			wait = waitFor(&other)
 		}
 	}
-	return err
+	return wait
+}
+
+func (r restoreSteps) isLaterChange(other *v1alpha1.ZaentrumBackupTask) bool {
+	earlier := other.Status.StoppedAt.Before(r.task.Status.StoppedAt)
+	return other.Spec.Addon == r.task.Spec.Addon && changesData(other) && !earlier
 }

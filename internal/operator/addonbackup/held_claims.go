@@ -33,18 +33,23 @@ func (c *Controller) tasksOfTerminating(_ context.Context, claim client.Object) 
 // releaseClaims deletes the Jobs of a finished task that mount a Terminating PVC. It reports whether it has postponed that.
 func (r *run) releaseClaims(ctx context.Context) (postponed bool, _ error) {
 	claims, err := resources.ListCached(ctx, r.cache, addonKey(r.task), resources.ClaimKind, client.UnsafeDisableDeepCopy)
+	if err != nil {
+		return false, err
+	}
 	var names []string
 	for i := range claims {
-		switch claim := &claims[i]; {
-		case claim.GetDeletionTimestamp() == nil:
-		case r.abandoned(claim.GetName()) && !r.claimsNeeded(ctx): // otherwise the log of a failed restore could never be read
-			postponed = true
-		default:
-			names = append(names, claim.GetName())
+		claim := &claims[i]
+		if claim.GetDeletionTimestamp() == nil {
+			continue
 		}
+		if r.abandoned(claim.GetName()) && !r.claimsNeeded(ctx) { // otherwise the log of a failed restore could never be read
+			postponed = true
+			continue
+		}
+		names = append(names, claim.GetName())
 	}
 	if len(names) == 0 {
-		return postponed, err
+		return postponed, nil
 	}
 	return postponed, r.jobs.deleteIf(ctx, mounts(names...))
 }

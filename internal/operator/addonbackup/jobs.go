@@ -42,10 +42,13 @@ func (j job) with(name, value string) job {
 	build := j.pod
 	j.pod = func(ctx context.Context) (*corev1.PodSpec, error) {
 		pod, err := build(ctx)
-		for i := 0; err == nil && i < len(pod.Containers); i++ {
+		if err != nil {
+			return nil, err
+		}
+		for i := range pod.Containers {
 			setEnv(&pod.Containers[i], name, value)
 		}
-		return pod, err
+		return pod, nil
 	}
 	return j
 }
@@ -254,7 +257,8 @@ func (r jobRunner) progress(ctx context.Context, j *batchv1.Job, pods []corev1.P
 	age := r.now().Sub(j.CreationTimestamp.Time)
 	started := len(pods) > 0 && (pods[0].Status.Phase != corev1.PodPending ||
 		slices.ContainsFunc(pods[0].Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool { return c.State.Running != nil }))
-	problem, final := health.PodProblem(pods), false
+	problem := health.PodProblem(pods)
+	final := false
 	if len(pods) == 0 {
 		problem, final = r.refusal(ctx, j)
 	}
@@ -300,10 +304,14 @@ func (r jobRunner) readLog(ctx context.Context, pod *corev1.Pod, container strin
 // runForResult runs Jobs, and returns the result of the last, whose pod was passed through withResult.
 func (r jobRunner) runForResult(ctx context.Context, jobs ...job) (result, error) {
 	outcomes, err := r.observe(ctx, jobs...)
-	if err = cmp.Or(err, combine(outcomes)); err != nil {
+	if err != nil {
 		return result{}, err
 	}
-	j, pods := jobs[len(jobs)-1], outcomes[len(jobs)-1].pods
+	if err := combine(outcomes); err != nil {
+		return result{}, err
+	}
+	j := jobs[len(jobs)-1]
+	pods := outcomes[len(jobs)-1].pods
 	pod := &pods[slices.IndexFunc(pods, succeeded)]
 	line, err := r.readLog(ctx, pod, containerResult)
 	if err != nil {

@@ -64,8 +64,10 @@ type ledgerStore struct {
 
 func (s ledgerStore) load(ctx context.Context) (*ledger, *corev1.ConfigMap, error) {
 	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: ledgerName}}
-	err := s.live.Get(ctx, client.ObjectKeyFromObject(object), object)
-	return decodeLedger(object), object, client.IgnoreNotFound(err)
+	if err := s.live.Get(ctx, client.ObjectKeyFromObject(object), object); client.IgnoreNotFound(err) != nil {
+		return nil, nil, err
+	}
+	return decodeLedger(object), object, nil
 }
 
 func (s ledgerStore) edit(ctx context.Context, edit func(*ledger)) error {
@@ -164,6 +166,7 @@ func (c *Controller) track(l *ledger, addons []*v1alpha1.ZaentrumAddon) (changed
 	slices.Sort(current)
 	changed = !slices.Equal(current, l.Addons)
 	removed := slices.DeleteFunc(slices.Concat(l.Removed, l.Addons), func(uid string) bool { return slices.Contains(current, uid) })
-	l.Addons, l.Removed = current, removed[max(0, len(removed)-maxRemembered):]
+	l.Addons = current
+	l.Removed = removed[max(0, len(removed)-maxRemembered):]
 	return changed
 }

@@ -67,25 +67,34 @@ func (r objectReader) get(ctx context.Context, name string, into client.Object) 
 
 func (r objectReader) activePods(ctx context.Context, labels map[string]string) ([]corev1.Pod, error) {
 	var pods corev1.PodList
-	err := r.list(ctx, &pods, labels)
-	return slices.DeleteFunc(pods.Items, operator.HasExited), err
+	if err := r.list(ctx, &pods, labels); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(pods.Items, operator.HasExited), nil
 }
 
 // podUsing returns a scheduled pod of the addon that mounts a PVC, or nil.
 func (r objectReader) podUsing(ctx context.Context, claim string) (*corev1.Pod, error) {
 	pods, err := r.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.owner.addon})
-	if i := slices.IndexFunc(pods, func(p corev1.Pod) bool { return p.Spec.NodeName != "" && mounter(&p.Spec, claim) != nil }); i >= 0 {
-		return &pods[i], nil
+	if err != nil {
+		return nil, err
 	}
-	return nil, err
+	for _, pod := range pods {
+		if pod.Spec.NodeName != "" && mounter(&pod.Spec, claim) != nil {
+			return &pod, nil
+		}
+	}
+	return nil, nil
 }
 
 // getClaim returns a PVC of the addon, or one that is being deleted, or nil if there is none.
 func (r objectReader) getClaim(ctx context.Context, name string) (*corev1.PersistentVolumeClaim, error) {
 	claim := &corev1.PersistentVolumeClaim{}
 	switch found, err := r.get(ctx, name, claim); {
-	case !found:
+	case err != nil:
 		return nil, err
+	case !found:
+		return nil, nil
 	case !terminating(claim) && claim.Labels[v1alpha1.LabelAddon] != r.owner.addon:
 		return nil, failf(v1alpha1.BackupUnavailable, "PVC %s exists and does not belong to the addon", name)
 	}
@@ -100,8 +109,11 @@ func (r objectReader) getService(ctx context.Context, ref services.Ref) (*servic
 	if meta.IsNoMatchError(err) {
 		return nil, nil
 	}
-	if !found {
+	if err != nil {
 		return nil, err
+	}
+	if !found {
+		return nil, nil
 	}
 	return services.FromUnstructured(u)
 }
@@ -110,11 +122,16 @@ func (r objectReader) getService(ctx context.Context, ref services.Ref) (*servic
 func (r objectReader) installation(ctx context.Context) (string, error) {
 	namespace := &corev1.Namespace{}
 	err := r.live.Get(ctx, client.ObjectKey{Name: r.owner.namespace}, namespace)
-	return shortID(namespace.UID), err
+	if err != nil {
+		return "", err
+	}
+	return shortID(namespace.UID), nil
 }
 
 func (r objectReader) otherTasks(ctx context.Context) ([]v1alpha1.ZaentrumBackupTask, error) {
 	var tasks v1alpha1.ZaentrumBackupTaskList
-	err := r.list(ctx, &tasks, nil)
-	return slices.DeleteFunc(tasks.Items, func(t v1alpha1.ZaentrumBackupTask) bool { return t.UID == r.owner.uid }), err
+	if err := r.list(ctx, &tasks, nil); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(tasks.Items, func(t v1alpha1.ZaentrumBackupTask) bool { return t.UID == r.owner.uid }), nil
 }

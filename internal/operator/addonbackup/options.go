@@ -52,13 +52,12 @@ func (o Options) Check() error {
 		return nil
 	}
 	backend, location, _ := strings.Cut(o.Repository, ":")
-	address, err := url.Parse(location)
 	switch {
 	case !slices.Contains(backends, backend) || location == "":
 		return fmt.Errorf("addonBackups.repository must be a restic repository such as s3:https://HOST/BUCKET, of one of the kinds %s", strings.Join(backends, ", "))
 	case strings.HasPrefix(location, "//"):
 		return errors.New("addonBackups.repository has the form s3:https://HOST/BUCKET, not s3://BUCKET")
-	case strings.Contains(location, "://") && (err != nil || address.User != nil):
+	case strings.Contains(location, "://") && !isURLWithoutUser(location):
 		return errors.New("addonBackups.repository must be a valid URL without credentials; put them in the Secret")
 	case len(validation.IsDNS1123Subdomain(o.Secret)) > 0:
 		return errors.New("addonBackups.secretName must name a Secret with RESTIC_PASSWORD and the storage's credentials")
@@ -76,6 +75,11 @@ func (o Options) Check() error {
 		return errors.New("addonBackups.checkPercent must be between 1 and 100")
 	}
 	return nil
+}
+
+func isURLWithoutUser(location string) bool {
+	address, err := url.Parse(location)
+	return err == nil && address.User == nil
 }
 
 func (o Options) retentionPeriod() time.Duration {

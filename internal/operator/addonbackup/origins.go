@@ -22,6 +22,9 @@ func (r readSteps) describeBackups(ctx context.Context, snapshots []snapshot) (c
 		return nil, nil, err
 	}
 	known, _, err := r.ledger.load(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
 	removed := known.Removed
 	for _, s := range snapshots {
 		removed = append(removed, s.values(tagRemoved)...)
@@ -33,7 +36,7 @@ func (r readSteps) describeBackups(ctx context.Context, snapshots []snapshot) (c
 		b.Removed = slices.Contains(removed, shortID(b.AddonUID))
 		b.VerifiedAt = known.Verified[b.ID]
 	}
-	return complete, damaged, err
+	return complete, damaged, nil
 }
 
 // candidates returns the backups that "the last backup" of an addon could mean: the newest of each origin. An origin does not
@@ -84,8 +87,10 @@ func (r readSteps) warnOfSafetyBackups(backups []stored, chosen stored) {
 		if b.ID == chosen.ID {
 			break
 		}
+		if b.Addon != chosen.Addon {
+			continue
+		}
 		switch {
-		case b.Addon != chosen.Addon:
 		case b.Cause == v1alpha1.CauseRestore:
 			newer = append(newer, b.ID)
 		case b.AddonUID == chosen.AddonUID: // the user chose an older backup

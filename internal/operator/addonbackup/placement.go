@@ -40,7 +40,8 @@ func settingsOf(pod *corev1.PodSpec, c *corev1.Container) podSettings {
 		NodeSelector:    pod.NodeSelector, Tolerations: pod.Tolerations, NodeAffinity: cmp.Or(pod.Affinity, &corev1.Affinity{}).NodeAffinity,
 	}
 	if own := c.SecurityContext; own != nil {
-		s.SecurityContext.RunAsUser, s.SecurityContext.RunAsGroup = cmp.Or(own.RunAsUser, s.SecurityContext.RunAsUser), cmp.Or(own.RunAsGroup, s.SecurityContext.RunAsGroup)
+		s.SecurityContext.RunAsUser = cmp.Or(own.RunAsUser, s.SecurityContext.RunAsUser)
+		s.SecurityContext.RunAsGroup = cmp.Or(own.RunAsGroup, s.SecurityContext.RunAsGroup)
 	}
 	return s
 }
@@ -77,7 +78,10 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 	var deployments appsv1.DeploymentList
 	var jobs batchv1.JobList
 	owned := map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon}
-	if err := cmp.Or(r.objects.list(ctx, &deployments, owned), r.objects.list(ctx, &jobs, owned)); err != nil {
+	if err := r.objects.list(ctx, &deployments, owned); err != nil {
+		return podSettings{}, err
+	}
+	if err := r.objects.list(ctx, &jobs, owned); err != nil {
 		return podSettings{}, err
 	}
 	var templates []*corev1.PodSpec
@@ -98,6 +102,9 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 		return s, nil
 	}
 	pod, err := r.objects.podUsing(ctx, claim)
+	if err != nil {
+		return podSettings{}, err
+	}
 	if pod != nil {
 		c := mounter(&pod.Spec, claim)
 		if settingsOf(&pod.Spec, c).SecurityContext.RunAsUser != nil { // admission assigns it, and will for the Job too
@@ -105,13 +112,15 @@ func (r volumeJobs) workloadSettings(ctx context.Context, claim string) (podSett
 		}
 		for _, status := range pod.Status.ContainerStatuses {
 			if status.Name == c.Name && status.User != nil && status.User.Linux != nil {
-				s.SecurityContext.RunAsUser, s.SecurityContext.RunAsGroup = &status.User.Linux.UID, &status.User.Linux.GID
+				s.SecurityContext.RunAsUser = &status.User.Linux.UID
+				s.SecurityContext.RunAsGroup = &status.User.Linux.GID
 				return s, nil
 			}
 		}
 	}
-	s.SecurityContext.RunAsUser, s.UnknownUser = r.pods.ownSettings().SecurityContext.RunAsUser, true
-	return s, err
+	s.SecurityContext.RunAsUser = r.pods.ownSettings().SecurityContext.RunAsUser
+	s.UnknownUser = true
+	return s, nil
 }
 
 // place has the scheduler create each new volume where the workload can use it, together with the others of its pod.

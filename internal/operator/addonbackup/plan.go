@@ -28,84 +28,19 @@ type planner struct {
 // plan compares a backup with the cluster. Its Backup field is not set.
 func (r planner) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, error) {
 	p := &v1alpha1.RestorePlan{}
-	add := func(part string, exists, stageable bool) {
-		if !stageable || (exists && r.task.Spec.InPlace) {
-			p.InPlace = append(p.InPlace, part)
-		}
-		if exists {
-			p.Replaces = append(p.Replaces, part)
-		} else {
-			p.Creates = append(p.Creates, part)
-		}
+	if err := r.planVolumes(ctx, target, p); err != nil {
+		return nil, err
 	}
-	for _, v := range target.Volumes {
-		claim, err := r.objects.getClaim(ctx, v.Name)
-		switch {
-		case err != nil:
+	for _, binding := range services.Bindings(&target.Addon) {
+		if err := r.planService(ctx, target, binding.Service, p); err != nil {
 			return nil, err
-		case !v.Empty:
-			add(v.part(), usable(claim), true)
-		case usable(claim) && claim.Spec.VolumeName != "":
-			r.warn("%s is not replaced, because the backup has no files of it", v.part())
-		}
-	}
-	for _, b := range services.Bindings(&target.Addon) {
-		ref, part := b.Service, b.Service.String()
-		live, err := r.objects.getService(ctx, ref)
-		if err != nil {
-			return nil, err
-		}
-		i := slices.IndexFunc(target.Services, func(s services.Service) bool { return s.Ref() == ref })
-		others, err := r.otherConsumers(ctx, ref, live)
-		switch {
-		case err != nil:
-			return nil, err
-		case slices.Contains(p.Replaces, part), slices.Contains(p.Creates, part):
-		case slices.Contains(r.shared(), part):
-			r.warn("%s is restored from the newer backup of another addon", part)
-		case live == nil && (i < 0 || target.Services[i].Mode() != services.ModeManaged):
-			p.Needs = append(p.Needs, "the service "+part+", which zae cannot create from the backup; create it first")
-		case live == nil && !r.servicesInstalled():
-			p.Needs = append(p.Needs, "the services controller; run zae install --set services.enabled=true")
-		case live != nil && cmp.Or(live.Status.Datastore, &services.Datastore{}).LostAt != nil:
-			p.Needs = append(p.Needs, "an empty database in place of the lost one; zae service status "+part+" has the command")
-		case i < 0:
-			r.warn("%s is not in the backup, and keeps its data", part)
-		case len(others) > 0:
-			r.warn("%s is not replaced, because %s also uses it", part, display.JoinFirst(others, 5))
-		default:
-			if add(part, live != nil, canStage(cmp.Or(live, &target.Services[i]))); live == nil && target.Services[i].Spec.Backup != nil {
-				r.warn("%s is created without continuous archiving; enable that again afterwards", part)
-			}
 		}
 	}
 	if err := r.charts.check(ctx, target, p); err != nil {
 		return nil, err
 	}
-	if a := r.addon; a != nil && a.Status.LastAppliedChart != nil {
-		p.DeployedVersion = a.DeployedVersion()
-		for _, name := range a.Status.VolumeClaims {
-			if !slices.ContainsFunc(target.Volumes, func(v volume) bool { return v.Name == name }) {
-				p.Deletes = append(p.Deletes, claimPrefix+name)
-			}
-			if claim, err := r.objects.getClaim(ctx, name); err != nil {
-				return nil, err
-			} else if claim != nil && terminating(claim) {
-				p.Needs = append(p.Needs, "the deletion of PVC "+name+" to finish. Stopping the addon would delete its files without a backup: "+
-					"save what you need, as zae addon status describes, and then delete its pods")
-			}
-		}
-		if !a.DeployedRoute().Equal(target.Addon.Spec.Route) {
-			r.warn("the addon keeps its route, but gets the values and secrets from a time with another one; check that they still protect it")
-		}
-		if a.Annotations[v1alpha1.AnnotationAutoUpdate] != "" && p.DeployedVersion != target.Backup.Version {
-			r.warn("automatic updates are on, and may install %s again", p.DeployedVersion)
-		}
-	} else {
-		p.Route = cmp.Or(target.Addon.Spec.Route, &v1alpha1.Route{Mode: v1alpha1.RouteShared})
-		if p.Route.Passwords {
-			r.warn("the passwords of other clients are not restored; users create new ones on the home page")
-		}
+	if err := r.planAddon(ctx, target, p); err != nil {
+		return nil, err
 	}
 	if err := r.checkOperations(ctx, p); err != nil {
 		return nil, err
@@ -117,6 +52,101 @@ func (r planner) plan(ctx context.Context, target *record) (*v1alpha1.RestorePla
 	return p, nil
 }
 
+func (r planner) addPart(p *v1alpha1.RestorePlan, part string, exists, stageable bool) {
+	if !stageable || (exists && r.task.Spec.InPlace) {
+		p.InPlace = append(p.InPlace, part)
+	}
+	if exists {
+		p.Replaces = append(p.Replaces, part)
+	} else {
+		p.Creates = append(p.Creates, part)
+	}
+}
+
+func (r planner) planVolumes(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
+	for _, v := range target.Volumes {
+		claim, err := r.objects.getClaim(ctx, v.Name)
+		switch {
+		case err != nil:
+			return err
+		case !v.Empty:
+			r.addPart(p, v.part(), usable(claim), true)
+		case usable(claim) && claim.Spec.VolumeName != "":
+			r.warn("%s is not replaced, because the backup has no files of it", v.part())
+		}
+	}
+	return nil
+}
+
+func (r planner) planService(ctx context.Context, target *record, ref services.Ref, p *v1alpha1.RestorePlan) error {
+	part := ref.String()
+	if slices.Contains(p.Replaces, part) || slices.Contains(p.Creates, part) { // it has several bindings
+		return nil
+	}
+	live, err := r.objects.getService(ctx, ref)
+	if err != nil {
+		return err
+	}
+	others, err := r.otherConsumers(ctx, ref, live)
+	if err != nil {
+		return err
+	}
+	recorded := target.service(ref)
+	switch {
+	case slices.Contains(r.shared(), part):
+		r.warn("%s is restored from the newer backup of another addon", part)
+	case live == nil && (recorded == nil || recorded.Mode() != services.ModeManaged):
+		p.Needs = append(p.Needs, "the service "+part+", which zae cannot create from the backup; create it first")
+	case live == nil && !r.servicesInstalled():
+		p.Needs = append(p.Needs, "the services controller; run zae install --set services.enabled=true")
+	case live != nil && cmp.Or(live.Status.Datastore, &services.Datastore{}).LostAt != nil:
+		p.Needs = append(p.Needs, "an empty database in place of the lost one; zae service status "+part+" has the command")
+	case recorded == nil:
+		r.warn("%s is not in the backup, and keeps its data", part)
+	case len(others) > 0:
+		r.warn("%s is not replaced, because %s also uses it", part, display.JoinFirst(others, 5))
+	default:
+		r.addPart(p, part, live != nil, canStage(cmp.Or(live, recorded)))
+		if live == nil && recorded.Spec.Backup != nil {
+			r.warn("%s is created without continuous archiving; enable that again afterwards", part)
+		}
+	}
+	return nil
+}
+
+// planAddon adds the route of a new addon, or what an installed one loses.
+func (r planner) planAddon(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
+	a := r.addon
+	if a == nil || a.Status.LastAppliedChart == nil {
+		p.Route = cmp.Or(target.Addon.Spec.Route, &v1alpha1.Route{Mode: v1alpha1.RouteShared})
+		if p.Route.Passwords {
+			r.warn("the passwords of other clients are not restored; users create new ones on the home page")
+		}
+		return nil
+	}
+	p.DeployedVersion = a.DeployedVersion()
+	for _, name := range a.Status.VolumeClaims {
+		if !slices.ContainsFunc(target.Volumes, func(v volume) bool { return v.Name == name }) {
+			p.Deletes = append(p.Deletes, claimPrefix+name)
+		}
+		claim, err := r.objects.getClaim(ctx, name)
+		if err != nil {
+			return err
+		}
+		if claim != nil && terminating(claim) {
+			p.Needs = append(p.Needs, "the deletion of PVC "+name+" to finish. Stopping the addon would delete its files without a backup: "+
+				"save what you need, as zae addon status describes, and then delete its pods")
+		}
+	}
+	if !a.DeployedRoute().Equal(target.Addon.Spec.Route) {
+		r.warn("the addon keeps its route, but gets the values and secrets from a time with another one; check that they still protect it")
+	}
+	if a.Annotations[v1alpha1.AnnotationAutoUpdate] != "" && p.DeployedVersion != target.Backup.Version {
+		r.warn("automatic updates are on, and may install %s again", p.DeployedVersion)
+	}
+	return nil
+}
+
 // checkOperations adds what the restore means for the addon's running Jobs, and for a restore that has not been accepted.
 func (r planner) checkOperations(ctx context.Context, p *v1alpha1.RestorePlan) error {
 	for _, run := range cmp.Or(r.addon, &v1alpha1.ZaentrumAddon{}).Status.Jobs {
@@ -125,13 +155,16 @@ func (r planner) checkOperations(ctx context.Context, p *v1alpha1.RestorePlan) e
 		}
 	}
 	others, err := r.objects.otherTasks(ctx)
+	if err != nil {
+		return err
+	}
 	for _, t := range others {
 		keepsPreviousData := t.Spec.Addon == r.task.Spec.Addon && t.Status.Phase == v1alpha1.BackupUnhealthy
 		if keepsPreviousData && r.task.Spec.InPlace {
 			p.Needs = append(p.Needs, "the end of the restore "+t.Name+", whose previous data it would delete; use zae addon restore with --accept or --cancel")
 		}
 	}
-	return err
+	return nil
 }
 
 // checkNotShared fails if another addon was bound to a database while its replacement was staged.
@@ -160,6 +193,9 @@ func (r planner) otherConsumers(ctx context.Context, ref services.Ref, live *ser
 	}
 	var addons v1alpha1.ZaentrumAddonList
 	err := r.cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy)
+	if err != nil {
+		return nil, err
+	}
 	consumers := slices.Clone(live.Status.UsedBy)
 	for i := range addons.Items {
 		if slices.ContainsFunc(services.Bindings(&addons.Items[i]), func(b services.Binding) bool { return b.Service == ref }) {
@@ -167,7 +203,7 @@ func (r planner) otherConsumers(ctx context.Context, ref services.Ref, live *ser
 		}
 	}
 	slices.Sort(consumers)
-	return slices.DeleteFunc(slices.Compact(consumers), func(c string) bool { return c == serviceplan.AddonPrefix+r.task.Spec.Addon }), err
+	return slices.DeleteFunc(slices.Compact(consumers), func(c string) bool { return c == serviceplan.AddonPrefix+r.task.Spec.Addon }), nil
 }
 
 func (r planner) awaitConfirmation(context.Context) error {
@@ -205,6 +241,7 @@ func (r planner) confirmedTarget(ctx context.Context) (*record, error) {
 			return nil, failf(v1alpha1.BackupInterrupted, "%s can no longer be restored as planned; restore again for a new plan", part)
 		}
 	}
-	p.Backup, r.task.Status.Plan = confirmed.Backup, p
+	p.Backup = confirmed.Backup
+	r.task.Status.Plan = p
 	return target, nil
 }

@@ -88,7 +88,8 @@ type podBuilder struct {
 // emptyPod returns a pod without containers that passes the restricted Pod Security level.
 func (b podBuilder) emptyPod(s podSettings) *corev1.PodSpec {
 	security := s.SecurityContext.DeepCopy()
-	security.RunAsNonRoot, security.Sysctls = new(true), nil
+	security.RunAsNonRoot = new(true)
+	security.Sysctls = nil
 	security.SeccompProfile = &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}
 	// Otherwise the kubelet would change the modes of files that are in use.
 	security.FSGroupChangePolicy = new(corev1.FSGroupChangeOnRootMismatch)
@@ -175,7 +176,8 @@ func mount(pod *corev1.PodSpec, c *corev1.Container, variable, path string, sour
 // withResult makes a pod print the sealed result of its step.
 func (b podBuilder) withResult(pod *corev1.PodSpec) *corev1.PodSpec {
 	c := b.newContainer(containerResult, b.options.Image)
-	c.Args, c.Env = []string{SealCommand, "/tmp/result"}, []corev1.EnvVar{b.owner.fromBlob(KeyVariable, blobKey)}
+	c.Args = []string{SealCommand, "/tmp/result"}
+	c.Env = []corev1.EnvVar{b.owner.fromBlob(KeyVariable, blobKey)}
 	c.VolumeMounts = []corev1.VolumeMount{{Name: containerRestic, MountPath: "/tmp"}}
 	runFirst(pod)
 	pod.Containers = []corev1.Container{c}

@@ -119,10 +119,14 @@ func (r restoreSteps) savedWhole(part string) bool {
 
 // safetyBackup returns the record of the replaced state. Version 0.5.0 did not store its contents, so the target's stand in.
 func (r restoreSteps) safetyBackup(ctx context.Context, target *record) (*record, error) {
-	if rec, err := r.blobs.loadRecord(ctx, blobSafety); rec != nil || err != nil {
-		return rec, err
+	rec, err := r.blobs.loadRecord(ctx, blobSafety)
+	if err != nil {
+		return nil, err
 	}
-	rec, err := r.blobs.requireRecord(ctx, blobCurrent)
+	if rec != nil {
+		return rec, nil
+	}
+	rec, err = r.blobs.requireRecord(ctx, blobCurrent)
 	if err != nil {
 		return nil, err
 	}
@@ -136,12 +140,15 @@ func (r restoreSteps) safetyBackup(ctx context.Context, target *record) (*record
 // awaitPruning waits for the tasks that got their turn while the addon was starting, and may move data in the repository.
 func (r restoreSteps) awaitPruning(ctx context.Context) error {
 	others, err := r.objects.otherTasks(ctx)
+	if err != nil {
+		return err
+	}
 	for _, t := range others {
 		if active(&t) && (t.Spec.Action == v1alpha1.ActionBackup || t.Spec.Action == v1alpha1.ActionDelete) {
 			return waitFor(&t)
 		}
 	}
-	return err
+	return nil
 }
 
 // retainReplaced lists the replaced databases for the admin, when the task ends without having dropped them.

@@ -39,12 +39,7 @@ func (r restoreSteps) provision(ctx context.Context) error {
 		outcomes = append(outcomes, jobOutcome{err: r.ensureClaim(ctx, v)})
 	}
 	for i := range rec.Services {
-		s := &rec.Services[i]
-		err := r.ensureService(ctx, s)
-		if err == nil && r.beside(s.Ref().String()) {
-			err = r.databases.awaitSuperuser(ctx, s.Ref())
-		}
-		outcomes = append(outcomes, jobOutcome{err: err})
+		outcomes = append(outcomes, jobOutcome{err: r.provisionService(ctx, &rec.Services[i])})
 	}
 	if err := combine(outcomes); err != nil {
 		return err
@@ -56,21 +51,41 @@ func (r restoreSteps) provision(ctx context.Context) error {
 	return r.place(ctx, rec)
 }
 
-// ensureClaim creates a missing PVC as kept data, which the addon takes back once it renders it.
-func (r restoreSteps) ensureClaim(ctx context.Context, v volume) error {
-	if claim, err := r.objects.getClaim(ctx, v.Name); usable(claim) || err != nil {
+func (r restoreSteps) provisionService(ctx context.Context, recorded *services.Service) error {
+	if err := r.ensureService(ctx, recorded); err != nil {
 		return err
 	}
+	if r.inPlace(recorded.Ref().String()) {
+		return nil
+	}
+	return r.databases.awaitSuperuser(ctx, recorded.Ref())
+}
+
+// ensureClaim creates a missing PVC as kept data, which the addon takes back once it renders it.
+func (r restoreSteps) ensureClaim(ctx context.Context, v volume) error {
+	existing, err := r.objects.getClaim(ctx, v.Name)
+	if err != nil {
+		return err
+	}
+	if usable(existing) {
+		return nil
+	}
 	claim := &corev1.PersistentVolumeClaim{Spec: v.Spec}
-	claim.Namespace, claim.Name, claim.Labels = r.task.Namespace, v.Name, r.owner.labels()
-	claim.Labels[v1alpha1.LabelAddon], claim.Labels[v1alpha1.LabelManagedBy] = r.task.Spec.Addon, v1alpha1.ManagedBy
+	claim.Namespace = r.task.Namespace
+	claim.Name = v.Name
+	claim.Labels = r.owner.labels()
+	claim.Labels[v1alpha1.LabelAddon] = r.task.Spec.Addon
+	claim.Labels[v1alpha1.LabelManagedBy] = v1alpha1.ManagedBy
 	object.MarkData(claim, v1alpha1.OwnerKept)
 	if v.DefaultClass {
 		claim.Spec.StorageClassName = nil
 	}
-	err := r.live.Create(ctx, claim)
+	err = r.live.Create(ctx, claim)
 	if apierrors.IsAlreadyExists(err) { // an earlier attempt's Job may hold it
-		return cmp.Or(r.jobs.deleteIf(ctx, mounts(v.Name)), waitf("waiting for the previous PVC %s to be deleted", v.Name))
+		if err := r.jobs.deleteIf(ctx, mounts(v.Name)); err != nil {
+			return err
+		}
+		return waitf("waiting for the previous PVC %s to be deleted", v.Name)
 	}
 	return refused(err, v.part())
 }
@@ -86,14 +101,21 @@ func refused(err error, what string) error {
 // deleteCreatedClaims deletes the PVCs that a failed restore created and no addon took, since they may be incomplete.
 func (r restoreSteps) deleteCreatedClaims(ctx context.Context) error {
 	var claims corev1.PersistentVolumeClaimList
-	err := r.objects.list(ctx, &claims, r.owner.labels())
-	for i := 0; err == nil && i < len(claims.Items); i++ {
-		c := &claims.Items[i]
-		if c.Annotations[v1alpha1.AnnotationOwner] == v1alpha1.OwnerKept && r.creates(claimPrefix+c.Name) {
-			err = client.IgnoreNotFound(r.live.Delete(ctx, c, client.Preconditions{ResourceVersion: &c.ResourceVersion}))
+	if err := r.objects.list(ctx, &claims, r.owner.labels()); err != nil {
+		return err
+	}
+	for i := range claims.Items {
+		claim := &claims.Items[i]
+		taken := claim.Annotations[v1alpha1.AnnotationOwner] != v1alpha1.OwnerKept
+		if taken || !r.creates(claimPrefix+claim.Name) {
+			continue
+		}
+		err := r.live.Delete(ctx, claim, client.Preconditions{ResourceVersion: &claim.ResourceVersion})
+		if client.IgnoreNotFound(err) != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // ensureService creates a missing service, and waits until it is ready.
@@ -116,7 +138,10 @@ func (r restoreSteps) ensureService(ctx context.Context, recorded *services.Serv
 	}
 	u.SetNamespace(r.task.Namespace)
 	delete(u.Object, "status")
-	return cmp.Or(refused(r.live.Create(ctx, u), "service "+ref.String()), waitf("creating service %s", ref))
+	if err := r.live.Create(ctx, u); err != nil {
+		return refused(err, "service "+ref.String())
+	}
+	return waitf("creating service %s", ref)
 }
 
 // emptyCopy returns a service that starts empty, with the version, size, names, encoding and locale of a recorded one. It
@@ -126,7 +151,8 @@ func emptyCopy(recorded *services.Service) *services.Service {
 		Managed:        cmp.Or(recorded.Spec.Managed, &services.Managed{}).DeepCopy(),
 		DeletionPolicy: recorded.Spec.DeletionPolicy, DeletionProtection: recorded.Spec.DeletionProtection,
 	}}
-	managed, was := s.Spec.Managed, cmp.Or(recorded.Status.Datastore, &services.Datastore{})
+	managed := s.Spec.Managed
+	was := cmp.Or(recorded.Status.Datastore, &services.Datastore{})
 	overrides := overridesOf(s)
 	if overrides["imageName"] == nil && overrides["imageCatalogRef"] == nil {
 		managed.Version = cmp.Or(managed.Version, was.Version)
@@ -139,7 +165,8 @@ func emptyCopy(recorded *services.Service) *services.Service {
 		initdb, _ := upstream.ValueAt(overrides, "bootstrap.initdb").(map[string]any)
 		merged := upstream.InitDB(*d)
 		maps.Copy(merged, initdb)
-		overrides["bootstrap"], managed.Locale = map[string]any{"initdb": merged}, ""
+		overrides["bootstrap"] = map[string]any{"initdb": merged}
+		managed.Locale = ""
 		raw, _ := json.Marshal(overrides) // decoded from JSON
 		managed.Overrides = &runtime.RawExtension{Raw: raw}
 	}

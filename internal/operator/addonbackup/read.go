@@ -31,8 +31,11 @@ type readSteps struct {
 // read lists the repository and, for a restore, plans it.
 func (r readSteps) read(ctx context.Context) error {
 	if r.task.Status.Plan == nil {
-		if err := r.readBackups(ctx); err != nil || !r.restores() {
+		if err := r.readBackups(ctx); err != nil {
 			return err
+		}
+		if !r.restores() {
+			return nil
 		}
 	}
 	target, err := r.blobs.requireRecord(ctx, blobTarget)
@@ -92,7 +95,8 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, out result) error
 	}
 	// The record of an incomplete safety backup also names the data that was not saved.
 	saved := func(part string) bool { return slices.Contains(b.Data, part) }
-	target.Contents, target.Services = b.contents, target.only(saved).Services
+	target.Contents = b.contents
+	target.Services = target.only(saved).Services
 	for i, v := range target.Volumes {
 		target.Volumes[i].Empty = !saved(v.part())
 	}
@@ -160,7 +164,8 @@ func (r readSteps) listBackups(snapshots []snapshot, complete []stored, damaged 
 		counts := map[string]int{}
 		status.Backups = nil
 		for _, b := range complete {
-			if counts[b.Addon]++; counts[b.Addon] <= limit || b.Candidate {
+			counts[b.Addon]++
+			if counts[b.Addon] <= limit || b.Candidate {
 				status.Backups = append(status.Backups, b.Backup)
 			}
 		}
@@ -178,7 +183,8 @@ func (r readSteps) listBackups(snapshots []snapshot, complete []stored, damaged 
 	for _, s := range snapshots {
 		others[s.Host] = true
 	}
-	if delete(others, r.task.Namespace); len(others) > 0 {
+	delete(others, r.task.Namespace)
+	if len(others) > 0 {
 		r.warn("the repository also has backups from the namespaces %s; restore them there", display.JoinFirst(slices.Sorted(maps.Keys(others)), 10))
 	}
 }

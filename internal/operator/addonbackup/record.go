@@ -51,6 +51,16 @@ func (rec *record) parts() (parts []string) {
 	return parts
 }
 
+// service returns nil if the record does not have it.
+func (rec *record) service(ref services.Ref) *services.Service {
+	for i := range rec.Services {
+		if rec.Services[i].Ref() == ref {
+			return &rec.Services[i]
+		}
+	}
+	return nil
+}
+
 func (rec *record) tags(part string) []string { return partTags(rec.Addon.Name, rec.Backup.ID, part) }
 
 // volume is a PVC, with what a pod needs to use its files as the workload does.
@@ -97,8 +107,11 @@ func decodeRecord(data []byte, addon string) (*record, error) {
 // loadRecord returns nil if the blob does not exist.
 func (b blobStore) loadRecord(ctx context.Context, blob string) (*record, error) {
 	data, err := b.get(ctx, blob)
-	if len(data) == 0 {
+	if err != nil {
 		return nil, err
+	}
+	if len(data) == 0 {
+		return nil, nil
 	}
 	return decodeRecord(data, b.owner.addon)
 }
@@ -106,10 +119,13 @@ func (b blobStore) loadRecord(ctx context.Context, blob string) (*record, error)
 // requireRecord is loadRecord for a blob that an earlier phase has stored.
 func (b blobStore) requireRecord(ctx context.Context, blob string) (*record, error) {
 	rec, err := b.loadRecord(ctx, blob)
-	if rec == nil && err == nil {
+	if err != nil {
+		return nil, err
+	}
+	if rec == nil {
 		return nil, failf(v1alpha1.BackupInterrupted, "Secret %s was deleted", b.owner.chunkName(blob, 0))
 	}
-	return rec, err
+	return rec, nil
 }
 
 func (b blobStore) storeRecord(ctx context.Context, blob string, rec *record) error {

@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
 )
@@ -52,35 +51,52 @@ func (r restoreSteps) target(ctx context.Context) (*record, error) {
 			v := &rec.Volumes[i]
 			now.Pod.SecurityContext = v.Pod.SecurityContext
 			now.Pod.Users = distinct(append(now.Pod.Users, v.Pod.Users...))
-			v.Pod, v.Spec = now.Pod, now.Spec
+			v.Pod = now.Pod
+			v.Spec = now.Spec
 		}
 	}
-	if !r.addonRemoved() {
-		return rec, nil
+	if r.addonRemoved() {
+		return r.remainingData(ctx, rec)
 	}
-	// What a removal has kept must still end up whole, and the rest stays deleted.
-	rec.Volumes = slices.DeleteFunc(rec.Volumes, func(v volume) bool {
-		claim, failed := r.objects.getClaim(ctx, v.Name)
-		err = cmp.Or(err, failed)
-		return claim == nil || terminating(claim)
-	})
-	rec.Services = slices.DeleteFunc(rec.Services, func(s services.Service) bool {
-		live, failed := r.objects.getService(ctx, s.Ref())
-		err = cmp.Or(err, failed)
-		return live == nil || live.DeletionTimestamp != nil
-	})
-	return rec, err
+	return rec, nil
+}
+
+// remainingData limits a record to what a removal has kept. That must still end up whole, and the rest stays deleted.
+func (r restoreSteps) remainingData(ctx context.Context, rec *record) (*record, error) {
+	remains := map[string]bool{}
+	for _, v := range rec.Volumes {
+		claim, err := r.objects.getClaim(ctx, v.Name)
+		if err != nil {
+			return nil, err
+		}
+		remains[v.part()] = usable(claim)
+	}
+	for _, s := range rec.Services {
+		live, err := r.objects.getService(ctx, s.Ref())
+		if err != nil {
+			return nil, err
+		}
+		remains[s.Ref().String()] = live != nil && live.DeletionTimestamp == nil
+	}
+	return rec.only(func(part string) bool { return remains[part] }), nil
+}
+
+// recordToApply returns nil if a failed restore has no previous state to return to.
+func (r restoreSteps) recordToApply(ctx context.Context) (*record, error) {
+	if r.aborted() {
+		return r.blobs.loadRecord(ctx, blobCurrent)
+	}
+	return r.blobs.requireRecord(ctx, blobTarget)
 }
 
 // apply writes the values and the spec while the addon is still stopped: the backup's, or after a failure the previous ones.
 func (r restoreSteps) apply(ctx context.Context) error {
-	load, blob := r.blobs.requireRecord, blobTarget
-	if r.aborted() {
-		load, blob = r.blobs.loadRecord, blobCurrent
-	}
-	rec, err := load(ctx, blob)
-	if rec == nil {
+	rec, err := r.recordToApply(ctx)
+	if err != nil {
 		return err
+	}
+	if rec == nil {
+		return nil
 	}
 	if r.addonRemoved() {
 		r.warn("the addon was removed during the restore, so only its remaining data was restored")
@@ -105,7 +121,8 @@ func (r restoreSteps) apply(ctx context.Context) error {
 	}
 	// As after a change of connection, the operator now starts no pod before it has applied the spec.
 	marker := &corev1.Secret{}
-	marker.Name, marker.Labels = v1alpha1.GeneratedSecretName(rec.Addon.Name), map[string]string{v1alpha1.LabelAddon: rec.Addon.Name}
+	marker.Name = v1alpha1.GeneratedSecretName(rec.Addon.Name)
+	marker.Labels = map[string]string{v1alpha1.LabelAddon: rec.Addon.Name}
 	marker.Annotations = map[string]string{v1alpha1.AnnotationRevision: fmt.Sprint(r.id(), "-", r.task.Status.Attempt)}
 	return r.writeSecret(ctx, marker)
 }
@@ -117,9 +134,11 @@ func (r restoreSteps) writeSecret(ctx context.Context, s *corev1.Secret) error {
 	case err != nil:
 		return err
 	case !found, live.Labels[v1alpha1.LabelAddon] != r.task.Spec.Addon:
+		return r.recreate(ctx, s)
 	case s.Name == v1alpha1.GeneratedSecretName(r.task.Spec.Addon):
 		before := operator.OptimisticPatch(live)
-		live.Data, live.Annotations = maps.Collect(maps.All(live.Data)), maps.Collect(maps.All(live.Annotations))
+		live.Data = maps.Collect(maps.All(live.Data))
+		live.Annotations = maps.Collect(maps.All(live.Annotations))
 		maps.Copy(live.Data, s.Data)
 		maps.Copy(live.Annotations, s.Annotations)
 		return r.live.Patch(ctx, live, before)
@@ -134,14 +153,16 @@ func (r restoreSteps) recreate(ctx context.Context, o client.Object) error {
 	live := o.DeepCopyObject().(client.Object)
 	live.SetLabels(nil)
 	found, err := r.objects.get(ctx, o.GetName(), live)
+	if err != nil {
+		return err
+	}
 	if found && live.GetLabels()[v1alpha1.LabelAddon] != r.task.Spec.Addon {
 		return failf(v1alpha1.BackupUnavailable, "%s exists and does not belong to the addon", o.GetName())
 	}
 	if found {
-		err = client.IgnoreNotFound(r.live.Delete(ctx, live))
-	}
-	if err != nil {
-		return err
+		if err := r.live.Delete(ctx, live); client.IgnoreNotFound(err) != nil {
+			return err
+		}
 	}
 	o.SetNamespace(r.task.Namespace)
 	err = r.live.Create(ctx, o)
@@ -173,10 +194,7 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 			return err
 		}
 	}
-	archive, err := r.charts.fetch(ctx, rec, spec.Chart.Digest)
-	reviewed := cmp.Or(r.addon, &v1alpha1.ZaentrumAddon{}).Status.Reviewed
-	reviewedOther := reviewed != nil && reviewed.Version == spec.Chart.Version && reviewed.Digest != rec.Digest
-	if err != nil || archive.Digest != rec.Digest || reviewedOther {
+	if r.needsDigest(ctx, rec) {
 		spec.Chart.Digest = rec.Digest
 	}
 	a := r.addon
@@ -189,10 +207,23 @@ func (r restoreSteps) writeSpec(ctx context.Context, rec *record) (err error) {
 		a.Spec = spec
 		err = r.live.Patch(ctx, a, before, client.FieldOwner(fieldManager))
 	}
-	if err == nil {
-		r.task.Status.AddonUID, r.task.Status.Generation = a.UID, a.Generation
+	if err != nil {
+		return err
 	}
-	return err
+	r.task.Status.AddonUID = a.UID
+	r.task.Status.Generation = a.Generation
+	return nil
+}
+
+// needsDigest reports whether the recorded spec alone might not select the recorded archive.
+func (r restoreSteps) needsDigest(ctx context.Context, rec *record) bool {
+	source := rec.Addon.Spec.Chart
+	archive, err := r.charts.fetch(ctx, rec, source.Digest)
+	if err != nil || archive.Digest != rec.Digest {
+		return true
+	}
+	reviewed := cmp.Or(r.addon, &v1alpha1.ZaentrumAddon{}).Status.Reviewed
+	return reviewed != nil && reviewed.Version == source.Version && reviewed.Digest != rec.Digest
 }
 
 // fieldManager is shown in the history as the author of a restored revision.

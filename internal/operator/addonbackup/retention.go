@@ -88,7 +88,8 @@ func (r retention) unneeded(snapshots []snapshot) (expired, ids []string) {
 		if s.Host != r.addon.Namespace || s.value(tagAddon) != r.addon.Name {
 			continue
 		}
-		id, isFirstPass := s.value(tagBackup), s.value(tagPart) == partPrecopy
+		id := s.value(tagBackup)
+		isFirstPass := s.value(tagPart) == partPrecopy
 		unused := isFirstPass
 		if !slices.Contains(recorded, id) {
 			unused = r.now.Sub(s.Time) > abandonedAfter

@@ -1,7 +1,6 @@
 package addonbackup
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 
@@ -50,7 +49,8 @@ func (m *measurement) scan(pods []corev1.Pod) bool {
 // shortfall describes what the volume lacks, or is empty if the snapshot fits. Beside the current files, the addon keeps a
 // reserve for its own writes.
 func (m *measurement) shortfall(inPlace bool) string {
-	needed, free := m.restored, room{m.available * m.blockSize, m.freeInodes}
+	needed := m.restored
+	free := room{m.available * m.blockSize, m.freeInodes}
 	if inPlace {
 		free = free.plus(m.current)
 	} else {
@@ -136,5 +136,8 @@ func (r roomChecker) require(ctx context.Context, step string, target *record) e
 		rec.Volumes = append(rec.Volumes, v)
 	}
 	outcomes, err := r.check(ctx, step, &rec)
-	return cmp.Or(err, combine(outcomes))
+	if err != nil {
+		return err
+	}
+	return combine(outcomes)
 }

@@ -104,7 +104,8 @@ func (r *run) advance(ctx context.Context) error {
 		}
 		before := r.task.DeepCopy()
 		if r.restores() && status.Restore == nil {
-			if r.adoptRestore(); status.Attempt == 1 { // it starts again, with the addon running
+			r.adoptRestore()
+			if status.Attempt == 1 { // it starts again, with the addon running
 				status.StoppedAt = nil
 				if err := r.stopper.release(ctx); err != nil {
 					return err
@@ -137,7 +138,8 @@ func (r *run) advance(ctx context.Context) error {
 
 // runStep runs the current step, unless the task is canceled, and applies the deadlines.
 func (r *run) runStep(ctx context.Context) error {
-	status, current := &r.task.Status, r.steps()[r.task.Status.Phase]
+	status := &r.task.Status
+	current := r.steps()[r.task.Status.Phase]
 	finishing := r.aborted() || r.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting, v1alpha1.BackupUnhealthy, v1alpha1.BackupCleaning)
 	if r.canceled() && !finishing {
 		return failf(v1alpha1.BackupCanceled, "the task was canceled")
@@ -151,13 +153,18 @@ func (r *run) runStep(ctx context.Context) error {
 	if progress := status.Restore; progress != nil && r.elapsed() < time.Duration(progress.Failures)*retryDelay {
 		return waitf("waiting to try again: %s", progress.LastError)
 	}
-	err := r.loadAddon(ctx)
-	if err == nil {
-		err = current.do(ctx)
+	if err := r.loadAddon(ctx); err != nil {
+		return r.applyDeadlines(current, err)
 	}
-	if err == nil || isFailure(err) {
+	return r.applyDeadlines(current, current.do(ctx))
+}
+
+// applyDeadlines turns the result of an unfinished step into a failure once it is late.
+func (r *run) applyDeadlines(current step, err error) error {
+	if !unfinished(err) {
 		return err
 	}
+	status := &r.task.Status
 	limited := !r.restores() && r.in(v1alpha1.BackupStopping, v1alpha1.BackupSaving) && status.StoppedAt != nil
 	switch {
 	case limited && r.now().Sub(status.StoppedAt.Time) > r.options.MaxDowntime:
@@ -214,7 +221,8 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 	case warn:
 		r.warn("%s", failed.text())
 	case fail, abort:
-		status.Reason, status.Error = failed.reason, failed.text()
+		status.Reason = failed.reason
+		status.Error = failed.text()
 		progress.Aborted = verdict == abort
 		if r.in(v1alpha1.BackupPruning) { // the backup may depend on the damaged data
 			status.Backup = nil
@@ -227,7 +235,8 @@ func (r *run) transition(ctx context.Context, failed *failure) error {
 		progress.Failures = 0
 	}
 	status.Message = r.describeResult(s, phase)
-	status.Phase, status.Since = phase, metav1.NewTime(r.now())
+	status.Phase = phase
+	status.Since = metav1.NewTime(r.now())
 	return nil
 }
 
@@ -237,6 +246,7 @@ func (r *run) leave(ctx context.Context, to v1alpha1.BackupPhase, failed bool) e
 	case to == v1alpha1.BackupUnhealthy: // which can last for days
 		return r.databases.releaseSuperusers(ctx)
 	case !to.Finished():
+		return nil
 	case r.aborted() && r.in(v1alpha1.BackupProvisioning, v1alpha1.BackupCleaning):
 		return r.restore.deleteCreatedClaims(ctx)
 	case failed && r.in(v1alpha1.BackupUnhealthy, v1alpha1.BackupCleaning):
@@ -295,7 +305,8 @@ func (r *run) recordResult() {
 	if !r.task.Status.Phase.Finished() || r.addon == nil || withdrawn {
 		return
 	}
-	kind, action := corev1.EventTypeNormal, string(r.task.Spec.Action)
+	kind := corev1.EventTypeNormal
+	action := string(r.task.Spec.Action)
 	if r.in(v1alpha1.BackupFailed) {
 		kind = corev1.EventTypeWarning
 	}

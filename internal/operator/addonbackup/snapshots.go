@@ -199,7 +199,9 @@ func sortNewestFirst(backups []stored) {
 	}
 	for i, b := range backups {
 		if b.Sequence > 0 {
-			backups[i], origins[b.AddonUID] = origins[b.AddonUID][0], origins[b.AddonUID][1:]
+			remaining := origins[b.AddonUID]
+			backups[i] = remaining[0]
+			origins[b.AddonUID] = remaining[1:]
 		}
 	}
 }

@@ -49,8 +49,12 @@ func (r stopper) stop(ctx context.Context) error {
 			return err
 		}
 	}
-	if stopped, err := r.isStopped(ctx); stopped || err != nil {
+	stopped, err := r.isStopped(ctx)
+	if err != nil {
 		return err
+	}
+	if stopped {
+		return nil
 	}
 	if err := r.live.Create(ctx, r.request()); client.IgnoreAlreadyExists(err) != nil {
 		return err
@@ -60,8 +64,12 @@ func (r stopper) stop(ctx context.Context) error {
 
 // endJobs deletes the addon's unfinished Jobs, once the operator no longer creates them again.
 func (r stopper) endJobs(ctx context.Context) error {
-	if acknowledged, err := r.acknowledged(ctx); !acknowledged || r.addon == nil {
+	acknowledged, err := r.acknowledged(ctx)
+	if err != nil {
 		return err
+	}
+	if !acknowledged || r.addon == nil {
+		return nil
 	}
 	var jobs batchv1.JobList
 	if err := r.objects.list(ctx, &jobs, map[string]string{v1alpha1.LabelAddon: r.addon.Name}); err != nil {
@@ -83,27 +91,42 @@ func (r stopper) endJobs(ctx context.Context) error {
 
 func (r stopper) acknowledged(ctx context.Context) (bool, error) {
 	s := &corev1.Secret{}
-	if found, err := r.objects.get(ctx, r.request().Name, s); !found {
+	found, err := r.objects.get(ctx, r.request().Name, s)
+	if err != nil {
 		return false, err
+	}
+	if !found {
+		return false, nil
 	}
 	return r.addon == nil || s.Annotations[v1alpha1.AnnotationStopped] == s.Annotations[v1alpha1.AnnotationStop], nil
 }
 
 // checkStopped fails if the addon could have written since it was stopped.
 func (r stopper) checkStopped(ctx context.Context) error {
-	if stopped, err := r.isStopped(ctx); stopped || err != nil {
+	stopped, err := r.isStopped(ctx)
+	if err != nil {
 		return err
+	}
+	if stopped {
+		return nil
 	}
 	return failf(v1alpha1.BackupInterrupted, "the addon was started while its data was being copied")
 }
 
 // isStopped reports whether the operator has acknowledged the request, and the addon's pods are gone.
 func (r stopper) isStopped(ctx context.Context) (bool, error) {
-	if acknowledged, err := r.acknowledged(ctx); !acknowledged {
+	acknowledged, err := r.acknowledged(ctx)
+	if err != nil {
 		return false, err
 	}
+	if !acknowledged {
+		return false, nil
+	}
 	pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
-	return len(pods) == 0 && err == nil, err
+	if err != nil {
+		return false, err
+	}
+	return len(pods) == 0, nil
 }
 
 func (r stopper) release(ctx context.Context) error {

@@ -16,7 +16,10 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 		return nil
 	}
 	s := cmp.Or(a.Status.Backups, &v1alpha1.AddonBackups{}).DeepCopy()
-	s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = "", "", "", ""
+	s.Task = ""
+	s.TaskAction = ""
+	s.TaskPhase = ""
+	s.TaskMessage = ""
 	secretMissingAt := c.secretMissingAt(a.Namespace, s.Repository.SecretMissingAt)
 	object := c.ledgers.Get(a.Namespace, ledgerName)
 	known := decodeLedger(object)
@@ -25,14 +28,17 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 		addTask(s, a, t, gone)
 	}
 	if object != nil {
-		s.Repository, s.Trial, s.RetainedDatabases = known.health(), known.Trials[a.UID], known.Retained[a.Name]
+		s.Repository = known.health()
+		s.Trial = known.Trials[a.UID]
+		s.RetainedDatabases = known.Retained[a.Name]
 		withdraw(s, gone)
 	}
 	s.Repository.SecretMissingAt = secretMissingAt
 	s.Volumes = slices.DeleteFunc(s.Volumes, func(v v1alpha1.VolumeUsage) bool { return !slices.Contains(a.Status.VolumeClaims, v.Name) })
 	s.DueAt = c.nextDue(s, a, gone)
 	if c.plausible(s.Last) && s.FailedAt != nil && !s.Last.Time.Before(s.FailedAt) {
-		s.FailedAt, s.Error = nil, ""
+		s.FailedAt = nil
+		s.Error = ""
 	}
 	return s
 }
@@ -84,7 +90,8 @@ func isNewer(b, than *v1alpha1.Backup) bool {
 
 // addTask adds a task's result or progress to a summary.
 func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.ZaentrumBackupTask, gone []goneBackup) {
-	status, isBackup := &t.Status, t.Spec.Action == v1alpha1.ActionBackup
+	status := &t.Status
+	isBackup := t.Spec.Action == v1alpha1.ActionBackup
 	replaces := func(b, kept *v1alpha1.Backup) bool {
 		return isNewer(b, kept) && !slices.ContainsFunc(gone, func(g goneBackup) bool { return g.follows(b) })
 	}
@@ -106,15 +113,20 @@ func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.Za
 			s.RestoredFrom = restored.ID
 		}
 	case isBackup && status.Phase == v1alpha1.BackupFailed && !status.Since.Before(s.FailedAt):
-		s.FailedAt, s.Error = status.Since.DeepCopy(), status.Error
+		s.FailedAt = status.Since.DeepCopy()
+		s.Error = status.Error
 	}
 	if isBackup && len(status.Volumes) > 0 { // during a restore, a volume holds two copies
 		s.Volumes = slices.Clone(status.Volumes)
 	}
 	waitsForAdmin := status.Phase == v1alpha1.BackupBlocked || status.Phase == v1alpha1.BackupUnhealthy
-	moreUrgent := s.Task == "" || urgency(status.Phase) > urgency(s.TaskPhase)
-	if (urgency(status.Phase) > 0 && moreUrgent) || (waitsForAdmin && s.TaskPhase == v1alpha1.BackupUnhealthy) {
-		s.Task, s.TaskAction, s.TaskPhase, s.TaskMessage = t.Name, t.Spec.Action, status.Phase, ""
+	moreUrgent := urgency(status.Phase) > 0 && (s.Task == "" || urgency(status.Phase) > urgency(s.TaskPhase))
+	followsUnhealthy := waitsForAdmin && s.TaskPhase == v1alpha1.BackupUnhealthy
+	if moreUrgent || followsUnhealthy {
+		s.Task = t.Name
+		s.TaskAction = t.Spec.Action
+		s.TaskPhase = status.Phase
+		s.TaskMessage = ""
 		if waitsForAdmin && status.Restore != nil {
 			s.TaskMessage = status.Restore.LastError
 		}
@@ -125,29 +137,36 @@ func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.Za
 func compareSize(s *v1alpha1.AddonBackups, b *v1alpha1.Backup) {
 	const negligible, remembered = 1 << 20, 7 * 24 * time.Hour
 	if s.ShrunkAt != nil && b.Time.Sub(s.ShrunkAt.Time) > remembered {
-		s.ShrunkFrom, s.ShrunkAt = nil, nil
+		s.ShrunkFrom = nil
+		s.ShrunkAt = nil
 	}
 	earlier := cmp.Or(s.ShrunkFrom, s.Last, b)
 	significant := b.Bytes == 0 || earlier.Bytes-b.Bytes > negligible
 	if 2*b.Bytes < earlier.Bytes && significant {
-		s.ShrunkFrom, s.ShrunkAt = earlier, cmp.Or(s.ShrunkAt, b.Time.DeepCopy())
+		s.ShrunkFrom = earlier
+		s.ShrunkAt = cmp.Or(s.ShrunkAt, b.Time.DeepCopy())
 	} else {
-		s.ShrunkFrom, s.ShrunkAt = nil, nil
+		s.ShrunkFrom = nil
+		s.ShrunkAt = nil
 	}
 }
 
 // withdraw removes the backups that no longer exist from a summary, and lists those whose loss was not accepted.
 func withdraw(s *v1alpha1.AddonBackups, gone []goneBackup) {
 	if last := findGone(gone, s.Last); last != nil {
-		s.Last, s.ShrunkFrom, s.ShrunkAt = last.Fallback, nil, nil
+		s.Last = last.Fallback
+		s.ShrunkFrom = nil
+		s.ShrunkAt = nil
 	}
 	if findGone(gone, s.BeforeUpgrade) != nil {
 		s.BeforeUpgrade = nil
 	}
-	s.Missing, s.MissingAt = nil, nil
+	s.Missing = nil
+	s.MissingAt = nil
 	for _, g := range gone {
 		if !g.Accepted {
-			s.Missing, s.MissingAt = append(s.Missing, g.ID), cmp.Or(s.MissingAt, &g.Since)
+			s.Missing = append(s.Missing, g.ID)
+			s.MissingAt = cmp.Or(s.MissingAt, &g.Since)
 		}
 	}
 }

@@ -52,14 +52,17 @@ func (l *ledger) identify(address, id string, now metav1.Time) (lost bool) {
 	returned := id != "" && id == known.Lost
 	switch {
 	case address != known.Address, returned:
-		known.Lost, l.Health.LostAt = "", nil
+		known.Lost = ""
+		l.Health.LostAt = nil
 	case id != known.ID:
 		known.Lost = cmp.Or(known.Lost, known.ID)
-		if lost = known.Lost != ""; lost {
+		lost = known.Lost != ""
+		if lost {
 			l.Health.LostAt = cmp.Or(l.Health.LostAt, &now)
 		}
 	}
-	known.Address, known.ID = address, id
+	known.Address = address
+	known.ID = id
 	return lost
 }
 
@@ -81,7 +84,8 @@ func (l *ledger) compare(uid types.UID, named *v1alpha1.AddonBackups, existing [
 	for i := range gone {
 		gone[i].Fallback = fallback
 	}
-	if l.Gone[uid] = gone[max(0, len(gone)-maxGone):]; len(gone) == 0 {
+	l.Gone[uid] = gone[max(0, len(gone)-maxGone):]
+	if len(gone) == 0 {
 		delete(l.Gone, uid)
 	}
 }
@@ -140,7 +144,8 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 		return err
 	}
 	existing, _ := completeBackups(listing.Snapshots, r.task.Namespace)
-	spec, now := r.task.Spec, metav1.NewTime(r.now())
+	spec := r.task.Spec
+	now := metav1.NewTime(r.now())
 	return r.ledger.note(ctx, func(l *ledger) {
 		lost := l.identify(r.options.Repository, listing.Repository, now)
 		isLastSync := func(s snapshot) bool { return s.Host == r.task.Namespace && s.value(tagDigest) == l.Synced }
@@ -164,7 +169,8 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 		case spec.Action == v1alpha1.ActionDelete:
 			l.acceptGone(func(id string) bool { return id == spec.Backup })
 		case spec.Action == v1alpha1.ActionCheck && spec.Accept:
-			l.Repository.Lost, l.Health.LostAt = "", nil
+			l.Repository.Lost = ""
+			l.Health.LostAt = nil
 			l.acceptGone(func(string) bool { return true })
 		case spec.Action != v1alpha1.ActionCheck && l.loss() != "":
 			r.warn("%s", l.loss())
@@ -177,7 +183,8 @@ func (r surveyor) noteFailure(ctx context.Context, failed *failure) error {
 	if r.options.Repository == "" {
 		return nil
 	}
-	action, now := r.task.Spec.Action, metav1.NewTime(r.now())
+	action := r.task.Spec.Action
+	now := metav1.NewTime(r.now())
 	return r.ledger.note(ctx, func(l *ledger) {
 		if failed.exitCode == exitNoRepository {
 			l.identify(r.options.Repository, "", now)
@@ -191,7 +198,8 @@ func (r surveyor) noteFailure(ctx context.Context, failed *failure) error {
 		reportedAsLoss := failed.reason == v1alpha1.BackupNotFound && l.loss() != ""
 		switch {
 		case failed.reason == v1alpha1.BackupDamaged:
-			l.Health.DamagedAt, l.Health.Error = cmp.Or(l.Health.DamagedAt, &now), failed.text()
+			l.Health.DamagedAt = cmp.Or(l.Health.DamagedAt, &now)
+			l.Health.Error = failed.text()
 			l.Verified = nil // any backup may share the damaged data
 		case action == v1alpha1.ActionSync:
 			l.SyncError = failed.text()

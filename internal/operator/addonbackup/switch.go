@@ -1,7 +1,6 @@
 package addonbackup
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -143,21 +142,27 @@ func (r restoreSteps) awaitExit(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for _, t := range others {
-		switch {
-		case t.Spec.Addon != r.task.Spec.Addon, t.Status.Restore == nil, !active(&t), t.Status.Phase == v1alpha1.BackupBlocked:
-		case t.Status.Phase == v1alpha1.BackupUnhealthy: // it is an earlier one, and waits for this one
-		case t.Status.Phase != v1alpha1.BackupStarting || t.Status.Restore.Aborted:
-			return waitf("waiting for the restore %s", t.Name)
-		default:
-			return failf(v1alpha1.BackupCanceled, "the restore %s has replaced the data", t.Name)
+	for _, other := range others {
+		if !r.isRunningRestore(&other) {
+			continue
 		}
+		if other.Status.Phase == v1alpha1.BackupStarting && !other.Status.Restore.Aborted {
+			return failf(v1alpha1.BackupCanceled, "the restore %s has replaced the data", other.Name)
+		}
+		return waitf("waiting for the restore %s", other.Name)
 	}
 	if r.elapsed() > blockedRetry {
 		return nil
 	}
 	return waitf("cannot return to the previous data, so the addon stays stopped; restore another backup, or start it as it is with "+
 		"zae addon restore --give-up %s; the cause: %s", r.task.Name, r.task.Status.Restore.LastError)
+}
+
+// isRunningRestore reports whether another task is restoring the same addon. An Unhealthy one is earlier, and waits for this one.
+func (r restoreSteps) isRunningRestore(other *v1alpha1.ZaentrumBackupTask) bool {
+	restoresAddon := other.Spec.Addon == r.task.Spec.Addon && other.Status.Restore != nil
+	waits := other.Status.Phase == v1alpha1.BackupBlocked || other.Status.Phase == v1alpha1.BackupUnhealthy
+	return restoresAddon && active(other) && !waits
 }
 
 // schedulingGrace is how long clean waits to learn the node of the addon's new pod.
@@ -224,12 +229,19 @@ func (r restoreSteps) cleanJobs(rec record) []job {
 
 // resume lets the addon start, and waits briefly for its pods to be scheduled, because a Job must mount a volume on their node.
 func (r restoreSteps) resume(ctx context.Context, rec *record) error {
-	if err := r.stopper.release(ctx); err != nil || r.addon == nil || r.elapsed() > schedulingGrace {
+	if err := r.stopper.release(ctx); err != nil {
 		return err
 	}
+	if r.addon == nil || r.elapsed() > schedulingGrace {
+		return nil
+	}
 	for _, v := range rec.Volumes {
-		if pod, err := r.objects.podUsing(ctx, v.Name); pod == nil {
-			return cmp.Or(err, waitf("starting the addon"))
+		pod, err := r.objects.podUsing(ctx, v.Name)
+		if err != nil {
+			return err
+		}
+		if pod == nil {
+			return waitf("starting the addon")
 		}
 	}
 	return nil
@@ -244,18 +256,20 @@ func (t *taskState) adoptRestore() {
 		return
 	}
 	status.Since = metav1.NewTime(t.now())
-	if status.Attempt++; status.Attempt == 1 {
+	status.Attempt++
+	if status.Attempt == 1 {
 		status.Phase = v1alpha1.BackupPending
 		return
 	}
 	status.Plan.InPlace = slices.Concat(status.Plan.Replaces, status.Plan.Creates)
 	status.Restore.Overwritten = slices.Clone(status.Plan.InPlace)
 	status.Restore.Failures = 1
-	switch {
-	case t.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting):
-	case t.aborted():
+	if t.in(v1alpha1.BackupApplying, v1alpha1.BackupStarting) {
+		return
+	}
+	if t.aborted() {
 		status.Phase = v1alpha1.BackupReverting
-	default:
+	} else {
 		status.Phase = v1alpha1.BackupReplacing
 	}
 }

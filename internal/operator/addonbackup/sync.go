@@ -64,7 +64,10 @@ func (r syncSteps) sync(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return r.ledger.edit(ctx, func(l *ledger) { l.Synced, l.SyncError = string(digest), "" })
+	return r.ledger.edit(ctx, func(l *ledger) {
+		l.Synced = string(digest)
+		l.SyncError = ""
+	})
 }
 
 func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
@@ -101,15 +104,18 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 func (r syncSteps) keepUsers(ctx context.Context, out result, first string) error {
 	var installations []string
 	for _, s := range slices.Backward(out.Snapshots) {
-		switch id := s.value(tagUsers); {
-		case id == "", s.Host != r.task.Namespace, slices.Contains(installations, id):
-		case id == first:
+		id := s.value(tagUsers)
+		if id == "" || s.Host != r.task.Namespace || slices.Contains(installations, id) {
+			continue
+		}
+		if id == first {
 			installations = slices.Insert(installations, 0, id)
-		default:
+		} else {
 			installations = append(installations, id)
 		}
 	}
-	kept, room := map[string][]byte{}, corev1.MaxSecretSize
+	kept := map[string][]byte{}
+	room := corev1.MaxSecretSize
 	for _, id := range installations {
 		if public, _ := dex.SplitBackup(out.Users[id]); len(public) > 0 && len(public) <= room {
 			kept[id] = out.Users[id]
@@ -127,8 +133,11 @@ func (r syncSteps) keepUsers(ctx context.Context, out result, first string) erro
 
 func (r syncSteps) restoreUsers(ctx context.Context) error {
 	data, err := r.blobs.get(ctx, blobUsers)
-	if len(data) == 0 {
+	if err != nil {
 		return err
+	}
+	if len(data) == 0 {
+		return nil
 	}
 	var users map[string][]byte
 	if err := json.Unmarshal(data, &users); err != nil {
@@ -141,5 +150,9 @@ func (r syncSteps) restoreUsers(ctx context.Context) error {
 	if _, err := r.objects.get(ctx, object.Name, object); err != nil {
 		return err
 	}
-	return refused(writeConfigMap(ctx, r.live, object, func() { object.BinaryData, object.OwnerReferences = users, nil }), "ConfigMap "+object.Name)
+	err = writeConfigMap(ctx, r.live, object, func() {
+		object.BinaryData = users
+		object.OwnerReferences = nil
+	})
+	return refused(err, "ConfigMap "+object.Name)
 }

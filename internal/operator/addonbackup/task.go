@@ -102,7 +102,8 @@ func changesData(t *v1alpha1.ZaentrumBackupTask) bool {
 // observe returns what the transition function needs of the task.
 func (t *taskState) observe() state {
 	status := &t.task.Status
-	progress, plan := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{}), cmp.Or(status.Plan, &v1alpha1.RestorePlan{})
+	progress := cmp.Or(status.Restore, &v1alpha1.RestoreProgress{})
+	plan := cmp.Or(status.Plan, &v1alpha1.RestorePlan{})
 	s := state{
 		action: t.task.Spec.Action, phase: status.Phase, stops: t.restores(), allowUnsaved: t.task.Spec.AllowUnsaved,
 		wasInstalled: plan.DeployedVersion != "", failures: int(progress.Failures), hasFailed: status.Reason != "", aborted: progress.Aborted,

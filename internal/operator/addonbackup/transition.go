@@ -39,7 +39,8 @@ type proofs struct {
 
 // unproved returns the proof that a phase lacks before it may delete or overwrite data, or "".
 func unproved(s state, phase v1alpha1.BackupPhase) string {
-	replacing, needsWayBack := phase == v1alpha1.BackupReplacing, s.replacesData && !s.allowUnsaved
+	replacing := phase == v1alpha1.BackupReplacing
+	needsWayBack := s.replacesData && !s.allowUnsaved
 	deletesPrevious := phase == v1alpha1.BackupCleaning && s.replacesData && !s.aborted
 	switch {
 	case phase == v1alpha1.BackupPruning && !s.saved:

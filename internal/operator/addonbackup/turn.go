@@ -117,9 +117,11 @@ const passwordKey = "RESTIC_PASSWORD"
 
 // begin checks that the task can run.
 func (r turnSteps) begin(ctx context.Context) error {
-	spec, status := r.task.Spec, &r.task.Status
+	spec := r.task.Spec
+	status := &r.task.Status
 	if r.addon != nil {
-		status.AddonUID, status.Generation = r.addon.UID, r.addon.Generation
+		status.AddonUID = r.addon.UID
+		status.Generation = r.addon.Generation
 	}
 	switch {
 	case spec.Action == v1alpha1.ActionSkip && !r.changeWaits():
@@ -147,8 +149,11 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := r.awaitRepository(ctx, others); err != nil || !affectsAddon(r.task) {
+	if err := r.awaitRepository(ctx, others); err != nil {
 		return err
+	}
+	if !affectsAddon(r.task) {
+		return nil
 	}
 	if err := r.awaitShared(others); err != nil {
 		return err
@@ -157,7 +162,8 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 		return failf(v1alpha1.BackupInterrupted, "the addon was removed")
 	}
 	if a := r.addon; a != nil {
-		r.task.Status.AddonUID, r.task.Status.Generation = a.UID, a.Generation
+		r.task.Status.AddonUID = a.UID
+		r.task.Status.Generation = a.Generation
 		if err := r.awaitAddon(); err != nil {
 			return err
 		}
@@ -178,8 +184,11 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 	} else if err := r.blobs.put(ctx, blobChart, archive.Bytes); err != nil {
 		return err
 	}
-	if err := r.blobs.storeRecord(ctx, blobDraft, current); err != nil || current.stops() {
+	if err := r.blobs.storeRecord(ctx, blobDraft, current); err != nil {
 		return err
+	}
+	if current.stops() {
+		return nil
 	}
 	return r.blobs.storeRecord(ctx, blobCurrent, current)
 }

@@ -18,6 +18,9 @@ func (r volumeJobs) job(step, verb string, rec *record, v volume, deletes ...str
 	return job{step: step, part: v.part(), activity: verb + " " + v.part(), pod: func(ctx context.Context) (*corev1.PodSpec, error) {
 		pod := r.pods.volumePod(step, rec, v, deletes)
 		user, err := r.objects.podUsing(ctx, v.Name)
+		if err != nil {
+			return nil, err
+		}
 		if user != nil { // most volumes attach to only one node
 			pod.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{
 				NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{
@@ -25,6 +28,6 @@ func (r volumeJobs) job(step, verb string, rec *record, v volume, deletes ...str
 				}}},
 			}}}
 		}
-		return pod, err
+		return pod, nil
 	}}
 }
