@@ -1417,6 +1417,10 @@ components:
           type: string
         title:
           type: string
+        unavailable:
+          description: Why this installation cannot install the chart, and the fix.
+            Omitted if no reason is known.
+          type: string
         version:
           description: The latest stable version or, if there is none, the latest
             prerelease.
@@ -1474,6 +1478,10 @@ components:
         source:
           type: string
         title:
+          type: string
+        unavailable:
+          description: Why this installation cannot install the chart, and the fix.
+            Omitted if no reason is known.
           type: string
         version:
           description: The latest stable version or, if there is none, the latest

@@ -59,6 +59,8 @@ type CatalogEntry struct {
 	Category string `json:"category,omitempty"`
 	// In search results, the name of an addon that is installed from this chart.
 	InstalledAs string `json:"installedAs,omitempty"`
+	// Why this installation cannot install the chart, and the fix. Omitted if no reason is known.
+	Unavailable string `json:"unavailable,omitempty"`
 }
 
 // CatalogChart is the response to GET /api/portal/addon-catalog/chart. It describes the requested version.

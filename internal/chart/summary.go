@@ -59,6 +59,7 @@ func (m Metadata) Shortened() Metadata {
 		v1alpha1.ChartAnnotationTitle:    shorten(m.Annotations[v1alpha1.ChartAnnotationTitle], maxTitle),
 		v1alpha1.ChartAnnotationIcon:     shorten(m.Annotations[v1alpha1.ChartAnnotationIcon], maxTitle),
 		v1alpha1.ChartAnnotationCategory: shorten(m.Annotations[v1alpha1.ChartAnnotationCategory], maxTitle),
+		v1alpha1.ChartAnnotationMode:     shorten(m.Annotations[v1alpha1.ChartAnnotationMode], maxTitle),
 	}
 	return m
 }

@@ -44,7 +44,7 @@ func validRoute(s *scope) []hit {
 	invalidCallback := func(callback string) bool { return !route.ValidCallback(callback) }
 	primary := s.primaryObject()
 	return slices.Concat(
-		failIf(r.URL == "", "the mode Isolated needs a domain for applications; set apps.domain in zae's chart, or choose the mode Shared"),
+		failIf(r.URL == "", "the mode Isolated needs a domain for applications; "+route.DomainHint),
 		failIf(host != "" && host == hostname("//"+r.PortalHost), "the addon's host would be the portal's host, "+host+"; choose another name"),
 		failIf(host != "" && host == hostname(r.Issuer), "the addon's host would be the identity provider's host, "+host+"; choose another name"),
 		failIf(slices.ContainsFunc(r.Spec.OIDCCallbacks, invalidCallback), "an OpenID Connect callback is invalid; "+route.CallbackHint),

@@ -51,12 +51,12 @@ func Rules() []Rule {
 		{
 			ID: "valid-route", Title: "an isolated addon can be served", Level: Refuse, ZaeOnly: true, Kinds: route, chart: validRoute,
 			Why: "An isolated addon needs a host of its own and a NetworkPolicy. It never falls back to the shared mode.",
-			Fix: "Set apps.domain in zae's chart, use a name whose host is not the portal's or the provider's, list valid peers, and give the primary Service a selector.",
+			Fix: "Set a domain for applications, use a name whose host is not the portal's or the provider's, list valid peers, and give the primary Service a selector.",
 		},
 		{
 			ID: "chart-restriction", Title: "a new addon keeps its chart's restriction", Level: Refuse, ZaeOnly: true, Kinds: route, chart: keptRestriction,
 			Why: "A restriction that is misspelled, invalid or cannot be enforced would admit more people than the chart's author intends.",
-			Fix: "Correct the annotation, or choose the access with --role, --access or spec.route. Without apps.domain, only --mode shared is possible, which opens the addon's pages to anyone.",
+			Fix: "Correct the annotation, or choose the access with --role, --access or spec.route. That needs a domain: zae install --set apps.domain=DOMAIN. Without one, only --mode shared is possible, which opens the addon's pages to anyone.",
 		},
 		{
 			ID: "shared-origin", Title: "the addon cannot act as its users", Level: Warn, ZaeOnly: true, Kinds: route, chart: sharedOrigin,

@@ -114,6 +114,7 @@ func New(o Options) (*Server, error) {
 	s.addons = &addons.Service{Cluster: s.cluster, VersionCache: versions, UpdateInterval: o.UpdateInterval, Apps: o.Apps, Now: o.Now}
 	s.addons.Usage = (&logs.Service{Cluster: s.cluster}).Usage
 	s.catalog.Installed = s.addons.Installed
+	s.catalog.HasDomain = o.Apps.Enabled()
 	s.events = sse.NewHub(sse.Options{
 		Addons: s.addons, Streams: o.Streams, StreamsPerCaller: o.StreamsPerCaller,
 		Heartbeat: o.Heartbeat, RequestTimeout: o.RequestTimeout, Metrics: s.metrics, Now: o.Now,
@@ -171,7 +172,7 @@ func (s *Server) trustPublicOrigin() (*url.URL, error) {
 	u, err := url.Parse(s.o.PublicOrigin)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.Path != "" && u.Path != "/" ||
 		s.crossOrigin.AddTrustedOrigin(u.Scheme+"://"+u.Host) != nil {
-		return nil, errors.New("portal: the public origin must look like https://media.example.org")
+		return nil, errors.New("the public origin must look like https://media.example.org")
 	}
 	return u, nil
 }

@@ -222,6 +222,9 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		return nil, err
 	}
 	c = withSignature(c, archive.Signature)
+	if refused := r.refuseShared(c, routeFacts); refused != nil {
+		return refused, nil
+	}
 	out := &Checked{
 		Chart: c, Stale: archive.Stale, ValuesErrors: slices.Clone(r.FromErrors), PartOf: stringAt(platform, "partOf"),
 	}

@@ -7,9 +7,11 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/appmanifest"
 	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
@@ -22,6 +24,24 @@ func (r Request) routeFacts(platform map[string]any) guard.RouteFacts {
 	return facts
 }
 
+// refuseShared returns the refusal of a chart that requires the isolated mode, unless the request has that mode.
+// Otherwise it returns nil. Built-in charts rely on zae's sign-in. Any other chart's mode is a suggestion: wrappers and
+// starter charts have the same annotation, and also run without a domain.
+func (r Request) refuseShared(c *worker.Chart, facts guard.RouteFacts) *Checked {
+	required := chart.IsBuiltin(r.Chart.Ref) && route.AsksForIsolation(c.Facts.Annotations)
+	if !required || r.Route.Isolated() {
+		return nil
+	}
+	message := route.NoDomain
+	if r.Apps.Enabled() {
+		message = "this chart needs the isolated mode; pass --mode isolated, or set spec.route"
+	}
+	refused := &Checked{Chart: c, ValuesErrors: values.Errors{{Message: message}}}
+	refused.setRoutes(facts, r.KeptRoute)
+	refused.Warnings = nil // they would repeat the error
+	return refused
+}
+
 // setRoutes records the planned route and the suggested one, which is the chart's unless kept data has one.
 func (c *Checked) setRoutes(facts guard.RouteFacts, kept *v1alpha1.Route) {
 	c.KeptRoute = kept
@@ -32,10 +52,10 @@ func (c *Checked) setRoutes(facts guard.RouteFacts, kept *v1alpha1.Route) {
 		}
 	}
 	// Such a chart may refuse to render, and its own message is hidden.
-	if !facts.Spec.Isolated() && route.ParseMode(c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationMode]) == v1alpha1.RouteIsolated {
+	if !facts.Spec.Isolated() && route.AsksForIsolation(c.Chart.Facts.Annotations) {
 		warning := "the chart asks for the isolated mode, and may not work in the shared one"
 		if facts.URL == "" {
-			warning += "; to use it, set apps.domain in zae's chart"
+			warning += "; isolation needs a domain; " + route.DomainHint
 		}
 		c.Warnings = append(c.Warnings, warning)
 	}

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	addonroute "zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/valueflags"
@@ -153,7 +154,7 @@ func (ch *change) routeChange(ctx context.Context, f *routeFlags) (*v1alpha1.Rou
 		return route, nil
 	case route.Isolated():
 		return nil, fault.New(fault.Invalid, "the isolated mode needs a domain for applications, and this server has none; %s", valueflags.NothingSent).
-			WithHint("set apps.domain in zae's chart")
+			WithHint(addonroute.DomainHint)
 	case ch.kind == kindAdd && server.Supports(apitype.FeatureSharedRoute): // the choice overrides a restriction of the chart
 		return route, nil
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -49,7 +50,7 @@ func StatusOf(err error) int {
 var ErrUnknownEndpoint = fault.New(fault.NotFound, "no such endpoint")
 
 // ErrNoAppsDomain is the error for a request about isolated addons on an installation that serves none.
-var ErrNoAppsDomain = fault.New(fault.NotFound, "this installation has no domain for applications").WithHint("set the value apps.domain")
+var ErrNoAppsDomain = fault.New(fault.NotFound, "this installation has no domain for applications").WithHint(route.DomainHint)
 
 // AddonNotFound is the error for a missing chart addon.
 func AddonNotFound(name string) error {

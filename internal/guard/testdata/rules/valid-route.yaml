@@ -10,7 +10,7 @@ fail:
 - case: without a domain
   facts: {route: {Spec: {mode: Isolated}}}
   want:
-  - "Route: the mode Isolated needs a domain for applications; set apps.domain in zae's chart, or choose the mode Shared"
+  - "Route: the mode Isolated needs a domain for applications; to set one: zae install --set apps.domain=DOMAIN"
 - case: the portal's host on another port
   facts: {route: {Spec: {mode: Isolated}, URL: "https://app.example.org:8443", PortalHost: App.example.org}}
   want:

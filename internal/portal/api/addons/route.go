@@ -20,7 +20,7 @@ func (s *Service) checkRoute(addon *v1alpha1.ZaentrumAddon, requested *v1alpha1.
 	}
 	if !s.Apps.Enabled() && !addon.DeployedRoute().Isolated() {
 		return httpx.Invalid("the isolated mode needs a domain for applications, and this installation has none").
-			WithHint("set apps.domain in zae's chart, or choose the shared mode")
+			WithHint(route.DomainHint)
 	}
 	for _, client := range requested.Clients {
 		if slices.Contains(s.ReservedClients, client) {

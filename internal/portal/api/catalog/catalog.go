@@ -32,6 +32,8 @@ const (
 type Service struct {
 	// Installed optionally returns the names of the installed addons.
 	Installed func(context.Context) map[chart.Origin]string
+	// HasDomain is true if the installation has a domain for applications.
+	HasDomain bool
 
 	sources []*source // the built-in one is last
 	fetcher *registry.Fetcher

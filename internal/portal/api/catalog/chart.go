@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/api/addons"
@@ -48,7 +49,8 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 	var found *source
 	var ids, unread []string
 	undecided := false
-	for i, l := range c.listings(ctx, sources) {
+	listings := c.listings(ctx, sources)
+	for i, l := range listings {
 		listed := slices.ContainsFunc(l.entries, func(e entry) bool { return e.Name == name })
 		switch builtin := sources[i].isBuiltin(); {
 		case builtin && found != nil:
@@ -70,7 +72,21 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 	case len(unread) > 0:
 		return nil, "", notFound.WithHint("%s", fault.JoinFirst(unread))
 	}
+	if near := nearestName(name, listings); near != "" {
+		return nil, "", notFound.WithHint("did you mean %s?", strings.TrimSuffix(id, name)+near)
+	}
 	return nil, "", notFound.WithHint("see: zae addon search")
+}
+
+// nearestName returns the listed chart that name probably misspells, or "".
+func nearestName(name string, listings []listing) string {
+	var names []string
+	for _, l := range listings {
+		for _, e := range l.entries {
+			names = append(names, e.Name)
+		}
+	}
+	return display.Nearest(name, names)
 }
 
 // describe downloads one version of a chart. The version may be a range, and defaults to the latest one.
@@ -109,7 +125,7 @@ func (c *Service) describe(ctx context.Context, s *source, name, version string)
 		summary.Notes = append(summary.Notes, fmt.Sprintf("only the newest %d of %d versions are listed", maxVersions, len(published.Versions)))
 	}
 	return apitype.CatalogChart{
-		CatalogEntry: s.apiEntry(summary.Metadata), Versions: append([]string{}, published.Versions[:min(len(published.Versions), maxVersions)]...),
+		CatalogEntry: c.apiEntry(s, summary.Metadata), Versions: append([]string{}, published.Versions[:min(len(published.Versions), maxVersions)]...),
 		Digest: archive.Digest, Readme: summary.Readme, Inputs: addons.DefaultInputs(summary), ReleaseNotes: summary.ReleaseNotes,
 		Signature: archive.Signature, Notes: summary.Notes,
 	}, nil

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -121,7 +122,7 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 	}()
 	if s.isBuiltin() {
 		for _, m := range c.fetcher.ListBuiltin() {
-			entries = append(entries, newEntry(s.apiEntry(m)))
+			entries = append(entries, newEntry(c.apiEntry(s, m)))
 		}
 		return entries, "", nil
 	}
@@ -134,7 +135,7 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 	}
 	index, err := c.fetcher.ListAddons(c.ctx, s.url)
 	for _, m := range index.Addons {
-		entries = append(entries, newEntry(s.apiEntry(m)))
+		entries = append(entries, newEntry(c.apiEntry(s, m)))
 	}
 	if len(index.Invalid) > 0 {
 		problem = fmt.Sprintf("the index has invalid entries for %s", fault.JoinFirst(index.Invalid))
@@ -142,13 +143,16 @@ func (c *Service) read(s *source) (entries []entry, problem string, err error) {
 	return entries, problem, err
 }
 
-func (s *source) apiEntry(m chart.Metadata) apitype.CatalogEntry {
+func (c *Service) apiEntry(s *source, m chart.Metadata) apitype.CatalogEntry {
 	e := apitype.CatalogEntry{
 		ID: s.name + "/" + m.Name, Name: m.Name, Source: s.name, Version: m.Version, AppVersion: m.AppVersion,
 		Title: m.Annotations[v1alpha1.ChartAnnotationTitle], Description: m.Description, Keywords: m.Keywords, Deprecated: m.Deprecated,
 		Icon: m.Annotations[v1alpha1.ChartAnnotationIcon], Category: m.Annotations[v1alpha1.ChartAnnotationCategory],
 	}
 	e.Repo, e.Chart = s.locate(m.Name)
+	if s.isBuiltin() && route.AsksForIsolation(m.Annotations) && !c.HasDomain {
+		e.Unavailable = route.NoDomain
+	}
 	return e
 }
 
