@@ -194,7 +194,7 @@ var addonGuides = []guide{
 }
 
 func TestGuides_GettingStarted(t *testing.T) {
-	h := newHarness(t)
+	h := newHarnessWith(t, options{apps: true}) // as the demo does
 	h.login()
 	gettingStarted.run(newShell(h))
 }

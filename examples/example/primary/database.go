@@ -127,7 +127,7 @@ func diagnose(err error) (state, summary string) {
 	case err == nil:
 		return stateReady, "connected"
 	case errors.Is(err, errNoDatabase):
-		return stateNeedsSetup, "no postgres:// connection URL is set"
+		return stateNeedsSetup, "no PostgreSQL database is connected"
 	case fromServer && pgErr.Code == undefinedTable:
 		return stateNeedsSetup, "the migration has not run yet"
 	}

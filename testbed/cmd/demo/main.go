@@ -73,7 +73,7 @@ func run(ctx context.Context, zae, chart, values string, keep bool) (err error) 
 	if err := stack.InstallCRDs(ctx, bed); err != nil {
 		return err
 	}
-	s, err := stack.Start(ctx, stack.Options{Bed: bed, Zae: zae, Namespace: namespace, Primary: primary, Progress: os.Stdout})
+	s, err := stack.Start(ctx, stack.Options{Bed: bed, Zae: zae, Namespace: namespace, Primary: primary, Apps: true, Progress: os.Stdout})
 	if err != nil {
 		return err
 	}
@@ -274,9 +274,9 @@ func keepRunning(ctx context.Context, s *stack.Stack) error {
 		return err
 	}
 	fmt.Println("registry: " + s.Bed.Registry + "  issuer: " + s.Bed.Issuer + "  logs: " + s.Bed.LogDir)
-	fmt.Println("Pods are simulated. Any addon can be installed and become Ready, but only the one named example serves pages.")
-	fmt.Println("The services and template controllers are running. Of the third-party operators, only PostgreSQL's is simulated,")
-	fmt.Println("so managed clickhouse, redis and gateway services do not become Ready.")
+	fmt.Println("\nPods and PostgreSQL are simulated: only the addon example serves pages.")
+	fmt.Println("In the guides, skip zae install: services and templates are already enabled.")
+	fmt.Println("Try: zae addon add miniflux --create-services --wait")
 	<-ctx.Done()
 	return nil
 }
