@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/fault"
@@ -166,13 +165,7 @@ func flagError(cmd *cobra.Command, args []string, err error) error {
 			}
 			dashes = "-"
 		}
-		f := fault.New(fault.Usage, "unknown flag %s%s", dashes, name)
-		var known []string
-		cmd.Flags().VisitAll(func(fl *pflag.Flag) { known = append(known, fl.Name) })
-		if near := display.Nearest(name, known); near != "" && dashes == "--" {
-			return f.WithHint("did you mean --%s?", near)
-		}
-		return f.WithHint("see: %s --help", cmd.CommandPath())
+		return fault.New(fault.Usage, "unknown flag %s", dashes+name).WithHint("%s", flagHint(cmd, dashes+name))
 	}
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		if _, ok := bad.GetFlag().Value.(*guard.AllowList); ok {

@@ -14,19 +14,8 @@ import (
 // maxHelpWidth is the width that help texts are written for. They are rewrapped on narrower terminals.
 const maxHelpWidth = 100
 
-// usageTemplate is printed after a command's description. WIDTH is replaced by the wrap width.
-const usageTemplate = `Usage:
-  {{.UseLine}}
-{{- if .Aliases}}
-
-Aliases:
-  {{.NameAndAliases}}
-{{- end}}
-{{- if .HasExample}}
-
-Examples:
-{{.Example}}
-{{- end}}
+// usageTemplate lists the subcommands and flags, at the end of a command's help. WIDTH is replaced by the wrap width.
+const usageTemplate = `
 {{- if .HasAvailableSubCommands}}{{$all := .Commands}}
 {{- range $group := .Groups}}
 
@@ -115,13 +104,29 @@ func showHelp(a *cmdutil.App, cmd *cobra.Command) {
 		cmd.Print(reflow(text, width) + "\n")
 		return
 	}
-	examples := cmd.Example
-	cmd.Example = wrapShell(cmd.Example, width)
+	summary, details := cutSentence(text)
+	sections := []string{
+		reflow(summary, width),
+		"Examples:\n" + wrapShell(cmd.Example, width),
+		"Usage:\n  " + cmd.UseLine(),
+	}
+	if len(cmd.Aliases) > 0 {
+		sections = append(sections, "Aliases:\n  "+cmd.NameAndAliases())
+	}
+	if details != "" {
+		sections = append(sections, reflow(details, width))
+	}
 	cmd.Root().SetUsageTemplate(usageText(width))
-	usage := cmd.UsageString()
-	cmd.Example = examples
-	cmd.Root().SetUsageTemplate(usageText(maxHelpWidth))
-	cmd.Print(reflow(text, width) + "\n\n" + wrapHanging(usage, width))
+	cmd.Print(wrapHanging(strings.Join(sections, "\n\n")+cmd.UsageString(), width))
+}
+
+// cutSentence returns the first sentence of text, and the rest.
+func cutSentence(text string) (first, rest string) {
+	end := strings.Index(strings.ReplaceAll(text, "\n", " "), ". ")
+	if end < 0 {
+		return text, ""
+	}
+	return text[:end+1], strings.TrimSpace(text[end+1:])
 }
 
 // helpWidth returns COLUMNS or the terminal width, capped at maxHelpWidth.

@@ -11,12 +11,14 @@ import (
 // flagGroup is a title and the names of its flags, separated by spaces.
 type flagGroup struct{ title, names string }
 
+const accessFlags = "mode access role public-path sign-in-path pass-through oidc-callback passwords peer group user-header own-client"
+
 var changeFlagGroups = []flagGroup{
 	{"Chart", "name chart repo version digest all allow-loopback-registry"},
 	{"Values", "values set set-string set-literal set-json set-file unset reset-values"},
 	{"Secrets and services", "set-secret set-secret-file secret-values secret-ref clear-secret create-services bind unbind"},
-	{"Access", "mode access role public-path sign-in-path pass-through oidc-callback passwords peer group user-header own-client"},
-	{"Confirming and waiting", "yes dry-run plan-only include-pending wait timeout atomic"},
+	{"Access", accessFlags},
+	{"Confirming and waiting", "yes details no-delete-data dry-run plan-only include-pending wait timeout atomic"},
 }
 
 // flagGroups divides the flags of the commands that have too many for one list.

@@ -24,12 +24,14 @@ var taskGroups = []commandGroup{
 	{"installation", "Installing zae (through your kubeconfig)", []string{"install", "uninstall"}},
 	{"access", "Signing in", []string{"login", "logout", "whoami", "token", "context"}},
 	{"diagnosis", "Troubleshooting", []string{"check", "problem", "doctor"}},
+	{"servers", "Servers (zae install runs them in the cluster)", []string{"serve-operator", "serve-api"}},
 }
 
 var addonGroups = []commandGroup{
-	{"install", "Install and remove", []string{"search", "show", "add", "install", "adopt", "remove"}},
+	{"install", "Install and remove", []string{"search", "show", "add", "remove"}},
 	{"inspect", "Inspect", []string{"list", "status", "open", "history", "export"}},
-	{"update", "Update", []string{"upgrade", "values", "diff", "discard", "rollback", "outdated", "auto-update", "refresh"}},
+	{"update", "Update", []string{"upgrade", "values", "diff", "rollback", "outdated", "auto-update", "refresh"}},
+	{"pending", "Pending changes and existing objects", []string{"install", "discard", "adopt"}},
 	{"backup", "Back up", []string{"backup", "backups", "restore"}},
 	{"debug", "Debug", []string{"logs", "exec", "events", "restart", "rerun", "suspend", "resume"}},
 	{cmdutil.GroupCharts, "Develop charts (no server needed)", []string{"init", "inputs", "lint", "explain", "plan", "render", "package", "push"}},

@@ -6,11 +6,8 @@ import (
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-// reflow rewraps paragraphs and indented entries if width is less than maxHelpWidth.
+// reflow rewraps paragraphs and indented entries.
 func reflow(text string, width int) string {
-	if width >= maxHelpWidth {
-		return text
-	}
 	var out, paragraph []string
 	flush := func() {
 		if len(paragraph) > 0 {

@@ -27,20 +27,21 @@ func newRoot(a *cmdutil.App) *cobra.Command {
 	root := cmdutil.Group(&cobra.Command{
 		Use:   "zae COMMAND",
 		Short: "run web applications on Kubernetes, with sign-in, databases and backups",
-		Long: `zae runs web applications on Kubernetes. One command gives an application an address, sign-in,
-a database and backups. Each application is a Helm chart, called an addon. zae also manages
-services, such as databases, and tenant templates. It shows a plan before every change.
+		Long: `zae installs Helm charts on Kubernetes as guarded addons. It asks for their inputs, shows a plan
+before it installs or upgrades one, and keeps them running. It can give each an address, sign-in, a
+database and, once a repository is set, backups.
 
 Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.
 Addons can declare commands: list them with zae discover, and run one as zae SERVICE COMMAND.`,
 		Example: `  zae login --url https://zae.example.org
   zae addon add miniflux --create-services --yes --wait
-  zae addon backup miniflux
-  zae addon list`,
+  zae addon list
+  zae addon lint ./charts/example`,
 		SilenceErrors: true,
 		SilenceUsage:  true,
-		PersistentPreRun: func(*cobra.Command, []string) {
+		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error {
 			a.Start()
+			return checkEmptyFlags(a, cmd)
 		},
 	})
 	root.SetIn(a.Process.Stdin)
@@ -88,7 +89,7 @@ Addons can declare commands: list them with zae discover, and run one as zae SER
 func newAddon(a *cmdutil.App) *cobra.Command {
 	cmd := cmdutil.Group(&cobra.Command{
 		Use:   "addon COMMAND",
-		Short: "manage addons and develop their charts",
+		Short: "install and manage addons; create and lint their charts",
 		Long: `Manage addons through the zae server, or develop, check and publish addon charts locally.
 Only zae addon exec also needs your kubeconfig.`,
 		Example: `  zae addon add oci://ghcr.io/example/charts/example --version 1.2.0 --set-secret database.url

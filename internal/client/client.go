@@ -319,7 +319,8 @@ func (c *Client) read(ctx context.Context, r request, res *http.Response) (json.
 	}
 	kind := mediaType(res)
 	if kind != "application/json" {
-		return nil, c.unreachable("responded to %s with %s instead of JSON", what, describeMediaType(kind))
+		return nil, c.unreachable("responded to %s with %s instead of JSON", what, describeMediaType(kind)).
+			WithHint("%s", c.o.Instance.notFoundHint())
 	}
 	raw, err := c.readBody(what, res.Body, maxResponse)
 	if err != nil {

@@ -54,10 +54,11 @@ func (b *backupHarness) testUnhealthyRestore() {
 	b.run(0, "addon backup ledger --live")
 	b.exec(b.ledgerPod(), "rm /data/corrupt")
 	b.setEntries(5)
-	b.Log(b.run(1, "addon restore ledger --yes", "is not healthy", "--accept"))
+	failed := b.run(1, "addon restore ledger --yes", "is not healthy", "--accept", "zae addon restore --cancel")
+	b.Log(failed)
 	b.stopS3()
 	defer b.startS3Server()
-	b.run(0, "addon restore --cancel "+b.get("zaddon/ledger", ".status.backups.task"))
+	b.run(0, regexp.MustCompile(`addon restore --cancel [a-z0-9-]+`).FindString(failed.Stderr))
 	b.checkEntries(5)
 }
 

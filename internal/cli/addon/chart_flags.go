@@ -19,6 +19,7 @@ import (
 type chartFlags struct {
 	ref, repo, version, digest string
 	local                      *chart.Archive // set by readLocal
+	path                       string         // of the local chart, as the user typed it
 }
 
 func (f *chartFlags) register(flags *pflag.FlagSet) {

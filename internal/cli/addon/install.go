@@ -15,12 +15,12 @@ func newInstall(a *cmdutil.App) *cobra.Command {
 	var o changeFlags
 	cmd := &cobra.Command{
 		Use:   "install NAME",
-		Short: "install an addon's pending plan",
+		Short: "apply an addon's pending plan",
 		Long: `Show the pending plan of an addon and install it when you confirm. To install a chart, use zae addon
 add.`,
 		Example: `  zae addon install example --wait
   zae addon install example --yes`,
-		Args: cmdutil.AddonArg,
+		Args: installArgs,
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runInstall(ctx, a, args[0], &o) }),
 	}
 	o.register(cmd.Flags())
@@ -32,7 +32,7 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 	o.skipAtomicWait = true // an addon with a pending plan has none
 	ch, err := newChangeToExisting(ctx, a, name, o, &valueflags.Flags{})
 	if err != nil {
-		return err
+		return suggestAdd(ctx, a, name, err)
 	}
 	ch.generation = ch.before.Generation
 	if !ch.before.Suspended {
@@ -53,4 +53,28 @@ func runInstall(ctx context.Context, a *cmdutil.App, name string, o *changeFlags
 		ch.emitEnd(ui.EndPlanned, "")
 	}
 	return err
+}
+
+// suggestAdd adds a hint to err if name is not an addon, but a chart in the working directory or the catalog.
+func suggestAdd(ctx context.Context, a *cmdutil.App, name string, err error) error {
+	if fault.CodeOf(err) != fault.NotFound {
+		return err
+	}
+	ref := chartForHint(name)
+	if ref == refPlaceholder && inCatalog(ctx, a, name) {
+		ref = name
+	}
+	if ref == refPlaceholder {
+		return err
+	}
+	return fault.From(err).WithHint("to install the chart: %s", ui.CommandLine("zae addon add", ref))
+}
+
+func inCatalog(ctx context.Context, a *cmdutil.App, name string) bool {
+	c, err := a.Connect(ctx)
+	if err != nil {
+		return false
+	}
+	_, err = c.CatalogChart(ctx, name, "")
+	return err == nil
 }

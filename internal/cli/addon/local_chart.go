@@ -57,7 +57,7 @@ func (f *chartFlags) readLocal(a *cmdutil.App, inputs *valueflags.Flags) error {
 	for _, link := range archive.Symlinks {
 		a.Err.Printf("note: following the symlink %s\n", link)
 	}
-	*f = chartFlags{ref: src.Ref, version: src.Version, digest: src.Digest, local: archive}
+	*f = chartFlags{ref: src.Ref, version: src.Version, digest: src.Digest, local: archive, path: f.ref}
 	return nil
 }
 
@@ -66,6 +66,7 @@ func (f *chartFlags) upload(ctx context.Context, ch *change) error {
 	if f.local == nil {
 		return nil
 	}
+	ch.values.ChartPath = f.path
 	if ch.flags.dryRun {
 		server, err := ch.availability(ctx)
 		if err != nil || server.Supports(apitype.FeaturePreviewArchive) {

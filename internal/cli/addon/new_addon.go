@@ -17,36 +17,74 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	if err != nil {
 		return err
 	}
-	suggest := server != nil && server.AppsDomain != "" && !hasChosenRoute(ch.before)
-	offer := server != nil && ch.a.Interactive() && !o.yes && !o.dryRun && !o.planOnly
-	if suggest {
-		body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
-	} else if body.Route, err = ch.routeChange(ctx, &o.route); err != nil {
-		return err
-	}
-	if !suggest && !offer && !o.createServices {
-		return nil
-	}
-	v, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: body})
-	switch {
-	case err != nil && (suggest || o.createServices || ctx.Err() != nil):
-		return err // the chart may suggest less access than the default
-	case err != nil:
-		return nil //nolint:nilerr // the stored plan reports any problem
-	case suggest:
-		if s := v.Doc.Plan.SuggestedRoute; s.Isolated() || (s != nil && !o.route.needIsolation()) {
-			body.Route = s
-		} else if o.adopt != "" && o.route.empty() { // isolating adopted objects unasked would cut off their clients
-			body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteShared}
-		}
-		if body.Route, err = o.route.apply(body.Route); err != nil {
+	suggestRoute := server != nil && server.AppsDomain != "" && !hasChosenRoute(ch.before)
+	installs := !o.dryRun && !o.planOnly
+	offerServices := server != nil && installs && ch.mayPrompt()
+	needsPreview := suggestRoute || o.createServices // the chart may suggest less access than the default
+
+	body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
+	if !suggestRoute {
+		body.Route, err = ch.routeChange(ctx, &o.route)
+		if err != nil {
 			return err
 		}
 	}
-	if !offer && !o.createServices {
+	if !needsPreview && !offerServices {
+		return nil
+	}
+	v, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: body})
+	if err != nil {
+		chartUnusable := fault.CodeOf(err) == fault.PlanBlocked
+		if needsPreview || chartUnusable || ctx.Err() != nil {
+			return err
+		}
+		return nil // the stored plan reports any problem
+	}
+	if suggestRoute {
+		body.Route, err = o.route.apply(o.defaultRoute(v.Doc.Plan.SuggestedRoute))
+		if err != nil {
+			return err
+		}
+	}
+	if installs && v.RefusesChart() {
+		if err := ch.checkChart(ctx, body); err != nil {
+			return err
+		}
+	}
+	if !offerServices && !o.createServices {
 		return nil
 	}
 	return ch.bindOwnServices(ctx, v, o.createServices)
+}
+
+// defaultRoute returns the route of a new addon before the flags are applied. suggested may be nil.
+func (o *addOptions) defaultRoute(suggested *v1alpha1.Route) *v1alpha1.Route {
+	fitsFlags := suggested.Isolated() || !o.route.needIsolation()
+	if suggested != nil && fitsFlags {
+		return suggested
+	}
+	if o.adopt != "" && o.route.empty() { // isolating adopted objects unasked would cut off their clients
+		return &v1alpha1.Route{Mode: v1alpha1.RouteShared}
+	}
+	return &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
+}
+
+// checkChart reports a refused chart before the addon is created, so that nothing is left to remove. It needs a preview
+// of its own, because the first one may have failed only for its provisional route or values.
+func (ch *change) checkChart(ctx context.Context, body *apitype.CreateRequest) error {
+	previewed, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: body})
+	if err != nil {
+		return err
+	}
+	if !previewed.RefusesChart() {
+		return nil
+	}
+	v := ch.previewView(ctx, *previewed.Doc)
+	ch.printPlan(v)
+	if err := ch.checkValues(v.Schema, "nothing was installed"); err != nil {
+		return err // a mistyped path may be why a template fails
+	}
+	return v.Refusal()
 }
 
 // hasChosenRoute reports whether an earlier attempt to add an addon stored a route. One without an access rule does not

@@ -163,7 +163,7 @@ func (ch *change) reviewPreview(ctx context.Context, body *apitype.CreateRequest
 			return err
 		}
 		v := ch.previewView(ctx, got.Doc.Addon)
-		if v.OnlyMissing() && !ch.flags.yes && ch.a.Interactive() {
+		if v.OnlyMissing() && ch.mayPrompt() {
 			answers, err := ch.askMissing(ctx, v) // its secrets are in body.SecretValues, the same map as ch.values.Secrets
 			if err != nil {
 				return err

@@ -61,7 +61,7 @@ func (ch *change) abort(ctx context.Context) {
 			ch.a.Err.Printf("to revert it manually: %s\n", undo)
 		}
 	case done:
-		ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
+		ch.printReverted()
 		if ch.suspendedMeanwhile(&now.Doc) && !ch.before.Suspended {
 			ch.a.Err.Printf("%s stays suspended, because another admin suspended it; to resume it: zae addon resume %[1]s\n", ch.name)
 		} else {
@@ -85,6 +85,14 @@ func (ch *change) reportNew(now *client.Response[apitype.AddonChart], err error)
 		ch.printPending(&now.Doc, ch.values)
 		ch.emitEnd(ui.EndPlanned, ch.undo())
 	}
+}
+
+func (ch *change) printReverted() {
+	if ch.before.LastAppliedChart == nil && ch.before.Phase == v1alpha1.PhasePlanFailed { // its version may not even exist
+		ch.a.Err.Printf("the change to %s was reverted\n", ch.name)
+		return
+	}
+	ch.a.Err.Printf("%s was reverted to %s; nothing was installed\n", ch.name, beforeText(ch.before))
 }
 
 func (ch *change) printUnchanged() {

@@ -44,9 +44,10 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		}
 		previewed := confirmedPlan == "" && got.Doc.PlanDigest == ch.confirmedPreview
 		confirmed := replanned && replans < maxReplans && (previewed || v.Fingerprint() == confirmedPlan)
+		asksFirst := v.OnlyMissing() && ch.mayPrompt()
 		if confirmed {
 			replanned, replans = false, replans+1
-		} else {
+		} else if !asksFirst {
 			if replanned && !announced {
 				ch.a.Err.Printf("the plan has changed; the new plan is:\n")
 			}
@@ -76,7 +77,7 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 				return err
 			}
 			announced, confirmedPlan = false, v.Fingerprint()
-		case !v.OnlyMissing() || ch.flags.yes || !ch.a.Interactive():
+		case !asksFirst:
 			return refusal
 		default:
 			answers, err := ch.askMissing(ctx, v)
@@ -89,6 +90,9 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		}
 	}
 }
+
+// mayPrompt reports whether the command can ask for what the flags leave open.
+func (ch *change) mayPrompt() bool { return !ch.flags.yes && ch.a.Interactive() }
 
 // checkPrinted prevents installing a plan that the user could not see.
 func (ch *change) checkPrinted() error {

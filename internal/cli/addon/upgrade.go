@@ -27,7 +27,7 @@ type upgradeOptions struct {
 
 func newUpgrade(a *cmdutil.App) *cobra.Command {
 	var o upgradeOptions
-	var all bool
+	var all, reuseValues bool
 	cmd := &cobra.Command{
 		Use:     "upgrade NAME",
 		Aliases: []string{"update"},
@@ -59,9 +59,12 @@ version whose changes are known to be harmless.`,
 			if all {
 				return checkAllArgs(cmd, args)
 			}
-			return cmdutil.AddonArg(cmd, args)
+			return upgradeArgs(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if reuseValues && o.resetValues {
+				return fault.New(fault.Usage, "--reuse-values and --reset-values are mutually exclusive")
+			}
 			if all {
 				return runUpgradeAll(cmd.Context(), cmd, a, o.changeFlags)
 			}
@@ -70,6 +73,8 @@ version whose changes are known to be harmless.`,
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&all, "all", false, "upgrade every outdated addon")
+	flags.BoolVar(&reuseValues, "reuse-values", false, "merge new values over the current ones, which is the default")
+	flags.Lookup("reuse-values").Hidden = true // for scripts that were written for Helm
 	cmdutil.RegisterLoopback(flags, &o.loopback)
 	o.registerSpec(flags)
 	o.register(flags)

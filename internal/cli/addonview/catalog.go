@@ -3,6 +3,7 @@ package addonview
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -88,6 +89,20 @@ func printCatalog(a *cmdutil.App, doc *apitype.Catalog) {
 		t.Row(e.Name, e.Source, e.Version, ui.OrDash(e.AppVersion), ui.OrDash(text))
 	}
 	t.Print(a.Out)
+	printUnavailable(a.Err, doc.Charts)
+}
+
+// printUnavailable prints each reason why charts cannot be installed once.
+func printUnavailable(p *ui.Printer, charts []apitype.CatalogEntry) {
+	names := map[string][]string{}
+	for _, e := range charts {
+		if e.Unavailable != "" {
+			names[e.Unavailable] = append(names[e.Unavailable], e.Name)
+		}
+	}
+	for _, reason := range slices.Sorted(maps.Keys(names)) {
+		p.Printf("note: cannot install %s: %s\n", fault.JoinFirst(names[reason]), reason)
+	}
 }
 
 // NewShow returns the zae addon show command.
@@ -132,6 +147,10 @@ func runShow(ctx context.Context, a *cmdutil.App, name, version string, output c
 		printCatalogChart(a.Out, &got.Doc)
 		for _, note := range got.Doc.Notes {
 			a.Err.Printf("note: %s\n", note)
+		}
+		if got.Doc.Unavailable != "" {
+			a.Err.Printf("%s\n", got.Doc.Unavailable)
+			return
 		}
 		if signature := got.Doc.Signature; signature != nil && signature.Enforced && !signature.Verified {
 			a.Err.Printf("this version cannot be installed, because the trust policy requires a valid signature\n")

@@ -34,10 +34,11 @@ type lintOptions struct {
 func NewLint(a *cmdutil.App) *cobra.Command {
 	var o lintOptions
 	cmd := &cobra.Command{
-		Use:   "lint CHART…",
+		Use:   "lint [CHART…]",
 		Short: "check charts for problems",
 		Long: `Check charts against the operator's guardrails and render limits. Also report problems that only
-some inputs or platforms trigger, leaked secrets and breaking upgrades.
+some inputs or platforms trigger, leaked secrets and breaking upgrades. Without CHART, check the
+current directory.
 
 ` + chartHelp + `
 
@@ -55,14 +56,17 @@ pulled, the others are still checked and the status is that of the failed pull.`
 		Example: `  zae addon lint ./charts/example --against oci://ghcr.io/example/charts/example
   zae addon lint ./charts/* --strict -o github`,
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				return fault.New(fault.Usage, "CHART is missing")
+			if len(args) == 0 && !cmdutil.IsChartDirectory(".") {
+				return fault.New(fault.Usage, "CHART is missing, and the current directory has no Chart.yaml")
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("max-renders") && o.maxRenders < 1 {
 				return fault.New(fault.Usage, "--max-renders must be at least 1")
+			}
+			if len(args) == 0 {
+				args = []string{"."}
 			}
 			return runLint(cmd.Context(), a, args, &o)
 		},

@@ -163,18 +163,20 @@ func (a *App) configDir() (string, error) {
 
 // Hint returns the next step for f, adding CLI-specific advice to authentication errors.
 func (a *App) Hint(f *fault.Fault) string {
+	const replaceToken = "set ZAE_TOKEN to a valid admin token, or unset it" // it overrides any sign-in
+	usesToken := a.Token() != ""
+	refused := f.Code == fault.Unauthenticated || f.Code == fault.Forbidden
 	switch {
-	case f.Hint != "" && (f.Code != fault.Unauthenticated || a.Token() == "" || !strings.Contains(f.Hint, "zae login")):
+	case f.Hint != "" && usesToken && f.Code == fault.Unauthenticated:
+		return replaceToken + "; " + f.Hint
+	case f.Hint != "" || !refused:
 		return f.Hint
-	case f.Code == fault.Unauthenticated && a.Token() != "":
-		return "set ZAE_TOKEN to a valid admin token, or unset it and run zae login"
-	case f.Code == fault.Unauthenticated:
-		return "zae login --url " + a.instanceText()
+	case usesToken:
+		return replaceToken + " and run zae login"
 	case f.Code == fault.Forbidden:
 		return "sign in as an admin: zae login --url " + a.instanceText()
-	default:
-		return ""
 	}
+	return "zae login --url " + a.instanceText()
 }
 
 // PrintError prints f with the details in err. A usage error includes the usage line of cmd, which may be nil.

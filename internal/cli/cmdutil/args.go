@@ -191,9 +191,6 @@ func CheckName(name string) error {
 
 // AddonArg requires the name of an existing addon as the only argument.
 func AddonArg(cmd *cobra.Command, args []string) error {
-	if cmd.Name() == "install" && strings.Contains(strings.Join(args, ""), "/") {
-		return fault.New(fault.Usage, "install takes an addon name; to install a chart, run zae addon add REF")
-	}
 	if err := ExactArgs("NAME")(cmd, args); err != nil {
 		if revision, invalid := strconv.ParseUint(strings.Join(args[min(1, len(args)):], " "), 10, 16); invalid == nil && cmd.Name() == "rollback" {
 			return fault.From(err).WithHint("to select a revision, pass --revision %d", revision)

@@ -3,6 +3,7 @@ package cmdutil
 import (
 	"context"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -76,4 +77,10 @@ func (a *App) NewWorkers(memory string, n int) (*worker.Pool, error) {
 	limits := a.Timing.Render
 	limits.Memory = size.Value()
 	return worker.NewPool(worker.Options{Max: n, Limits: limits})
+}
+
+// IsChartDirectory reports whether dir has a Chart.yaml.
+func IsChartDirectory(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "Chart.yaml"))
+	return err == nil
 }

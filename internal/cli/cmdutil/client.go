@@ -172,7 +172,7 @@ func CheckEnvToken(token string) error {
 		return nil
 	}
 	return fault.New(fault.Unauthenticated, "ZAE_TOKEN contains invalid characters").
-		WithHint("set it to the token alone, without \"Bearer\", quotes or line breaks")
+		WithHint("omit \"Bearer\", quotes and line breaks")
 }
 
 // SessionToken returns the access token of the stored session.

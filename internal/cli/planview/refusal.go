@@ -8,6 +8,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/prompt"
 	"zaentrum.io/zae/internal/cli/ui"
@@ -39,6 +40,22 @@ func (v *View) Refusal() error {
 	return &ui.DetailedError{Fault: fault.New(fault.PlanBlocked, "the plan is refused (%d)", v.refusals()), Details: lines}
 }
 
+// RefusesChart reports whether the chart fails to render or violates a guardrail. Other refusals, such as a missing input
+// or an object that belongs to a Helm release, are fixed with a command on the stored addon.
+func (v *View) RefusesChart() bool {
+	for _, problem := range v.summary().ValuesErrors {
+		if problem.Path == "" && problem.MissingSecret == "" {
+			return true
+		}
+	}
+	for _, violation := range v.summary().Violations {
+		if violation.Rule != "" && violation.Rule != "ownership" {
+			return true
+		}
+	}
+	return false
+}
+
 // violationDetails adds the guardrails' fixes to the violations. For an unknown guardrail, its title has to do.
 func (v *View) violationDetails() (details []ui.Detail) {
 	titles := map[string]string{}
@@ -61,11 +78,37 @@ func (v *View) templateErrorHint(problem addonplan.ValuesError) string {
 	case v.Rendered:
 		return why + "a secret"
 	}
+	run := "run"
+	if len(v.Doc.Values) > 0 || len(v.Doc.SecretKeys) > 0 {
+		run += " with the same inputs"
+	}
 	args := []string{chart.DisplayRef(v.Doc.Chart.Ref)}
-	if v.Doc.Chart.Version != "" && strings.HasPrefix(v.Doc.Chart.Ref, "oci://") {
+	switch {
+	case v.Values != nil && v.Values.ChartPath != "":
+		args = []string{v.Values.ChartPath}
+	case chart.IsLocal(v.Doc.Chart.Ref): // only the cluster can resolve this reference
+		run += " in the chart's directory"
+		args = []string{"."}
+	case v.Doc.Chart.Version != "" && strings.HasPrefix(v.Doc.Chart.Ref, "oci://"):
 		args = append(args, "--version", v.Doc.Chart.Version)
 	}
-	return why + "values; to see it, run with the same inputs: " + ui.CommandLine("zae addon render", args...)
+	args = append(args, v.renderFlags()...)
+	return why + "values; to see it, " + run + ": " + ui.CommandLine("zae addon render", args...)
+}
+
+// renderFlags returns the flags with which zae addon render uses the plan's name and mode.
+func (v *View) renderFlags() (flags []string) {
+	plan := v.Doc.Plan
+	if v.Doc.Name != plan.Chart.Name {
+		flags = append(flags, "--name", v.Doc.Name)
+	}
+	switch {
+	case plan.Route != nil:
+		flags = append(flags, "--mode", strings.ToLower(string(plan.Route.Mode)))
+	case route.AsksForIsolation(plan.Chart.Annotations) || route.Restricts(plan.Chart.Annotations):
+		flags = append(flags, "--mode", "shared")
+	}
+	return flags
 }
 
 // inputHints returns a hint for each input that a values error concerns, unless it is already in shown.
@@ -114,6 +157,9 @@ func (v *View) inputHint(in inputs.Input) string {
 	if strings.HasSuffix(flags[1], "="+noExample) && in.Pattern != "" {
 		limits += ", matching " + in.Pattern
 	}
+	if in.Pattern != "" && in.Description != "" {
+		limits += "; " + in.Description
+	}
 	return "pass " + ui.CommandLine(flags[0], flags[1:]...) + " (" + limits + ")"
 }
 
@@ -124,6 +170,9 @@ const noExample = "VALUE"
 func (v *View) FlagFor(in inputs.Input) []string {
 	if in.Secret {
 		return []string{"--set-secret", in.Path}
+	}
+	if value, ok := valueflags.Example(in); ok {
+		return []string{"--set", in.Path + "=" + valueflags.FormatValue(value)}
 	}
 	if v.compiled == nil { // a schema that does not compile is reported by the plan
 		v.compiled, _ = inputs.Parse(v.SchemaText)

@@ -42,7 +42,7 @@ func newAPI(a *cmdutil.App, checkOnly bool) *cobra.Command {
 	)
 	cmd = &cobra.Command{
 		Use:   "serve-api",
-		Short: "run the API server",
+		Short: "run portal-api, the API server with the settings page",
 		Long: `Serve the API and the settings page, and register each Ready addon from its manifest. Without a
 cluster the server still starts, but chart addons are unavailable.`,
 		Example: `  zae serve-api --namespace zaentrum --database /var/lib/zae/registry.db \

@@ -54,8 +54,8 @@ func newOperator(a *cmdutil.App, checkOnly bool) *cobra.Command {
 	o := &operatorOptions{app: a, checkOnly: checkOnly}
 	cmd := &cobra.Command{
 		Use:   "serve-operator",
-		Short: "run the addons, services or templates controller",
-		Long: `Run one of zae's controllers:
+		Short: "run the operator for addons, services or templates",
+		Long: `Run the operator. --controllers selects one of:
 
   addons     plans and applies ZaentrumAddon resources, and corrects drift
   services   provides databases and other services, and installs the operators that they need

@@ -61,14 +61,37 @@ func replacedInputs(schema *inputs.Schema, a assignment) []string {
 	return inside
 }
 
-// expectation describes an input's type and constraints.
+// expectation describes an input's type and constraints. For a pattern or a format, it adds an example and the description.
 func expectation(in inputs.Input) string {
 	kind := map[string]string{
 		inputs.TypeString: "a string", inputs.TypeInteger: "an integer", inputs.TypeNumber: "a number", inputs.TypeBoolean: "true or false",
 	}[in.Type]
 	limits := prompt.Constraints(in)
 	limits[0] = cmp.Or(kind, prompt.CollectionText(in), "JSON")
-	return strings.Join(limits, ", ")
+	text := strings.Join(limits, ", ")
+	hasSyntax := in.Pattern != "" || in.Format != ""
+	if !hasSyntax {
+		return text
+	}
+	if example, ok := Example(in); ok {
+		text += " such as " + FormatValue(example)
+	} else if in.Pattern != "" {
+		text += " matching " + in.Pattern
+	}
+	if in.Description != "" {
+		text += " (" + in.Description + ")"
+	}
+	return text
+}
+
+// Example returns a valid value from an input's examples, or else its default.
+func Example(in inputs.Input) (any, bool) {
+	for _, value := range append(slices.Clone(in.Examples), in.Default) {
+		if value != nil && prompt.ValidateValue(in, value) == "" {
+			return value, true
+		}
+	}
+	return nil, false
 }
 
 // flagOf returns the last flag that sets a path or one of its parents.

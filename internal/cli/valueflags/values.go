@@ -31,6 +31,8 @@ type Values struct {
 	// DefaultsUnknown is true if the server does not report the keys of values.yaml. --set paths outside the schema are
 	// then accepted.
 	DefaultsUnknown bool
+	// ChartPath is the local chart that the values are for, as the user typed it, or "".
+	ChartPath string
 
 	toPrompt []string // secret paths for PromptSecrets
 	settings []setting
