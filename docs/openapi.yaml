@@ -3554,6 +3554,11 @@ components:
           type: string
         detail:
           type: string
+        fields:
+          description: The paths of the request's fields to correct, if they are known.
+          items:
+            type: string
+          type: array
         hint:
           description: How to fix the problem.
           type: string

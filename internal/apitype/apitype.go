@@ -449,6 +449,8 @@ type Problem struct {
 	UnknownEndpoint bool `json:"unknownEndpoint,omitempty"`
 	// How to fix the problem.
 	Hint string `json:"hint,omitempty"`
+	// The paths of the request's fields to correct, if they are known.
+	Fields []string `json:"fields,omitempty"`
 	// Why the feature is unavailable. Set only if code is "unavailable".
 	Note string `json:"note,omitempty"`
 	// The request's trace id, which also appears in the server log.

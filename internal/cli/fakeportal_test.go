@@ -378,6 +378,7 @@ func (p *fakePortal) register(w http.ResponseWriter, body []byte) {
 		w.WriteHeader(http.StatusConflict)
 		_ = json.NewEncoder(w).Encode(apitype.Problem{
 			Detail: "addon " + name + " is registered at " + there.Chart.Ref, Hint: "send replaceAddress to move it", Code: string(fault.NameTaken),
+			Fields: []string{"replaceAddress"},
 		})
 		return
 	}

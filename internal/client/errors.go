@@ -48,7 +48,7 @@ func (c *Client) problem(ctx context.Context, what string, res *http.Response) e
 	}
 	code := codeOf(p.Code, res.StatusCode)
 	text := firstNonBlank(p.Detail, p.Note, p.Message, p.Error, p.Title, strings.ToLower(http.StatusText(res.StatusCode)), fmt.Sprintf("status %d", res.StatusCode))
-	f := fault.New(code, "%s", display.Truncate(text, maxText))
+	f := fault.New(code, "%s", display.Truncate(text, maxText)).WithFields(p.Fields...)
 	if p.Hint != "" {
 		f = f.WithHint("%s", display.Truncate(p.Hint, maxText))
 	}

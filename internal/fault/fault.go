@@ -122,10 +122,11 @@ func (c Code) Meaning() Meaning {
 // Fault is an error with a code and a suggested fix.
 type Fault struct {
 	Code    Code
-	Message string // lower case, no trailing period
-	Hint    string // suggested fix; optional
-	Trace   string // trace ID in the server's log; optional
-	cause   error  // for errors.Is and errors.As only; its text is never shown
+	Message string   // lower case, no trailing period
+	Hint    string   // suggested fix; optional
+	Trace   string   // trace ID in the server's log; optional
+	Fields  []string // paths of the request's fields at fault, so that a client can name its flags; optional
+	cause   error    // for errors.Is and errors.As only; its text is never shown
 }
 
 // New returns a fault. The message must not contain an input value or Secret data.
@@ -137,6 +138,13 @@ func New(code Code, format string, args ...any) *Fault {
 func (f *Fault) WithHint(format string, args ...any) *Fault {
 	g := *f
 	g.Hint = fmt.Sprintf(format, args...)
+	return &g
+}
+
+// WithFields returns a copy of f with the paths of the fields at fault.
+func (f *Fault) WithFields(paths ...string) *Fault {
+	g := *f
+	g.Fields = paths
 	return &g
 }
 

@@ -32,15 +32,15 @@ type dexHost struct {
 func newDexHost(o Options) (*dexHost, error) {
 	service, err := url.Parse(o.Dex)
 	if err != nil || service.Scheme != "http" || service.Host == "" {
-		return nil, errors.New("portal: Dex's address must look like http://zae-dex")
+		return nil, errors.New("the address of Dex must look like http://zae-dex")
 	}
 	issuer, err := url.Parse(o.Auth.Issuer)
 	_, portal, _ := strings.Cut(strings.TrimSuffix(o.PublicOrigin, "/"), "://")
 	if err != nil || issuer.Host == "" || issuer.Path != "" || addonroute.Hostname(issuer.Host) == addonroute.Hostname(portal) {
-		return nil, errors.New("portal: the bundled provider needs an issuer with a host of its own and no path, such as https://id.example.org")
+		return nil, errors.New("the bundled provider needs an issuer with a host of its own and no path, such as https://id.example.org")
 	}
 	if !o.Apps.Enabled() || o.Auth.RoleClaim != "groups" {
-		return nil, errors.New("portal: the bundled provider needs a domain for applications, and the role claim groups")
+		return nil, errors.New("the bundled provider needs a domain for applications, and the role claim groups")
 	}
 	return &dexHost{
 		Transport: &http.Transport{ResponseHeaderTimeout: o.RequestTimeout, DisableKeepAlives: true},

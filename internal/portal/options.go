@@ -132,31 +132,31 @@ func Scheme() (*runtime.Scheme, error) {
 
 func (o *Options) validate() error {
 	if o.Store == nil {
-		return errors.New("portal: a database is required")
+		return errors.New("a database is required")
 	}
 	if o.Client != nil {
 		if o.Namespace == "" {
-			return errors.New("portal: a namespace is required")
+			return errors.New("a namespace is required")
 		}
 		for _, object := range []runtime.Object{&v1alpha1.ZaentrumAddon{}, &corev1.Secret{}, &authorizationv1.SelfSubjectAccessReview{}} {
 			if _, _, err := o.Client.Scheme().ObjectKinds(object); err != nil {
-				return fmt.Errorf("portal: the client's scheme lacks %T", object)
+				return fmt.Errorf("the client's scheme lacks %T", object)
 			}
 		}
 	}
 	if o.Apps.Enabled() && o.PublicOrigin == "" {
-		return errors.New("portal: isolated addons require the public origin, where users sign in")
+		return errors.New("isolated addons require the public origin, where users sign in")
 	}
 	for name, to := range o.Resolve {
 		if _, _, err := net.SplitHostPort(to); err != nil {
-			return fmt.Errorf("portal: the address for %s must be host:port", name)
+			return fmt.Errorf("the address for %s must be host:port", name)
 		}
 	}
 	if o.UpdateInterval != 0 && o.UpdateInterval < minUpdateInterval {
-		return fmt.Errorf("portal: the update interval must be 0 or at least %s", minUpdateInterval)
+		return fmt.Errorf("the update interval must be 0 or at least %s", minUpdateInterval)
 	}
 	if o.Election != nil && (o.Election.Identity == "" || o.Election.Leases == nil) {
-		return errors.New("portal: leader election requires an identity and a client")
+		return errors.New("leader election requires an identity and a client")
 	}
 	return nil
 }

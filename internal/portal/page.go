@@ -62,7 +62,7 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 		AppOrigins: p.appOrigins, Bundled: s.o.Dex != "",
 	})
 	if err != nil {
-		return nil, fmt.Errorf("portal: the settings page: %w", err)
+		return nil, fmt.Errorf("the settings page: %w", err)
 	}
 	p.files[pageConfig] = newPageFile(append(config, '\n'), "application/json", false)
 	if files == nil {
@@ -83,7 +83,7 @@ func newPage(s *Server, files fs.FS) (*page, error) {
 		err = errors.New("missing " + pageIndex)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("portal: the settings page: %w", err)
+		return nil, fmt.Errorf("the settings page: %w", err)
 	}
 	return p, nil
 }

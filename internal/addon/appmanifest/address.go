@@ -27,7 +27,7 @@ type Address struct {
 // fault.Invalid. Errors never quote the address.
 func ParseAddress(raw, namespace string) (Address, error) {
 	invalid := func(reason string) (Address, error) {
-		return Address{}, fault.New(fault.Invalid, "proxyUrl: %s", reason).
+		return Address{}, fault.New(fault.Invalid, "%s", reason).WithFields("proxyUrl").
 			WithHint("use a Service URL: http://my-addon, http://my-addon:8080 or http://my-addon.its-namespace.svc")
 	}
 	switch {

@@ -2,6 +2,7 @@ package appmanifest_test
 
 import (
 	"net/netip"
+	"slices"
 	"strings"
 	"testing"
 
@@ -61,7 +62,7 @@ func TestParseAddress_RejectsNonServices(t *testing.T) {
 			t.Errorf("%q: %+v, %v", in, a, err)
 			continue
 		}
-		if !strings.HasPrefix(err.Error(), "proxyUrl: ") || strings.Contains(err.Error(), "c4nary") || fault.From(err).Hint == "" {
+		if !slices.Contains(fault.From(err).Fields, "proxyUrl") || strings.Contains(err.Error(), "c4nary") || fault.From(err).Hint == "" {
 			t.Errorf("%q: %v", in, err)
 		}
 	}

@@ -74,19 +74,19 @@ func (f *Fetcher) explain(req request, err error) (flt *fault.Fault, outage bool
 var errorCode = lazy.Regexp(`^[A-Z_]{1,40}$`)
 
 // explainPush is like explain, for a push.
-func explainPush(ref chart.Reference, err error) error {
+func explainPush(req request, err error) error {
 	if own, ok := errors.AsType[*fault.Fault](err); ok {
 		return own
 	}
 	if refused, ok := errors.AsType[*refusal](err); ok {
-		return fault.New(fault.Registry, "chart %s: %s", ref, refused).WithHint("%s", refused.hint).WithCause(err)
+		return fault.New(fault.Registry, "%s: %s", req.subject(), refused).WithHint("%s", refused.hint).WithCause(err)
 	}
 	if errors.Is(err, context.Canceled) {
 		return err
 	}
 	resp, ok := errors.AsType[*transport.Error](err)
 	if !ok {
-		flt := networkFault(request{ref: ref}, err, pushTimeout)
+		flt := networkFault(req, err, pushTimeout)
 		if flt.Hint == hintWait {
 			return flt.WithHint("retry; if the error persists, check the registry and your Docker credential configuration")
 		}
@@ -96,7 +96,7 @@ func explainPush(ref chart.Reference, err error) error {
 	if len(resp.Errors) > 0 && errorCode().MatchString(string(resp.Errors[0].Code)) {
 		code = ", " + string(resp.Errors[0].Code)
 	}
-	login := fmt.Sprintf("run helm registry login %s or docker login %[1]s", ref.Host)
+	login := fmt.Sprintf("run helm registry login %s or docker login %[1]s", req.ref.Host)
 	const immutable = "the tag may be immutable; increase the version in Chart.yaml"
 	hint := map[int]string{
 		http.StatusUnauthorized:          login,
@@ -106,7 +106,7 @@ func explainPush(ref chart.Reference, err error) error {
 		http.StatusPreconditionFailed:    immutable,
 		http.StatusRequestEntityTooLarge: chart.HintSize,
 	}[resp.StatusCode]
-	return registryFault(request{ref: ref}, "rejected the push (status %d%s)", resp.StatusCode, code).
+	return registryFault(req, "rejected the push (status %d%s)", resp.StatusCode, code).
 		WithHint("%s", cmp.Or(hint, "check the registry's logs")).WithCause(err)
 }
 
@@ -131,7 +131,8 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	case errors.As(err, new(x509.UnknownAuthorityError)):
 		what, hint = "has a TLS certificate signed by an unknown authority", "add the CA to /etc/ssl/certs or set SSL_CERT_FILE"
 	case errors.As(err, new(x509.HostnameError)):
-		what, hint = "has a TLS certificate for a different host", "use a host name that the certificate lists"
+		what, hint = "has a TLS certificate for a different host", "use a host name that the certificate lists; "+
+			"if only pods get this error, a wildcard DNS record may cover the node's search domain"
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		what, hint = "has an expired or invalid TLS certificate", "renew the certificate, or check the system clock"
 	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET):

@@ -236,6 +236,7 @@ type request struct {
 	ref        chart.Reference
 	name       string       // set if ref is a repository index
 	index      bool         // the request is for the repository's index itself
+	image      string       // set if ref is a container image: its name as the user spelled it
 	version    string       // empty for an archive URL
 	digest     string       // empty if not pinned
 	digestOnly bool         // the caller does not need the bytes
@@ -271,6 +272,9 @@ func (req request) key() string {
 
 // subject names what is requested, at the start of an error.
 func (req request) subject() string {
+	if req.image != "" {
+		return "image " + req.image
+	}
 	if req.index {
 		return "repository index " + req.String()
 	}

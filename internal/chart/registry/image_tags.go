@@ -2,7 +2,6 @@ package registry
 
 import (
 	"context"
-	"strings"
 
 	"github.com/google/go-containerregistry/pkg/name"
 
@@ -24,8 +23,7 @@ func (f *Fetcher) ImageTags(ctx context.Context, repository string) ([]string, e
 	case statusOf(err) != 0:
 		return nil, fault.New(fault.Registry, "image %s: the registry responded with status %d", repository, statusOf(err)).WithCause(err)
 	case err != nil:
-		explained, _ := f.explain(request{ref: ref}, err)
-		explained.Message = strings.Replace(explained.Message, "chart "+ref.String(), "image "+repository, 1)
+		explained, _ := f.explain(request{ref: ref, image: repository}, err)
 		return nil, explained
 	case truncated:
 		return nil, fault.New(fault.Registry, "image %s has more than %d tags", repository, maxTags)

@@ -77,7 +77,7 @@ func Push(ctx context.Context, a *chart.Archive, to string, o PushOptions) (*Pus
 	out := &Pushed{Reference: ref.String() + ":" + ref.Tag, Manifest: chart.DigestOf(image.manifest), Archive: a.Digest}
 	switch before, err := remote.Get(target.tag, target.options...); {
 	case err != nil && o.NoOverwrite && statusOf(err) != http.StatusNotFound:
-		return nil, explainPush(ref, err)
+		return nil, explainPush(request{ref: ref}, err)
 	case err != nil, before.Digest.String() == out.Manifest:
 	case o.NoOverwrite && hasLayer(before.Manifest, a.Digest): // another tool pushed the same archive
 		out.Manifest = before.Digest.String()
@@ -93,7 +93,7 @@ func Push(ctx context.Context, a *chart.Archive, to string, o PushOptions) (*Pus
 		return nil, err
 	}
 	if err := remote.Write(target.tag, pushed, target.options...); err != nil {
-		return nil, explainPush(ref, err)
+		return nil, explainPush(request{ref: ref}, err)
 	}
 	return out, nil
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"strings"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
@@ -23,9 +22,8 @@ func PushImage(ctx context.Context, image v1.Image, ref chart.Reference, allowLo
 	if err = remote.Write(target.tag, image, target.options...); err == nil {
 		return nil
 	}
-	err = explainPush(ref, err)
+	err = explainPush(request{ref: ref, image: ref.Host + "/" + ref.Path + ":" + ref.Tag}, err)
 	if f, ok := errors.AsType[*fault.Fault](err); ok {
-		f.Message = strings.Replace(f.Message, "chart "+chart.SchemeOCI+"://", "image ", 1)
 		switch statusOf(err) {
 		case http.StatusRequestEntityTooLarge:
 			f.Hint = "raise the request body limit of the proxy in front of the registry (nginx: client_max_body_size 0)"

@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -67,8 +68,7 @@ func Add(cmd *cobra.Command, a *cmdutil.App, address string, o Options) error {
 			WithHint("a chart reference is oci://registry/path/chart or the https:// URL of an archive")
 	}
 	if _, err := appmanifest.ParseAddress(address, ""); err != nil {
-		_, what, _ := strings.Cut(fault.From(err).Message, ": ")
-		return fault.New(fault.Usage, "invalid addon address: %s", what).
+		return fault.New(fault.Usage, "invalid addon address: %s", err).
 			WithHint("use a Service address such as http://my-addon:8080, or a chart reference (oci:// or https://)")
 	}
 	if o.json {
@@ -153,7 +153,7 @@ func register(ctx context.Context, a *cmdutil.App, c *client.Client, address str
 
 // withFlagHint replaces a server hint about the replaceAddress API field with one about --replace-address.
 func withFlagHint(err error) error {
-	if f := fault.From(err); strings.Contains(f.Hint, "replaceAddress") {
+	if f := fault.From(err); slices.Contains(f.Fields, "replaceAddress") {
 		return f.WithHint("pass --replace-address to move it")
 	}
 	return err

@@ -25,10 +25,10 @@ func checkArguments(ctx context.Context, objects manifest.Set, values map[string
 			continue
 		}
 		f := fault.From(err)
-		if strings.HasPrefix(err.Error(), "addonBackups.") { // these flags are checked together, and the error names the value
+		if slices.Contains(f.Fields, "addonBackups") { // these flags are checked together, and the error names the value
 			return fault.New(fault.Invalid, "%s", err)
 		}
-		message := fmt.Sprintf("%s would not start: %s", o.ID().Name, strings.TrimPrefix(err.Error(), "portal: "))
+		message := fmt.Sprintf("%s would not start: %s", o.ID().Name, err)
 		// The argument at fault is the first one that causes this error.
 		for i := 1; i < len(args); i++ {
 			if partial := serve.CheckArgs(ctx, args[:i+1], env); partial != nil && partial.Error() == err.Error() {

@@ -43,7 +43,7 @@ func addonsController(flags *pflag.FlagSet) runController {
 			return fault.New(fault.Usage, "--certificates must be issuer or addons")
 		}
 		if err := c.Backups.Check(); err != nil {
-			return fault.New(fault.Usage, "%s", err)
+			return fault.New(fault.Usage, "%s", err).WithFields("addonBackups")
 		}
 		if inPodNetwork(o) {
 			c.Prober = &netpol.Prober{Dial: new(net.Dialer).DialContext, Namespace: o.app.Env("POD_NAMESPACE")}

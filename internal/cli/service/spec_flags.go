@@ -1,6 +1,7 @@
 package service
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -136,7 +137,7 @@ func withFlagHint(err error) error {
 	f := fault.From(err)
 	var flags []string
 	for _, flag := range specFlags {
-		if strings.Contains(f.Message, "spec."+flag.path+":") {
+		if slices.Contains(f.Fields, "spec."+flag.path) {
 			flags = append(flags, "spec."+flag.path+" with --"+flag.name)
 		}
 	}

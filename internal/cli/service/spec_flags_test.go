@@ -11,13 +11,13 @@ import (
 )
 
 func TestWithFlagHint(t *testing.T) {
-	for message, want := range map[string]string{
-		"spec.backup.secretName: Required value":   "set spec.backup.secretName with --backup-secret",
-		"spec.managed.storageClass: Invalid value": "set spec.managed.storageClass with --storage-class",
-		"the name is taken":                        "",
+	for field, want := range map[string]string{
+		"spec.backup.secretName":    "set spec.backup.secretName with --backup-secret",
+		"spec.managed.storageClass": "set spec.managed.storageClass with --storage-class",
+		"metadata.name":             "",
 	} {
-		if got := fault.From(withFlagHint(fault.New(fault.Invalid, "%s", message))).Hint; got != want {
-			t.Errorf("%s: got the hint %q, want %q", message, got, want)
+		if got := fault.From(withFlagHint(fault.New(fault.Invalid, "invalid").WithFields(field))).Hint; got != want {
+			t.Errorf("%s: got the hint %q, want %q", field, got, want)
 		}
 	}
 }

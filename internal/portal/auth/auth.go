@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -111,14 +110,14 @@ func New(a Config, now func() time.Time, tracing *telemetry.Tracing) (*Authentic
 	a = a.withDefaults()
 	if a.Issuer != "" {
 		if u, err := url.Parse(a.Issuer); err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-			return nil, errors.New("portal: the issuer must be an http or https URL")
+			return nil, errors.New("the issuer must be an http or https URL")
 		}
 	}
 	if a.ClaimsFrom != "" && a.ClaimsFrom != apitype.ClaimsFromAccessToken && !a.usesIDTokens() {
-		return nil, errors.New("portal: the source of claims must be access-token, id-token or userinfo")
+		return nil, errors.New("the source of claims must be access-token, id-token or userinfo")
 	}
 	if _, err := login.ParseRedirectURI(a.CLIRedirectURI); err != nil {
-		return nil, fmt.Errorf("portal: %w", err)
+		return nil, err
 	}
 	return &Authenticator{Config: a, issuer: newIssuer(a, now, tracing)}, nil
 }

@@ -76,7 +76,7 @@ type Monitor struct {
 // New returns a Monitor. Until Run is called, it reads from the Kubernetes API server.
 func New(o Options) (*Monitor, error) {
 	if o.Delay = cmp.Or(o.Delay, DefaultDelay); o.Delay < minDelay {
-		return nil, errors.New("portal: the notification delay must be at least 1s")
+		return nil, errors.New("the notification delay must be at least 1s")
 	}
 	c := o.Addons.Cluster
 	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c)}

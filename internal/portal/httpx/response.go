@@ -42,7 +42,7 @@ func ProblemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err err
 	meaning := f.Code.Meaning()
 	p := apitype.Problem{
 		Type: "about:blank", Title: meaning.Title, Status: meaning.HTTP, Detail: f.Error(), Code: string(f.Code), Hint: f.Hint,
-		Trace: trace.From(r.Context()).ID(), UnknownEndpoint: errors.Is(err, ErrUnknownEndpoint),
+		Fields: f.Fields, Trace: trace.From(r.Context()).ID(), UnknownEndpoint: errors.Is(err, ErrUnknownEndpoint),
 	}
 	if own, ok := errors.AsType[*Error](err); ok {
 		if own.Status != 0 {

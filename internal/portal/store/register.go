@@ -62,7 +62,8 @@ func checkOwner(ctx context.Context, tx querier, r Registration, owner Owner) er
 		case r.Source == SourceChart && (address == r.Place.ProxyURL || strings.HasPrefix(address, r.Place.ProxyURL+":")):
 			return nil // the chart now deploys the same Service
 		case r.Source == SourceAddress && address != r.Place.ProxyURL && !r.ReplaceAddress:
-			return fault.New(fault.NameTaken, "addon %s is registered at %s", key, address).WithHint("set replaceAddress to move it")
+			return fault.New(fault.NameTaken, "addon %s is registered at %s", key, address).
+				WithHint("set replaceAddress to move it").WithFields("replaceAddress")
 		}
 	}
 	if owner != Unowned && owner != ownerFor(r.Source) {

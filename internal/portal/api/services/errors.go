@@ -28,11 +28,12 @@ func writeFault(err error, m mutation) error {
 	if match := unknownField().FindStringSubmatch(err.Error()); match != nil {
 		return fault.New(fault.Refused, "cannot %s: %s is not a field of %s", action, httpx.Sanitize(match[1]), m.ref.Kind)
 	}
-	var rules []string
+	var rules, fields []string
 	if status, ok := errors.AsType[*apierrors.StatusError](err); ok && apierrors.IsInvalid(err) && status.ErrStatus.Details != nil {
 		for _, cause := range status.ErrStatus.Details.Causes {
 			if match := violatedRule().FindStringSubmatch(cause.Message); match != nil && strings.HasPrefix(cause.Field, "spec") {
 				rules = append(rules, httpx.Sanitize(cause.Field+": "+match[1]))
+				fields = append(fields, httpx.Sanitize(cause.Field))
 			}
 		}
 	}
@@ -40,5 +41,5 @@ func writeFault(err error, m mutation) error {
 		return cluster.Fault(err, action)
 	}
 	slices.Sort(rules)
-	return fault.New(fault.Refused, "cannot %s: %s", action, strings.Join(rules, "; "))
+	return fault.New(fault.Refused, "cannot %s: %s", action, strings.Join(rules, "; ")).WithFields(fields...)
 }

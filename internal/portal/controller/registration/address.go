@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 	"slices"
 
@@ -39,7 +40,7 @@ func (s *Service) RegisterAddress(c *httpx.Call, in apitype.AddressRequest) (Add
 	}
 	address, err := appmanifest.ParseAddress(in.ProxyURL, s.Cluster.Namespace)
 	if err != nil {
-		return zero, err
+		return zero, fmt.Errorf("proxyUrl: %w", err)
 	}
 	if address.Namespace == "" {
 		if err := s.Cluster.CheckNotReserved("proxyUrl: Service", address.Service); err != nil {

@@ -76,7 +76,7 @@ func (s *Service) runTerm(ctx context.Context, informer *cluster.Watch, election
 		},
 	})
 	if err != nil {
-		return fmt.Errorf("portal: election: %w", err)
+		return fmt.Errorf("election: %w", err)
 	}
 	// client-go would log the API server's error text on every retry.
 	quiet := klog.NewContext(context.WithoutCancel(ctx), logr.Discard())
