@@ -24,8 +24,8 @@ CONDA_CREATE  := "$(CONDA)" create -qy --override-channels -c conda-forge -p
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
 # The releases that upgrades are tested from, and the supported Kubernetes versions. CI uses only RELEASED.
-RELEASED      := 2146646c
-OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4 2b74509b
+RELEASED      := ed07d9c7
+OLD_RELEASES  := 4a91e65 4e9ff69 e70cd4f4 2b74509b 2146646c
 OLDEST_K8S    := 1.29
 NEWEST_K8S    := 1.37
 MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle
@@ -243,7 +243,7 @@ test-testbed: $(E2E_NEEDS)
 	cd testbed && $(GOTEST) -count=1 $(if $(ZAE_TEST_ALL),,-short) $$(go list ./... | grep -vE '/(e2e|nodetest)$$')
 
 .PHONY: test-node
-test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2b74509b)) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
+test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2146646c 2b74509b)) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
 	@hack/need iproute2 postgresql $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 

@@ -121,7 +121,7 @@ func TestReleasedPeople_Restore(t *testing.T) {
 	t.Parallel()
 	h := newReleasedPeopleFixture(t)
 	var released releasedPeople
-	h.must(json.Unmarshal(h.readReleased("people-sqlite.json"), &released))
+	h.must(json.Unmarshal(h.readReleased("2146646c", "people-sqlite.json"), &released))
 	h.must(h.cluster.Create(t.Context(), &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-people-restored"}, BinaryData: released.Backup,
 	}))

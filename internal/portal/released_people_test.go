@@ -30,6 +30,8 @@ type releasedPeople struct {
 	People     []releasedPerson
 	DexUsers   json.RawMessage
 	Backup     map[string][]byte
+	// Admin is nil before 0.6.0.
+	Admin *releasedAdmin `json:",omitempty"`
 }
 
 type releasedPerson struct {
@@ -57,12 +59,13 @@ func (h *hostFixture) onDatabase(location string, start time.Time) *hostFixture 
 	return h.restarted(func(o *portal.Options) {
 		h.withDex(o)
 		withDatabase(h.t, location)(o)
-		o.Now = func() time.Time { return time.Now().Add(offset) }
+		o.Now = func() time.Time { return time.Now().Add(offset + time.Duration(h.skew.Load())) }
 	})
 }
 
 func (p releasedPerson) token(h *hostFixture) string {
-	return h.personToken(p.ProviderSubject, p.Name, map[string]any{"iss": dexIssuer, "groups": p.Groups})
+	now := time.Now().Add(time.Duration(h.skew.Load()))
+	return h.personToken(p.ProviderSubject, p.Name, map[string]any{"iss": dexIssuer, "groups": p.Groups, "iat": now.Unix()})
 }
 
 func (h *hostFixture) issuedSubject(session string) string {
@@ -89,6 +92,7 @@ func TestReleasedPeople_Record(t *testing.T) {
 	for _, driver := range []string{"sqlite", "pgx"} {
 		location, base := newDatabaseFor(t, driver), filepath.Join(dir, "people-"+driver)
 		h := newReleasedPeopleFixture(t).onDatabase(location, time.Now())
+		h.second = h.fixture // the other replica has another database
 		text, err := json.MarshalIndent(h.recordPeople(), "", "  ")
 		h.must(err)
 		h.must(os.WriteFile(base+".json", append(text, '\n'), 0o644))
@@ -103,11 +107,10 @@ func TestReleasedPeople_Record(t *testing.T) {
 }
 
 func (h *hostFixture) recordPeople() (out releasedPeople) {
-	for _, name := range []string{"dev", "guest"} {
-		_, hash := dex.NewPassword()
-		add := apitype.AccountChange{Action: "add", User: name + "@example.org", Roles: []string{"staff"}, PasswordHash: hash}
-		h.expect("POST", apitype.PathAccountChanges, add, http.StatusOK, &apitype.Account{})
-	}
+	out.Admin = h.recordAdmin()
+	_, hash := dex.NewPassword()
+	add := apitype.AccountChange{Action: "add", User: "guest@example.org", Roles: []string{"staff"}, PasswordHash: hash}
+	h.expect("POST", apitype.PathAccountChanges, add, http.StatusOK, &apitype.Account{})
 	users := dex.NewList("Password")
 	h.must(h.cluster.List(h.t.Context(), users, client.InNamespace(h.namespace)))
 	people := []releasedPerson{{Name: "Connector-User", ProviderSubject: "of-a-connector", Groups: []string{"staff"}}}
@@ -144,7 +147,7 @@ func (h *hostFixture) recordPeople() (out releasedPeople) {
 		return search.Run()
 	})
 	var err error
-	out.RecordedAt = time.Now()
+	out.RecordedAt = time.Now().Add(time.Duration(h.skew.Load()))
 	out.DexUsers, err = users.MarshalJSON()
 	h.must(err)
 	return out
@@ -159,9 +162,9 @@ func (b *fixture) runSQL(driver, location, statements string) {
 	b.must(err)
 }
 
-func (b *fixture) readReleased(name string) []byte {
+func (b *fixture) readReleased(release, name string) []byte {
 	b.t.Helper()
-	data, err := os.ReadFile("../test/compat/testdata/2146646c/" + name)
+	data, err := os.ReadFile(filepath.Join("../test/compat/testdata", release, name))
 	b.must(err)
 	return data
 }
@@ -192,34 +195,41 @@ func (h *hostFixture) expectIssuedSubject(p releasedPerson, session string) {
 
 func TestReleasedPeople_Upgrade(t *testing.T) {
 	t.Parallel()
-	for _, driver := range []string{"sqlite", "pgx"} {
-		t.Run(driver, func(t *testing.T) {
-			t.Parallel()
-			h, location := newReleasedPeopleFixture(t), newDatabaseFor(t, driver)
-			var released releasedPeople
-			h.must(json.Unmarshal(h.readReleased("people-"+driver+".json"), &released))
-			if driver == "sqlite" {
-				h.must(os.WriteFile(location, h.readReleased("people-sqlite.db"), 0o600))
-			} else {
-				h.runSQL(driver, location, string(h.readReleased("people-pgx.sql")))
-			}
-			// A client cannot choose an object's UID.
-			h.runSQL(driver, location, fmt.Sprintf("UPDATE sessions SET addon_uid = '%s'; UPDATE passwords SET addon_uid = '%[1]s'", h.addon("notes").UID))
-			users := dex.NewList("Password")
-			h.must(users.UnmarshalJSON(released.DexUsers))
-			for _, user := range users.Items {
-				user.SetNamespace(h.namespace)
-				h.must(h.cluster.Create(t.Context(), &user))
-			}
+	for _, release := range []string{"2146646c", "ed07d9c7"} {
+		for _, driver := range []string{"sqlite", "pgx"} {
+			t.Run(release+"/"+driver, func(t *testing.T) { upgradePeople(t, release, driver) })
+		}
+	}
+}
 
-			h = h.onDatabase(location, released.RecordedAt)
-			for _, p := range released.People {
-				h.awaitPerson(p, p.Session)
-				h.awaitPerson(p, p.Password)
-				if !p.Blocked {
-					h.expectIssuedSubject(p, p.Session)
-				}
-			}
-		})
+func upgradePeople(t *testing.T, release, driver string) {
+	t.Parallel()
+	h, location := newReleasedPeopleFixture(t), newDatabaseFor(t, driver)
+	var released releasedPeople
+	h.must(json.Unmarshal(h.readReleased(release, "people-"+driver+".json"), &released))
+	if driver == "sqlite" {
+		h.must(os.WriteFile(location, h.readReleased(release, "people-sqlite.db"), 0o600))
+	} else {
+		h.runSQL(driver, location, string(h.readReleased(release, "people-pgx.sql")))
+	}
+	// A client cannot choose an object's UID.
+	h.runSQL(driver, location, fmt.Sprintf("UPDATE sessions SET addon_uid = '%s'; UPDATE passwords SET addon_uid = '%[1]s'", h.addon("notes").UID))
+	users := dex.NewList("Password")
+	h.must(users.UnmarshalJSON(released.DexUsers))
+	for _, user := range users.Items {
+		user.SetNamespace(h.namespace)
+		h.must(h.cluster.Create(t.Context(), &user))
+	}
+
+	h = h.onDatabase(location, released.RecordedAt)
+	for _, p := range released.People {
+		h.awaitPerson(p, p.Session)
+		h.awaitPerson(p, p.Password)
+		if !p.Blocked {
+			h.expectIssuedSubject(p, p.Session)
+		}
+	}
+	if released.Admin != nil {
+		h.expectReleasedAdmin(released.Admin)
 	}
 }

@@ -13,6 +13,8 @@ import (
 
 func TestUpgradeFromRelease_Installation(t *testing.T) { upgradeInstallation(t, latestRelease) }
 
+func TestUpgradeFromRelease_FifthInstallation(t *testing.T) { upgradeInstallation(t, fifthRelease) }
+
 func TestUpgradeFromRelease_FourthInstallation(t *testing.T) { upgradeInstallation(t, fourthRelease) }
 
 func TestUpgradeFromRelease_ThirdInstallation(t *testing.T) { upgradeInstallation(t, thirdRelease) }
@@ -83,11 +85,15 @@ func upgradeInstallation(t *testing.T, release string) {
 	h.must(os.Symlink(filepath.Join(releaseDir(t, release), "bin", "zae"), binary))
 	schemas := func() string { return h.kubectl("get", "crds", "-o", "jsonpath={.items[*].metadata.generation}") }
 	before = schemas()
-	h.install(1, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io exists and is not part of this installation")
+	if release == latestRelease {
+		h.install(0, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io is newer and is kept")
+	} else {
+		h.install(1, h.pushFlags()+" --yes", "zaentrumaddons.zaentrum.io exists and is not part of this installation")
+		h.install(0, h.pushFlags()+" --dry-run --take-over crd", "take-over CustomResourceDefinition/zaentrumaddons.zaentrum.io")
+	}
 	if after := schemas(); after != before {
 		t.Errorf("the generations of the CRDs changed from %s to %s", before, after)
 	}
-	h.install(0, h.pushFlags()+" --dry-run --take-over crd", "take-over CustomResourceDefinition/zaentrumaddons.zaentrum.io")
 }
 
 // recordObjects writes zae's resources, the objects that carry its marks and the Helm releases to a file. Of other

@@ -18,7 +18,8 @@ const (
 	secondRelease = "4e9ff69"
 	thirdRelease  = "e70cd4f4"
 	fourthRelease = "2b74509b"
-	latestRelease = "2146646c"
+	fifthRelease  = "2146646c"
+	latestRelease = "ed07d9c7"
 )
 
 // releaseDir returns the checkout of a release, in which the Makefile has built bin/zae.
@@ -87,6 +88,11 @@ func TestUpgradeFromRelease_Latest(t *testing.T) { upgradeControllers(t, latestR
 func TestUpgradeFromRelease_LatestWithoutDomain(t *testing.T) {
 	slow(t)
 	upgradeControllers(t, latestRelease, false)
+}
+
+func TestUpgradeFromRelease_Fifth(t *testing.T) {
+	slow(t)
+	upgradeControllers(t, fifthRelease, true)
 }
 
 func TestUpgradeFromRelease_Fourth(t *testing.T) {

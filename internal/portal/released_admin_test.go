@@ -1,0 +1,53 @@
+package portal_test
+
+import (
+	"net/http"
+
+	"golang.org/x/crypto/bcrypt"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/dex"
+)
+
+const releasedPassword = "seven herons crossed quietly"
+
+// releasedAdmin has the credentials that a release issued to the admin dev, who chose releasedPassword.
+type releasedAdmin struct {
+	Browser                             http.Header
+	CLI, APIToken, ScopedToken, Revoked string
+}
+
+func (h *hostFixture) recordAdmin() *releasedAdmin {
+	invitation := apitype.AccountChange{Action: "add", User: "dev@example.org", Roles: []string{"staff", "zaentrum-admin"}, LinkHash: dex.LinkHash("link")}
+	h.expect("POST", apitype.PathAccountChanges, invitation, http.StatusOK, &apitype.Account{})
+	h.eventually("the password is chosen", func() error {
+		choice := apitype.LinkPasswordRequest{Secret: "link", Password: releasedPassword}
+		return h.do("POST", apitype.PathLinkPassword, choice, bearer("")).wantStatus(http.StatusOK)
+	})
+	admin := &releasedAdmin{Browser: http.Header{}}
+	h.browserSignIn(h.enterPassword())(&http.Request{Header: admin.Browser})
+	admin.CLI = decoded[apitype.NewSignIn](h.fixture, h.do("POST", apitype.PathSignIns, cliExchange, bearer(h.enterPassword()))).Token
+
+	create := func(request string) apitype.Token {
+		return decoded[apitype.Token](h.fixture, h.do("POST", apitype.PathTokens, request, bearer(admin.CLI)))
+	}
+	admin.APIToken = create(`{"name": "all", "role": "admin"}`).Token
+	admin.ScopedToken = create(`{"name": "ci", "role": "admin", "addons": ["notes"]}`).Token
+	revoked := create(`{"name": "old", "role": "admin"}`)
+	h.must(h.do("DELETE", apitype.PathTokens+"/"+revoked.ID, nil).wantStatus(http.StatusOK))
+	admin.Revoked = revoked.Token
+	return admin
+}
+
+func (h *hostFixture) expectReleasedAdmin(admin *releasedAdmin) {
+	h.t.Helper()
+	browser := func(r *http.Request) { r.Header = admin.Browser.Clone() }
+	for _, credential := range []func(*http.Request){browser, bearer(admin.CLI), bearer(admin.APIToken)} {
+		h.must(h.do("GET", apitype.PathUsers, nil, credential).wantStatus(http.StatusOK))
+	}
+	const change = `{"suspend": true}`
+	h.must(h.do("PATCH", chartPath("notes"), change, bearer(admin.ScopedToken)).wantStatus(http.StatusAccepted))
+	h.must(h.do("PATCH", chartPath("wiki"), change, bearer(admin.ScopedToken)).wantStatus(http.StatusForbidden))
+	h.expectMe(bearer(admin.Revoked), http.StatusUnauthorized)
+	h.must(bcrypt.CompareHashAndPassword(h.devAccount().Hash, []byte(releasedPassword)))
+}
