@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/cli/ui"
+	"zaentrum.io/zae/internal/kube/crdschema"
 	"zaentrum.io/zae/internal/service/capability"
 )
 
@@ -115,7 +116,7 @@ func crdSchema(ctx context.Context, c client.Client, gvk schema.GroupVersionKind
 	if err := c.Get(ctx, client.ObjectKey{Name: mapping.Resource.GroupResource().String()}, &crd); err != nil {
 		return nil, err
 	}
-	return capability.SchemaOf(&crd, gvk.Version), nil
+	return crdschema.Of(&crd, gvk.Version), nil
 }
 
 // warnWithoutDriftDetection warns about a vault-config-operator that writes an object to Vault only when its spec changes.

@@ -7,13 +7,15 @@ import (
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/cli/helmcmd"
 	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/crdschema"
 )
 
 // annotationCRDVersion on a CRD is the version of zae that last installed its schema.
@@ -32,8 +34,15 @@ func (p *preflight) checkCRDVersions(ctx context.Context) error {
 		if t.state != owned || helmcmd.Index(p.desired.CRDs, t.QualifiedID()) < 0 {
 			continue
 		}
-		live, desired := schemaFields(t.live.Object), schemaFields(t.Tree)
-		dropped, missing := live.prunedBy(desired), desired.prunedBy(live)
+		var live, desired apiextensionsv1.CustomResourceDefinition
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(t.live.Object, &live); err != nil {
+			return fmt.Errorf("%s: %w", t.ID(), err)
+		}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(t.Tree, &desired); err != nil {
+			return fmt.Errorf("the chart's %s: %w", t.ID(), err)
+		}
+		dropped := crdschema.Dropped(&live, &desired)
+		missing := crdschema.Dropped(&desired, &live)
 		version := t.live.GetAnnotations()[annotationCRDVersion]
 		newer := len(missing) == 0 && isNewer(version, p.desired.AppVersion)
 		if len(dropped) == 0 && !newer {
@@ -77,43 +86,6 @@ func isNewer(a, b string) bool {
 	first, firstErr := semver.StrictNewVersion(strings.TrimPrefix(a, "v"))
 	second, secondErr := semver.StrictNewVersion(strings.TrimPrefix(b, "v"))
 	return firstErr == nil && secondErr == nil && first.GreaterThan(second)
-}
-
-// fieldPaths are the fields of a CRD, such as v1alpha1.spec.route.
-type fieldPaths struct {
-	all sets.Set[string]
-	// schemaless are the fields that keep whatever they contain.
-	schemaless []string
-}
-
-// prunedBy returns the fields that Kubernetes drops under another schema.
-func (f fieldPaths) prunedBy(other fieldPaths) []string {
-	return slices.DeleteFunc(sets.List(f.all.Difference(other.all)), func(path string) bool {
-		return slices.ContainsFunc(other.schemaless, func(parent string) bool { return strings.HasPrefix(path, parent+".") })
-	})
-}
-
-func schemaFields(crd map[string]any) fieldPaths {
-	paths := fieldPaths{all: sets.New[string]()}
-	var walk func(path string, schema map[string]any)
-	walk = func(path string, schema map[string]any) {
-		if schema == nil {
-			return
-		}
-		paths.all.Insert(path)
-		if schema["x-kubernetes-preserve-unknown-fields"] == true && schema["properties"] == nil && schema["items"] == nil {
-			paths.schemaless = append(paths.schemaless, path)
-		}
-		for name, property := range object.Map(schema["properties"]) {
-			walk(path+"."+name, object.Map(property))
-		}
-		walk(path, object.Map(schema["items"]))
-		walk(path, object.Map(schema["additionalProperties"]))
-	}
-	for _, version := range object.Items(field(crd, "spec.versions")) {
-		walk(text(version, "name"), object.Map(field(version, "schema.openAPIV3Schema")))
-	}
-	return paths
 }
 
 // recordCRDVersions annotates the CRDs that the installation has written.

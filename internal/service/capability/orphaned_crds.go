@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
-	"slices"
 
 	"github.com/Masterminds/semver/v3"
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
@@ -19,9 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"zaentrum.io/zae/internal/kube/crdschema"
 	"zaentrum.io/zae/internal/kube/helmrelease"
 )
 
@@ -66,12 +64,12 @@ func (m *Manager) checkOrphanedCRDs(ctx context.Context, d *Descriptor, spec hel
 // findPrunedField describes the first field of an existing object that the pinned schema would drop, or returns "".
 func (m *Manager) findPrunedField(ctx context.Context, u crdUpdate) (problem string, _ error) {
 	for _, stored := range u.live.Status.StoredVersions {
-		if SchemaOf(u.pinned, stored) == nil {
+		if crdschema.Of(u.pinned, stored) == nil {
 			return fmt.Sprintf("lacks version %s, in which CRD %s stores its objects", stored, u.live.Name), nil
 		}
 	}
 	resource := servedResource(u.live)
-	pinned := SchemaOf(u.pinned, resource.Version)
+	pinned := crdschema.Of(u.pinned, resource.Version)
 	if pinned == nil {
 		return "", nil
 	}
@@ -111,10 +109,10 @@ func describeDowngrade(updates []crdUpdate) string {
 		case +1:
 			return ""
 		}
-		if field := missingField(u.live, u.pinned); field != "" && lacking == "" {
-			lacking = fmt.Sprintf("is older than CRD %s: it lacks %s", u.live.Name, field)
+		if dropped := crdschema.Dropped(u.live, u.pinned); len(dropped) > 0 && lacking == "" {
+			lacking = fmt.Sprintf("is older than CRD %s: it lacks %s", u.live.Name, dropped[0])
 		}
-		adds = adds || missingField(u.pinned, u.live) != ""
+		adds = adds || len(crdschema.Dropped(u.pinned, u.live)) > 0
 		generator = cmp.Or(generator, compareVersions(u.pinned.Annotations[annotation], u.live.Annotations[annotation]))
 	}
 	if generator > 0 || (generator == 0 && adds) {
@@ -131,51 +129,4 @@ func compareVersions(a, b string) int {
 		return 0
 	}
 	return left.Compare(right)
-}
-
-// SchemaOf returns the schema of a version of a CRD, or nil.
-func SchemaOf(crd *apiextensionsv1.CustomResourceDefinition, version string) *apiextensionsv1.JSONSchemaProps {
-	for _, v := range crd.Spec.Versions {
-		if v.Name == version && v.Schema != nil {
-			return v.Schema.OpenAPIV3Schema
-		}
-	}
-	return nil
-}
-
-// missingField returns the first version or field that from declares and in does not accept, or "".
-func missingField(from, in *apiextensionsv1.CustomResourceDefinition) string {
-	for _, v := range from.Spec.Versions {
-		other := SchemaOf(in, v.Name)
-		if other == nil {
-			return "version " + v.Name
-		}
-		if field := missingProperty(SchemaOf(from, v.Name), other); field != "" {
-			return field[1:]
-		}
-	}
-	return ""
-}
-
-// missingProperty returns a path with a leading dot.
-func missingProperty(from, in *apiextensionsv1.JSONSchemaProps) string {
-	switch {
-	case from == nil || in == nil:
-		return ""
-	case from.Items != nil && in.Items != nil:
-		return missingProperty(from.Items.Schema, in.Items.Schema)
-	case from.AdditionalProperties != nil && in.AdditionalProperties != nil:
-		return missingProperty(from.AdditionalProperties.Schema, in.AdditionalProperties.Schema)
-	}
-	open := in.AdditionalProperties != nil || ptr.Deref(in.XPreserveUnknownFields, false)
-	for _, name := range slices.Sorted(maps.Keys(from.Properties)) {
-		declared, ok := in.Properties[name]
-		if !ok && !open {
-			return "." + name
-		}
-		if field := missingProperty(new(from.Properties[name]), &declared); ok && field != "" {
-			return "." + name + field
-		}
-	}
-	return ""
 }

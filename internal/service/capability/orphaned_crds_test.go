@@ -45,7 +45,7 @@ func TestEnsure_DoesNotDowngradeOrphanedCRDs(t *testing.T) {
 	pin("1.0.1", "templates/widget.yaml", "size unused added")
 	f.expectContains(f.ensure(ReasonCRDsNewer).Message, "would drop spec.selector from Widget "+f.d.ID+"/data")
 	pin("1.0.2", "crds/widget.yaml", "size selector")
-	f.expectContains(f.ensure(ReasonCRDsNewer).Message, "is older than CRD "+orphan.Name+": it lacks spec.unused")
+	f.expectContains(f.ensure(ReasonCRDsNewer).Message, "is older than CRD "+orphan.Name+": it lacks v1.spec.unused")
 	if writes := f.writes(); len(writes) > 0 {
 		t.Errorf("wrote %v while the pin was too old", writes)
 	}
