@@ -30,7 +30,7 @@ var (
 	dotenvName   = lazy.Regexp(`^(.*\.env|\.env\..*|\.envrc)$`)
 	secretsName  = lazy.Regexp(`(^|[._-])(secrets?|credentials)([._-].*)?\.(ya?ml|json|txt)$`)
 	keyName      = lazy.Regexp(`\.(key|p12|pfx|jks)$`)
-	sampleName   = lazy.Regexp(`[._-](example|sample|template|dist)\b|\.md$`)
+	sampleName   = lazy.Regexp(`[._-](example|sample|template|dist)(\.(env|ya?ml|json|txt))?$`)
 	pemKey       = lazy.Regexp(`-----BEGIN [A-Z ]*PRIVATE KEY`)
 	quotedText   = lazy.Regexp("\"([^\"\n]+)\"|`([^`\n]+)`")
 	wildcard     = lazy.Regexp(`\*\*|[*?]|%[a-z]|\{[^}]*\}|\[[^\]]*\]|.`)
@@ -50,12 +50,14 @@ func privateKind(f File) string {
 	base := strings.ToLower(path.Base(f.Name))
 	isTestValues := strings.HasPrefix(withinChart(f.Name), "ci/") && strings.HasSuffix(base, "values.yaml")
 	switch {
-	case isStructural(f.Name), isTestValues, sampleName().MatchString(base):
+	case isStructural(f.Name), isTestValues, path.Ext(base) == ".md":
+		return ""
+	case keyName().MatchString(base), pemKey().Match(f.Data):
+		return "a private key"
+	case sampleName().MatchString(base):
 		return ""
 	case dotenvName().MatchString(base):
 		return "a dotenv file"
-	case keyName().MatchString(base), pemKey().Match(f.Data):
-		return "a private key"
 	case secretsName().MatchString(base):
 		return "a file of secrets"
 	case f.Name == gitDir+"/config":

@@ -13,6 +13,7 @@ const plainChart = "apiVersion: v2\nname: notes\nversion: 1.0.0\n"
 
 func TestPack_OmitsPrivateFiles(t *testing.T) {
 	private := []string{".env", "config/prod.env", "secrets.yaml", "tls.key", "charts/sub/.env.local", "identity", "tokens.yaml", ".git/config"}
+	private = append(private, "wiki-dist.key", "wiki.example.org.key", "wiki.example.org.env", "secrets.example.org.yaml")
 	for name, tc := range map[string]struct{ file, text, arrives string }{
 		"unread":          {"templates/a.yaml", `name: ".env"`, ""},
 		"read":            {"templates/a.yaml", `a: "{{ .Files.Get ".env" }}"`, ".env"},
@@ -24,6 +25,7 @@ func TestPack_OmitsPrivateFiles(t *testing.T) {
 		"passed and read": {"templates/a.yaml", `{{ .Files.Get "tokens.yaml" }}`, ""},
 	} {
 		files := map[string]string{"Chart.yaml": plainChart, ".env.example": "A=", "templates/secret.yaml": "", "ci/secret-values.yaml": ""}
+		files["secrets.example.yaml"] = ""
 		files[tc.file] = tc.text
 		public := len(files)
 		for _, file := range private {
