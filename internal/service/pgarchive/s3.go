@@ -113,6 +113,8 @@ func (s *Store) do(ctx context.Context, method, key string, query url.Values, bo
 			return nil, ErrNoBucket
 		case response.StatusCode == http.StatusForbidden, response.StatusCode == http.StatusUnauthorized:
 			return nil, errors.New("the object store rejected the credentials, or they lack a permission for the bucket")
+		case response.StatusCode == http.StatusBadRequest:
+			return nil, fmt.Errorf("the object store returned HTTP status 400; if it requires a region, set %s in the Secret", KeyRegion)
 		default:
 			return nil, fmt.Errorf("the object store returned HTTP status %d", response.StatusCode)
 		}
