@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/internal/addon/route"
 )
 
 var (
@@ -81,6 +83,19 @@ func TestMetadata_DocumentedKeysExist(t *testing.T) {
 	for _, row := range rows {
 		if !slices.Contains(used, row[1]) {
 			t.Errorf("the page lists %s, which no source file uses", row[1])
+		}
+	}
+}
+
+func TestMetadata_ChartAnnotationsAreDocumented(t *testing.T) {
+	page, err := os.ReadFile("reference/charts.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	documented := regexp.MustCompile(`zaentrum\.io/[a-z-]+`).FindAllString(string(page), -1)
+	for key := range route.Annotations {
+		if !slices.Contains(documented, key) {
+			t.Errorf("reference/charts.md lacks the annotation %s", key)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"os"
 	"path"
 	"slices"
 	"strings"
@@ -24,6 +25,7 @@ import (
 	coordinationv1client "k8s.io/client-go/kubernetes/typed/coordination/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -260,15 +262,26 @@ func TestRole_EveryPermissionIsUsed(t *testing.T) {
 		return nil
 	})
 	stop()
-	shipped := permissionsOf(shippedRole(t))
+	shipped := permissionsOf(slices.Concat(shippedRole(t), b.rulesIn("api-services.yaml"), b.rulesIn("api-templates.yaml")))
 	mu.Lock()
 	defer mu.Unlock()
 	for perm := range used {
-		optional := strings.HasSuffix(perm, ".services.zaentrum.io") || strings.HasSuffix(perm, ".templates.zaentrum.io") // in other Roles
-		if !shipped[perm] && !optional && !strings.Contains(perm, "selfsubjectaccessreviews") {
-			t.Errorf("%s is used, and not in the Role", perm)
+		if !shipped[perm] && !strings.Contains(perm, "selfsubjectaccessreviews") {
+			t.Errorf("%s is used, and in no Role", perm)
 		}
 	}
+}
+
+// rulesIn returns the rules of every Role and ClusterRole in a shipped manifest.
+func (b *fixture) rulesIn(file string) (rules []rbacv1.PolicyRule) {
+	raw, err := os.ReadFile("../../deploy/" + file)
+	b.must(err)
+	for document := range strings.SplitSeq(string(raw), "\n---\n") {
+		var role rbacv1.Role
+		b.must(yaml.Unmarshal([]byte(document), &role))
+		rules = append(rules, role.Rules...)
+	}
+	return rules
 }
 
 // permissionFor returns the permission that a request needs.

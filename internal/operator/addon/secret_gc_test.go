@@ -250,11 +250,14 @@ func TestSecretGC_RequiresPrefixAndLabel(t *testing.T) {
 	if s := h.getSecret(db); s.Labels[v1alpha1.LabelKeep] != "true" || len(s.OwnerReferences) > 0 {
 		t.Errorf("not kept: labels %v, owners %v", s.Labels, s.OwnerReferences)
 	}
+	// This one belongs to the collector of example-two, which annotates it and deletes it after an hour.
+	const sibling = "zaentrum-addon-example-two-db"
+	if s := h.getSecret(sibling); s.Labels[v1alpha1.LabelKeep] != "" || len(s.OwnerReferences) > 0 {
+		t.Errorf("example took %s: labels %v, owners %v", sibling, s.Labels, s.OwnerReferences)
+	}
+	delete(foreign, sibling)
 	h.advance(2*time.Hour, "example")
 	for name, before := range foreign {
-		if name == "zaentrum-addon-example-two-db" {
-			continue // collected as an orphan of example-two
-		}
 		if now := h.getSecret(name); now.ResourceVersion != before.ResourceVersion {
 			t.Errorf("%s was written to: labels %v, annotations %v, owners %v", name, now.Labels, now.Annotations, now.OwnerReferences)
 		}
