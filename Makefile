@@ -37,10 +37,11 @@ BUILD_FLAGS        := -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=40
 export CGO_ENABLED := 0
 export GOFLAGS     := $(filter-out $(BUILD_FLAGS),$(shell go env GOFLAGS)) $(BUILD_FLAGS)
 # golangci-lint runs vet.
-GOTEST         = go test -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
+GOTEST         = go run "$(CURDIR)/hack/gotest/main.go" -vet=off -timeout $(if $(ZAE_TEST_ALL)$(ZAE_TEST_VALUES),4h,45m) -toolexec '"$(CURDIR)/hack/toolexec" "$(CACHE)/test-binaries"'
 ASSETS        := KUBEBUILDER_ASSETS="$$(cd testbed && go run ./cmd/testbed assets)"
 # End-to-end tests mostly wait, so more of them run at once than there are cores.
-E2E            = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -v -parallel 7
+E2E_QUIET      = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./e2e -count=1 -parallel 7
+E2E            = $(E2E_QUIET) -v
 E2E_NEEDS     := need need-browser testbed $(ZAE_HELM) $(SLOW_PROGRAMS) $(call releases,$(RELEASED) $(if $(ZAE_TEST_ALL),$(OLD_RELEASES))) bin/zae
 NODE_TESTS     = cd testbed && ZAE_BIN="$(CURDIR)/bin/zae" $(GOTEST) ./nodetest -count=1 -v -run '$(or $(RUN),.)'
 # Packages with concurrency. CI uses the race detector only where it is cheap.
@@ -199,7 +200,7 @@ test: need-linux test-unit page-test testbed bin/zae ## run the unit tests, the 
 
 .PHONY: test-unit
 test-unit: $(SLOW_PROGRAMS) ## run the unit tests; they need no control plane
-	$(GOTEST) -short ./... | hack/slowest
+	$(GOTEST) -short ./...
 
 # Each stage is a target. FAILED=1 reruns those that have not passed, and SKIP leaves some out.
 CI_STAGES   := lint page-check test-integration test-race-fast test-testbed test-e2e
@@ -225,9 +226,8 @@ UNCACHED := ./api ./extensions
 .PHONY: test-integration
 test-integration: need testbed $(ZAE_HELM) $(RESTIC) $(SLOW_PROGRAMS)
 	packages=$$(hack/integration-packages | grep -vxF $(addprefix -e ,$(UNCACHED))) && \
-		$(ASSETS) $(GOTEST) -p 5 $(LONG_TESTS) $$packages | hack/slowest
+		$(ASSETS) $(GOTEST) -p 5 $(LONG_TESTS) $$packages
 	$(ASSETS) $(GOTEST) -count=1 $(UNCACHED)
-	@[ -n "$${ZAE_UPSTREAM_CRDS:-}" ] || echo "NOTE: services and extensions were tested against schemaless CRDs; see ZAE_UPSTREAM_CRDS in docs/development/testing.md"
 
 .PHONY: test-race-fast
 test-race-fast: need
@@ -236,7 +236,7 @@ test-race-fast: need
 # Without -v, a failure's messages stand at the end of the log.
 .PHONY: test-e2e
 test-e2e: $(E2E_NEEDS)
-	$(E2E) $(if $(ZAE_TEST_ALL),,-v=false) -skip '^TestMainJob$$'
+	$(E2E_QUIET) $(if $(ZAE_TEST_ALL),-v) -skip '^TestMainJob$$'
 
 .PHONY: test-testbed
 test-testbed: $(E2E_NEEDS)

@@ -119,7 +119,7 @@ func (c *cluster) installCapsuleCRD() {
 		crd = &apiextensionsv1.CustomResourceDefinition{}
 		check(c, yaml.Unmarshal(data, crd))
 	} else {
-		c.Log("using a schemaless CRD for Capsule; add capsule/ to ZAE_UPSTREAM_CRDS to use the real one")
+		c.Log("counterpart: a schemaless CRD for Capsule; add capsule/ to ZAE_UPSTREAM_CRDS to use the real one")
 	}
 	_, err := envtest.InstallCRDs(c.config, envtest.CRDInstallOptions{CRDs: []*apiextensionsv1.CustomResourceDefinition{crd}, MaxTime: 2 * time.Minute})
 	check(c, err)

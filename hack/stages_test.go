@@ -15,7 +15,7 @@ func TestStages_ContinueAndRerunWhatFailed(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	const makefile = "a b c d:\n\t@echo ran $@; [ $@ != \"$$BROKEN\" ]\n"
+	const makefile = "a b c d:\n\t@echo ran $@; echo skipped: test of $@; [ $@ != \"$$BROKEN\" ]\n"
 	if err := os.WriteFile(filepath.Join(dir, "Makefile"), []byte(makefile), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -34,6 +34,9 @@ func TestStages_ContinueAndRerunWhatFailed(t *testing.T) {
 		lines := regexp.MustCompile(`(?m)^(ran|[a-d]) +\w+`).FindAllString(string(out), -1)
 		if got := strings.Join(strings.Fields(strings.Join(lines, " ")), " "); got != step.want || (err != nil) != step.fails {
 			t.Errorf("%s: got %q and the error %v, want %q", step.env, got, err, step.want)
+		}
+		if !strings.Contains(string(out), "\n  skipped: test of a\nb ") {
+			t.Errorf("%s: the table lacks the skipped test:\n%s", step.env, out)
 		}
 	}
 }

@@ -38,6 +38,7 @@ func (h *harness) stopAndLog(p *testbed.Process) {
 // startServices starts the services controller on a cluster without operators, and restores that state afterwards.
 func (h *harness) startServices(args ...string) *stack.Operator {
 	h.Helper()
+	h.Log("counterpart: stand-in operator charts with schemaless CRDs")
 	controller := h.startController(&servicesLock, h.StartServices, args...)
 	h.Cleanup(func() {
 		if h.Failed() {

@@ -139,6 +139,7 @@ func (h *harness) checkDexRecipe(start func(address, config string) (stop func()
 func TestDexRecipe_Fake(t *testing.T) {
 	t.Parallel()
 	h := newHarness(t)
+	t.Log("counterpart: a fake Dex")
 	h.checkDexRecipe(h.startFakeDex, false)
 }
 

@@ -57,7 +57,7 @@ func prepareDexNode(h *harness, storage string) *dexHarness {
 func (d *dexHarness) pushDex() string {
 	used, err := d.PushDex(d.ctx)
 	d.must(err)
-	d.Log("using", used)
+	d.Log("counterpart:", used)
 	return used
 }
 

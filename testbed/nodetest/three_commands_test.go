@@ -47,7 +47,7 @@ func newTutorialNode(t *testing.T) (h *harness, values string) {
 	h.extendTimeout(time.Hour)
 	values, provider, err := h.PushTutorial(h.ctx)
 	h.must(err)
-	t.Log(provider)
+	t.Log("counterpart:", provider)
 	return h, values
 }
 

@@ -65,6 +65,7 @@ func TestMain(m *testing.M) {
 // setupServer installs the upstream CRDs and the shipped manifests.
 func setupServer(tb testing.TB) {
 	config := clustertest.Config(tb)
+	upstreamtest.LogCRDs(tb)
 	server.once.Do(func() {
 		upstreamtest.InstallCRDs(tb, config, "cloudnative-pg", "clickhouse-operator", "redis-operator", "litellm-operator")
 		f, scheme := &fixture{TB: tb, namespace: "zae-services"}, operator.Scheme()

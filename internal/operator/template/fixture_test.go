@@ -266,6 +266,7 @@ func (f *fixture) grant(namespace, verbs string, resources ...string) {
 var projectCRD sync.Once
 
 func (f *fixture) useProjects() {
+	upstreamtest.LogCRDs(f)
 	projectCRD.Do(func() { upstreamtest.InstallCRDs(f, clustertest.Config(f), "argo-cd") })
 	f.grant("", readVerbs, "appprojects.argoproj.io")
 	f.grant(f.ns, "create get update patch delete", "appprojects.argoproj.io")

@@ -34,11 +34,7 @@ var apis = map[string]struct{ apiVersion, kinds string }{
 func CRDs(tb testing.TB, projects ...string) []*apiextensionsv1.CustomResourceDefinition {
 	tb.Helper()
 	dir := os.Getenv("ZAE_UPSTREAM_CRDS")
-	if dir == "" {
-		tb.Logf("using schemaless CRDs for %v; set ZAE_UPSTREAM_CRDS to use the real ones", projects)
-	} else {
-		tb.Logf("using the real CRDs of %v", projects)
-	}
+	LogCRDs(tb)
 	var crds []*apiextensionsv1.CustomResourceDefinition
 	for _, project := range projects {
 		api, ok := apis[project]
@@ -57,6 +53,16 @@ func CRDs(tb testing.TB, projects ...string) []*apiextensionsv1.CustomResourceDe
 		}
 	}
 	return crds
+}
+
+// LogCRDs states for the summary of a test run whether the test has the real third-party CRDs.
+func LogCRDs(tb testing.TB) {
+	tb.Helper()
+	if os.Getenv("ZAE_UPSTREAM_CRDS") == "" {
+		tb.Log("counterpart: schemaless CRDs, because ZAE_UPSTREAM_CRDS is not set")
+	} else {
+		tb.Log("counterpart: the real CRDs in ZAE_UPSTREAM_CRDS")
+	}
 }
 
 // InstallCRDs creates or updates the projects' CRDs (see [CRDs]) and waits until they are served.

@@ -1,0 +1,173 @@
+// Command gotest runs go test with its arguments, and then lists what a passing run does not show: the skipped tests,
+// and the tests that logged "counterpart: …" to state whether they used a real program or a fake. It is one file without
+// dependencies, so that both modules can run it.
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+func main() {
+	if err := run(os.Stdout, os.Args[1:]); err != nil {
+		fmt.Fprintln(os.Stderr, "go test:", err)
+		os.Exit(1)
+	}
+}
+
+func run(out io.Writer, args []string) error {
+	cmd := exec.Command("go", append([]string{"test", "-json"}, args...)...) //nolint:noctx // go test has its own timeout
+	cmd.Stderr = os.Stderr
+	events, err := cmd.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	r := report{out: out, verbose: slices.Contains(args, "-v"), running: map[testID][]string{}, notes: map[string][]testID{}}
+	lines := bufio.NewReader(events)
+	for {
+		line, err := lines.ReadBytes('\n')
+		if err != nil {
+			break // Wait reports why go test has exited
+		}
+		var e event
+		if json.Unmarshal(line, &e) != nil {
+			e.Output = string(line)
+		}
+		r.add(e)
+	}
+	r.summarize()
+	return cmd.Wait()
+}
+
+type testID struct{ Package, Test string }
+
+// event is a line of go test -json.
+type event struct {
+	testID
+	Action, Output string
+	Elapsed        float64
+}
+
+type report struct {
+	out     io.Writer
+	verbose bool
+	// running has the output of each test until its result is known.
+	running map[testID][]string
+	// notes has the tests that each line of the summary applies to.
+	notes  map[string][]testID
+	passed []event
+}
+
+// logged matches the first line of a message of t.Log or t.Skip.
+var logged = regexp.MustCompile(`^ +\S+\.go:\d+: (.*)`)
+
+func (r *report) add(e event) {
+	if e.Test == "" {
+		r.addPackageEvent(e)
+		return
+	}
+	if r.verbose {
+		fmt.Fprint(r.out, e.Output)
+	}
+	switch e.Action {
+	case "output":
+		r.running[e.testID] = append(r.running[e.testID], e.Output)
+	case "pass", "skip", "fail":
+		r.finish(e.testID, e.Action)
+	}
+}
+
+func (r *report) addPackageEvent(e event) {
+	isNoise := e.Output == "PASS\n" || strings.HasSuffix(e.Output, "[no test files]\n")
+	if !isNoise {
+		fmt.Fprint(r.out, e.Output)
+	}
+	switch e.Action {
+	case "pass":
+		r.passed = append(r.passed, e)
+	case "fail":
+		for test := range r.running { // a panic or a timeout leaves tests without a result
+			if test.Package == e.Package {
+				r.finish(test, "fail")
+			}
+		}
+	}
+}
+
+func (r *report) finish(test testID, result string) {
+	lastMessage := "no reason"
+	for _, line := range r.running[test] {
+		isProgress := strings.HasPrefix(line, "=== ")
+		if result == "fail" && !r.verbose && !isProgress {
+			fmt.Fprint(r.out, line)
+		}
+		match := logged.FindStringSubmatch(line)
+		if match == nil {
+			continue
+		}
+		lastMessage = match[1]
+		if result != "skip" && strings.HasPrefix(lastMessage, "counterpart: ") {
+			r.note(lastMessage, test)
+		}
+	}
+	if result == "skip" {
+		r.note("skipped: "+lastMessage, test)
+	}
+	delete(r.running, test)
+}
+
+func (r *report) note(text string, test testID) {
+	if !slices.Contains(r.notes[text], test) {
+		r.notes[text] = append(r.notes[text], test)
+	}
+}
+
+// maxNames limits each list in the summary.
+const maxNames = 6
+
+func (r *report) summarize() {
+	if len(r.passed) > maxNames {
+		slices.SortFunc(r.passed, func(a, b event) int { return cmp.Compare(b.Elapsed, a.Elapsed) })
+		for _, e := range r.passed[:maxNames] {
+			fmt.Fprintf(r.out, "slowest: %.0fs %s\n", e.Elapsed, e.Package)
+		}
+	}
+	for _, text := range slices.Sorted(maps.Keys(r.notes)) {
+		fmt.Fprintf(r.out, "%s (%s)\n", text, describe(r.notes[text]))
+	}
+}
+
+// describe names a few tests, and counts more by their package.
+func describe(tests []testID) string {
+	var names []string
+	counts := map[string]int{}
+	for _, test := range tests {
+		names = append(names, path.Base(test.Package)+"."+test.Test)
+		counts[strings.TrimPrefix(test.Package, "zaentrum.io/zae/")]++
+	}
+	if len(names) <= maxNames {
+		slices.Sort(names)
+		return strings.Join(names, ", ")
+	}
+	if len(counts) > 2*maxNames {
+		return fmt.Sprintf("%d tests in %d packages", len(tests), len(counts))
+	}
+	var packages []string
+	for _, name := range slices.Sorted(maps.Keys(counts)) {
+		packages = append(packages, fmt.Sprintf("%d in %s", counts[name], name))
+	}
+	return strings.Join(packages, ", ")
+}

@@ -1,0 +1,23 @@
+package sample
+
+import (
+	"os"
+	"testing"
+)
+
+func TestPasses(t *testing.T) {
+	t.Log("a detail")
+	t.Log("counterpart: a fake")
+}
+
+func TestSkips(t *testing.T) {
+	t.Log("counterpart: a fake")
+	t.Skip("needs a server")
+}
+
+func TestFails(t *testing.T) { t.Error("got 1, want 2") }
+
+func TestExits(t *testing.T) {
+	t.Log("the last words")
+	os.Exit(3)
+}
