@@ -244,7 +244,7 @@ test-testbed: $(E2E_NEEDS)
 
 .PHONY: test-node
 test-node: need-linux need-browser $(if $(ZAE_TEST_ALL),$(call releases,$(RELEASED) 2146646c 2b74509b)) bin/zae ## run the tests with real pods on a one-node cluster; needs root; RUN=Pattern selects some
-	@hack/need iproute2 postgresql $(if $(ZAE_TEST_ALL),g++ python3)
+	@hack/need curl dbus-daemon iproute2 jq libsystemd-shared procps $(if $(ZAE_TEST_ALL),g++ python3)
 	$(NODE_TESTS)
 
 .PHONY: test-cluster
@@ -325,7 +325,7 @@ fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
 
 .PHONY: demo
 demo: need-linux bin/zae ## run zae on a local control plane; CHART=path [VALUES=file] adds your chart, KEEP=1 leaves it running, REAL=1 runs real pods
-	@$(if $(REAL),hack/need iproute2 postgresql)
+	@$(if $(REAL),hack/need iproute2)
 	@cd testbed && go build -ldflags '-s -w' -o ../bin/demo ./cmd/demo
 	@bin/demo -zae "$(CURDIR)/bin/zae" -chart "$${CHART:-}" -values "$${VALUES:-}"
 

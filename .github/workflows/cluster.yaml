@@ -19,16 +19,21 @@ jobs:
     env:
       CHROMIUM: google-chrome # Ubuntu's Chromium is a snap
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
           cache-dependency-path: "**/go.sum"
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
-      - uses: mamba-org/setup-micromamba@v2
-      - run: hack/k3s-runner
+      - uses: mamba-org/setup-micromamba@v3
+      - run: hack/k3s-runner packages
+      - run: hack/k3s-runner dns
+      - run: hack/k3s-runner acme
+      - run: hack/k3s-runner registry
+      - run: hack/k3s-runner k3s
+      - run: hack/k3s-runner settings
       - run: make test-cluster RUN=TestTutorialAndCatalog

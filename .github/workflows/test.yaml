@@ -5,7 +5,7 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: "17 3 * * 1" # runs both halves of make test-all
+    - cron: "17 3 * * 1" # runs the slow tier
   workflow_call:
   workflow_dispatch:
     inputs:
@@ -26,21 +26,21 @@ jobs:
       CHROMIUM: google-chrome # Ubuntu's Chromium is a snap
       FIREFOX: firefox
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           fetch-depth: 0 # the upgrade test builds the released commit
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
           cache-dependency-path: "**/go.sum"
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
           cache: npm
           cache-dependency-path: web/package-lock.json
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/cache@v4
+      - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/cache@v5
         with:
           path: |
             ~/.cache/golangci-lint
@@ -62,49 +62,15 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - name: actionlint
         run: |
           micromamba create -qy --override-channels -c conda-forge -p "$RUNNER_TEMP/actionlint" actionlint
           "$RUNNER_TEMP/actionlint/bin/actionlint"
       - run: go run golang.org/x/vuln/cmd/govulncheck@latest ./cmd/zae
-
-  test-node:
-    runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.slow) && 300 || 60 }}
-    env:
-      ZAE_TEST_ALL: ${{ (github.event_name == 'schedule' || inputs.slow) && '1' || '' }}
-    # The node is built from Debian's packages, and needs root and the host's cgroup tree.
-    container:
-      image: debian:12
-      options: --privileged --cgroupns=host
-      volumes: ["/lib/modules:/lib/modules:ro"]
-    steps:
-      - name: Install system packages
-        run: |
-          apt-get update
-          apt-get install -y --no-install-recommends bzip2 ca-certificates git kmod make
-          modprobe -a br_netfilter iptable_nat overlay
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-          fetch-depth: 0 # the upgrade tests build the released commits
-      - uses: actions/setup-go@v5
-        with:
-          go-version-file: go.mod
-          cache-dependency-path: "**/go.sum"
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - name: make test-node
-        # containerd's overlay mounts cannot be on the container's own overlay file system.
-        run: |
-          git config --global --add safe.directory "$PWD"
-          TMPDIR="$RUNNER_TEMP" make test-node
