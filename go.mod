@@ -2,6 +2,8 @@ module zaentrum.io/zae
 
 go 1.26.7
 
+toolchain go1.26.12
+
 // Packages of the page's tools may have Go files of their own.
 ignore ./web/node_modules
 

@@ -2,6 +2,8 @@ module zaentrum.io/zae/testbed
 
 go 1.26.7
 
+toolchain go1.26.12
+
 require (
 	github.com/coreos/go-oidc/v3 v3.21.0
 	github.com/go-jose/go-jose/v4 v4.1.9

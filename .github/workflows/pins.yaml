@@ -1,4 +1,4 @@
-# Dependabot covers no image and no operator chart. This keeps one issue that proposes their newer versions.
+# Dependabot covers no image, operator chart or Go toolchain. This keeps one issue that proposes their newer versions.
 name: pins
 
 on:

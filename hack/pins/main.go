@@ -1,5 +1,5 @@
-// Command pins prints a Markdown list of the pinned images and charts that have newer versions. It runs in the root of the
-// checkout, and asks their public registries.
+// Command pins prints a Markdown list of the pinned images, charts and Go toolchains that have newer versions. It runs in
+// the root of the checkout, and asks their public registries.
 package main
 
 import (
@@ -41,12 +41,16 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	toolchains, err := toolchainPins(os.DirFS("."))
+	if err != nil {
+		return err
+	}
 	fetcher, err := registry.NewFetcher(registry.FetcherOptions{})
 	if err != nil {
 		return err
 	}
 	defer fetcher.Close()
-	propose(os.Stdout, append(images, charts...), func(p pin) ([]string, error) {
+	propose(os.Stdout, slices.Concat(toolchains, images, charts), func(p pin) ([]string, error) {
 		if !p.isChart {
 			return fetcher.ImageTags(ctx, p.name)
 		}
@@ -76,6 +80,24 @@ func imagePins(checkout fs.FS) (pins []pin, err error) {
 		for _, match := range matches {
 			pins = append(pins, pin{file: file, name: match[1], version: match[2]})
 		}
+	}
+	return pins, nil
+}
+
+var toolchainPattern = regexp.MustCompile(`(?m)^toolchain go(\S+)`)
+
+// toolchainPins treats Go as its official image, which has a tag for each release.
+func toolchainPins(checkout fs.FS) (pins []pin, err error) {
+	for _, file := range []string{"go.mod", "testbed/go.mod"} {
+		text, err := fs.ReadFile(checkout, file)
+		if err != nil {
+			return nil, err
+		}
+		match := toolchainPattern.FindSubmatch(text)
+		if match == nil {
+			return nil, fmt.Errorf("%s has no toolchain line", file)
+		}
+		pins = append(pins, pin{file: file, name: "golang", version: string(match[1])})
 	}
 	return pins, nil
 }

@@ -30,6 +30,16 @@ func TestPins_AreFoundAndComparable(t *testing.T) {
 	}
 }
 
+func TestToolchainPins_AreEqualAndComparable(t *testing.T) {
+	pins, err := toolchainPins(os.DirFS("../.."))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if pins[0].version != pins[1].version || !imageref.IsVersion(pins[0].version) {
+		t.Errorf("got %+v, want one version for both modules", pins)
+	}
+}
+
 func TestPropose(t *testing.T) {
 	list := func(p pin) ([]string, error) {
 		if p.version == "down" {

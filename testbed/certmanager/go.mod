@@ -2,7 +2,7 @@ module zaentrum.io/zae/testbed/certmanager
 
 go 1.26.7
 
-require github.com/cert-manager/cert-manager v1.21.1
+require github.com/cert-manager/cert-manager v1.21.3
 
 require (
 	cel.dev/expr v0.25.3 // indirect
@@ -71,7 +71,7 @@ require (
 	github.com/go-ozzo/ozzo-validation/v4 v4.3.0 // indirect
 	github.com/golang-jwt/jwt/v5 v5.3.1 // indirect
 	github.com/golang/protobuf v1.5.4 // indirect
-	github.com/google/cel-go v0.29.2 // indirect
+	github.com/google/cel-go v0.30.0 // indirect
 	github.com/google/gnostic-models v0.7.3 // indirect
 	github.com/google/go-cmp v0.7.0 // indirect
 	github.com/google/go-querystring v1.1.0 // indirect

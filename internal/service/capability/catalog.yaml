@@ -4,7 +4,7 @@ capabilities:
     release: {name: cert-manager, namespace: cert-manager}
     chart:
       ref: oci://quay.io/jetstack/charts/cert-manager
-      version: v1.21.1
+      version: v1.21.3
     values:
       crds: {enabled: true}
     initialValues: # GKE Autopilot forbids writes to the default, kube-system
