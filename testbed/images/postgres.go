@@ -2,83 +2,64 @@ package images
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 
-	"zaentrum.io/zae/testbed"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-var (
-	postgresVersion = regexp.MustCompile(`\d+\.\d+`)
-	sharedLibrary   = regexp.MustCompile(`(/\S+) \(0x`)
-)
+// PostgresVersion is conda-forge's newest release of the major version that CloudNativePG installs by default.
+const PostgresVersion = "18.6"
 
-// Postgres returns an image for CloudNativePG with the PostgreSQL that Debian installed on this machine, and its
-// version. CloudNativePG reads the version from the image's tag.
-func Postgres(ctx context.Context, progress io.Writer) (image Image, version string, err error) {
-	servers, _ := filepath.Glob("/usr/lib/postgresql/*/bin/postgres")
-	if len(servers) == 0 {
-		return image, "", errors.New("the PostgreSQL image needs Debian's package postgresql")
-	}
-	server := servers[len(servers)-1]
-	output, err := exec.CommandContext(ctx, server, "--version").Output()
+var sharedLibrary = regexp.MustCompile(`(/\S+) \(0x`)
+
+// Postgres returns an image for CloudNativePG, which reads the version from the image's tag. Like the
+// published image, it has Debian's shell and tools, on which zae's scripts depend.
+func Postgres(ctx context.Context, progress io.Writer) (Image, error) {
+	prefix, err := condaPrefix(ctx, progress, "postgresql", PostgresVersion)
 	if err != nil {
-		return image, "", err
+		return Image{}, err
 	}
-	version = string(postgresVersion.Find(output))
-	dir, err := testbed.Cached(ctx, "postgresql-"+version+"-locale", progress, func(dir string) error {
-		archive, err := postgresLayer(ctx, filepath.Dir(filepath.Dir(server)))
-		if err != nil {
-			return err
-		}
-		if err := os.Mkdir(dir, 0o755); err != nil {
-			return err
-		}
-		return os.WriteFile(filepath.Join(dir, "layer.tar"), archive, 0o644)
-	})
+	image, err := application(ctx, progress, []string{prefix}, map[string]string{
+		"/etc/passwd": "root:x:0:0::/:/bin/sh\npostgres:x:26:26::/var/lib/postgresql:/bin/sh\n",
+		"/etc/group":  "root:x:0:\npostgres:x:26:\n",
+	}, v1.Config{User: "26"})
 	if err != nil {
-		return image, "", err
+		return Image{}, err
 	}
-	archive, err := os.ReadFile(filepath.Join(dir, "layer.tar"))
+	tools, err := debianTools(ctx)
 	if err != nil {
-		return image, "", err
+		return Image{}, err
 	}
-	image, err = Busybox(ctx, progress)
-	image.Layers = append(image.Layers, archive)
-	image.Config.User, image.Config.Env = "26", []string{"PATH=" + filepath.Dir(server) + ":/usr/bin:/bin"}
-	return image, version, err
+	image.Layers = append(image.Layers, tools)
+	image.Config.Env = []string{"PATH=/usr/bin:" + prefix + "/bin"} // without BusyBox's /bin
+	return image, nil
 }
 
-func postgresLayer(ctx context.Context, prefix string) ([]byte, error) {
-	l := layer{
-		copies: map[string]string{"/usr/bin/locale": "/usr/bin/locale"},
-		texts: map[string]string{
-			"/etc/passwd": "root:x:0:0::/:/bin/sh\npostgres:x:26:26::/var/lib/postgresql:/bin/sh\n",
-			"/etc/group":  "root:x:0:\npostgres:x:26:\n",
-		},
+// debianTools returns a layer with the programs and locales of this machine's essential packages.
+func debianTools(ctx context.Context) ([]byte, error) {
+	packages := strings.Fields("bash coreutils dash diffutils findutils grep gzip libc-bin mawk sed tar")
+	files, err := exec.CommandContext(ctx, "dpkg-query", append([]string{"--listfiles"}, packages...)...).Output()
+	if err != nil {
+		return nil, fmt.Errorf("list the files of Debian's packages %v: %w", packages, err)
 	}
-	programs := []string{"/usr/bin/locale"}
-	for _, root := range []string{prefix, "/usr/share/postgresql/" + filepath.Base(prefix), "/usr/share/zoneinfo", "/usr/lib/locale/C.utf8"} {
-		if err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
-			info, unreadable := os.Stat(path)
-			jit := strings.Contains(path, "/bitcode/") || strings.Contains(path, "llvmjit") // it would add all of LLVM
-			if err != nil || unreadable != nil || info.IsDir() || jit {
-				return err
-			}
+	l := layer{copies: map[string]string{}, links: map[string]string{"/bin/sh": "/usr/bin/dash", "/usr/bin/awk": "mawk"}}
+	var programs []string
+	for path := range strings.SplitSeq(string(files), "\n") {
+		if info, err := os.Stat(path); err != nil || info.IsDir() { // small installations omit the documentation
+			continue
+		}
+		switch dir := filepath.Dir(path); {
+		case dir == "/bin", dir == "/usr/bin":
+			l.copies["/usr/bin/"+filepath.Base(path)] = path
+			programs = append(programs, path)
+		case strings.HasPrefix(dir, "/usr/lib/locale/"):
 			l.copies[path] = path
-			if filepath.Dir(path) == prefix+"/bin" || filepath.Ext(path) == ".so" {
-				programs = append(programs, path)
-			}
-			return nil
-		}); err != nil {
-			return nil, err
 		}
 	}
 	return l.archiveWithLibraries(ctx, programs...)

@@ -17,7 +17,7 @@ import (
 const (
 	provisioner = "testbed.zaentrum.io/directory"
 	// classBlock has local volumes that belong to root and need an fsGroup, like cloud disks. The default class has
-	// hostPath volumes that everyone can write, as in kind and k3s.
+	// hostPath volumes that everyone can write, as in kind. Those of k3s are local, so classBlock is closer to them.
 	classDefault, classBlock = "standard", "block"
 
 	annotationProvisionedBy = "pv.kubernetes.io/provisioned-by"

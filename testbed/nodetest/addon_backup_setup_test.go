@@ -46,9 +46,7 @@ func withBackups(h *harness, storage string, values ...string) *backupHarness {
 	h.must(err)
 	b.startS3Server()
 	h.Cleanup(func() { b.dumpTasks(); b.stopS3() })
-	_, version, err := images.Postgres(h.ctx, nil)
-	h.must(err)
-	values = append(values, "addonBackups.postgresImage="+h.Image("cloudnative-pg/postgresql:"+version))
+	values = append(values, "addonBackups.postgresImage="+h.Image("cloudnative-pg/postgresql:"+images.PostgresVersion))
 	h.install(slices.Concat(services, apps, []string{"--set", strings.Join(append(values, "addonBackups.repository="+repository), ",")})...)
 	h.kubectl("create", "secret", "generic", "zae-backups", "--from-literal=RESTIC_PASSWORD="+resticPassword,
 		"--from-literal=AWS_ACCESS_KEY_ID="+s3AccessKey, "--from-literal=AWS_SECRET_ACCESS_KEY="+s3SecretKey)
@@ -114,9 +112,7 @@ func (b *backupHarness) runRestic(args ...string) string {
 // pushLedger pushes the chart in testdata, with edits as in PushFS.
 func (b *backupHarness) pushLedger(edits ...string) string {
 	b.Helper()
-	_, version, err := images.Postgres(b.ctx, nil)
-	b.must(err)
-	ref, err := b.PushFS(b.ctx, "ledger", os.DirFS("testdata/ledger"), append(edits, "POSTGRES", b.Image("cloudnative-pg/postgresql:"+version))...)
+	ref, err := b.PushFS(b.ctx, "ledger", os.DirFS("testdata/ledger"), append(edits, "POSTGRES", b.Image("cloudnative-pg/postgresql:"+images.PostgresVersion))...)
 	b.must(err)
 	return ref
 }

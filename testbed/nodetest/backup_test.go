@@ -135,7 +135,7 @@ func TestPostgresChanges(t *testing.T) {
 
 	// The image of this version is the same PostgreSQL under another tag.
 	next := strings.Split(version, ".")[0] + ".99"
-	image, _, err := images.Postgres(h.ctx, os.Stderr)
+	image, err := images.Postgres(h.ctx, os.Stderr)
 	h.must(err)
 	ref, err := h.PushImage(h.ctx, "cloudnative-pg/postgresql:"+next, image)
 	h.must(err)

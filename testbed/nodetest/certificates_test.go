@@ -53,8 +53,9 @@ func (h *harness) setDNS(ip string) {
 func TestCertificates_Faults(t *testing.T) {
 	tier.Slow(t)
 	h := newNodeWith(t, node.Options{ACME: true})
-	values, _, err := h.PushTutorial(h.ctx)
+	values, provider, err := h.PushTutorial(h.ctx)
 	h.must(err)
+	h.Log("counterpart:", provider)
 	_, err = h.PushBuiltinImage(h.ctx, "gitea")
 	h.must(err)
 	u := newTutorial(h, "docs/operate/certificates.md")

@@ -10,9 +10,7 @@ import (
 
 // TestK3sRunner needs root like the node, but no cluster.
 func TestK3sRunner(t *testing.T) {
-	if existing {
-		t.Skip("needs root: run make test-node")
-	}
+	needNode(t)
 	packages, err := debian.Unpack(t.Context(), t.Output(), "systemd-resolved", "libsystemd-shared", "docker-registry", "pebble")
 	if err != nil {
 		t.Fatal(err)

@@ -31,7 +31,7 @@ func TestOwnDatabase(t *testing.T) {
 	b.kubectl("label", "namespace", b.Namespace, "pod-security.kubernetes.io/enforce-")
 	b.startPod("stranger", "{app: stranger}")
 	b.startPod("other-addon", "{zaentrum.io/addon: other, zaentrum.io/copy: ledger}")
-	connect := fmt.Sprintf("if nc -w 5 %s 5432 </dev/null; then echo true; else echo false; fi", b.get("service/ledger-rw", ".spec.clusterIP"))
+	connect := fmt.Sprintf("if /bin/busybox nc -w 5 %s 5432 </dev/null; then echo true; else echo false; fi", b.get("service/ledger-rw", ".spec.clusterIP"))
 	for i, restricted := range []bool{true, false, true} {
 		if i > 0 {
 			b.run(0, fmt.Sprintf("service update postgres/ledger --consumers-only=%t --yes --wait", restricted))

@@ -27,10 +27,6 @@ func (r *Real) PushTutorial(ctx context.Context) (valuesFile, provider string, e
 	if _, err := r.PushRestic(ctx); err != nil {
 		return "", "", err
 	}
-	_, postgres, err := images.Postgres(ctx, r.options.Progress)
-	if err != nil {
-		return "", "", err
-	}
 	if provider, err = r.PushDex(ctx); err != nil {
 		return "", "", err
 	}
@@ -48,7 +44,7 @@ privateCA: %[2]q
 operator: {replicas: 1}
 services: {replicas: 1, catalog: %q}
 addonBackups: {postgresImage: %q}
-`, node.ACMEServer, ca, catalog, r.Image("cloudnative-pg/postgresql:"+postgres)), 0o600)
+`, node.ACMEServer, ca, catalog, r.Image("cloudnative-pg/postgresql:"+images.PostgresVersion)), 0o600)
 }
 
 // pushCertManager replaces the stand-in with cert-manager's CRDs and controllers, without its webhook.

@@ -127,11 +127,11 @@ func (r *Real) PushCloudNativePG(ctx context.Context) (installArgs []string, err
 	if _, err := r.PushImage(ctx, "cloudnative-pg/cloudnative-pg:"+cnpg.Version, operator); err != nil {
 		return nil, err
 	}
-	postgres, version, err := images.Postgres(ctx, r.options.Progress)
+	postgres, err := images.Postgres(ctx, r.options.Progress)
 	if err != nil {
 		return nil, err
 	}
-	postgresImage, err := r.PushImage(ctx, "cloudnative-pg/postgresql:"+version, postgres)
+	postgresImage, err := r.PushImage(ctx, "cloudnative-pg/postgresql:"+images.PostgresVersion, postgres)
 	if err != nil {
 		return nil, err
 	}

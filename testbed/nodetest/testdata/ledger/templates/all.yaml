@@ -54,7 +54,7 @@ spec:
               mkdir -p /data/entries
               until rows=$(psql -Atc 'SELECT count(*) FROM entries' "$DATABASE"); do [ -z "$stop" ] || exit; sleep 1; done
               echo "rows=$rows files=$(ls /data/entries | wc -l)"
-              httpd -p 8080 -h /data
+              /bin/busybox httpd -p 8080 -h /data
               while [ -z "$stop" ]; do
                 if [ -e /data/write ] && psql -qc "INSERT INTO entries (n) VALUES ($((rows + 1)))" "$DATABASE"; then
                   sleep 0.1
