@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"golang.org/x/crypto/bcrypt"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/dex"
@@ -49,5 +50,13 @@ func (h *hostFixture) expectReleasedAdmin(admin *releasedAdmin) {
 	h.must(h.do("PATCH", chartPath("notes"), change, bearer(admin.ScopedToken)).wantStatus(http.StatusAccepted))
 	h.must(h.do("PATCH", chartPath("wiki"), change, bearer(admin.ScopedToken)).wantStatus(http.StatusForbidden))
 	h.expectMe(bearer(admin.Revoked), http.StatusUnauthorized)
-	h.must(bcrypt.CompareHashAndPassword(h.devAccount().Hash, []byte(releasedPassword)))
+
+	users := dex.NewList("Password")
+	h.must(h.cluster.List(h.t.Context(), users, client.InNamespace(h.namespace)))
+	hashes := map[string][]byte{}
+	for _, user := range users.Items {
+		account := dex.Decode(&user)
+		hashes[account.Name] = account.Hash
+	}
+	h.must(bcrypt.CompareHashAndPassword(hashes["dev"], []byte(releasedPassword)))
 }
