@@ -92,9 +92,9 @@ func TestMetadata_ChartAnnotationsAreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	documented := regexp.MustCompile(`zaentrum\.io/[a-z-]+`).FindAllString(string(page), -1)
 	for key := range route.Annotations {
-		if !slices.Contains(documented, key) {
+		name := regexp.MustCompile("`(zaentrum.io/)?" + path.Base(key) + "[`:]")
+		if !name.Match(page) {
 			t.Errorf("reference/charts.md lacks the annotation %s", key)
 		}
 	}
