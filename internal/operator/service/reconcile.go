@@ -102,17 +102,36 @@ func (r *reconciler) reconcileService(ctx context.Context, k key) (requeueAfter 
 // connection even while provisioning is waiting or blocked.
 func (p *pass) serve(ctx context.Context) error {
 	defer func() { p.Objects = nil }()
-	err := p.advanceCopy(ctx) // first, so that no other step's failure can keep the addons stopped
-	p.startMigration()
-	if err == nil {
-		err = runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
-			p.checkNotLost, p.applyObjects, p.connect, p.recordReferences)
+	result := p.provision(ctx)
+	result = p.finishCopy(ctx, result)
+	result = p.reconcileBackups(ctx, result)
+	p.setResult(services.ConditionDatastoreReady, result)
+	if err := p.serveConsumers(ctx); err != nil {
+		return err
 	}
-	err = p.finishCopy(ctx, err)
-	err = p.reconcileBackups(ctx, err)
-	p.setResult(services.ConditionDatastoreReady, err)
-	policyErr := p.syncPolicies(ctx) // admits a new consumer before it receives the connection
-	return cmp.Or(p.syncBindings(ctx), policyErr, err)
+	return result
+}
+
+// provision applies the datastore and publishes its connection. It returns nil once the datastore is ready.
+func (p *pass) provision(ctx context.Context) error {
+	// The copy comes first, so that no other step's failure can keep the addons stopped.
+	if err := p.advanceCopy(ctx); err != nil {
+		p.startMigration() // the status reports the migration while its copy waits
+		return err
+	}
+	p.startMigration()
+	return runSteps(ctx, p.findTakenOver, p.holdProtectedMigration, p.ensureCapability, p.resolveReferences, p.recordObjects,
+		p.checkNotLost, p.applyObjects, p.connect, p.recordReferences)
+}
+
+// serveConsumers admits a new consumer before it receives the connection. The bindings also start and stop addons, so
+// they are written even if a policy fails.
+func (p *pass) serveConsumers(ctx context.Context) error {
+	policyErr := p.syncPolicies(ctx)
+	if err := p.syncBindings(ctx); err != nil {
+		return err
+	}
+	return policyErr
 }
 
 func runSteps(ctx context.Context, steps ...func(context.Context) error) error {
