@@ -445,6 +445,10 @@ type Component struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
+	// Code is the fixed name of a pod's problem in Reason, such as CrashLoopBackOff or ImagePullBackOff.
+	// +optional
+	Code string `json:"code,omitempty"`
+
 	// Cause is Reason without its advice to read the logs. It is omitted if Reason has no such advice.
 	// +optional
 	Cause string `json:"cause,omitempty"`

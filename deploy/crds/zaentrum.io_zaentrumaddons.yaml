@@ -904,6 +904,10 @@ spec:
                       description: Cause is Reason without its advice to read the
                         logs. It is omitted if Reason has no such advice.
                       type: string
+                    code:
+                      description: Code is the fixed name of a pod's problem in Reason,
+                        such as CrashLoopBackOff or ImagePullBackOff.
+                      type: string
                     crashes:
                       description: Crashes is how often a crash-looping container
                         has exited. It is reported only while a rollout has no ready

@@ -17,13 +17,18 @@ type verdict struct {
 	Rollout
 	state State
 	// advice continues Reason with how to read the logs. For the other fields, see v1alpha1.Component.
-	advice, eviction string
-	crashes          int32
+	advice, eviction, code string
+	crashes                int32
 }
 
 // about records the eviction and the pod's problem that the reason describes.
 func (v verdict) about(eviction string, p problem) verdict {
-	v.eviction, v.advice = eviction, p.advice
+	v.eviction = eviction
+	v.advice = p.advice
+	v.code = codes[p.severity]
+	if eviction != "" {
+		v.code = ReasonEvicted
+	}
 	return v
 }
 
@@ -75,7 +80,7 @@ func (r rollout) assess(all []*corev1.Pod, live manifest.Set, recorded string, g
 	case r.progressing.reason == "DeploymentPaused":
 		return stalled("DeploymentPaused: the rollout is paused, " + progress)
 	case worst.permanent:
-		return stalled(worst.text)
+		return stalled(worst.text).about("", worst)
 	case rolledOut && evicted != "":
 		return degraded(withReplacement(evicted, worst)).about(evicted, worst)
 	case rolledOut && (worst.severity == crashLooping || worst.severity == createFailed):

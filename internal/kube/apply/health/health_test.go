@@ -86,15 +86,15 @@ func TestAssess_Deployments(t *testing.T) {
 		},
 		"quota exceeded": {
 			deployment("d", two, "observedGeneration: 2"+noQuota), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests", Failing: true}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Code: "FailedCreate", Reason: "FailedCreate: cannot create pods: quota compute exceeded (pods, requests.cpu): raise the quota or lower the requests", Failing: true}},
 		},
 		"pods that a webhook refuses": {
 			deployment("d", two, "observedGeneration: 2"+webhook), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: rejected by an admission webhook",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: rejected by an admission webhook", Failing: true}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Code: "FailedCreate", Reason: "FailedCreate: cannot create pods: rejected by an admission webhook", Failing: true}},
 		},
 		"pods that cannot be created, unknown cause": {
 			deployment("d", two, "observedGeneration: 2"+oddFailure), health.Degraded, "Deployment/d: FailedCreate: cannot create pods: see the ReplicaSet's events",
-			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Reason: "FailedCreate: cannot create pods: see the ReplicaSet's events", Failing: true}},
+			[]v1alpha1.Component{{Name: "d", Kind: "Deployment", Desired: 2, Code: "FailedCreate", Reason: "FailedCreate: cannot create pods: see the ReplicaSet's events", Failing: true}},
 		},
 		"a paused rollout is stuck": {
 			deployment("d", two, "observedGeneration: 2"+paused), health.Degraded, "Deployment/d: DeploymentPaused: the rollout is paused, 0 of 2 pods updated",

@@ -4,7 +4,30 @@ import corev1 "k8s.io/api/core/v1"
 
 // PodProblem describes the most severe problem among pods that zae did not create, with the name of the pod or of its
 // Job. It returns "" if the pods are healthy or starting normally.
-func PodProblem(pods []corev1.Pod) string {
+func PodProblem(pods []corev1.Pod) string { return DiagnosePods(pods).Text }
+
+// Diagnosis is the most severe problem among some pods.
+type Diagnosis struct {
+	// Text describes the problem, and Advice, if any, continues it with how to read the logs.
+	Text, Advice string
+	// Code is the problem's fixed name, such as CrashLoopBackOff.
+	Code string
+}
+
+// codes has the fixed name of each problem that is not a normal step of starting a pod.
+var codes = map[severity]string{
+	unboundVolume: "VolumeNotBound",
+	slowStart:     "ContainerCreating",
+	podFailed:     "PodFailed",
+	unschedulable: "Unschedulable",
+	crashLooping:  "CrashLoopBackOff",
+	pullFailed:    "ImagePullBackOff",
+	startFailed:   "StartError",
+	createFailed:  "FailedCreate",
+}
+
+// DiagnosePods is like PodProblem, but returns all parts of the diagnosis.
+func DiagnosePods(pods []corev1.Pod) Diagnosis {
 	var worst problem
 	for i := range pods {
 		pod := &pods[i]
@@ -19,5 +42,5 @@ func PodProblem(pods []corev1.Pod) string {
 		p.text = subject + ": " + p.text
 		worst = worse(worst, p)
 	}
-	return worst.text
+	return Diagnosis{Text: worst.text, Advice: worst.advice, Code: codes[worst.severity]}
 }
