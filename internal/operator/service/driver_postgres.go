@@ -90,6 +90,9 @@ func connectPostgres(ctx context.Context, r reader, d *datastore) (connection.Co
 		pods, listErr = r.ListPods(ctx, labels.Set{upstream.LabelCluster: d.Name, "cnpg.io/podRole": "instance"})
 		d.waitFor(checkInstances(d, pods))
 	}
+	if d.notReady != nil && !d.deleting && d.object.GetAnnotations()["cnpg.io/hibernation"] == "on" {
+		d.notReady = notReady(d.ObjectReference, "it is shut down by its annotation cnpg.io/hibernation=on")
+	}
 	secret, database := postgresApp(d)
 	data, err := r.RequireSecret(ctx, secret, "username", "password")
 	return connection.Connection{
@@ -118,9 +121,7 @@ func checkInstances(d *datastore, pods []corev1.Pod) error {
 }
 
 func instanceCurrent(d *datastore, pod *corev1.Pod) bool {
-	ready := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
+	ready := podReady(*pod)
 	// Only versions are compared, because admission webhooks may rewrite the registry or replace the tag by a digest.
 	version := upstream.ImageVersion(d.stringField("spec.imageName"))
 	outdated := slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {

@@ -102,10 +102,16 @@ func (p *pass) diagnose(ctx context.Context, result error) error {
 	}
 	p.RequeueWithin(delay)
 	pods, err := p.podsOf(ctx, e.Subject)
-	if err == nil && p.Service.Mode() == services.ModeManaged {
+	if err != nil {
+		e.Cause = err
+		return e
+	}
+	diagnosis := health.DiagnosePods(pods)
+	p.pods = &podState{anyReady: slices.ContainsFunc(pods, podReady), reason: diagnosis.Code}
+	problem := diagnosis.Text + diagnosis.Advice
+	if p.Service.Mode() == services.ModeManaged {
 		err = p.replaceStuckPods(ctx, pods)
 	}
-	problem := health.PodProblem(pods)
 	if err == nil && problem == "" {
 		problem, err = p.creationProblem(ctx, e.Subject.Name, pods)
 	}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/scope"
 )
 
 const cache = "redis/cache"
@@ -34,6 +35,9 @@ func (f *fixture) progress(ref string) (names []string) {
 const imageNotFound = `containerStatuses: [{name: a, image: "redis:9.9.9", imageID: "", ready: false, restartCount: 0,
 	state: {waiting: {reason: ErrImagePull, message: not found}}}]`
 
+const crashLoop = `containerStatuses: [{name: a, image: a, imageID: "", ready: false, restartCount: 3,
+	state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}]`
+
 var readinessTests = map[string]func(*fixture){
 	"readiness/clickhouse is published once its schema is in sync": func(f *fixture) {
 		const ref = "clickhouse/slow"
@@ -45,6 +49,37 @@ var readinessTests = map[string]func(*fixture){
 		f.checkExists(false, "Secret/slow-clickhouse-connection")
 		f.must(f.fakeReady("ClickHouseCluster/slow"))
 		f.wait(ref, "Ready")
+	},
+	"readiness/distinguishes a failure from a rollout": func(f *fixture) {
+		const ref = "postgres/slow"
+		failure := func() any {
+			s := f.service(ref)
+			return fmt.Sprintf("%q, down: %t", scope.ReasonOf(s.Status.Conditions, services.ConditionDegraded), s.IsDown())
+		}
+		f.create(ref, "")
+		f.wait(ref, "DatastoreNotReady")
+		f.equal("during the first rollout", `"", down: false`, failure())
+		f.must(f.fakeReady("Cluster/slow"))
+		f.wait(ref, "Ready")
+
+		for name, status := range map[string]string{"Pod/slow-1": crashLoop, "Pod/slow-2": `conditions: [{type: Ready, status: "True"}]`} {
+			f.create(name, "metadata: {labels: {cnpg.io/cluster: slow}}, spec: {containers: [{name: a, image: a}]}")
+			f.must(f.fakeStatus(name, status))
+		}
+		f.must(f.fakeStatus("Cluster/slow", "conditions: ["+condition("Ready", "False")+"]"))
+		f.eventually("with a ready replica", `"CrashLoopBackOff", down: false`, failure)
+		f.delete("Pod/slow-2")
+		f.update(ref, "managed: {storage: 20Gi}", "DatastoreNotReady")
+		f.eventually("without one, after a change of the spec", `"CrashLoopBackOff", down: true`, failure)
+		f.waitMessage(ref, "DatastoreNotReady", "kubectl logs --namespace "+f.namespace+" slow-1")
+
+		f.delete("Pod/slow-1")
+		f.patch("Cluster/slow", "metadata: {annotations: {cnpg.io/hibernation: 'on'}}")
+		f.waitMessage(ref, "DatastoreNotReady", "cnpg.io/hibernation=on")
+		f.patch("Cluster/slow", "metadata: {annotations: {cnpg.io/hibernation: null}}")
+		f.must(f.fakeReady("Cluster/slow"))
+		f.wait(ref, "Ready")
+		f.equal("after the repair", `"", down: false`, failure())
 	},
 	"readiness/names a refused pod": func(f *fixture) {
 		f.create("clickhouse/slow", "")
@@ -110,6 +145,7 @@ var readinessTests = map[string]func(*fixture){
 		f.patch("Service/cache-redis", checksum())
 		f.patch(set, "metadata: {labels: {changed: 'true'}}")
 		f.waitMessage(cache, "DatastoreNotReady", "rollout in progress")
+		f.equal("Degraded during the rollout", "", scope.ReasonOf(f.service(cache).Status.Conditions, services.ConditionDegraded))
 		f.equal("version during the rollout", "7.2.16", f.service(cache).Status.Datastore.Version)
 		f.must(f.fakeStatus(set, "updatedReplicas: 1"))
 		f.wait(cache, "Ready")

@@ -52,6 +52,7 @@ type pass struct {
 	*scope.Scope
 	driver  driver
 	volumes dataVolumes // as checkStorage found them
+	pods    *podState   // nil unless diagnose has read the pods
 	// restoresAddon is true while the restore of an addon replaces the database.
 	restoresAddon bool
 
@@ -105,7 +106,7 @@ func (p *pass) serve(ctx context.Context) error {
 	result := p.provision(ctx)
 	result = p.finishCopy(ctx, result)
 	result = p.reconcileBackups(ctx, result)
-	p.setResult(services.ConditionDatastoreReady, result)
+	p.reportDatastore(result)
 	if err := p.serveConsumers(ctx); err != nil {
 		return err
 	}

@@ -1,0 +1,62 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	services "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/service/serviceplan"
+)
+
+// podState describes the pods of a datastore that is not ready.
+type podState struct {
+	anyReady bool
+	// reason is the fixed name of their worst problem, if they have one.
+	reason string
+}
+
+func podReady(pod corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}
+
+// reportDatastore sets DatastoreReady, and the conditions that distinguish a failure from a rollout. Those stay until the
+// server is ready again, so that an attempt to repair it does not hide the failure.
+func (p *pass) reportDatastore(result error) {
+	if pending.IsStale(result) {
+		return // the reconcile is repeated, and must still see whether the datastore was ready
+	}
+	conditions := &p.Service.Status.Conditions
+	hasWorked := p.wasReady() || meta.IsStatusConditionTrue(*conditions, services.ConditionDegraded)
+	p.setResult(services.ConditionDatastoreReady, result)
+	// Extensions are created only on a ready server, and again after each restore.
+	serverReady := result == nil || pending.Classify(result).Subject.Kind == serviceplan.KindDatabase
+	if serverReady {
+		meta.RemoveStatusCondition(conditions, services.ConditionDegraded)
+		meta.RemoveStatusCondition(conditions, services.ConditionUnavailable)
+		return
+	}
+	if hasWorked {
+		p.reportFailure(pending.Classify(result))
+	}
+}
+
+func (p *pass) reportFailure(failure *pending.Error) {
+	reason := failure.Reason
+	down := reason == services.ReasonDatastoreLost
+	if p.pods != nil {
+		reason = cmp.Or(p.pods.reason, reason)
+		down = !p.pods.anyReady
+	}
+	p.SetCondition(services.ConditionDegraded, true, reason, failure.Message)
+	if down {
+		p.SetCondition(services.ConditionUnavailable, true, reason, "the datastore cannot accept connections")
+	} else {
+		meta.RemoveStatusCondition(&p.Service.Status.Conditions, services.ConditionUnavailable)
+	}
+}
