@@ -291,6 +291,20 @@ func TestApply_ExpandedPVCDoesNotBlockDriftRepair(t *testing.T) {
 	b.mustApply(strings.Replace(text, "1024Mi", "5Gi", 1))
 }
 
+func TestDryRun_ExplainsAPVCThatCannotGrow(t *testing.T) {
+	b := newFixture(t)
+	b.mustApply(example)
+	pvc := b.get("v1", "PersistentVolumeClaim", "data")
+	pvc.Object["status"] = map[string]any{"phase": "Bound"}
+	if err := b.other.Status().Update(b.ctx, pvc); err != nil {
+		t.Fatal(err)
+	}
+	r := b.dryRun(strings.Replace(example, "1024Mi", "5Gi", 1), false)
+	if len(r.Refused) != 1 || !strings.Contains(r.Refused[0].String(), "does not allow expansion: set the size in the values to 1Gi") {
+		t.Errorf("refused %q", r.Refused)
+	}
+}
+
 func TestDryRun_NamesTheImmutableFieldOfTheChart(t *testing.T) {
 	b := newFixture(t)
 	b.mustApply(example)

@@ -137,6 +137,10 @@ func (c *Cluster) refusal(want manifest.Object, live *unstructured.Unstructured,
 		if strings.Contains(s.Message, "is attempting to grant RBAC permissions not currently held") {
 			r.Hint = "the controller needs the bind or escalate permission on the role"
 		}
+		if live != nil && strings.Contains(s.Message, "only dynamically provisioned pvc can be resized") {
+			size := storageRequest(live.Object)
+			r.Hint = fmt.Sprintf("its storage class does not allow expansion: set the size in the values to %s", &size)
+		}
 		r.Reason = object.SafeReason(string(s.Reason))
 		if s.Details == nil {
 			break
