@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
 	"golang.org/x/term"
@@ -17,6 +18,7 @@ import (
 
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/fault"
 )
 
 // remoteCommand is a command in a running container.
@@ -49,9 +51,21 @@ func (r remoteCommand) run(ctx context.Context, a *cmdutil.App, config *rest.Con
 		defer func() { _ = term.Restore(fd, previous) }()
 		streams.Tty, streams.Stderr, streams.TerminalSizeQueue = true, nil, &terminalSizes{ctx: ctx, fd: fd}
 	}
-	err = executor.StreamWithContext(ctx, streams)
+	return r.explain(executor.StreamWithContext(ctx, streams))
+}
+
+// explain converts the result of the stream. The container runtime reports a missing program only as text.
+func (r remoteCommand) explain(err error) error {
+	if err == nil {
+		return nil
+	}
 	if exit, ok := errors.AsType[exec.CodeExitError](err); ok {
 		return cmdutil.ExitStatus(exit.Code)
+	}
+	program := r.command[0]
+	if strings.Contains(err.Error(), "executable file not found") || strings.Contains(err.Error(), "stat "+program+": no such file") {
+		return fault.New(fault.CodeOf(cmdutil.KubeError(err)), "the image of container %s has no program %q", r.container, program).
+			WithHint("pass --image with an image that has it; it runs with the same volumes and environment")
 	}
 	return cmdutil.KubeError(err)
 }

@@ -1,6 +1,7 @@
 package addondebug
 
 import (
+	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -67,5 +68,18 @@ func TestPodCopy_RunsNothingOfTheAddon(t *testing.T) {
 	idle := got.Command[0] == "sleep" && got.Args == nil && got.LivenessProbe == nil
 	if !idle || len(got.VolumeMounts) != 1 || len(pod.Spec.Containers)+len(pod.Spec.InitContainers) != 1 {
 		t.Errorf("got %+v", pod.Spec)
+	}
+}
+
+func TestRemoteCommand_MissingProgramSuggestsAnImage(t *testing.T) {
+	const prefix = "Internal error occurred: Internal error occurred: OCI runtime exec failed: unable to start container process: "
+	for program, cause := range map[string]string{
+		"psql":      `exec: "psql": executable file not found in $PATH`,
+		"/bin/bash": `exec: "/bin/bash": stat /bin/bash: no such file or directory`,
+	} {
+		got := fault.From(remoteCommand{container: "app", command: []string{program}}.explain(errors.New(prefix + cause)))
+		if got.Message != `the image of container app has no program "`+program+`"` || !strings.Contains(got.Hint, "--image") {
+			t.Errorf("%s: got %q with the hint %q", program, got.Message, got.Hint)
+		}
 	}
 }

@@ -61,10 +61,17 @@ func (p *preflight) checkReferences(ctx context.Context) error {
 		case id.Name == pullSecret && p.options.push.storeLogin:
 			p.pass("your registry login will be stored in " + id.String())
 		case err == nil && live == nil:
-			p.warn(id.String()+" does not exist", "create it, or the pods that need it cannot start")
+			p.warn(id.String()+" does not exist", "create it, or "+p.effectOfMissing(id))
 		}
 	}
 	return nil
+}
+
+func (p *preflight) effectOfMissing(id manifest.ID) string {
+	if id.Kind == "Secret" && id.Name == field(p.spec.Values, "notifications.secretName") {
+		return "no notifications are sent" // its volume is optional
+	}
+	return "the pods that need it cannot start"
 }
 
 // checkBackupSecret reports a repository without credentials. With operator.allNamespaces, the addons may be elsewhere.
