@@ -139,6 +139,7 @@ spec:
             - --public-origin=https://media.example.org
             - --database=/var/lib/zae/registry.db
             - --metrics-addr=:9090
+            - --monitor-address
             - --drain-timeout=10s
           env:
             - name: POD_NAMESPACE

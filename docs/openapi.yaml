@@ -376,6 +376,12 @@ components:
         planSummary:
           $ref: '#/components/schemas/PlanSummary'
           description: The plan's changes and problems, prepared for display.
+        problems:
+          description: The problems of the addon's rollout and of its bound services.
+            They are returned together with usage.
+          items:
+            $ref: '#/components/schemas/HealthProblem'
+          type: array
         registered:
           type: boolean
         registrationError:
@@ -1685,6 +1691,11 @@ components:
           items:
             $ref: '#/components/schemas/PartCheck'
           type: array
+        groups:
+          description: The same problems, grouped for display.
+          items:
+            $ref: '#/components/schemas/ProblemGroup'
+          type: array
         problems:
           description: The problems that the checks summarize.
           items:
@@ -1719,6 +1730,10 @@ components:
         cause:
           description: Cause is Reason without its advice to read the logs. It is
             omitted if Reason has no such advice.
+          type: string
+        code:
+          description: Code is the fixed name of a pod's problem in Reason, such as
+            CrashLoopBackOff or ImagePullBackOff.
           type: string
         crashes:
           description: Crashes is how often a crash-looping container has exited.
@@ -2146,6 +2161,15 @@ components:
     HealthProblem:
       description: HealthProblem is something that needs an admin's attention.
       properties:
+        affects:
+          description: For a service, the addons that are bound to it.
+          items:
+            type: string
+          type: array
+        causedBy:
+          description: The ID of the outage that explains this problem. Only that
+            one is sent as a notification.
+          type: string
         detail:
           description: The cause, from the object's status. Notifications omit it.
           type: string
@@ -2153,12 +2177,23 @@ components:
           description: KIND/NAME, such as addon-degraded/notes. It is the same whenever
             the problem occurs.
           type: string
+        impact:
+          description: What people cannot do while the problem lasts. It quotes only
+            names.
+          type: string
         kind:
           type: string
         next:
           $ref: '#/components/schemas/NextStep'
         object:
           $ref: '#/components/schemas/ProblemObject'
+        outage:
+          description: Whether people cannot use an application, a service or the
+            sign-in now.
+          type: boolean
+        reason:
+          description: The fixed name of the cause, such as CrashLoopBackOff or WrongPassword.
+          type: string
         severity:
           type: string
         silencedUntil:
@@ -2185,6 +2220,12 @@ components:
     HealthProblems:
       description: HealthProblems is the response to GET /api/portal/problems.
       properties:
+        groups:
+          description: 'The same problems in the order in which to show them: those
+            that need action first, and among these the outages.'
+          items:
+            $ref: '#/components/schemas/ProblemGroup'
+          type: array
         problems:
           description: Sorted by severity, then by ID.
           items:
@@ -2789,13 +2830,17 @@ components:
     NextStep:
       description: NextStep is what an admin does about a problem.
       properties:
+        action:
+          description: 'What the command does to the problem''s addon, if a client
+            can offer that as a button: rollback or backup.'
+          type: string
         command:
           type: string
         text:
           type: string
         view:
           description: 'The view of the settings page that corresponds to the command,
-            if any: status, logs, values or upgrade.'
+            if any: status, logs, values, plan or upgrade.'
           type: string
       required:
       - text
@@ -3587,6 +3632,73 @@ components:
       - title
       - status
       - code
+      type: object
+    ProblemGroup:
+      description: ProblemGroup stands for the problems of one kind and cause, and
+        for those that they cause. Its summary names all of their objects, while its
+        ID and object are those of the first.
+      properties:
+        affects:
+          description: For a service, the addons that are bound to it.
+          items:
+            type: string
+          type: array
+        causedBy:
+          description: The ID of the outage that explains this problem. Only that
+            one is sent as a notification.
+          type: string
+        detail:
+          description: The cause, from the object's status. Notifications omit it.
+          type: string
+        id:
+          description: KIND/NAME, such as addon-degraded/notes. It is the same whenever
+            the problem occurs.
+          type: string
+        ids:
+          description: The ID of each problem. Every problem is in one group.
+          items:
+            type: string
+          type: array
+        impact:
+          description: What people cannot do while the problem lasts. It quotes only
+            names.
+          type: string
+        kind:
+          type: string
+        next:
+          $ref: '#/components/schemas/NextStep'
+        object:
+          $ref: '#/components/schemas/ProblemObject'
+        outage:
+          description: Whether people cannot use an application, a service or the
+            sign-in now.
+          type: boolean
+        reason:
+          description: The fixed name of the cause, such as CrashLoopBackOff or WrongPassword.
+          type: string
+        severity:
+          type: string
+        silencedUntil:
+          description: Set while the problem is silenced.
+          format: date-time
+          type: string
+        since:
+          description: When the problem began or, if its object does not record that,
+            when the server first found it.
+          format: date-time
+          type: string
+        summary:
+          description: One sentence. Apart from the object's name, it quotes nothing.
+          type: string
+      required:
+      - id
+      - kind
+      - severity
+      - object
+      - since
+      - summary
+      - next
+      - ids
       type: object
     ProblemObject:
       description: ProblemObject is what a problem is about.
@@ -9608,7 +9720,8 @@ paths:
         required: true
         schema:
           type: string
-      - description: If true, include the use of disk and memory.
+      - description: If true, include the use of disk and memory, and the addon's
+          problems.
         in: query
         name: usage
         schema:

@@ -251,6 +251,8 @@ type AddonChart struct {
 	BackupWarning string `json:"backupWarning,omitempty"`
 	// What the addon's volumes and containers use. Only getAddonChart returns it, on request.
 	Usage []Usage `json:"usage,omitempty"`
+	// The problems of the addon's rollout and of its bound services. They are returned together with usage.
+	Problems []HealthProblem `json:"problems,omitempty"`
 	// WaitingForBackup or BackupFailed while a change of chart version waits for a backup. The message has the details.
 	BackupWait string `json:"backupWait,omitempty"`
 	// What the addon is doing or waiting for, the most significant first.

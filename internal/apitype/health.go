@@ -23,6 +23,8 @@ type Checks struct {
 	Checks []PartCheck `json:"checks"`
 	// The problems that the checks summarize.
 	Problems []HealthProblem `json:"problems,omitempty"`
+	// The same problems, grouped for display.
+	Groups []ProblemGroup `json:"groups,omitempty"`
 }
 
 // PartCheck is the result of checking one component.

@@ -14,6 +14,16 @@ const (
 type HealthProblems struct {
 	// Sorted by severity, then by ID.
 	Problems []HealthProblem `json:"problems"`
+	// The same problems in the order in which to show them: those that need action first, and among these the outages.
+	Groups []ProblemGroup `json:"groups,omitempty"`
+}
+
+// ProblemGroup stands for the problems of one kind and cause, and for those that they cause. Its summary names all of their
+// objects, while its ID and object are those of the first.
+type ProblemGroup struct {
+	HealthProblem
+	// The ID of each problem. Every problem is in one group.
+	IDs []string `json:"ids"`
 }
 
 // HealthProblem is something that needs an admin's attention.
@@ -27,6 +37,16 @@ type HealthProblem struct {
 	Since time.Time `json:"since"`
 	// One sentence. Apart from the object's name, it quotes nothing.
 	Summary string `json:"summary"`
+	// The fixed name of the cause, such as CrashLoopBackOff or WrongPassword.
+	Reason string `json:"reason,omitempty"`
+	// What people cannot do while the problem lasts. It quotes only names.
+	Impact string `json:"impact,omitempty"`
+	// Whether people cannot use an application, a service or the sign-in now.
+	Outage bool `json:"outage,omitempty"`
+	// For a service, the addons that are bound to it.
+	Affects []string `json:"affects,omitempty"`
+	// The ID of the outage that explains this problem. Only that one is sent as a notification.
+	CausedBy string `json:"causedBy,omitempty"`
 	// The cause, from the object's status. Notifications omit it.
 	Detail string   `json:"detail,omitempty"`
 	Next   NextStep `json:"next"`
@@ -37,6 +57,14 @@ type HealthProblem struct {
 // NeedsAction reports whether the problem is neither silenced nor only for information.
 func (p HealthProblem) NeedsAction() bool {
 	return p.Severity != SeverityInfo && p.SilencedUntil.IsZero()
+}
+
+// Label returns the word that introduces the problem in a list or a message.
+func (p HealthProblem) Label() string {
+	if p.Outage {
+		return "outage"
+	}
+	return string(p.Severity)
 }
 
 // Severity is failure, warning, unknown or info.
@@ -64,8 +92,10 @@ type ProblemObject struct {
 type NextStep struct {
 	Text    string `json:"text"`
 	Command string `json:"command"`
-	// The view of the settings page that corresponds to the command, if any: status, logs, values or upgrade.
+	// The view of the settings page that corresponds to the command, if any: status, logs, values, plan or upgrade.
 	View string `json:"view,omitempty"`
+	// What the command does to the problem's addon, if a client can offer that as a button: rollback or backup.
+	Action string `json:"action,omitempty"`
 }
 
 // MaxSilence limits how long a problem can be silenced.

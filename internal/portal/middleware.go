@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/portal/health"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/telemetry/trace"
@@ -61,7 +62,7 @@ func (s *Server) startTrace(w http.ResponseWriter, r *http.Request) (*http.Reque
 		parent, _ = trace.Parse(values[0])
 	}
 	tracing := s.o.Tracing
-	if isProbe(r.URL.Path) {
+	if isPolled(r.URL.Path) {
 		tracing = nil
 	}
 	span, end := tracing.Request(r.Context(), parent)
@@ -72,6 +73,9 @@ func (s *Server) startTrace(w http.ResponseWriter, r *http.Request) (*http.Reque
 }
 
 func isProbe(path string) bool { return path == "/healthz" || path == "/readyz" || path == "/metrics" }
+
+// isPolled reports whether requests for a path would flood the log and the traces of an idle server.
+func isPolled(path string) bool { return isProbe(path) || path == health.AddressProbePath }
 
 func routeOf(r *http.Request) string {
 	if r.Pattern == "" || r.Pattern == "/" {
@@ -88,7 +92,7 @@ func (s *Server) recordRequest(o *httpx.Recorder, r *http.Request, took time.Dur
 		s.metrics.Request(route, o.Status, took)
 	}
 	level := slog.LevelInfo
-	if isProbe(r.URL.Path) {
+	if isPolled(r.URL.Path) {
 		level = slog.LevelDebug
 	}
 	attrs := append(make([]slog.Attr, 0, 7),

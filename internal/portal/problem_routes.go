@@ -13,6 +13,7 @@ func (s *Server) newMonitor(origin *url.URL) (*health.Monitor, error) {
 	o := health.Options{Config: s.o.Health, Addons: s.addons, Metrics: s.metrics, Installation: s.o.Namespace, IsLeader: s.registration.IsLeader}
 	if origin != nil {
 		o.Installation = origin.Host
+		o.Origin = origin.Scheme + "://" + origin.Host
 	}
 	if s.dex != nil {
 		o.Provider = s.dex

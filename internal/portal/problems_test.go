@@ -17,6 +17,7 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	coordinationv1client "k8s.io/client-go/kubernetes/typed/coordination/v1"
 
@@ -184,12 +185,13 @@ func TestNotifications_Test(t *testing.T) {
 	}
 	b.must(os.RemoveAll(to.dir))
 	b.wantCheck("notifications", apitype.CheckWarning, "cannot be delivered")
+	b.must(b.bodyContains(apitype.PathProblems, "Create the Secret"))
 }
 
 func TestProblems_IdleServerSendsNoRequests(t *testing.T) {
 	t.Parallel()
 	to := newReceiver(t)
-	b := newFixture(t, to.configure)
+	b := newFixture(t, to.configure, newFakeIngress(t).configure)
 	b.createDegraded("notes")
 	b.run()
 	to.await(b, "+addon-degraded/notes")
@@ -210,6 +212,86 @@ func TestProblems_IdleServerSendsNoRequests(t *testing.T) {
 	t.Log("if the state is deleted, the problem is sent again")
 	b.must(b.cluster.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: health.StateName}}))
 	to.await(b, "+addon-degraded/notes", "+addon-degraded/notes")
+}
+
+// fakeIngress serves zae's public address on loopback.
+type fakeIngress struct {
+	url      string
+	closed   atomic.Bool
+	requests atomic.Int64
+}
+
+func newFakeIngress(t *testing.T) *fakeIngress {
+	ingress := &fakeIngress{}
+	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		ingress.requests.Add(1)
+		if ingress.closed.Load() {
+			panic(http.ErrAbortHandler)
+		}
+	}))
+	t.Cleanup(server.Close)
+	ingress.url = server.URL
+	return ingress
+}
+
+func (i *fakeIngress) configure(o *portal.Options) {
+	o.PublicOrigin = i.url
+	o.Health.Address = true
+}
+
+func TestProblems_PublicAddress(t *testing.T) {
+	t.Parallel()
+	const id = "address-unreachable/zae"
+	to := newReceiver(t)
+	ingress := newFakeIngress(t)
+	b := newFixture(t, to.configure, ingress.configure)
+
+	t.Log("an address that has never answered is not a problem")
+	ingress.closed.Store(true)
+	stop := b.run()
+	b.awaitIncrease("the address is probed", &ingress.requests, 2)
+	b.wantCheck("address", apitype.CheckUnknown, "not monitored")
+	b.awaitProblems()
+	ingress.closed.Store(false)
+	b.awaitIncrease("the address is probed", &ingress.requests, 3)
+	b.wantCheck("address", apitype.CheckOK, "answers")
+
+	t.Log("a restarted server remembers that it has")
+	stop()
+	ingress.closed.Store(true)
+	b = b.replica(to.configure, ingress.configure)
+	b.run()
+	b.awaitProblems(id)
+	beats := to.beats.Load()
+	to.await(b, "+"+id)
+	b.awaitIncrease("the address is probed", &ingress.requests, 2)
+	b.wantCheck("address", apitype.CheckFailed, "does not respond")
+	if to.beats.Load() != beats {
+		t.Error("the heartbeat continued")
+	}
+	ingress.closed.Store(false)
+	to.await(b, "+"+id, "-"+id)
+	b.awaitIncrease("the heartbeat resumes", &to.beats, 1)
+}
+
+func TestProblems_AFailedServiceAndItsAddonAreOneMessage(t *testing.T) {
+	t.Parallel()
+	const id = "service-not-ready/postgres/main"
+	to := newReceiver(t)
+	b := newServicesFixture(t).replica(to.configure)
+	service := &servicesv1.PostgresCluster{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "main"}}
+	b.must(b.cluster.Create(t.Context(), service))
+	service.Status.Phase = servicesv1.PhaseProgressing
+	service.Status.UsedBy = []string{"addon/notes"}
+	for _, name := range []string{servicesv1.ConditionDegraded, servicesv1.ConditionUnavailable} {
+		meta.SetStatusCondition(&service.Status.Conditions, metav1.Condition{Type: name, Status: metav1.ConditionTrue, Reason: "CrashLoopBackOff"})
+	}
+	b.must(b.cluster.Status().Update(t.Context(), service))
+	b.createDegraded("notes")
+	b.run()
+	b.awaitProblems("addon-degraded/notes", id)
+	b.must(b.bodyContains(chartPath("notes")+"?usage=true", "people cannot use their data in notes"))
+	to.await(b, "+"+id)
 }
 
 func TestProblems_Silence(t *testing.T) {
@@ -246,6 +328,18 @@ func TestProblems_DataWithoutBackups(t *testing.T) {
 	}
 	b.expect(http.MethodPost, apitype.PathUnsilence, apitype.UnsilenceRequest{ID: id}, http.StatusOK, &apitype.Silence{})
 	b.awaitProblems(id)
+}
+
+func TestProblems_UnsavedPeopleDoNotFailTheCheck(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	b.createExample()
+	failure := &v1alpha1.TaskFailure{Since: metav1.Now(), Reason: v1alpha1.BackupUnreachable}
+	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
+		a.Status.Backups = &v1alpha1.AddonBackups{Repository: v1alpha1.RepositoryHealth{SyncFailure: failure}}
+	})
+	b.awaitProblems("people-unsaved/repository")
+	b.wantCheck("backups", apitype.CheckWarning, "changes to people")
 }
 
 func TestProblems_FollowWatches(t *testing.T) {

@@ -33,9 +33,9 @@ func (s *Server) coreRoutes() []route {
 		endpoint(s, route{
 			method: "GET", path: chart, id: "getAddonChart", access: chartAdmin, status: http.StatusOK,
 			summary:         "Get a chart addon's desired state, plan and deployed state.",
-			query:           []parameter{{"usage", "If true, include the use of disk and memory."}},
+			query:           []parameter{{"usage", "If true, include the use of disk and memory, and the addon's problems."}},
 			responseHeaders: []parameter{{"ETag", "Identifies the plan. Pass it in If-Match when installing."}},
-		}, s.addons.Get),
+		}, s.monitor.GetAddon),
 		endpoint(s, route{
 			method: "PATCH", path: chart, id: "patchAddonChart", access: chartAdmin, status: http.StatusAccepted,
 			summary: "Update selected fields of a chart addon.",

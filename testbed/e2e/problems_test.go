@@ -75,23 +75,34 @@ func TestProblems_Addon(t *testing.T) {
 	h.awaitEnd("addon-unregistered/diary")
 
 	r.patchSpec(map[string]any{"chart": map[string]string{"version": "9.9.9"}})
-	h.checkOutput(h.followStep("addon-failed/diary"), "not found")
-	r.deploy("upgrade --version 1.0.0")
+	h.awaitProblem("addon-failed/diary")
+	h.checkOutput(h.zae(0, "problem", "list"), "not found")
+	h.followStep("addon-failed/diary", "--yes", "--wait")
 	h.awaitEnd("addon-failed/diary")
 
 	r.release("1.0.1", "fault: none", "fault: image-pull", "  strategy:", "  progressDeadlineSeconds: 2\n  strategy:")
 	r.run(0, "upgrade --version 1.0.1 --yes")
-	h.checkOutput(h.followStep("addon-degraded/diary"), "ImagePullBackOff")
+	h.awaitProblem("addon-degraded/diary")
+	h.checkOutput(h.zae(0, "problem", "list", "-o", "json"), `"reason": "ImagePullBackOff"`)
 	h.checkOutput(h.zae(0, "check"), "addon diary is degraded") // a script can go on to repair it
 	h.zae(1, "check", "--strict")
-	r.deploy("rollback")
+	h.followStep("addon-degraded/diary", "--yes", "--wait")
 	h.awaitEnd("addon-degraded/diary")
+	r.wantRunning("1.0.0 info")
 
 	r.release("1.1.0", movedMount...)
 	r.run(0, "auto-update --range ~1.1")
 	h.checkOutput(h.followStep("update-held/diary", "--yes", "--wait"), "/var/lib/app")
 	h.awaitEnd("update-held/diary")
 	r.wantRunning("1.1.0 info")
+
+	t.Log("a client is killed before it confirms its change")
+	r.release("1.2.0", movedMount...)
+	r.patchSpec(map[string]any{"suspend": true, "chart": map[string]string{"version": "1.2.0"}})
+	h.awaitProblem("change-pending/diary")
+	h.checkOutput(h.zae(0, "check"), "addon diary is suspended with an unconfirmed change")
+	h.followStep("change-pending/diary", "--yes", "--wait")
+	h.awaitEnd("change-pending/diary")
 }
 
 func TestProblems_Operator(t *testing.T) {
@@ -169,8 +180,8 @@ func TestProblems_LastingStates(t *testing.T) {
 
 	r.release("1.0.1", "fault: none", "fault: never-ready", "  strategy:", "  progressDeadlineSeconds: 86400\n  strategy:")
 	r.run(0, "upgrade --version 1.0.1 --yes", "undoes no migration of data")
-	h.eventually("the status names the cause", func() bool { return strings.Contains(h.followStep("addon-stuck/lasting").Stdout, "0/1") })
-	r.deploy("rollback")
+	h.eventually("the status names the cause", func() bool { return strings.Contains(h.zae(0, "addon", "status", "lasting").Stdout, "0/1") })
+	h.followStep("addon-stuck/lasting", "--yes", "--wait")
 	h.awaitEnd("addon-stuck/lasting")
 
 	// Simulated pods cannot copy a database, so the test makes and withdraws the request of the services controller.
@@ -185,7 +196,10 @@ func TestProblems_LastingStates(t *testing.T) {
 
 func TestProblems_Destinations(t *testing.T) {
 	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path != "/valid" {
+		switch r.URL.Path {
+		case "/deleted":
+			_, _ = io.WriteString(w, "OK (not found)") // as Healthchecks.io does
+		case "/mistyped":
 			http.NotFound(w, r)
 		}
 	}))
@@ -195,17 +209,18 @@ func TestProblems_Destinations(t *testing.T) {
 	setURL := func(key, path string) {
 		h.must(os.WriteFile(filepath.Join(secret, key), []byte(receiver.URL+path), 0o600))
 	}
-	repair := func(id, key string) {
+	repair := func(id, key, cause string) {
 		step := h.awaitProblem(id)
-		h.checkOutput(h.zae(1, step...), "status 404")
+		h.checkOutput(h.zae(1, step...), cause)
 		setURL(key, "/valid")
 		h.checkOutput(h.zae(0, step...), "delivered: .*"+key)
 		h.awaitEnd(id)
 	}
 	h.login()
-	setURL("heartbeat", "/mistyped")
-	repair("heartbeat-failing/zae", "heartbeat")
+	setURL("heartbeat", "/deleted")
+	repair("heartbeat-failing/zae", "heartbeat", "does not know this check")
 	setURL("ntfy", "/mistyped")
-	h.must(h.Operator.Stop()) // so that there is something to send
-	repair("notifications-failing/zae", "ntfy")
+	// An addon that fails is something to send.
+	h.apply("---\n{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: absent}, spec: {chart: {ref: '" + h.ref("absent") + "', version: 1.0.0}}}")
+	repair("notifications-failing/zae", "ntfy", "status 404")
 }

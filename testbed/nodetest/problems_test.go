@@ -76,6 +76,16 @@ type webhook struct {
 	down   atomic.Bool
 	mu     sync.Mutex
 	events []string
+	alerts sync.Map // the last alert of each ID
+}
+
+// alert is the message about the start of a problem, and the command of its next step.
+type alert struct{ text, command string }
+
+func (w *webhook) alertOf(id string) alert {
+	stored, _ := w.alerts.Load(id)
+	found, _ := stored.(alert)
+	return found
 }
 
 func (w *webhook) ServeHTTP(response http.ResponseWriter, r *http.Request) {
@@ -83,7 +93,13 @@ func (w *webhook) ServeHTTP(response http.ResponseWriter, r *http.Request) {
 		response.WriteHeader(http.StatusServiceUnavailable)
 		return
 	}
-	var message struct{ Started, Ended []struct{ ID string } }
+	var message struct {
+		Text           string
+		Started, Ended []struct {
+			ID   string
+			Next struct{ Command string }
+		}
+	}
 	body, _ := io.ReadAll(r.Body)
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -92,6 +108,7 @@ func (w *webhook) ServeHTTP(response http.ResponseWriter, r *http.Request) {
 	}
 	for _, problem := range message.Started {
 		w.events = append(w.events, "+"+problem.ID)
+		w.alerts.Store(problem.ID, alert{text: message.Text, command: problem.Next.Command})
 	}
 	for _, problem := range message.Ended {
 		w.events = append(w.events, "-"+problem.ID)
@@ -217,6 +234,7 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 		}
 	}
 	d.nextStep("notifications-failing/zae")
+	d.eventually("no pod has taken over the Lease", func() bool { return strings.Contains(d.cli(1, "check").Stdout, "zae-services is down: its Lease") })
 	t.Log(d.cli(1, "check", "failed provider", "failed services").Stdout)
 	d.restartAPIServer()
 	receiver.down.Store(false)

@@ -126,6 +126,10 @@ subjects:
 {{- with toString .Values.catalog.updateInterval }}
 {{- $args = append $args (print "--update-interval=" (include "zae.duration" .)) }}
 {{- end }}
+{{- $args = append $args "--monitor-address" }}
+{{- with .Values.apps.ingressIP }}
+{{- $args = append $args (print "--monitor-ingress-ip=" .) }}
+{{- end }}
 {{- if .Values.services.enabled }}
 {{- $args = append $args (print "--monitor-services=" .Values.services.namespace) }}
 {{- end }}

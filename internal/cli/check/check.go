@@ -28,9 +28,9 @@ func New(a *cmdutil.App) *cobra.Command {
 		Long: `Check that the server is reachable and that you are signed in as an admin, then list the problems of
 addons, backups, services, templates and zae itself.
 
-A failure is a component of zae that is down, or a failing registry, certificate, repository check
-or network isolation. Other problems are warnings, so a script can go on to deploy a fix. With
---strict, they fail too, unless they are silenced or only for information.
+A failure is a component of zae that is down, or a failing public address, registry, certificate,
+repository check or network isolation. Other problems are warnings, so a script can go on to deploy
+a fix. With --strict, they fail too, unless they are silenced or only for information.
 
 With a chart REF, also check that the operator can pull that chart. zae creates a temporary addon
 named check-…, which is planned but never installed, and removes it afterwards.
@@ -146,6 +146,7 @@ func (k *checker) run(ctx context.Context, i client.Instance) *client.Client {
 	}
 	k.ok("role", "you are an admin")
 	k.report.Problems = found.Doc.Problems
+	k.report.groups = found.Doc.Groups
 	for _, res := range found.Doc.Checks {
 		k.report.Checks = append(k.report.Checks, result{
 			Name: res.Name, About: res.About, State: res.State, Note: res.Note, code: failureCode(res.Name), Hint: failureHint(res),

@@ -48,6 +48,7 @@ type report struct {
 	// Only zae check lists problems.
 	Problems []apitype.HealthProblem `json:"problems,omitempty"`
 
+	groups []apitype.ProblemGroup
 	strict bool // any problem that needs action is a failure
 }
 
@@ -82,6 +83,6 @@ func (r *report) print(a *cmdutil.App, withHints bool) {
 	t.Print(a.Out)
 	if len(r.Problems) > 0 {
 		a.Out.Printf("\n")
-		problemcmd.Print(a, r.Problems)
+		problemcmd.Print(a, apitype.HealthProblems{Problems: r.Problems, Groups: r.groups})
 	}
 }

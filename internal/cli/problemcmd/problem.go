@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/cmdutil"
@@ -34,6 +33,7 @@ func newList(a *cmdutil.App) *cobra.Command {
 		Aliases: []string{"ls"},
 		Short:   "list the current problems",
 		Long: `List the problems of addons, backups, services, templates and zae itself, each with its next step.
+Outages come first. Problems of one kind and cause are shown once; -o name and -o json list each.
 Problems do not change the exit status; for that, run zae check --strict.`,
 		Example: `  zae problem list -o json`,
 		Args:    cmdutil.ExactArgs(),
@@ -53,29 +53,8 @@ func runList(ctx context.Context, a *cmdutil.App, out cmdutil.Format) error {
 		if len(problems) == 0 {
 			a.Err.Printf("no problems\n")
 		}
-		Print(a, problems)
+		Print(a, got.Doc)
 	})
-}
-
-// Print prints a paragraph for each problem.
-func Print(a *cmdutil.App, problems []apitype.HealthProblem) {
-	roles := map[apitype.Severity]ui.Role{apitype.SeverityFailure: ui.Bad, apitype.SeverityWarning: ui.Changed}
-	for i, p := range problems {
-		if i > 0 {
-			a.Out.Printf("\n")
-		}
-		var t ui.Table
-		t.Row(ui.Style(roles[p.Severity], string(p.Severity)), ui.Style(ui.Strong, p.Summary))
-		t.Field("  cause", p.Detail)
-		t.Row("  began", a.Since(&metav1.Time{Time: p.Since}))
-		t.Row("  next", p.Next.Text+": "+p.Next.Command)
-		id := p.ID
-		if !p.SilencedUntil.IsZero() {
-			id += " (its silence ends " + cmdutil.FormatUntil(a.Out, p.SilencedUntil, a.Process.Now()) + ")"
-		}
-		t.Row("  ID", id)
-		t.Print(a.Out)
-	}
 }
 
 func newTestNotification(a *cmdutil.App) *cobra.Command {

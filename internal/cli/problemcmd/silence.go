@@ -24,7 +24,7 @@ func newSilence(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "silence ID",
 		Short: "silence a problem for a time",
-		Long: `Silence a problem. It stays in the list, but its start is not sent, and zae check --strict ignores
+		Long: `Silence a problem. It stays in the list, but causes no notification, and zae check --strict ignores
 it. A failure still makes zae check fail.
 
 For a problem no-backup/ADDON, --forever records that the addon needs no backup.`,

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net"
 	"net/http"
 	"sync"
 	"time"
@@ -36,6 +37,9 @@ type Config struct {
 	// instances are examined without them too, if they can be read.
 	ServicesNamespace       string
 	Templates, Certificates bool
+	// Address turns on the probe of the public origin. It connects to IngressIP if that is set.
+	Address   bool
+	IngressIP net.IP
 	// BackupsOff is true if the operator is known to have no repository. An addon that exists has that in its status.
 	BackupsOff bool
 	// PinnedAt is when the versions that this release installs were chosen.
@@ -53,6 +57,8 @@ type Options struct {
 	Metrics *telemetry.Portal
 	// Installation names the installation in messages.
 	Installation string
+	// Origin is zae's public address without a path, or "".
+	Origin string
 	// Provider sends requests to the bundled provider. It is nil without one.
 	Provider http.RoundTripper
 	// IsLeader reports whether this replica sends the notifications.
@@ -64,7 +70,8 @@ type Monitor struct {
 	o        Options
 	sources  *sources
 	state    *stateStore
-	provider *providerProbe
+	provider *probe
+	address  *probe
 	notifier *notifier
 	probing  rate.Sometimes
 	logging  rate.Sometimes
@@ -81,8 +88,9 @@ func New(o Options) (*Monitor, error) {
 	c := o.Addons.Cluster
 	m := &Monitor{o: o, sources: newSources(c, o.Config), state: newStateStore(c)}
 	m.probing.Interval, m.logging.Interval = time.Minute, time.Minute
-	m.provider = &providerProbe{transport: o.Provider}
-	m.notifier = &notifier{dir: o.SecretDir, delay: o.Delay, installation: o.Installation, state: m.state, log: c.Log}
+	m.provider = newProviderProbe(o.Provider)
+	m.address = newAddressProbe(o)
+	m.notifier = &notifier{dir: o.SecretDir, delay: o.Delay, installation: o.Installation, origin: o.Origin, state: m.state, log: c.Log}
 	return m, nil
 }
 
@@ -96,6 +104,7 @@ func (m *Monitor) Run(ctx context.Context) {
 	}
 	for async.Sleep(ctx, min(m.o.Delay/passesPerDelay, maxInterval)) {
 		m.provider.refresh(ctx)
+		m.address.refresh(ctx)
 		in, problems, err := m.examine(ctx)
 		if ctx.Err() != nil {
 			return
@@ -103,8 +112,22 @@ func (m *Monitor) Run(ctx context.Context) {
 		m.o.Metrics.Problems(problems)
 		// Without the cluster nothing can be recorded. The missing heartbeat reports that.
 		if err == nil && m.o.IsLeader() {
+			m.recordAddress(ctx, in)
 			m.notifier.pass(ctx, in, problems)
 		}
+	}
+}
+
+// recordAddress stores that the public address has answered, so that a restart does not hide its failure.
+func (m *Monitor) recordAddress(ctx context.Context, in *problem.Input) {
+	answers := in.Address != nil && in.Address.Error == ""
+	if !answers || in.AddressWorked {
+		return
+	}
+	if err := m.state.update(ctx, func(s *state) { s.ReachedOrigin = m.o.Origin }); err != nil {
+		m.logging.Do(func() {
+			m.o.Addons.Cluster.Log.Warn("cannot record the public address", telemetry.KeyError, err.Error())
+		})
 	}
 }
 
@@ -125,6 +148,8 @@ func (m *Monitor) examine(ctx context.Context) (*problem.Input, []apitype.Health
 		in.Unread[problem.State] = err.Error()
 	}
 	in.Silences = stored.Silences
+	in.Address = m.address.result.Load()
+	in.AddressWorked = stored.ReachedOrigin == m.o.Origin
 	in.Notifications, in.Heartbeat = m.notifier.status(stored)
 	if in.Addons, err = c.List(ctx); err != nil {
 		in.Unread[problem.Addons] = fault.From(err).Message

@@ -3,6 +3,7 @@ package health
 import (
 	"cmp"
 	"context"
+	"errors"
 	"log/slog"
 	"os"
 	"slices"
@@ -26,6 +27,7 @@ type notifier struct {
 	dir          string
 	delay        time.Duration
 	installation string
+	origin       string
 	state        *stateStore
 	log          *slog.Logger
 
@@ -42,6 +44,9 @@ func (n *notifier) status(stored *state) (messages, heartbeat *problem.Endpoint)
 		return nil, nil
 	}
 	to, err := notify.Load(os.DirFS(n.dir))
+	if errors.Is(err, notify.ErrNoSecret) {
+		return &problem.Endpoint{Error: err.Error(), Reason: problem.ReasonSecretNotFound}, nil
+	}
 	if err != nil {
 		return &problem.Endpoint{Error: err.Error()}, nil
 	}
@@ -67,10 +72,8 @@ func (n *notifier) pass(ctx context.Context, in *problem.Input, problems []apity
 	if to.Format != "" {
 		err = n.report(ctx, to, in, problems)
 	}
-	// The heartbeat stops while messages fail, since nothing else can report that.
-	failing := in.Notifications != nil && in.Notifications.Error != ""
 	due := to.HasHeartbeat() && in.Now.Sub(n.lastBeat).Abs() >= min(heartbeatInterval, n.delay)
-	if err == nil && due && !failing {
+	if err == nil && due && !withholdsHeartbeat(in, problems) {
 		n.lastBeat = in.Now
 		failure := to.Beat(ctx)
 		err = n.state.update(ctx, func(s *state) { s.HeartbeatError = errorText(failure) })
@@ -78,6 +81,20 @@ func (n *notifier) pass(ctx context.Context, in *problem.Input, problems []apity
 	if changed := n.storeError.Swap(errorText(err)) != errorText(err); changed && err != nil {
 		n.log.Warn("cannot record notifications", "reason", err.Error())
 	}
+}
+
+// withholdsHeartbeat is true while messages fail, since nothing else can report that, and while people cannot reach zae.
+func withholdsHeartbeat(in *problem.Input, problems []apitype.HealthProblem) bool {
+	if in.Notifications != nil && in.Notifications.Error != "" {
+		return true
+	}
+	return slices.ContainsFunc(problems, func(p apitype.HealthProblem) bool { return p.ID == problem.IDAddressUnreachable && p.NeedsAction() })
+}
+
+func (n *notifier) send(ctx context.Context, to notify.Destinations, message *notify.Message) error {
+	message.Installation = n.installation
+	message.LinkTo(n.origin)
+	return to.Send(ctx, message)
 }
 
 // report records an attempt before it sends the message, and its result afterwards. Only a crash between the two repeats a
@@ -97,8 +114,7 @@ func (n *notifier) report(ctx context.Context, to notify.Destinations, in *probl
 	if err != nil || message == nil {
 		return err
 	}
-	message.Installation = n.installation
-	if failure := to.Send(ctx, message); failure != nil {
+	if failure := n.send(ctx, to, message); failure != nil {
 		n.log.Warn("cannot send a notification", "reason", failure.Error())
 		return n.state.update(ctx, func(s *state) { s.MessageError = failure.Error() })
 	}
@@ -129,7 +145,7 @@ func (n *notifier) test(ctx context.Context) (delivered []string, _ error) {
 	}
 	to, err := notify.Load(os.DirFS(n.dir))
 	if err == nil && to.Format != "" {
-		err = to.Send(ctx, &notify.Message{Installation: n.installation, Test: true})
+		err = n.send(ctx, to, &notify.Message{Test: true})
 		delivered = append(delivered, to.Format)
 	}
 	if err != nil {

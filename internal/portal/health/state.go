@@ -29,6 +29,8 @@ const (
 type state struct {
 	Silences map[string]time.Time `json:"silences,omitempty"`
 	Ledger   notify.Ledger        `json:"ledger,omitzero"`
+	// ReachedOrigin is the last public address that has answered a probe.
+	ReachedOrigin string `json:"reachedOrigin,omitempty"`
 	// These are empty unless the last request failed.
 	MessageError   string `json:"messageError,omitempty"`
 	HeartbeatError string `json:"heartbeatError,omitempty"`

@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"net"
@@ -19,7 +20,14 @@ import (
 // KeyHeartbeat is the key of the heartbeat's URL.
 const KeyHeartbeat = "heartbeat"
 
-const requestTimeout = 10 * time.Second
+const (
+	requestTimeout = 10 * time.Second
+	// unknownCheck is the body with which Healthchecks.io discards a ping, although its status is 200.
+	unknownCheck = "OK (not found)"
+)
+
+// ErrNoSecret means that the mounted directory has no keys.
+var ErrNoSecret = errors.New("the Secret is missing or empty")
 
 // Destinations are the URLs in the notification Secret. They are credentials, so no error quotes them or a response.
 type Destinations struct {
@@ -54,7 +62,7 @@ func Load(dir fs.FS) (Destinations, error) {
 		}
 	}
 	if d == (Destinations{}) {
-		return d, errors.New("the Secret is missing or empty; it needs the key " + known)
+		return d, fmt.Errorf("%w; it needs the key %s", ErrNoSecret, known)
 	}
 	return d, nil
 }
@@ -78,18 +86,37 @@ func (d Destinations) HasHeartbeat() bool { return d.heartbeat != "" }
 // Send delivers a message once.
 func (d Destinations) Send(ctx context.Context, m *Message) error {
 	header, body := formats[d.Format](m)
-	return request(ctx, http.MethodPost, d.messages, header, body)
+	_, err := request(ctx, http.MethodPost, d.messages, header, body)
+	if err != nil && d.wrongFormatForDiscord() {
+		return fmt.Errorf("%w; for Discord, use the key slack and end the URL's path with /slack", err)
+	}
+	return err
+}
+
+// wrongFormatForDiscord reports whether the URL has the path of a Discord webhook that cannot accept the format.
+func (d Destinations) wrongFormatForDiscord() bool {
+	path, _, _ := strings.Cut(d.messages, "?")
+	compatible := d.Format == "slack" && strings.HasSuffix(path, "/slack")
+	return strings.Contains(path, "/api/webhooks/") && !compatible
 }
 
 // Beat requests the heartbeat URL.
 func (d Destinations) Beat(ctx context.Context) error {
-	return request(ctx, http.MethodGet, d.heartbeat, nil, nil)
+	answer, err := request(ctx, http.MethodGet, d.heartbeat, nil, nil)
+	if err != nil {
+		return err
+	}
+	if answer == unknownCheck {
+		return errors.New("the service does not know this check")
+	}
+	return nil
 }
 
-func request(ctx context.Context, method, address string, header http.Header, body []byte) error {
+// request returns the first bytes of the response.
+func request(ctx context.Context, method, address string, header http.Header, body []byte) (string, error) {
 	r, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(body))
 	if err != nil {
-		return errors.New("the URL is invalid")
+		return "", errors.New("the URL is invalid")
 	}
 	maps.Copy(r.Header, header)
 	r.Header.Set("User-Agent", "zae")
@@ -100,13 +127,14 @@ func request(ctx context.Context, method, address string, header http.Header, bo
 	}
 	response, err := client.Do(r)
 	if err != nil {
-		return withoutURL(err)
+		return "", withoutURL(err)
 	}
 	defer response.Body.Close()
 	if response.StatusCode >= http.StatusMultipleChoices {
-		return fmt.Errorf("the destination responded with status %d", response.StatusCode)
+		return "", fmt.Errorf("the destination responded with status %d", response.StatusCode)
 	}
-	return nil
+	start, _ := io.ReadAll(io.LimitReader(response.Body, int64(len(unknownCheck)))) // the status has confirmed the delivery
+	return string(start), nil
 }
 
 func withoutURL(err error) error {

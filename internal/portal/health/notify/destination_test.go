@@ -103,3 +103,48 @@ func TestSend_ErrorsHideTheURL(t *testing.T) {
 		}
 	}
 }
+
+func TestNtfy_NamesTheFaultAndLinksToThePage(t *testing.T) {
+	const link = "https://example.org/portal/settings/addons/services/postgres/main"
+	m := &Message{
+		Started: []apitype.HealthProblem{{
+			Severity: apitype.SeverityWarning, Outage: true, Object: apitype.ProblemObject{Kind: "service", Name: "postgres/main"},
+			Summary: "service postgres/main is not ready", Reason: "CrashLoopBackOff", Impact: "clients cannot connect",
+			Next: apitype.NextStep{Text: "Read its status", Command: "zae service status postgres/main"},
+		}},
+		Ended: []End{newEnd("component-down/zae-dex", Record{})},
+	}
+	m.LinkTo("https://example.org")
+	const want = `outage: service postgres/main is not ready (CrashLoopBackOff)
+  Impact: clients cannot connect
+  Read its status: zae service status postgres/main
+resolved: zae-dex is running again
+` + link
+	if header, body := ntfy(m); string(body) != want || header.Get("X-Click") != link || header.Get("X-Priority") != "high" {
+		t.Errorf("got %v\n%s", header, body)
+	}
+	if _, body := slack(m); !strings.Contains(string(body), "```\\n"+link) {
+		t.Errorf("the link is not outside the code block: %s", body)
+	}
+}
+
+func TestBeat_FailsForAnUnknownCheck(t *testing.T) {
+	for answer, accepted := range map[string]bool{"OK": true, "": true, `{"ok":true}`: true, "OK (not found)": false, "OK (not found)\n": false} {
+		fake := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) }))
+		t.Cleanup(fake.Close)
+		if err := (Destinations{heartbeat: fake.URL}).Beat(t.Context()); (err == nil) != accepted {
+			t.Errorf("for the answer %q, got %v", answer, err)
+		}
+	}
+}
+
+func TestSend_ExplainsTheURLForDiscord(t *testing.T) {
+	fake := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadRequest) }))
+	defer fake.Close()
+	for path, hinted := range map[string]bool{"/api/webhooks/1/a": true, "/api/webhooks/1/a/slack?wait=true": false, "/services/a": false} {
+		err := Destinations{Format: "slack", messages: fake.URL + path}.Send(t.Context(), &Message{Test: true})
+		if err == nil || strings.Contains(err.Error(), "with /slack") != hinted {
+			t.Errorf("%s: got %v", path, err)
+		}
+	}
+}

@@ -17,7 +17,7 @@ const (
 	// A failed delivery is repeated after a sixth of the delay. That doubles with each attempt, up to this many times.
 	maxDoublings = 5
 	// maxLedgerBytes keeps the ledger within a ConfigMap. recordBytes is the most that a record takes besides its ID.
-	maxLedgerBytes, recordBytes = 700 << 10, 160
+	maxLedgerBytes, recordBytes = 700 << 10, 220
 )
 
 // phase is how far a problem has been reported.
@@ -43,6 +43,9 @@ type Record struct {
 	Recurring bool      `json:"recurring,omitempty"`
 	// Unsent is true in the phase Ending if the start was never delivered.
 	Unsent bool `json:"unsent,omitempty"`
+	// Caused and HeldUntil keep the record in the phase Pending, because the message about an outage covers it.
+	Caused    bool      `json:"caused,omitempty"`
+	HeldUntil time.Time `json:"heldUntil,omitzero"`
 }
 
 // Ledger records what has been reported. Its methods do no I/O, and leave it unchanged while the problems are.
@@ -68,6 +71,7 @@ type Observation struct {
 // Advance records an observation, and returns the message to send now, if any. Store the ledger before sending it.
 func (l *Ledger) Advance(o Observation) *Message {
 	untracked := l.track(o)
+	l.joinStarts(o)
 	message := l.unsent(o)
 	if message == nil {
 		l.Waiting = time.Time{}
@@ -76,7 +80,8 @@ func (l *Ledger) Advance(o Observation) *Message {
 	if l.Waiting.IsZero() {
 		l.Waiting = o.Now
 	}
-	gathering := l.expectsMore() && o.Now.Sub(l.Waiting) < o.Delay
+	// Only ends wait for related changes.
+	gathering := len(message.Started) == 0 && l.expectsMore(o.Now) && o.Now.Sub(l.Waiting) < o.Delay
 	if gathering || o.Now.Before(l.RetryAt) {
 		return nil
 	}
@@ -96,6 +101,7 @@ func (l *Ledger) track(o Observation) (untracked int) {
 	for id, record := range l.Records {
 		switch p := listed[id]; {
 		case p != nil && p.Severity != apitype.SeverityInfo:
+			record = record.withCause(o, p.CausedBy != "")
 			record = record.present(o, !p.NeedsAction())
 		case record.announced() && o.Undecided(id):
 		default:
@@ -115,10 +121,43 @@ func (l *Ledger) track(o Observation) (untracked int) {
 			untracked++
 			continue
 		}
-		records[p.ID] = Record{Phase: pending, Found: o.Now}
+		records[p.ID] = Record{Phase: pending, Found: o.Now, Caused: p.CausedBy != ""}
 	}
 	l.Records = records
 	return untracked
+}
+
+// joinStarts adds the problems that have lasted half of the delay to a new message about another start. Faults that begin
+// together are thus sent together, and the first is not delayed.
+func (l *Ledger) joinStarts(o Observation) {
+	due := slices.ContainsFunc(o.Problems, func(p apitype.HealthProblem) bool { return l.Records[p.ID].Phase == starting })
+	if !due || l.Attempts > 0 {
+		return
+	}
+	for id, r := range l.Records {
+		if r.aboutToStart(o.Now) && o.Now.Sub(r.Found) >= o.Delay/2 {
+			r.Phase = starting
+			l.Records[id] = r
+		}
+	}
+}
+
+// withCause holds a pending problem while an outage explains it, and for two delays afterwards. With the default delay,
+// that exceeds the kubelet's longest backoff, so a container that crashed during the outage can restart.
+func (r Record) withCause(o Observation, caused bool) Record {
+	if r.Phase != pending {
+		return r
+	}
+	if r.Caused && !caused {
+		r.HeldUntil = o.Now.Add(2 * o.Delay)
+	}
+	r.Caused = caused
+	return r
+}
+
+func (r Record) aboutToStart(now time.Time) bool {
+	held := r.Caused || now.Before(r.HeldUntil)
+	return r.Phase == pending && r.Absent.IsZero() && !held
 }
 
 func (r Record) announced() bool { return r.Phase == starting || r.Phase == reported }
@@ -135,7 +174,7 @@ func (r Record) present(o Observation, silenced bool) Record {
 		r.Phase = starting
 	case r.Phase == ending:
 		r.Phase = reported
-	case r.Phase == pending && o.Now.Sub(r.Found) >= o.Delay:
+	case r.aboutToStart(o.Now) && o.Now.Sub(r.Found) >= o.Delay:
 		r.Phase = starting
 	}
 	return r
@@ -164,11 +203,10 @@ func (r Record) absent(o Observation) Record {
 }
 
 // expectsMore reports whether another start or end is likely to become due within the delay.
-func (l *Ledger) expectsMore() bool {
+func (l *Ledger) expectsMore(now time.Time) bool {
 	for _, r := range l.Records {
-		aboutToStart := r.Phase == pending && r.Absent.IsZero()
 		aboutToEnd := r.announced() && !r.Absent.IsZero() && !r.Recurring
-		if aboutToStart || aboutToEnd {
+		if r.aboutToStart(now) || aboutToEnd {
 			return true
 		}
 	}

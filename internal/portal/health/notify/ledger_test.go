@@ -29,6 +29,9 @@ func (s *simulation) run(duration time.Duration, ids ...string) {
 		o := Observation{Now: time.Unix(1e9, 0).Add(s.elapsed), Delay: 3 * time.Minute, Undecided: func(string) bool { return s.undecided }}
 		for _, id := range ids {
 			p := apitype.HealthProblem{ID: id}
+			if id == "effect" && slices.Contains(ids, "cause") {
+				p.CausedBy = "cause"
+			}
 			if s.silence {
 				p.SilencedUntil = o.Now.Add(time.Hour)
 			}
@@ -82,6 +85,23 @@ func TestLedger(t *testing.T) {
 		"a crash loop":  {flap(time.Minute, 30*time.Second), "+a, -a"},
 		"slow flapping": {flap(10*time.Minute, 10*time.Minute), "+a, -a, +a, -a"},
 		"silenced":      {func(s *simulation) { s.silence = true; s.run(time.Hour, "a") }, ""},
+		"an outage and its effect": {func(s *simulation) {
+			s.run(time.Minute, "effect")
+			s.run(time.Hour, "effect", "cause")
+			s.run(5*time.Minute, "effect")
+		}, "+cause, -cause"},
+		"an effect that outlasts its cause": {func(s *simulation) {
+			s.run(time.Hour, "effect", "cause")
+			s.run(time.Hour, "effect")
+		}, "+cause, -cause, +effect, -effect"},
+		"an effect that was sent before": {func(s *simulation) {
+			s.run(time.Hour, "effect")
+			s.run(time.Hour, "effect", "cause")
+		}, "+effect, +cause, -cause -effect"},
+		"a restart beside a fault": {func(s *simulation) {
+			s.run(150*time.Second, "a")
+			s.run(time.Minute, "a", "b")
+		}, "+a, -a"},
 		"silenced later": {func(s *simulation) {
 			for _, s.silence = range []bool{false, true, false} {
 				s.run(time.Hour, "a")
@@ -113,6 +133,22 @@ func TestLedger(t *testing.T) {
 				t.Errorf("sent %q, want %q; a day later, the ledger is %s", got, tc.want, s.stored)
 			}
 		})
+	}
+}
+
+func TestLedger_NoStartWaitsForAnother(t *testing.T) {
+	const due = 3*time.Minute + 15*time.Second
+	for gap := time.Duration(0); gap <= due; gap += 15 * time.Second {
+		s := &simulation{t: t}
+		s.run(gap, "a")
+		s.run(due-gap, "a", "b")
+		if len(s.sent) != 1 {
+			t.Errorf("with a gap of %s, sent %q when the first fault was due", gap, s.sent)
+		}
+		s.run(gap, "a", "b")
+		if got := strings.Join(s.sent, " "); got != "+a +b" {
+			t.Errorf("with a gap of %s, sent %q when the second fault was due", gap, got)
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -12,7 +13,7 @@ import (
 	"zaentrum.io/zae/internal/portal/health/problem"
 )
 
-// maxText leaves room for a title within Discord's 2,000 characters. ntfy and Slack allow about twice as much.
+// maxText leaves room for a title and a link within Discord's 2,000 characters. ntfy and Slack allow about twice as much.
 const maxText = 1500
 
 // Message is a notification, and the body of the JSON webhook.
@@ -22,6 +23,8 @@ type Message struct {
 	Test         bool                    `json:"test,omitempty"`
 	Started      []apitype.HealthProblem `json:"started,omitempty"`
 	Ended        []End                   `json:"ended,omitempty"`
+	// URL leads to the settings page. It is empty if the server does not know its public address.
+	URL string `json:"url,omitempty"`
 	// Omitted counts the problems that are not reported because there are thousands of others.
 	Omitted int `json:"omitted,omitempty"`
 }
@@ -41,11 +44,51 @@ func newEnd(id string, r Record) End {
 }
 
 func (e End) text() string {
-	text := "resolved: " + display.Visible(e.Summary)
+	text := "resolved: " + display.Visible(problem.Resolution(e.ID))
 	if e.StartUnsent {
 		text += fmt.Sprintf("\n  it lasted from %s to %s UTC; its start was not sent", e.Since.UTC().Format(time.DateTime), e.EndedAt.UTC().Format(time.DateTime))
 	}
 	return text
+}
+
+func startText(p apitype.HealthProblem) string {
+	lines := []string{
+		fmt.Sprintf("%s: %s (%s)", p.Label(), p.Summary, p.Reason),
+		"Impact: " + p.Impact,
+		p.Next.Text + ": " + p.Next.Command,
+	}
+	for i, line := range lines {
+		lines[i] = display.Visible(line)
+	}
+	return strings.Join(lines, "\n  ")
+}
+
+// LinkTo sets the URL: the page of the addon or service if the message starts only one problem, and otherwise the list.
+func (m *Message) LinkTo(origin string) {
+	if origin == "" {
+		return
+	}
+	m.URL = origin + apitype.PathSettingsPage + "/"
+	if len(m.Started) != 1 {
+		return
+	}
+	switch object := m.Started[0].Object; object.Kind {
+	case "addon":
+		m.URL += "addon/" + object.Name
+	case "service":
+		m.URL += "services/" + object.Name
+	}
+}
+
+func (m *Message) withLink(text string) string {
+	if m.URL == "" {
+		return text
+	}
+	return text + "\n" + m.URL
+}
+
+func (m *Message) urgent() bool {
+	return slices.ContainsFunc(m.Started, func(p apitype.HealthProblem) bool { return p.Outage || p.Severity == apitype.SeverityFailure })
 }
 
 func (m *Message) title() string {
@@ -54,7 +97,7 @@ func (m *Message) title() string {
 		parts = append(parts, "test message")
 	}
 	if len(m.Started) > 0 {
-		parts = append(parts, display.Count(len(m.Started), "new problem"))
+		parts = append(parts, display.Count(len(problem.Groups(m.Started)), "new problem"))
 	}
 	if len(m.Ended) > 0 {
 		parts = append(parts, display.Count(len(m.Ended), "problem")+" resolved")
@@ -67,8 +110,8 @@ func (m *Message) text() string {
 		return "Notifications work."
 	}
 	var entries []string
-	for _, p := range m.Started {
-		entries = append(entries, fmt.Sprintf("%s: %s\n  %s: %s", p.Severity, display.Visible(p.Summary), p.Next.Text, display.Visible(p.Next.Command)))
+	for _, group := range problem.Groups(m.Started) {
+		entries = append(entries, startText(group.HealthProblem))
 	}
 	for _, end := range m.Ended {
 		entries = append(entries, end.text())
@@ -96,23 +139,26 @@ func webhook(m *Message) (http.Header, []byte) {
 		Title string `json:"title"`
 		Text  string `json:"text"`
 		*Message
-	}{m.title(), m.text(), m})
+	}{m.title(), m.withLink(m.text()), m})
 }
 
 // slack puts the text in a code block, since compatible services ignore Slack's switch for plain text. They also treat a
 // bare @name as a mention, which a zero-width space prevents.
 func slack(m *Message) (http.Header, []byte) {
 	escape := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", "@", "@\u200b", "`", "'").Replace
-	return jsonBody(map[string]string{"text": escape(m.title()) + "\n```\n" + escape(m.text()) + "\n```"})
+	return jsonBody(map[string]string{"text": m.withLink(escape(m.title()) + "\n```\n" + escape(m.text()) + "\n```")})
 }
 
 func ntfy(m *Message) (http.Header, []byte) {
 	header := http.Header{"Content-Type": {"text/plain; charset=utf-8"}, "X-Title": {m.title()}, "X-Tags": {"white_check_mark"}}
 	if len(m.Started) > 0 {
 		header.Set("X-Tags", "warning")
-		if m.Started[0].Severity == apitype.SeverityFailure {
-			header.Set("X-Priority", "high")
-		}
 	}
-	return header, []byte(m.text())
+	if m.urgent() {
+		header.Set("X-Priority", "high")
+	}
+	if m.URL != "" {
+		header.Set("X-Click", m.URL)
+	}
+	return header, []byte(m.withLink(m.text()))
 }

@@ -46,14 +46,24 @@ func condition(all []metav1.Condition, name string) metav1.Condition {
 }
 
 func fromCondition(c metav1.Condition) *finding {
-	return &finding{since: c.LastTransitionTime.Time, detail: cmp.Or(c.Message, c.Reason)}
+	return &finding{since: c.LastTransitionTime.Time, reason: c.Reason, detail: cmp.Or(c.Message, c.Reason)}
+}
+
+// conditionImpacts has the impact of each known condition that is false.
+var conditionImpacts = map[string]string{
+	v1alpha1.ConditionIssuerReachable:   "people cannot sign in, because pods cannot reach the OpenID Connect issuer",
+	servicesv1.ConditionConnected:       "zae cannot connect, so addons probably cannot use their data",
+	servicesv1.ConditionPasswordRotated: "the previous password is still in use",
 }
 
 // firstFalse reports the first false condition that is not of the given types. A new condition is thus a problem by default.
 func firstFalse(all []metav1.Condition, except ...string) *finding {
 	for _, c := range all {
 		if c.Status == metav1.ConditionFalse && !slices.Contains(except, c.Type) {
-			return &finding{since: c.LastTransitionTime.Time, detail: c.Type + " is false: " + cmp.Or(c.Message, c.Reason)}
+			f := fromCondition(c)
+			f.detail = c.Type + " is false: " + f.detail
+			f.impact = conditionImpacts[c.Type]
+			return f
 		}
 	}
 	return nil
@@ -64,12 +74,17 @@ func readyOf(addon *v1alpha1.ZaentrumAddon) metav1.Condition {
 }
 
 func addonFailed(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	planned := condition(addon.Status.Conditions, v1alpha1.ConditionPlanned)
 	switch addon.Status.Phase {
 	case v1alpha1.PhaseFailed:
-		return &finding{since: readyOf(addon).LastTransitionTime.Time, detail: addon.Status.Message}
+		ready := readyOf(addon)
+		f := &finding{since: ready.LastTransitionTime.Time, reason: ready.Reason, detail: addon.Status.Message, next: undoStep(addon)}
+		if planned.Status == metav1.ConditionFalse {
+			f.reason = planned.Reason
+		}
+		return f
 	case v1alpha1.PhasePlanFailed:
-		planned := condition(addon.Status.Conditions, v1alpha1.ConditionPlanned)
-		f := &finding{since: planned.LastTransitionTime.Time, detail: addon.Status.Message}
+		f := &finding{since: planned.LastTransitionTime.Time, reason: planned.Reason, detail: addon.Status.Message}
 		// A plan is also refused while an admin enters the required values.
 		if addon.Status.LastAppliedChart == nil || !in.older(f.since, maxDraft) {
 			f.severity = apitype.SeverityInfo
@@ -77,36 +92,6 @@ func addonFailed(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 		return f
 	}
 	return nil
-}
-
-// addonDegraded also covers what the phase hides: a suspended addon, and a crash loop before the rollout's deadline.
-func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
-	ready, components := readyOf(addon), addon.Status.Components
-	var detail string
-	switch failing := slices.IndexFunc(components, func(c v1alpha1.Component) bool { return c.Failing }); {
-	case addon.Status.Phase == v1alpha1.PhaseDegraded, ready.Reason == string(v1alpha1.PhaseDegraded):
-		detail = cmp.Or(ready.Message, addon.Status.Message)
-	case failing >= 0:
-		detail = components[failing].Name + ": " + cmp.Or(components[failing].Cause, components[failing].Reason)
-	default:
-		return nil
-	}
-	f := &finding{since: ready.LastTransitionTime.Time, detail: detail}
-	if causeIsLogged(addon) {
-		f.next = step("Read its logs", "zae addon logs NAME", viewLogs)
-	}
-	for _, service := range in.Services {
-		if service.Status.Phase != servicesv1.PhaseReady && slices.Contains(service.Status.UsedBy, "addon/"+addon.Name) {
-			f.detail += "; its service " + service.Ref().String() + " is " + string(service.Status.Phase)
-		}
-	}
-	return f
-}
-
-// causeIsLogged reports whether a container ran before it failed, unlike one whose image is missing.
-func causeIsLogged(addon *v1alpha1.ZaentrumAddon) bool {
-	return slices.ContainsFunc(addon.Status.Components, func(c v1alpha1.Component) bool { return c.Cause != "" }) ||
-		slices.ContainsFunc(addon.Status.Jobs, func(job v1alpha1.JobRun) bool { return job.State == v1alpha1.JobFailed })
 }
 
 // inProgress reports whether the addon is in a phase that should end by itself.
@@ -138,7 +123,7 @@ func addonStuck(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	}
 	backingUp := addon.BackupWait() == v1alpha1.ReasonWaitingForBackup && taskRunning(addon.Status.Backups)
 	if since := progressSince(addon); !backingUp && in.older(since, maxRollout) {
-		return &finding{since: since, detail: cmp.Or(addon.Status.Message, "no operator has reconciled it")}
+		return &finding{since: since, detail: cmp.Or(addon.Status.Message, "no operator has reconciled it"), next: undoStep(addon)}
 	}
 	return nil
 }
@@ -147,12 +132,25 @@ func addonStopped(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	if !addon.Stopped() || !in.older(progressSince(addon), maxStop) {
 		return nil
 	}
-	return &finding{since: progressSince(addon), detail: addon.Status.Message}
+	return &finding{since: progressSince(addon), detail: addon.Status.Message, outage: true}
 }
 
-func addonCondition(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
-	return firstFalse(addon.Status.Conditions,
+func addonCondition(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	f := firstFalse(addon.Status.Conditions,
 		v1alpha1.ConditionReady, v1alpha1.ConditionPlanned, v1alpha1.ConditionNetworkIsolated, v1alpha1.ConditionCertificateReady)
+	if in.addressDown() && meta.IsStatusConditionFalse(addon.Status.Conditions, v1alpha1.ConditionIssuerReachable) {
+		f.causedBy = IDAddressUnreachable
+	}
+	return f
+}
+
+// changePending finds what a client leaves behind if it is killed before the confirmation. A change may also be waiting
+// for a review, so this is only for information.
+func changePending(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	if addon.Status.Phase != v1alpha1.PhasePlanned || !addon.HasPendingChange() {
+		return nil
+	}
+	return &finding{severity: apitype.SeverityInfo}
 }
 
 func addonUnregistered(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
@@ -184,6 +182,22 @@ func volumeFull(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 		}
 		if percent := 100 * volume.UsedBytes / volume.TotalBytes; percent >= fullPercent {
 			return &finding{since: volume.MeasuredAt.Time, detail: fmt.Sprintf("the file system of PVC %s was %d%% full at the last backup", volume.Name, percent)}
+		}
+	}
+	return databaseFull(addon.Status.Backups.Databases)
+}
+
+func databaseFull(databases []v1alpha1.DatabaseUsage) *finding {
+	for _, database := range databases {
+		if database.VolumeBytes <= 0 {
+			continue
+		}
+		if percent := 100 * database.UsedBytes / database.VolumeBytes; percent >= fullPercent {
+			enlarge := "Delete rows, or run zae service update " + database.Service + " --storage SIZE; then measure it with a backup"
+			return &finding{
+				since: database.MeasuredAt.Time, next: backUp(enlarge),
+				detail: fmt.Sprintf("the database in %s took %d%% of its volume at the last backup", database.Service, percent),
+			}
 		}
 	}
 	return nil

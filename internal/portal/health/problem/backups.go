@@ -70,9 +70,11 @@ func noBackup(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	f := &finding{since: addon.CreationTimestamp.Time}
 	switch backups := addon.Status.Backups; {
 	case backups == nil:
-		f.detail = "backups are off; if it needs none, run zae problem silence " + KindNoBackup + "/" + addon.Name + " --forever"
+		f.reason = "BackupsOff"
+		f.detail = "backups are off; if none is needed: zae problem silence ID --forever"
 		f.next = step("Create the Secret zae-backups, and turn on backups", "zae install -n NAMESPACE --set addonBackups.repository=REPOSITORY", "")
 	case backups.DueAt == nil:
+		f.reason = "NotScheduled"
 		f.detail = "no backup is scheduled"
 	default: // other rules report a backup that fails or is late
 		f.severity, f.detail = apitype.SeverityInfo, "the first backup is due at "+backups.DueAt.UTC().Format(time.RFC3339)
@@ -84,8 +86,38 @@ func (in *Input) lacksOwnBackups(database servicesv1.Ref) bool {
 	return !slices.ContainsFunc(in.Services, func(s *servicesv1.Service) bool { return s.Ref() == database && s.Status.Backup != nil })
 }
 
+// failedWork describes work that the operator retries. It returns nil while the cause may be a short outage. An earlier
+// release recorded only the time of the last attempt.
+func failedWork(failure *v1alpha1.TaskFailure, last *metav1.Time, detail string) *finding {
+	if failure == nil {
+		return &finding{since: timeOf(last), detail: detail}
+	}
+	if failure.Transient {
+		return nil
+	}
+	return &finding{since: failure.Since.Time, reason: failure.Reason, detail: detail}
+}
+
+// retrying reports whether failedWork hides the failure of an addon's backup, or of the repository's check.
+func (in *Input) retrying(kind, name string) bool {
+	transient := func(failure *v1alpha1.TaskFailure) bool { return failure != nil && failure.Transient }
+	return slices.ContainsFunc(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool {
+		backups := addon.Status.Backups
+		if backups == nil {
+			return false
+		}
+		if kind == kindCheckFailed {
+			return transient(backups.Repository.CheckFailure)
+		}
+		return addon.Name == name && transient(backups.Failure)
+	})
+}
+
 func backupFailed(_ *Input, backups *v1alpha1.AddonBackups) *finding {
-	return foundAt(backups.FailedAt, backups.Error)
+	if backups.FailedAt == nil {
+		return nil
+	}
+	return failedWork(backups.Failure, backups.FailedAt, backups.Error)
 }
 
 func backupOverdue(in *Input, backups *v1alpha1.AddonBackups) *finding {
@@ -93,7 +125,7 @@ func backupOverdue(in *Input, backups *v1alpha1.AddonBackups) *finding {
 	if backups.Task != "" {
 		grace = maxBackup
 	}
-	if backups.FailedAt != nil || !in.older(timeOf(backups.DueAt), grace) {
+	if backupFailed(in, backups) != nil || !in.older(timeOf(backups.DueAt), grace) {
 		return nil
 	}
 	return foundAt(backups.DueAt, "")
@@ -117,7 +149,7 @@ func backupShrunk(_ *Input, backups *v1alpha1.AddonBackups) *finding {
 
 func trialFailed(_ *Input, backups *v1alpha1.AddonBackups) *finding {
 	if trial := backups.Trial; trial != nil && trial.Error != "" {
-		return foundAt(&trial.Time, "backup "+trial.Backup+": "+trial.Error)
+		return &finding{since: trial.Time.Time, reason: trial.Reason, detail: "backup " + trial.Backup + ": " + trial.Error}
 	}
 	return nil
 }
@@ -140,13 +172,24 @@ func databaseRetained(_ *Input, backups *v1alpha1.AddonBackups) *finding {
 	}
 }
 
+// unusable reports whether another problem already explains why no task can use the repository.
+func unusable(health v1alpha1.RepositoryHealth) bool {
+	return health.LostAt != nil || health.SecretMissingAt != nil
+}
+
+func peopleUnsaved(health v1alpha1.RepositoryHealth) *finding {
+	if health.SyncFailure == nil || unusable(health) {
+		return nil
+	}
+	return failedWork(health.SyncFailure, nil, health.SyncError)
+}
+
 func checkFailed(health v1alpha1.RepositoryHealth) *finding {
-	explained := health.LostAt != nil || health.SecretMissingAt != nil
 	switch {
 	case health.DamagedAt != nil:
-		return foundAt(health.DamagedAt, "damage was found: "+health.Error)
-	case health.Error != "" && !explained:
-		return &finding{since: timeOf(health.CheckedAt), detail: "the repository cannot be checked: " + health.Error}
+		return &finding{since: health.DamagedAt.Time, reason: v1alpha1.BackupDamaged, detail: "damage was found: " + health.Error}
+	case health.Error != "" && !unusable(health):
+		return failedWork(health.CheckFailure, health.CheckedAt, "the repository cannot be checked: "+health.Error)
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/api/addons"
 	"zaentrum.io/zae/internal/portal/gateway/access"
@@ -25,6 +26,7 @@ const (
 	checkNetwork       = "network"
 	checkCertificates  = "certificates"
 	checkProvider      = "provider"
+	checkAddress       = "address"
 	checkAddons        = "addons"
 	checkServices      = "services"
 	checkTemplates     = "templates"
@@ -47,11 +49,11 @@ var stateOfSeverity = map[apitype.Severity]apitype.CheckState{
 func Checks(in *Input, problems []apitype.HealthProblem) []apitype.PartCheck {
 	checks := slices.Concat(
 		operatorCheck(in), registryChecks(in), backupCheck(in), networkCheck(in), certificateCheck(in),
-		providerCheck(in), addonCheck(in), serviceCheck(in), templateCheck(in), notificationCheck(in),
+		providerCheck(in), addressCheck(in), addonCheck(in), serviceCheck(in), templateCheck(in), notificationCheck(in),
 	)
 	counts := map[int]int{}
-	for _, p := range problems {
-		line := lineOf(p)
+	for _, members := range partition(problems) {
+		line := lineOf(merge(members))
 		i := slices.IndexFunc(checks, func(c apitype.PartCheck) bool { return c.Name == line.Name && c.About == line.About })
 		if i < 0 {
 			i, checks = len(checks), append(checks, line)
@@ -123,6 +125,10 @@ func operatorCheck(in *Input) []apitype.PartCheck {
 // registryChecks reports the operator's last pull from each registry. It pulls at least every five minutes.
 func registryChecks(in *Input) (checks []apitype.PartCheck) {
 	hosts := byRegistry(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return addon.Status.Phase != "" })
+	needsRegistry := func(addon *v1alpha1.ZaentrumAddon) bool { return !chart.IsInternal(addon.Spec.Chart.Ref) }
+	if len(in.Addons) > 0 && !slices.ContainsFunc(in.Addons, needsRegistry) {
+		return ok(checkRegistry, "not needed: all charts are built in or local")
+	}
 	if len(hosts) == 0 {
 		return unknown(checkRegistry, "no charts have been pulled from a registry yet")
 	}
@@ -185,18 +191,45 @@ func providerCheck(in *Input) []apitype.PartCheck {
 	return ok(checkProvider, Provider+" responds")
 }
 
+func addressCheck(in *Input) []apitype.PartCheck {
+	if in.Address == nil {
+		return nil
+	}
+	if in.Address.Error != "" {
+		return unknown(checkAddress, "not monitored until the API server reaches it: "+in.Address.Error)
+	}
+	return ok(checkAddress, "the public address answers")
+}
+
+// usesFailedService reports whether an addon is bound to a service that is down, which its probes may not notice.
+func (in *Input) usesFailedService(addon *v1alpha1.ZaentrumAddon) bool {
+	for _, service := range in.Services {
+		if service.IsDown() && slices.Contains(boundAddons(service), addon.Name) {
+			return true
+		}
+	}
+	return false
+}
+
 func addonCheck(in *Input) []apitype.PartCheck {
+	affected := addonNames(in.Addons, in.usesFailedService)
 	switch busy := in.addonsInProgress(); {
 	case len(in.Addons) == 0:
 		return nil
 	case in.operatorDown():
 		return unknown(checkAddons, noteOperatorDown)
+	case len(affected) > 0:
+		return unknown(checkAddons, "bound to a service that is down: "+fault.JoinFirst(affected))
 	case len(busy) > 0:
 		return unknown(checkAddons, "in progress: "+fault.JoinFirst(busy))
 	case in.PodsHidden:
 		return unknown(checkAddons, "no problem was found, but kills for memory cannot be seen with api.logs=false")
 	}
-	return ok(checkAddons, "no problem in "+display.Count(len(in.Addons), "addon"))
+	note := "no problem in " + display.Count(len(in.Addons), "addon")
+	if slices.ContainsFunc(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return len(addon.Status.VolumeClaims) > 0 }) {
+		note += "; only backups measure free space"
+	}
+	return ok(checkAddons, note)
 }
 
 func serviceCheck(in *Input) []apitype.PartCheck {

@@ -69,9 +69,19 @@ func releaseOld(in *Input, report func(string, *finding)) {
 func tokensExpiring(in *Input, report func(string, *finding)) {
 	for _, token := range in.Tokens {
 		notice := min(tokenNotice, token.Expires.Sub(token.Created)/4)
-		if in.Now.Sub(token.Expires).Abs() < notice {
-			detail := fmt.Sprintf("%q is valid until %s", token.Name, token.Expires.UTC().Format(time.RFC3339))
-			report(token.ID, &finding{since: token.Expires.Add(-notice), detail: detail})
+		if in.Now.Sub(token.Expires).Abs() >= notice {
+			continue
 		}
+		expiry := token.Expires.UTC().Format(time.RFC3339)
+		f := &finding{
+			since:  token.Expires.Add(-notice),
+			detail: fmt.Sprintf("%q is valid until %s", token.Name, expiry),
+			impact: fmt.Sprintf("scripts cannot use the token %q after %s", token.Name, expiry),
+		}
+		if in.Now.After(token.Expires) {
+			f.reason = "TokenExpired"
+			f.detail = fmt.Sprintf("%q expired at %s", token.Name, expiry)
+		}
+		report(token.ID, f)
 	}
 }

@@ -53,6 +53,9 @@ type Input struct {
 	Tokens        []store.Credential
 	// Provider is nil without the bundled provider, and Notifications and Heartbeat unless they are configured.
 	Provider, Notifications, Heartbeat *Endpoint
+	// Address is nil unless zae's public address has been probed, and AddressWorked is true if it has ever answered.
+	Address       *Endpoint
+	AddressWorked bool
 	// PinnedAt is when the versions that this release installs were chosen.
 	PinnedAt time.Time
 
@@ -75,7 +78,18 @@ type Controller struct {
 type Endpoint struct {
 	// Error is empty unless the request failed.
 	Error string
+	// Reason is the fixed name of that failure, if it has one.
+	Reason string
 }
+
+// The reasons of an Endpoint.
+const (
+	ReasonConnectionFailed   = "ConnectionFailed"
+	ReasonNameNotResolved    = "NameNotResolved"
+	ReasonCertificateInvalid = "CertificateInvalid"
+	ReasonUnexpectedResponse = "UnexpectedResponse"
+	ReasonSecretNotFound     = "SecretNotFound"
+)
 
 // older reports whether t is known and more than age ago.
 func (in *Input) older(t time.Time, age time.Duration) bool {

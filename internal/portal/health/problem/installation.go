@@ -18,8 +18,16 @@ import (
 const (
 	// leaseMargin allows for clock skew.
 	leaseMargin = 15 * time.Second
+	// maxHandover is how long a released Lease may wait for the pod that replaces its holder.
+	maxHandover = 10 * time.Second
 	maxIssuance = time.Hour
 )
+
+var controllerImpacts = map[string]string{
+	Operator:            "addons keep running, but cannot be changed or backed up",
+	ServicesController:  "services keep running, but cannot be created or changed",
+	TemplatesController: "template instances cannot be created or changed",
+}
 
 func componentsDown(in *Input, report func(string, *finding)) {
 	for _, controller := range in.Controllers {
@@ -27,17 +35,46 @@ func componentsDown(in *Input, report func(string, *finding)) {
 			report(controller.Name, leaseExpired(in, controller.Lease))
 		}
 	}
-	report(Provider, in.Provider.failure())
+	if f := in.Provider.failure(); f != nil {
+		f.outage = true
+		f.impact = "people cannot sign in"
+		report(Provider, f)
+	}
+}
+
+// addressDown ignores an address that has never answered, because in some networks pods cannot reach it at all.
+func (in *Input) addressDown() bool { return in.AddressWorked && in.Address.failure() != nil }
+
+// addressSteps use kubectl, because zae's own commands cannot connect.
+var addressSteps = map[string]apitype.NextStep{
+	ReasonNameNotResolved:    step("Check the cluster's DNS server, and the record of this host", "kubectl -n NAMESPACE get ingresses", ""),
+	ReasonCertificateInvalid: step("Renew the certificate in the TLS Secret of the Ingress", "kubectl -n NAMESPACE describe ingresses", ""),
+	ReasonUnexpectedResponse: step("Check that an Ingress routes it to zae-api", "kubectl -n NAMESPACE describe ingresses", ""),
+}
+
+func addressUnreachable(in *Input, report func(string, *finding)) {
+	if !in.addressDown() {
+		return
+	}
+	f := in.Address.failure()
+	f.outage = true
+	f.next = addressSteps[f.reason]
+	report("zae", f)
 }
 
 // leaseExpired infers liveness from a controller's Lease, which it renews even when idle.
 func leaseExpired(in *Input, lease *coordinationv1.Lease) *finding {
 	renewed := ptr.Deref(lease.Spec.RenewTime, metav1.MicroTime(lease.CreationTimestamp)).Time
 	ttl := time.Duration(ptr.Deref(lease.Spec.LeaseDurationSeconds, 0)) * time.Second
-	f := &finding{since: renewed.Truncate(time.Second), namespace: lease.Namespace}
+	f := &finding{since: renewed.Truncate(time.Second), namespace: lease.Namespace, impact: controllerImpacts[lease.Name]}
 	switch {
 	case ptr.Deref(lease.Spec.HolderIdentity, "") == "":
+		f.reason = "NoLeader"
 		f.detail = "its Lease has no holder"
+		if lease.Spec.RenewTime != nil && !in.older(renewed, maxHandover) {
+			f.severity = apitype.SeverityInfo
+			f.detail = "its pod has just stopped; a new one should take over within seconds"
+		}
 	case in.older(renewed, ttl+leaseMargin):
 		f.detail = fmt.Sprintf("its Lease was last renewed %s ago", in.Now.Sub(renewed).Round(time.Second))
 	default:
@@ -50,7 +87,7 @@ func (e *Endpoint) failure() *finding {
 	if e == nil || e.Error == "" {
 		return nil
 	}
-	return &finding{detail: e.Error}
+	return &finding{reason: e.Reason, detail: e.Error}
 }
 
 func addonUnmanaged(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
@@ -60,9 +97,9 @@ func addonUnmanaged(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	for _, c := range addon.Status.Conditions {
 		switch c.Reason {
 		case v1alpha1.ReasonControllerConflict:
-			return &finding{detail: "a second addon controller also writes the objects of " + addon.Name + ": stop one of the controllers"}
+			return &finding{reason: c.Reason, detail: "a second addon controller also writes the objects of " + addon.Name + ": stop one of the controllers"}
 		case v1alpha1.ReasonStatusRejected:
-			return &finding{detail: "the CRD rejects the status of " + addon.Name + ": install zae's CRD, or run the operator with --compat=platform"}
+			return &finding{reason: c.Reason, detail: "the CRD rejects the status of " + addon.Name + ": install zae's CRD, or run the operator with --compat=platform"}
 		}
 	}
 	return nil
@@ -110,7 +147,7 @@ func certificateFailed(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
 	if c == nil || c.Reason == v1alpha1.ReasonCertificateIssued || c.Reason == v1alpha1.ReasonCertificatePending {
 		return nil
 	}
-	return &finding{detail: c.Message}
+	return &finding{reason: c.Reason, detail: c.Message}
 }
 
 // renewalsOverdue compares times, so that it also notices a cert-manager that is not running.
@@ -123,7 +160,11 @@ func renewalsOverdue(in *Input, report func(string, *finding)) {
 }
 
 func notificationsFailing(in *Input, report func(string, *finding)) {
-	report("zae", in.Notifications.failure())
+	f := in.Notifications.failure()
+	if f != nil && f.reason == ReasonSecretNotFound {
+		f.next = step("Create the Secret that the value notifications.secretName names, and test it", testDestination.Command, "")
+	}
+	report("zae", f)
 }
 
 func heartbeatFailing(in *Input, report func(string, *finding)) {

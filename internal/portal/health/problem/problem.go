@@ -12,15 +12,21 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
-// rule defines a kind of problem. In its summary and its command, NAME stands for the object's name and NAMESPACE for its
+// rule defines a kind of problem. In its sentences and its command, NAME stands for the object's name and NAMESPACE for its
 // namespace.
 type rule struct {
 	kind    string
 	check   string // the line of zae check that reports it
 	failure bool   // whether zae check fails
 	summary string
-	next    apitype.NextStep
-	finder  finder
+	// plural is the summary for several objects. Problems of a kind without one are not grouped.
+	plural string
+	// resolved reports the end. It must not read as a new fault.
+	resolved string
+	reason   string
+	impact   string
+	next     apitype.NextStep
+	finder   finder
 }
 
 // finder examines all objects of one source.
@@ -32,9 +38,15 @@ type finder struct {
 
 // finding is one occurrence of a problem. All fields are optional.
 type finding struct {
-	since  time.Time
-	detail string
+	since   time.Time
+	detail  string
+	outage  bool
+	affects []string
+	// causedBy is the ID of an outage that explains this finding.
+	causedBy string
 	// These replace the rule's defaults.
+	reason    string
+	impact    string
 	severity  apitype.Severity
 	next      apitype.NextStep
 	namespace string
@@ -67,7 +79,13 @@ func (r rule) problem(in *Input, name string, f *finding) apitype.HealthProblem 
 		ID: r.kind + "/" + name, Kind: r.kind, Severity: cmp.Or(f.severity, severity),
 		Object: apitype.ProblemObject{Kind: r.finder.object, Name: name},
 		Since:  f.since.UTC(), Summary: withName(r.summary, name), Detail: f.detail, Next: cmp.Or(f.next, r.next),
+		Reason: cmp.Or(f.reason, r.reason), Impact: cmp.Or(f.impact, r.impact), Outage: f.outage, Affects: f.affects,
 	}
+	// A silence covers one ID, so a silenced outage does not hide what it causes.
+	if !in.Silences[f.causedBy].After(in.Now) {
+		p.CausedBy = f.causedBy
+	}
+	p.Next.Text = strings.ReplaceAll(p.Next.Text, "NAMESPACE", in.Namespace)
 	p.Next.Command = withName(strings.ReplaceAll(p.Next.Command, "NAMESPACE", cmp.Or(f.namespace, in.Namespace)), name)
 	if until := in.Silences[p.ID]; until.After(in.Now) {
 		p.SilencedUntil = until
@@ -92,8 +110,27 @@ func Summary(id string) string {
 	return cmp.Or(withName(r.summary, name), id)
 }
 
+// Resolution returns the sentence that reports the end of a problem.
+func Resolution(id string) string {
+	r, name := parseID(id)
+	return cmp.Or(withName(r.resolved, name), id+" is no longer reported")
+}
+
+// OfAddon returns the problems that explain why an addon does not work: those of its rollout, and those of its services.
+func OfAddon(problems []apitype.HealthProblem, addon string) []apitype.HealthProblem {
+	rollout := []string{kindAddonFailed, kindAddonDegraded, kindAddonStuck}
+	var found []apitype.HealthProblem
+	for _, p := range problems {
+		own := p.Object.Name == addon && slices.Contains(rollout, p.Kind)
+		if own || slices.Contains(p.Affects, addon) {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
 // Undecided reports whether a problem that Find does not list may still exist, because its object cannot be read or is
-// being started again.
+// being started or retried.
 func (in *Input) Undecided(id string) bool {
 	r, name := parseID(id)
 	switch {
@@ -103,6 +140,8 @@ func (in *Input) Undecided(id string) bool {
 		return in.Unread[Source(name)] != ""
 	case r.finder.source == Addons && r.check == checkAddons:
 		return slices.ContainsFunc(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return addon.Name == name && inProgress(addon) })
+	case r.kind == kindBackupFailed, r.kind == kindCheckFailed:
+		return in.retrying(r.kind, name)
 	case r.finder.source == Services:
 		return slices.Contains(in.servicesInProgress(), name)
 	}

@@ -3,6 +3,7 @@ package problem
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -122,6 +123,9 @@ var faults = []struct {
 	}},
 	{"chart-outdated/notes", "warning addons", func(i *installation) { i.addon.Status.LastAppliedChart.Ref = "oci://zae.alt/builtin/gitea" }},
 	{"volume-full/notes", "warning addons", func(i *installation) { i.backups.Volumes[0].UsedBytes++ }},
+	{"volume-full/notes", "warning addons", func(i *installation) {
+		i.backups.Databases = []v1alpha1.DatabaseUsage{{UsedBytes: 1}, {Service: "postgres/main", UsedBytes: 90, VolumeBytes: 100}}
+	}},
 	{"out-of-memory/notes", "warning addons", func(i *installation) { i.killedForMemory(2, time.Hour); i.killedForMemory(3, 0) }},
 
 	{"no-backup/notes", "warning backups", func(i *installation) { i.addon.Status.Backups = nil }},
@@ -137,12 +141,14 @@ var faults = []struct {
 	{"database-retained/notes", "warning backups", func(i *installation) { i.backups.RetainedDatabases = []v1alpha1.RetainedDatabase{{Name: "old"}} }},
 	{"check-failed/repository", "failed backups", func(i *installation) { i.backups.Repository.DamagedAt = ago(0) }},
 	{"check-failed/repository", "failed backups", func(i *installation) { i.backups.Repository.Error = "unreachable" }},
+	{"people-unsaved/repository", "warning backups", func(i *installation) { i.backups.Repository.SyncFailure = &v1alpha1.TaskFailure{} }},
 	{"storage-lost/repository", "warning backups", func(i *installation) { i.backups.Repository.LostAt, i.backups.MissingAt = ago(0), ago(0) }},
 	{"secret-missing/repository", "warning backups", func(i *installation) { i.backups.Repository.SecretMissingAt = ago(0) }},
 
 	{"service-not-ready/postgres/main", "warning services", func(i *installation) { i.service.Phase = servicesv1.PhaseBlocked }},
 	{"service-not-ready/postgres/main", "warning services", func(i *installation) { i.service.Phase = servicesv1.PhaseProgressing }},
 	{"service-not-ready/postgres/main", "warning services", func(i *installation) { i.service.Copy = &servicesv1.CopyStatus{Phase: servicesv1.CopyFailed} }},
+	{"service-not-ready/postgres/main", "warning services", (*installation).crashDatabase},
 	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "Connected", "Unreachable", 0) }},
 	{"service-condition/postgres/main", "warning services", func(i *installation) { setFalse(&i.service.Conditions, "PasswordRotated", "RotationRefused", day) }},
 	{"service-backup-failed/postgres/main", "warning backups", func(i *installation) { setFalse(&i.service.Conditions, "BackedUp", "ArchivingFailed", 0) }},
@@ -157,8 +163,11 @@ var faults = []struct {
 	}},
 
 	{"component-down/zae-operator", "failed operator", func(i *installation) { i.lease.RenewTime.Time = now.Add(-time.Minute) }},
-	{"component-down/zae-services", "failed services", func(i *installation) { i.Controllers[1].Lease.Spec.HolderIdentity = nil }},
+	{"component-down/zae-services", "failed services", func(i *installation) {
+		i.Controllers[1].Lease.Spec = coordinationv1.LeaseSpec{RenewTime: &metav1.MicroTime{Time: now.Add(-11 * time.Second)}}
+	}},
 	{"component-down/zae-dex", "failed provider", func(i *installation) { i.Provider.Error = "refused" }},
+	{"address-unreachable/zae", "failed address", (*installation).closeIngress},
 	{"addon-unmanaged/notes", "failed operator", func(i *installation) { i.addonFalse(v1alpha1.ConditionReady, v1alpha1.ReasonControllerConflict) }},
 	{"registry-failed/charts.example.org", "failed registry", func(i *installation) { i.addon.Status.Plan.Chart.Stale = true }},
 	{"network-open/notes", "failed network", func(i *installation) { i.addonFalse(v1alpha1.ConditionNetworkIsolated, "NotEnforced") }},
@@ -173,6 +182,11 @@ var faults = []struct {
 	{"not-examined/capabilities", "unknown services", func(i *installation) { i.Unread[Capabilities] = "forbidden" }},
 }
 
+var (
+	fixedName = regexp.MustCompile(`^[A-Z][A-Za-z]+$`)
+	saysEnded = regexp.MustCompile(`no longer|again$`)
+)
+
 func lines(in *Input) (all []string) {
 	for _, c := range Checks(in, Find(in)) {
 		all = append(all, string(c.State)+" "+c.Name)
@@ -181,7 +195,7 @@ func lines(in *Input) (all []string) {
 }
 
 func TestFind_ReportsEachFaultOnce(t *testing.T) {
-	caused := map[string]bool{}
+	caused := map[string]bool{"change-pending": true} // needs no action; see TestChecks_MentionAnUnconfirmedChange
 	for _, fault := range faults {
 		i := healthy()
 		fault.cause(i)
@@ -194,6 +208,12 @@ func TestFind_ReportsEachFaultOnce(t *testing.T) {
 		caused[p.Kind] = true
 		if p.Summary != Summary(p.ID) || p.Next.Text == "" || p.Next.Command == "" || strings.Contains(p.Next.Command, "NAME") {
 			t.Errorf("incomplete: %+v", p)
+		}
+		if !fixedName.MatchString(p.Reason) || p.Impact == "" || strings.Contains(p.Next.Text, "NAME") {
+			t.Errorf("a message would lack its reason, its impact or its step: %+v", p)
+		}
+		if end := Resolution(p.ID); !saysEnded.MatchString(end) || strings.Contains(end, p.ID) {
+			t.Errorf("the end of %s reads %q", p.ID, end)
 		}
 		_, name, _ := strings.Cut(fault.line, " ")
 		if all := lines(&i.Input); !slices.Contains(all, fault.line) || slices.Contains(all, "ok "+name) {
@@ -232,13 +252,15 @@ func TestRules_HaveATestOfTheirNextStep(t *testing.T) {
 
 func TestFind_OrdinaryStatesNeedNoAction(t *testing.T) {
 	for name, change := range map[string]func(*installation){
-		"a rollout":        func(i *installation) { i.setPhase(v1alpha1.PhaseInstalling, "Progressing", 10*time.Minute) },
-		"a backup's stop":  func(i *installation) { i.setPhase(v1alpha1.PhaseInstalling, v1alpha1.ReasonStopped, 40*time.Minute) },
-		"a pending change": func(i *installation) { i.setPhase(v1alpha1.PhasePlanned, v1alpha1.ReasonPlanPending, day) },
-		"missing values":   func(i *installation) { i.addon.Status = v1alpha1.ZaentrumAddonStatus{Phase: v1alpha1.PhasePlanFailed} },
-		"a new addon":      func(i *installation) { i.backups.Last = nil },
-		"a long backup":    func(i *installation) { i.backups.DueAt, i.backups.Task = ago(2*time.Hour), "nightly" },
-		"no data":          func(i *installation) { i.addon.Status.Backups, i.addon.Status.VolumeClaims = nil, nil },
+		"a rollout":           func(i *installation) { i.setPhase(v1alpha1.PhaseInstalling, "Progressing", 10*time.Minute) },
+		"a backup's stop":     func(i *installation) { i.setPhase(v1alpha1.PhaseInstalling, v1alpha1.ReasonStopped, 40*time.Minute) },
+		"a pending change":    func(i *installation) { i.setPhase(v1alpha1.PhasePlanned, v1alpha1.ReasonPlanPending, day) },
+		"missing values":      func(i *installation) { i.addon.Status = v1alpha1.ZaentrumAddonStatus{Phase: v1alpha1.PhasePlanFailed} },
+		"a replaced operator": func(i *installation) { i.lease.HolderIdentity = nil },
+		"an unrouted address": func(i *installation) { i.Address = &Endpoint{Error: "does not respond"} },
+		"a new addon":         func(i *installation) { i.backups.Last = nil },
+		"a long backup":       func(i *installation) { i.backups.DueAt, i.backups.Task = ago(2*time.Hour), "nightly" },
+		"no data":             func(i *installation) { i.addon.Status.Backups, i.addon.Status.VolumeClaims = nil, nil },
 		"no backup needed": func(i *installation) {
 			i.useOnlyDatabase()
 			i.addon.Annotations[addons.AnnotationNeedsNoBackup] = "true"
@@ -307,6 +329,15 @@ func TestDatastoreOutdated_NextStepEndsIt(t *testing.T) {
 		if err := serviceplan.CheckVersion(servicesv1.KindRedis, running, got); got != want || err != nil || len(Find(&i.Input)) > 0 {
 			t.Errorf("Redis %s: the advice is %q, want %q, which must end the problem: %v", running, got, want, err)
 		}
+	}
+}
+
+func TestTokensExpiring_NamesTheTokenAndTheDate(t *testing.T) {
+	i := healthy()
+	i.Tokens = []store.Credential{{ID: "1", Name: "ci", Created: ago(80 * day).Time, Expires: ago(day).Time}}
+	got := Find(&i.Input)[0]
+	if !strings.Contains(got.Impact, `"ci" after 2026-05-31`) || !strings.Contains(got.Detail, "expired at") {
+		t.Errorf("got %+v", got)
 	}
 }
 

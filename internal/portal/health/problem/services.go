@@ -3,11 +3,14 @@ package problem
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/service/capability"
 )
 
@@ -42,10 +45,22 @@ func (in *Input) servicesInProgress() (names []string) {
 	return names
 }
 
+func boundAddons(service *servicesv1.Service) (names []string) {
+	for _, user := range service.Status.UsedBy {
+		if name, isAddon := strings.CutPrefix(user, "addon/"); isAddon {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
 	status := &service.Status
+	if degraded := condition(status.Conditions, servicesv1.ConditionDegraded); degraded.Status == metav1.ConditionTrue {
+		return serviceFailure(service, degraded)
+	}
 	if status.Copy != nil && status.Copy.Phase == servicesv1.CopyFailed {
-		return foundAt(&status.Copy.Since, "the copy failed: "+status.Copy.Message)
+		return &finding{since: status.Copy.Since.Time, reason: servicesv1.ReasonCopyFailed, detail: "the copy failed: " + status.Copy.Message}
 	}
 	limit := maxProgress
 	if status.Copy != nil {
@@ -53,10 +68,28 @@ func serviceNotReady(in *Input, service *servicesv1.Service) *finding {
 	}
 	since := unreadySince(service, status.Conditions)
 	stuck := status.Phase != servicesv1.PhaseReady && in.older(since, limit)
-	if stuck || status.Phase == servicesv1.PhaseBlocked {
-		return &finding{since: since, detail: cmp.Or(status.Message, "no controller has reconciled it")}
+	if !stuck && status.Phase != servicesv1.PhaseBlocked {
+		return nil
 	}
-	return nil
+	return &finding{
+		since: since, reason: condition(status.Conditions, servicesv1.ConditionReady).Reason,
+		detail: cmp.Or(status.Message, "no controller has reconciled it"), affects: boundAddons(service),
+	}
+}
+
+// serviceFailure describes a service that has worked and no longer does. Unlike a rollout, that is a problem at once.
+func serviceFailure(service *servicesv1.Service, degraded metav1.Condition) *finding {
+	f := fromCondition(degraded)
+	f.affects = boundAddons(service)
+	if !service.IsDown() {
+		return f
+	}
+	f.outage = true
+	f.impact = "clients cannot connect"
+	if len(f.affects) > 0 {
+		f.impact = "people cannot use their data in " + display.JoinFirst(f.affects, maxNames)
+	}
+	return f
 }
 
 func serviceCondition(in *Input, service *servicesv1.Service) *finding {
@@ -68,7 +101,11 @@ func serviceCondition(in *Input, service *servicesv1.Service) *finding {
 	if rotation.Reason == servicesv1.ReasonRotating || in.older(rotation.LastTransitionTime.Time, refusalWindow) {
 		except = append(except, servicesv1.ConditionPasswordRotated)
 	}
-	return firstFalse(service.Status.Conditions, except...)
+	f := firstFalse(service.Status.Conditions, except...)
+	if meta.IsStatusConditionFalse(service.Status.Conditions, servicesv1.ConditionConnected) {
+		f.affects = boundAddons(service)
+	}
+	return f
 }
 
 func serviceBackupFailed(in *Input, service *servicesv1.Service) *finding {
@@ -108,5 +145,5 @@ func capabilityFailed(in *Input, status *servicesv1.CapabilityStatus) *finding {
 	if status.Ready || progressing || slices.Contains(capabilityQueued, status.Reason) {
 		return nil
 	}
-	return &finding{since: since, detail: cmp.Or(status.Message, status.Reason)}
+	return &finding{since: since, reason: status.Reason, detail: cmp.Or(status.Message, status.Reason)}
 }

@@ -21,7 +21,8 @@ func templateFailed(in *Input, instance *templatesv1.TemplateInstance) *finding 
 	since := unreadySince(instance, status.Conditions)
 	stuck := !settled && !awaitsPrune && in.older(since, maxProgress)
 	if stuck || status.Phase == templatesv1.PhaseFailed || status.FailedObjects > 0 {
-		return &finding{since: since, detail: cmp.Or(status.Message, "no controller has reconciled it")}
+		reason := condition(status.Conditions, templatesv1.ConditionReady).Reason
+		return &finding{since: since, reason: reason, detail: cmp.Or(status.Message, "no controller has reconciled it")}
 	}
 	return nil
 }

@@ -1,0 +1,76 @@
+package problemcmd
+
+import (
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/cmdutil"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// labelWidth aligns the paragraphs.
+const labelWidth = len(apitype.SeverityWarning)
+
+// Print prints a paragraph for each group of problems.
+func Print(a *cmdutil.App, list apitype.HealthProblems) {
+	groups := list.Groups
+	if len(groups) == 0 { // an earlier release sends none
+		for _, p := range list.Problems {
+			groups = append(groups, apitype.ProblemGroup{HealthProblem: p, IDs: []string{p.ID}})
+		}
+	}
+	for i, group := range groups {
+		if i > 0 {
+			a.Out.Printf("\n")
+		}
+		printGroup(a, group)
+	}
+}
+
+func printGroup(a *cmdutil.App, group apitype.ProblemGroup) {
+	roles := map[apitype.Severity]ui.Role{apitype.SeverityFailure: ui.Bad, apitype.SeverityWarning: ui.Changed}
+	role := roles[group.Severity]
+	headline := group.Summary
+	if group.Outage {
+		role = ui.Bad
+		headline += ": " + group.Impact
+	}
+	times := "began " + a.Since(&metav1.Time{Time: group.Since})
+	if !group.SilencedUntil.IsZero() {
+		times += "; its silence ends " + cmdutil.FormatUntil(a.Out, group.SilencedUntil, a.Process.Now())
+	}
+	t := ui.Table{MinWidths: []int{labelWidth}}
+	t.Row(ui.Style(role, group.Label()), ui.Style(ui.Strong, headline))
+	t.Field("  cause", group.Detail)
+	t.Field("  next", nextLines(a.Out, group.Next)...)
+	t.Row("  ID", strings.Join(group.IDs, " ")+" ("+times+")")
+	t.Print(a.Out)
+}
+
+// nextLines puts the command on a line of its own if it would otherwise be wrapped.
+func nextLines(out *ui.Printer, next apitype.NextStep) []string {
+	line := next.Text + ": " + next.Command
+	if out.Width > 0 && labelWidth+ui.ColumnGap+ui.Width(line) > out.Width {
+		return []string{next.Text + ":", next.Command}
+	}
+	return []string{line}
+}
+
+// AddStatusRows adds an addon's failing services to its status, and the next step unless the status already shows it.
+func AddStatusRows(t *ui.Table, doc *apitype.AddonChart) {
+	var next apitype.NextStep
+	for _, p := range doc.Problems {
+		if p.Object.Kind == "service" {
+			t.Row("service", ui.Style(ui.Bad, p.Object.Name+": "+p.Detail))
+		}
+		shown := p.Next.Command == "zae addon status "+doc.Name || p.Next.View == "logs"
+		if next.Command == "" && !shown {
+			next = p.Next
+		}
+	}
+	if next.Command != "" {
+		t.Row("next", next.Text+": "+next.Command)
+	}
+}

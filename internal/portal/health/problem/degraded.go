@@ -1,0 +1,102 @@
+package problem
+
+import (
+	"cmp"
+	"slices"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal/api/addons"
+	"zaentrum.io/zae/internal/portal/cluster"
+)
+
+// addonDegraded also covers what the phase hides: a suspended addon, and a crash loop before the rollout's deadline.
+func addonDegraded(in *Input, addon *v1alpha1.ZaentrumAddon) *finding {
+	ready := readyOf(addon)
+	worst := worstComponent(addon)
+	f := &finding{since: ready.LastTransitionTime.Time, reason: worst.Code}
+	switch {
+	case addon.Status.Phase == v1alpha1.PhaseDegraded, ready.Reason == string(v1alpha1.PhaseDegraded):
+		f.detail = cmp.Or(ready.Message, addon.Status.Message)
+	case worst.Failing:
+		f.detail = worst.Name + ": " + cmp.Or(worst.Cause, worst.Reason)
+	default:
+		return nil
+	}
+	jobFailed := slices.ContainsFunc(addon.Status.Jobs, func(job v1alpha1.JobRun) bool { return job.State == v1alpha1.JobFailed })
+	if jobFailed {
+		f.reason = cmp.Or(f.reason, "JobFailed")
+	}
+	// Only a container that ran has logs, unlike one whose image is missing.
+	if jobFailed || worst.Cause != "" {
+		f.next = step("Read its logs", "zae addon logs NAME", viewLogs)
+	}
+	f.next = cmp.Or(undoStep(addon), f.next)
+	f.impact = outageImpact(addon.Status.Components)
+	f.outage = f.impact != ""
+	in.explainByServices(f, addon.Name)
+	return f
+}
+
+// worstComponent returns the failing component with the fewest ready pods, or the zero value.
+func worstComponent(addon *v1alpha1.ZaentrumAddon) (worst v1alpha1.Component) {
+	for _, c := range addon.Status.Components {
+		if c.Failing && (!worst.Failing || c.Ready < worst.Ready) {
+			worst = c
+		}
+	}
+	return worst
+}
+
+// outageImpact returns "" if each component has a ready pod.
+func outageImpact(components []v1alpha1.Component) string {
+	if !slices.ContainsFunc(components, func(c v1alpha1.Component) bool { return c.Desired > 0 && c.Ready == 0 }) {
+		return ""
+	}
+	if slices.ContainsFunc(components, func(c v1alpha1.Component) bool { return c.Ready > 0 }) {
+		return "people cannot use some or all of the application"
+	}
+	return impactUnusable
+}
+
+// undoStep returns how to undo a change that has never been healthy. It returns the zero value for any other fault, since
+// a rollback would not help, and while a rollback would be refused.
+func undoStep(addon *v1alpha1.ZaentrumAddon) apitype.NextStep {
+	taskActive := addon.Status.Backups != nil && addon.Status.Backups.Task != ""
+	busy := taskActive || addon.AtomicPending() || addon.DeletionTimestamp != nil
+	if busy || addon.Spec.Suspend || pullFailed(addon) {
+		return apitype.NextStep{}
+	}
+	target, err := addons.RollbackTarget(addon, 0)
+	if err != nil {
+		return apitype.NextStep{}
+	}
+	workedSince := slices.ContainsFunc(addon.Status.History, func(revision v1alpha1.Installation) bool {
+		return revision.Ready && revision.Revision > target.Revision
+	})
+	if workedSince {
+		return apitype.NextStep{}
+	}
+	if manager := cluster.ManagedBy(addon); manager == apitype.ManagerFlux || manager == apitype.ManagerArgoCD {
+		return step("In the source for "+manager+", return to the last healthy revision", "zae addon history NAME", viewStatus)
+	}
+	return rollBack
+}
+
+// explainByServices adds an addon's unready services to a finding. One that is down is taken to be the cause.
+func (in *Input) explainByServices(f *finding, addon string) {
+	for _, service := range in.Services {
+		if service.Status.Phase == servicesv1.PhaseReady || !slices.Contains(boundAddons(service), addon) {
+			continue
+		}
+		name := service.Ref().String()
+		state := string(service.Status.Phase)
+		if service.IsDown() {
+			state = "down"
+			f.causedBy = kindServiceNotReady + "/" + name
+			f.next = step("Repair its service", "zae service status "+name, "")
+		}
+		f.detail += "; its service " + name + " is " + state
+	}
+}

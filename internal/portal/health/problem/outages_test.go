@@ -1,0 +1,183 @@
+package problem
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+)
+
+func (i *installation) closeIngress() {
+	i.AddressWorked = true
+	i.Address = &Endpoint{Reason: ReasonConnectionFailed, Error: "does not respond"}
+}
+
+func (i *installation) crashDatabase() {
+	i.service.Phase = servicesv1.PhaseProgressing
+	i.service.UsedBy = []string{"addon/notes", "gateway/llm"}
+	setFalse(&i.service.Conditions, servicesv1.ConditionReady, "DatastoreNotReady", 0)
+	for _, name := range []string{servicesv1.ConditionDegraded, servicesv1.ConditionUnavailable} {
+		i.service.Conditions = append(i.service.Conditions, metav1.Condition{Type: name, Status: metav1.ConditionTrue, Reason: "CrashLoopBackOff"})
+	}
+}
+
+// failUpgrade deploys a second revision whose image does not exist.
+func (i *installation) failUpgrade() {
+	i.setPhase(v1alpha1.PhaseDegraded, "Degraded", 0)
+	i.addon.Spec.Chart.Version = "2.0.0"
+	i.addon.Status.History = []v1alpha1.Installation{
+		{Revision: 2, Chart: v1alpha1.AppliedChart(i.addon.Spec.Chart)},
+		{Revision: 1, Chart: *i.addon.Status.LastAppliedChart, Ready: true},
+	}
+	i.addon.Status.Components = []v1alpha1.Component{{Name: "web", Desired: 1, Failing: true, Code: "ImagePullBackOff"}}
+}
+
+func (i *installation) copyAddon(names ...string) {
+	for _, name := range names {
+		addon := i.addon.DeepCopy()
+		addon.Name = name
+		i.Addons = append(i.Addons, addon)
+	}
+}
+
+// wantGroups checks the IDs of each group, and returns the groups.
+func (i *installation) wantGroups(t *testing.T, want ...string) []apitype.ProblemGroup {
+	t.Helper()
+	groups := Groups(Find(&i.Input))
+	var got []string
+	for _, group := range groups {
+		got = append(got, strings.Join(group.IDs, " "))
+	}
+	if !slices.Equal(got, want) {
+		t.Fatalf("the groups are %q, want %q", got, want)
+	}
+	return groups
+}
+
+func TestGroups_AnOutageComesBeforeNotices(t *testing.T) {
+	i := healthy()
+	i.addon.Status.Backups = nil
+	i.copyAddon("blog", "chat", "docs")
+	i.failUpgrade()
+	i.Controllers[2].Lease.Spec.RenewTime.Time = now.Add(-time.Hour)
+	i.Silences = map[string]time.Time{"no-backup/blog": now.Add(day)}
+	groups := i.wantGroups(t, "addon-degraded/notes", "component-down/zae-templates", "no-backup/chat no-backup/docs no-backup/notes", "no-backup/blog")
+	if outage := groups[0]; !outage.Outage || outage.Reason != "ImagePullBackOff" || outage.Next.Action != "rollback" {
+		t.Errorf("the outage is %+v", outage)
+	}
+	if notice := groups[2]; notice.Outage || notice.Summary != "addons chat, docs, notes have data and no backup" {
+		t.Errorf("the notice is %+v", notice)
+	}
+}
+
+func TestGroups_KeepDifferentCausesApart(t *testing.T) {
+	i := healthy()
+	i.backups.FailedAt = ago(0)
+	i.copyAddon("blog", "chat")
+	i.backups.Error = "another cause"
+	groups := i.wantGroups(t, "backup-failed/blog backup-failed/chat", "backup-failed/notes")
+	if want := step("For each one, correct the cause, and back it up", "zae addon backup blog", ""); groups[0].Next != want {
+		t.Errorf("the next step is %+v, want %+v", groups[0].Next, want)
+	}
+}
+
+func TestGroups_AServiceExplainsItsAddon(t *testing.T) {
+	const service = "service-not-ready/postgres/main"
+	i := healthy()
+	i.crashDatabase()
+	if got := OfAddon(Find(&i.Input), "notes"); len(got) != 1 || got[0].Impact != "people cannot use their data in notes" {
+		t.Errorf("an addon whose probe does not use the database has the problems %+v", got)
+	}
+	if got := lines(&i.Input); slices.Contains(got, "ok addons") {
+		t.Errorf("zae check prints %q", got)
+	}
+	i.failUpgrade()
+	i.wantGroups(t, service+" addon-degraded/notes")
+	i.Silences = map[string]time.Time{service: now.Add(day)}
+	i.wantGroups(t, "addon-degraded/notes", service)
+}
+
+func TestGroups_TheAddressExplainsIssuers(t *testing.T) {
+	i := healthy()
+	i.addonFalse(v1alpha1.ConditionIssuerReachable, ReasonConnectionFailed)
+	i.closeIngress()
+	groups := i.wantGroups(t, "address-unreachable/zae addon-condition/notes")
+	if command := groups[0].Next.Command; !strings.HasPrefix(command, "kubectl ") {
+		t.Errorf("%q cannot connect during this fault", command)
+	}
+}
+
+func TestAddonDegraded_SuggestsARollbackOnlyIfItHelps(t *testing.T) {
+	for name, tc := range map[string]struct {
+		change func(*installation)
+		want   string
+	}{
+		"a failed change":   {func(*installation) {}, "zae addon rollback notes"},
+		"a later crash":     {func(i *installation) { i.addon.Status.History[0].Ready = true }, "zae addon status notes"},
+		"never healthy":     {func(i *installation) { i.addon.Status.History[1].Ready = false }, "zae addon status notes"},
+		"during a restore":  {func(i *installation) { i.backups.Task = "restore" }, "zae addon status notes"},
+		"a failed database": {(*installation).crashDatabase, "zae service status postgres/main"},
+		"applied by Flux": {func(i *installation) {
+			i.addon.Labels = map[string]string{"kustomize.toolkit.fluxcd.io/name": "apps"}
+		}, "zae addon history notes"},
+	} {
+		i := healthy()
+		i.failUpgrade()
+		tc.change(i)
+		if got := Find(&i.Input)[0].Next.Command; got != tc.want {
+			t.Errorf("%s: the next step is %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestAddonDegraded_IsNotAnOutageWhileOldPodsServe(t *testing.T) {
+	i := healthy()
+	i.failUpgrade()
+	i.addon.Status.Components[0].Ready = 1
+	if got := Find(&i.Input)[0]; got.Outage {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestChecks_MentionAnUnconfirmedChange(t *testing.T) {
+	i := healthy()
+	i.addon.Spec.Suspend = true
+	i.addon.Spec.Chart.Version = "2.0.0"
+	i.addon.Status.Phase = v1alpha1.PhasePlanned
+	groups := i.wantGroups(t, "change-pending/notes")
+	if got := lines(&i.Input); !slices.Contains(got, "warning addons") || groups[0].NeedsAction() {
+		t.Errorf("zae check prints %q for %+v", got, groups[0])
+	}
+}
+
+func TestChecks_BuiltinChartsNeedNoRegistry(t *testing.T) {
+	i := healthy()
+	i.addon.Spec.Chart.Ref = "oci://zae.alt/builtin/miniflux"
+	if got := lines(&i.Input); !slices.Contains(got, "ok registry") {
+		t.Errorf("zae check prints %q", got)
+	}
+}
+
+func TestFind_ReportsRetriedWorkOnlyIfItKeepsFailing(t *testing.T) {
+	i := healthy()
+	failure := &v1alpha1.TaskFailure{Since: *ago(time.Hour), Reason: v1alpha1.BackupUnreachable, Transient: true}
+	i.backups.FailedAt = ago(0)
+	i.backups.Failure = failure
+	i.backups.Repository = v1alpha1.RepositoryHealth{CheckedAt: ago(day), Error: "refused", CheckFailure: failure, SyncFailure: failure}
+	i.wantGroups(t)
+	if !i.Undecided("backup-failed/notes") || !i.Undecided("check-failed/repository") {
+		t.Error("a failure that was sent earlier would be reported as resolved")
+	}
+	failure.Transient = false
+	for _, group := range i.wantGroups(t, "check-failed/repository", "backup-failed/notes", "people-unsaved/repository") {
+		if group.Reason != failure.Reason || !group.Since.Equal(failure.Since.Time) {
+			t.Errorf("got %+v, want the reason and the start of %+v", group, failure)
+		}
+	}
+}

@@ -1,0 +1,124 @@
+package nodetest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"zaentrum.io/zae/testbed/dex"
+	"zaentrum.io/zae/testbed/internal/tier"
+)
+
+const (
+	alertDelay = 45 * time.Second
+	// maxDetection is what the default delay of three minutes leaves of five.
+	maxDetection = 2 * time.Minute
+)
+
+// alertHarness is an installation with Dex, backups, notifications, the fragile addon notes and Miniflux.
+type alertHarness struct {
+	*dexHarness
+	receiver *webhook
+	terminal *tutorial
+}
+
+func newAlertHarness(t *testing.T) *alertHarness {
+	a := &alertHarness{dexHarness: prepareDexNode(newNode(t), t.TempDir()), receiver: &webhook{}}
+	a.terminal = newTutorial(a.harness, "docs/operate/problems.md")
+	a.pushDex()
+	services, err := a.PushCloudNativePG(a.ctx)
+	a.must(err)
+	a.installArgs += " " + strings.Join(services, " ")
+	a.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=webhook="+a.serveOnNode(a.receiver))
+	installed := a.cli(0, a.installArgs+" --set notifications.secretName=zae-notifications,notifications.delay="+alertDelay.String())
+	a.loginAsAdmin(dex.Password(installed.Stdout))
+	a.cli(0, "addon add "+a.pushChart("notes", "memory: 24Mi", fragileTemplate)+" --version 1.0.0 --yes --wait")
+	a.cli(0, "addon add miniflux --create-services --yes --wait --timeout 15m")
+	a.cli(0, "addon backup notes")
+	a.cli(0, "check", "ok address")
+	a.receiver.take(a.harness, "")
+	return a
+}
+
+// awaitAlert waits for the message about a fault that was just caused, checks that no other arrived, and logs it. It
+// returns the command of the next step.
+func (a *alertHarness) awaitAlert(id string, want ...string) string {
+	a.Helper()
+	start := time.Now()
+	a.eventuallyWithin(alertDelay+maxDetection, id+" is sent", func() bool { return a.receiver.alertOf(id).text != "" })
+	a.receiver.take(a.harness, "+", id)
+	got := a.receiver.alertOf(id)
+	a.Logf("received after %s, with a delay of %s:\n%s", time.Since(start).Round(time.Second), alertDelay, got.text)
+	for _, part := range append(want, a.URL+"/portal/settings/addons/") {
+		if !strings.Contains(got.text, part) {
+			a.Errorf("the message lacks %q", part)
+		}
+	}
+	return got.command
+}
+
+func TestProblems_MessagesNameTheFault(t *testing.T) {
+	tier.Slow(t)
+	a := newAlertHarness(t)
+	a.crashApplication()
+	a.useWrongPassword()
+	a.closeIngress()
+	a.stopProvider()
+	a.crashDatabase() // last, because only a restore repairs it
+}
+
+func (a *alertHarness) crashApplication() {
+	const id = "addon-degraded/notes"
+	a.writeDatabase("damaged")
+	a.kubectl("delete", "pod", "-l", "app=notes")
+	step := a.awaitAlert(id, "outage", "(CrashLoopBackOff)", "people cannot use the application")
+	a.cli(0, strings.TrimPrefix(step, "zae "), "file is not a database")
+	a.writeDatabase("repaired")
+	a.cli(0, "addon restart notes --wait")
+	a.receiver.take(a.harness, "-", id)
+}
+
+func (a *alertHarness) useWrongPassword() {
+	const id = "backup-failed/notes"
+	a.setResticPassword("c4n4ry-wrong")
+	a.cli(1, "addon backup notes")
+	args := strings.TrimPrefix(a.awaitAlert(id, "(WrongPassword)", "cannot be restored"), "zae ")
+	a.cli(1, args, "password")
+	a.setResticPassword(resticPassword)
+	a.cli(0, args)
+	a.receiver.take(a.harness, "-", id)
+}
+
+// closeIngress changes the firewall of the node's own network namespace.
+func (a *alertHarness) closeIngress() {
+	const id = "address-unreachable/zae"
+	rule := " INPUT -t mangle -p tcp --dport 443 -j DROP -d " + a.get("nodes", ".items[0].status.addresses[0].address")
+	a.terminal.shell("iptables -I" + rule)
+	a.terminal.shell(a.awaitAlert(id, "(ConnectionFailed)", "people cannot open applications", "firewall"), "zae-api")
+	a.terminal.shell("iptables -D" + rule)
+	a.receiver.take(a.harness, "-", id)
+}
+
+func (a *alertHarness) stopProvider() {
+	const id = "component-down/zae-dex"
+	a.kubectl("scale", "deploy/zae-dex", "--replicas=0")
+	a.terminal.shell(a.awaitAlert(id, "(ConnectionFailed)", "people cannot sign in", "zae install"), "0 desired")
+	a.kubectl("scale", "deploy/zae-dex", "--replicas=1")
+	a.awaitDex()
+	a.receiver.take(a.harness, "-", id)
+}
+
+func (a *alertHarness) crashDatabase() {
+	const id = "service-not-ready/postgres/miniflux"
+	a.kubectl("exec", "miniflux-1", "-c", "postgres", "--", "sh", "-c", `rm "$PGDATA/global/pg_control"`)
+	a.kubectl("delete", "pod", "miniflux-1", "--grace-period=1")
+	step := a.awaitAlert(id, "outage", "(CrashLoopBackOff)", "people cannot use their data in miniflux")
+	a.cli(0, strings.TrimPrefix(step, "zae "), "CrashLoopBackOff", "kubectl logs")
+	a.cli(0, "addon status miniflux", "postgres/miniflux: ", step)
+	a.cli(1, "check --strict")
+
+	a.Log("the addon fails too, but the next message is about a later fault")
+	a.nextStep("addon-degraded/miniflux")
+	a.kubectl("scale", "deploy/zae-operator", "--replicas=0")
+	a.awaitAlert("component-down/zae-operator", "cannot be changed")
+}
