@@ -3375,6 +3375,55 @@ components:
       - index
       - id
       type: object
+    PlanEntry:
+      description: Entry is one thing that a plan does or warns about.
+      properties:
+        from:
+          description: From is the value before the change.
+          type: string
+        hint:
+          description: Hint explains the effect, or how to avoid it.
+          type: string
+        id:
+          description: The ID of the plan's detail or difference that the entry describes,
+            if any.
+          type: string
+        kind:
+          type: string
+        message:
+          description: Message is complete without the other fields, which are for
+            scripts.
+          type: string
+        place:
+          description: 'Where clients show it: alert (where the user decides), row
+            (the object''s row already shows it), note, warning, unchanged (a warning
+            that the deployed revision has too) or detail (on request). Show an unknown
+            place as a note.'
+          type: string
+        subject:
+          description: Subject is an object, an operator, an addon or the path of
+            a setting.
+          type: string
+        suggestedRoute:
+          $ref: '#/components/schemas/Route'
+          description: The route that would apply a restriction which the new chart
+            suggests.
+        to:
+          description: To is the value after the change.
+          type: string
+        usedBy:
+          description: UsedBy lists the consumers of an operator.
+          items:
+            type: string
+          type: array
+        widens:
+          description: Widens marks a change of access that is known to admit more.
+          type: boolean
+      required:
+      - kind
+      - message
+      - place
+      type: object
     PlanInput:
       description: PlanInput describes the source and the chart default of an input.
       properties:
@@ -3445,9 +3494,16 @@ components:
           description: The version of the application that the plan installs.
           type: string
         effects:
-          description: The effects that belong to no row.
+          description: The effects that belong to no row, without the findings of
+            the comparison. Prefer entries.
           items:
             type: string
+          type: array
+        entries:
+          description: Everything that the plan does or warns about, the most important
+            first.
+          items:
+            $ref: '#/components/schemas/PlanEntry'
           type: array
         rows:
           description: One row per object that changes. Deleted data comes first,
@@ -3457,7 +3513,7 @@ components:
           type: array
         serious:
           description: Those of the following effects that delete data or widen access.
-            Clients show them first.
+            Prefer entries.
           items:
             type: string
           type: array

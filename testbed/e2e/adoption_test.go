@@ -123,7 +123,7 @@ func TestAdopt_RestoredBackup(t *testing.T) {
 		t.Errorf("violations: %s", text)
 	}
 
-	if out := h.adopt(name); strings.Contains(out, "rolls its pods") {
+	if out := h.adopt(name); strings.Contains(out, "new pods") {
 		t.Error(out)
 	}
 	if key == "" || h.get("secret/"+name, ".data.key") != key {

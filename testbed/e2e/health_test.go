@@ -102,7 +102,7 @@ func (h *harness) waitStatus(name, phase, reason string) {
 	}
 	// Poll, because a slow registry temporarily replaces the message.
 	h.eventually(fmt.Sprintf("zae addon status prints %q", reason), func() bool {
-		return strings.Contains(h.zae(0, "addon", "status", name).Stdout, reason)
+		return strings.Contains(h.zae(0, "addon", "status", name, "--details").Stdout, reason)
 	})
 }
 

@@ -60,7 +60,7 @@ func (c *comparer) compareObjects() {
 	for _, p := range c.pairs() {
 		switch ref := p.ref(); {
 		case p.after.Tree == nil && p.before.ID().IsDataKind():
-			c.add(Finding{ID: ClaimDeleted, Object: ref, Problem: "the PVC is no longer rendered, so upgrading deletes it"})
+			c.add(Finding{ID: ClaimDeleted, Object: ref, Problem: c.claimProblem()})
 		case p.after.Tree == nil:
 			c.add(Finding{ID: ObjectRemoved, Object: ref, Problem: "is no longer rendered"})
 		case p.before.Tree == nil && list.isGeneratedSecret(p.after):
@@ -75,6 +75,14 @@ func (c *comparer) compareObjects() {
 		c.compareWarnings(refOf(p.before), refOf(p.after))
 	}
 	c.compareWarnings(Chart, Chart)
+}
+
+// claimProblem describes a PVC that the new version lacks. The operator keeps the data of another chart.
+func (c *comparer) claimProblem() string {
+	if !strings.EqualFold(c.before.Chart.Name, c.after.Chart.Name) {
+		return "the PVC is no longer rendered"
+	}
+	return "the PVC is no longer rendered, so upgrading deletes it"
 }
 
 func (c *comparer) compareFields(p pair, list *allowList) {

@@ -87,11 +87,31 @@ func mounts(o manifest.Object) (all []mount) {
 	return all
 }
 
+// staysInUse reports whether the application keeps a PVC although a container that mounted it is removed: the container
+// only ran once, or a new workload takes its place.
+func (c *comparer) staysInUse(p pair, removed mount) bool {
+	ranOnce := p.ref().Kind == "Job" || strings.HasPrefix(removed.container, podSpec+"initContainers")
+	for _, o := range c.after.Objects {
+		_, existed := c.before.Objects.Find(o.ID())
+		replaces := !existed && p.after.Tree == nil && o.ID().Kind == p.ref().Kind
+		for _, m := range mounts(o) {
+			inSamePlace := replaces && m.at == removed.at
+			if m.claim == removed.claim && (ranOnce || inSamePlace) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // compareMounts reports the PVCs that a workload no longer mounts in the same place.
 func (c *comparer) compareMounts(p pair) {
 	mountsBefore, mountsAfter := mounts(p.before), mounts(p.after)
 	for _, before := range mountsBefore {
 		renamed := !hasContainer(p.after, before.container)
+		if renamed && c.staysInUse(p, before) {
+			continue
+		}
 		f := Finding{ID: MountChanged, Object: p.ref(), Path: before.container + ".volumeMounts", From: before.at}
 		kept := false
 		for _, after := range mountsAfter {

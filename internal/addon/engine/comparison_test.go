@@ -138,6 +138,9 @@ func TestComparison(t *testing.T) {
 			releases: [2]release{1: edit(mount, "{name: data, mountPath: /data, subPath: v2}")}, held: "mount-changed field-changed",
 			message: "PVC notes-data moves from /data to /data (subPath v2)",
 		},
+		"a renamed Deployment keeps its mount": {
+			releases: [2]release{1: edit("Deployment\nmetadata: {name: notes}", "Deployment\nmetadata: {name: web}")}, held: "object-removed object-added new-warning",
+		},
 		"a mountPath":   {releases: [2]release{1: edit("/data}", "/srv}")}, held: "mount-changed field-changed", message: "moves from /data to /srv"},
 		"a renamed PVC": {releases: [2]release{1: edit("notes-data", "notes-files")}, held: "claim-deleted mount-changed object-added field-changed"},
 		"an older chart under a newer tag": {

@@ -170,7 +170,7 @@ func (e *Engine) plan(ctx context.Context, r Request, owner apply.Owner, checked
 	for _, refusal := range out.Changeset.Refused {
 		plan.Add(out.Plan, refusal.String(), v1alpha1.PlanDetail{List: v1alpha1.PlanViolations, ID: v1alpha1.DetailRejected, Object: plan.Ref(refusal.ID)})
 	}
-	plan.AddChanges(out.Plan, changes(out.Changeset))
+	plan.AddChanges(out.Plan, changes(out.Changeset), out.Desired)
 	addRerunEffects(out.Plan, r.Jobs)
 	addAdoptionEffects(out.Plan, owner, out.Observed, out.Changeset.Changes)
 	return out, nil

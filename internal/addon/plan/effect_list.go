@@ -14,30 +14,8 @@ var effectKinds = map[string]effect.Kind{
 	v1alpha1.DetailAccessWidened:  effect.Access,
 	v1alpha1.DetailRouteChanged:   effect.Access,
 	v1alpha1.DetailAddressRemoved: effect.Address,
+	v1alpha1.DetailPodsStopped:    effect.Downtime,
 	v1alpha1.DetailKept:           effect.Kept,
-}
-
-// Effects returns everything that a plan does, including its changes to objects. p may be nil.
-func Effects(p *v1alpha1.Plan) (effects []effect.Effect) {
-	if p == nil {
-		return nil
-	}
-	known := details(p)
-	for text, d := range described(p, v1alpha1.PlanEffects, known) {
-		effects = append(effects, decodeEffect(text, d))
-	}
-	for _, row := range rows(p, known) {
-		name := row.Object.String()
-		isLoss := func(e effect.Effect) bool { return e.Kind == effect.Data && e.Subject == name }
-		if row.DeletesData && !slices.ContainsFunc(effects, isLoss) { // the platform's plans have no effects
-			effects = append(effects, effect.DataLoss(name))
-		}
-		if row.Op != OpRefused {
-			effects = append(effects, effect.OnObject(row.Op, name))
-		}
-	}
-	effect.Sort(effects)
-	return effects
 }
 
 // decodeEffect joins the message and the detail in which a status stores an effect.

@@ -17,7 +17,7 @@ func TestEffects_ListsObjectsAfterDataAndAccess(t *testing.T) {
 		addRouteEffect(p, route.Change{Setting: route.Setting{Field: "peers"}}, "narrower")
 		addRouteEffect(p, route.Change{Setting: route.Setting{Field: "access"}, Widens: true}, "wider")
 		if storesLoss {
-			AddChanges(p, nil)
+			AddChanges(p, nil, nil)
 		}
 		var got []string
 		for _, e := range Effects(p) {

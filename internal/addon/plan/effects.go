@@ -6,6 +6,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // Change describes how installing would change an existing object.
@@ -23,10 +24,8 @@ const MaxFields = 40
 
 const maxEffectFields = 5
 
-const rollsPods = "rolls its pods"
-
 // AddChanges adds dry-run results to a plan, with their side effects and those of deleted PVCs.
-func AddChanges(p *v1alpha1.Plan, changes []Change) {
+func AddChanges(p *v1alpha1.Plan, changes []Change, desired manifest.Set) {
 	p.Changes.Images = slices.DeleteFunc(p.Changes.Images, func(image v1alpha1.ImageChange) bool {
 		return !slices.ContainsFunc(changes, func(ch Change) bool { return ch.mayChange(image) })
 	})
@@ -34,10 +33,12 @@ func AddChanges(p *v1alpha1.Plan, changes []Change) {
 		m := v1alpha1.ModifiedObject{Kind: ch.Ref.Kind, Name: ch.Ref.Name, Fields: ch.Fields}
 		LimitFields(&m, MaxFields)
 		p.Changes.Modified = append(p.Changes.Modified, m)
-		if id, text := effectOf(ch); id != "" {
+		recreatesPods := slices.ContainsFunc(desired, func(o manifest.Object) bool { return Ref(o.ID()) == ch.Ref && usesRecreate(o) })
+		if id, text := effectOf(ch, recreatesPods); id != "" {
 			AddEffect(p, id, ch.Ref, text)
 		}
 	}
+	addPodEffects(p, changes, desired)
 	for _, r := range Data(p.Changes.Removed) {
 		AddEffect(p, v1alpha1.DetailDataDeleted, r, "is deleted; its data may be lost, depending on the storage class")
 	}
@@ -56,7 +57,7 @@ func (ch Change) mayChange(image v1alpha1.ImageChange) bool {
 }
 
 // effectOf returns the side effect of a change, if any.
-func effectOf(ch Change) (id, text string) {
+func effectOf(ch Change, recreatesPods bool) (id, text string) {
 	template, others := splitTemplateFields(ch.Fields)
 	switch {
 	case ch.Refused:
@@ -74,8 +75,10 @@ func effectOf(ch Change) (id, text string) {
 		return v1alpha1.DetailNoDryRun, "may run again: the cluster does not support dry runs"
 	case ch.Unknown && ch.Ref.Kind == "Deployment":
 		return v1alpha1.DetailNoDryRun, "may roll its pods: the cluster does not support dry runs"
+	case recreatesPods && len(template) > 0:
+		return v1alpha1.DetailRollout, "replaces its pods: " + list(template)
 	case ch.Ref.Kind == "Deployment" && len(template) > 0:
-		return v1alpha1.DetailRollout, rollsPods + ": " + list(template)
+		return v1alpha1.DetailRollout, "rolls its pods: " + list(template)
 	}
 	return "", ""
 }

@@ -49,7 +49,7 @@ func TestAddChanges_Effects(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := &v1alpha1.Plan{}
-			plan.AddChanges(p, []plan.Change{tc.change})
+			plan.AddChanges(p, []plan.Change{tc.change}, nil)
 			if d := cmp.Diff(tc.want, p.Effects); d != "" {
 				t.Error(d)
 			}
@@ -63,7 +63,7 @@ func TestAddChanges_Effects(t *testing.T) {
 
 func TestAddChanges_WarnsOfDeletedPVC(t *testing.T) {
 	p := &v1alpha1.Plan{Changes: v1alpha1.Changes{Removed: []v1alpha1.ObjectRef{{Kind: "ConfigMap", Name: "old"}, {Kind: "PersistentVolumeClaim", Name: "data"}}}}
-	plan.AddChanges(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "Job", Name: "a"}, Rerun: true}})
+	plan.AddChanges(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "Job", Name: "a"}, Rerun: true}}, nil)
 	want := []string{"Job/a runs again", "PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class"}
 	if d := cmp.Diff(want, p.Effects); d != "" {
 		t.Error(d)
@@ -76,7 +76,7 @@ func TestAddChanges_TruncatesFields(t *testing.T) {
 		fields[i] = fmt.Sprintf("data.k%03d", i)
 	}
 	p := &v1alpha1.Plan{}
-	plan.AddChanges(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "ConfigMap", Name: "c"}, Fields: fields}})
+	plan.AddChanges(p, []plan.Change{{Ref: v1alpha1.ObjectRef{Kind: "ConfigMap", Name: "c"}, Fields: fields}}, nil)
 	got := p.Changes.Modified[0].Fields
 	if len(got) != plan.MaxFields || got[len(got)-1] != "… and 61 more" || got[len(got)-2] != "data.k038" {
 		t.Errorf("%d: %q", len(got), got[len(got)-2:])

@@ -87,14 +87,14 @@ func classify(p *v1alpha1.Plan, known []v1alpha1.PlanDetail, o v1alpha1.ObjectRe
 
 // addEffect adds one of the plan's effects on the row's object, unless the row already shows it.
 func (r *Row) addEffect(d v1alpha1.PlanDetail) {
-	switch {
-	case d.ID == v1alpha1.DetailDataDeleted, d.ID == v1alpha1.DetailRerun && r.Op == OpRerun:
-	case d.ID == v1alpha1.DetailRollout:
-		r.Effects = append(r.Effects, rollsPods)
-	default:
+	if d.ID == v1alpha1.DetailRollout {
+		r.Effects = append(r.Effects, "new pods")
+	} else if d.ID != v1alpha1.DetailRerun || r.Op != OpRerun {
 		r.Effects = append(r.Effects, d.Text)
 	}
 }
+
+const checksumField = "spec.template.metadata.annotations[" + v1alpha1.AnnotationValuesChecksum + "]"
 
 const shownFields = 3
 
@@ -107,10 +107,34 @@ func changedFields(changes v1alpha1.Changes, m v1alpha1.ModifiedObject) []string
 	if slices.Contains(changes.Adopted, m.Ref()) {
 		fields = slices.DeleteFunc(slices.Clone(fields), isOwnership)
 	}
-	if len(imageTexts(changes.Images, m.Ref())) > 0 {
-		fields = slices.DeleteFunc(slices.Clone(fields), isImage)
+	changesImage := len(imageTexts(changes.Images, m.Ref())) > 0
+	var main []string
+	for _, f := range fields {
+		short := withoutContainer(f)
+		implied := isBookkeeping(f) || (changesImage && isImage(f))
+		if !implied && !slices.Contains(main, short) {
+			main = append(main, short)
+		}
 	}
-	return SummarizeFields(fields, omitted)
+	if len(main) == 0 && !changesImage {
+		main = fields
+	}
+	return SummarizeFields(main, omitted)
+}
+
+// isBookkeeping reports whether a field merely follows the chart's version or the values.
+func isBookkeeping(field string) bool {
+	return field == checksumField ||
+		strings.HasSuffix(field, "metadata.labels[app.kubernetes.io/version]") || strings.HasSuffix(field, "metadata.labels[helm.sh/chart]")
+}
+
+// withoutContainer returns the path of a container's field relative to the container, and any other path unchanged.
+func withoutContainer(field string) string {
+	_, rest, found := strings.Cut(field, "].")
+	if found && strings.HasPrefix(field, "spec.template.spec.containers[") {
+		return rest
+	}
+	return field
 }
 
 func isImage(field string) bool {
@@ -143,7 +167,7 @@ func SummarizeFields(fields []string, omitted int) (out []string) {
 
 // shortField strips common prefixes from a field path.
 func shortField(path string) string {
-	if path == "spec.template.metadata.annotations["+v1alpha1.AnnotationValuesChecksum+"]" {
+	if path == checksumField {
 		return "values checksum"
 	}
 	for _, prefix := range []string{"spec.template.spec.", "spec.template.", "spec."} {
@@ -196,7 +220,7 @@ func imageTexts(all []v1alpha1.ImageChange, o v1alpha1.ObjectRef) []string {
 			out = append(out, "image "+from+" → "+to)
 		}
 	}
-	return out
+	return slices.Compact(out) // an init container often runs the same image
 }
 
 // splitImage separates the repository from the tag or digest.

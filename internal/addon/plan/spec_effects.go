@@ -33,14 +33,6 @@ func AddDataLoss(p *v1alpha1.Plan, text string) {
 	sortEffects(p)
 }
 
-// DataLoss returns the first effect that deletes data, or "". p may be nil.
-func DataLoss(p *v1alpha1.Plan) string {
-	if p != nil && len(Data(p.Changes.Removed)) > 0 { // the platform's plans have no effects
-		return Data(p.Changes.Removed)[0].String() + " is deleted"
-	}
-	return Find(p, func(d v1alpha1.PlanDetail) bool { return d.ID == v1alpha1.DetailDataDeleted })
-}
-
 func addEffect(p *v1alpha1.Plan, id, text string) {
 	Add(p, text, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: id})
 }

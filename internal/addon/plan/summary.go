@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"iter"
-	"slices"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -12,11 +11,13 @@ import (
 type Summary struct {
 	// The version of the application that the plan installs.
 	AppVersion string `json:"appVersion,omitempty"`
+	// Everything that the plan does or warns about, the most important first.
+	Entries []Entry `json:"entries,omitempty"`
 	// One row per object that changes. Deleted data comes first, and other deletions last.
 	Rows []Row `json:"rows,omitempty"`
-	// Those of the following effects that delete data or widen access. Clients show them first.
+	// Those of the following effects that delete data or widen access. Prefer entries.
 	Serious []string `json:"serious,omitempty"`
-	// The effects that belong to no row.
+	// The effects that belong to no row, without the findings of the comparison. Prefer entries.
 	Effects []string `json:"effects,omitempty"`
 	// The plan's values errors, in the same order.
 	ValuesErrors []ValuesError `json:"valuesErrors,omitempty"`
@@ -81,16 +82,7 @@ func Summarize(p *v1alpha1.Plan) *Summary {
 		}
 		s.Warnings = append(s.Warnings, notice)
 	}
-	for text, d := range described(p, v1alpha1.PlanEffects, known) {
-		if i := slices.IndexFunc(s.Rows, func(r Row) bool { return r.Object == d.Object }); i >= 0 {
-			s.Rows[i].addEffect(d)
-			continue
-		}
-		s.Effects = append(s.Effects, text)
-		if decodeEffect(text, d).Serious() {
-			s.Serious = append(s.Serious, text)
-		}
-	}
+	s.addEntries(p, known)
 	return s
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/values"
 )
@@ -20,6 +21,14 @@ func objects(ids string) (all []v1alpha1.ObjectRef) {
 		all = append(all, object(id))
 	}
 	return all
+}
+
+func warningEntry(rule, message string) Entry {
+	e := Entry{Effect: effect.Effect{Kind: effect.Warning, Subject: rule, Message: message}, Place: PlaceWarning}
+	if rule != "" {
+		e.ID = v1alpha1.DetailGuardrail
+	}
+	return e
 }
 
 func TestSummarize_Rows(t *testing.T) {
@@ -92,7 +101,7 @@ func TestSummarize_EachEffectAppearsOnce(t *testing.T) {
 		{Ref: object("Deployment/a"), Fields: image},
 		{Ref: object("Job/changed"), Fields: image, Rerun: true},
 		{Ref: object("Job/terminating"), Rerun: true, Terminating: true},
-	})
+	}, nil)
 	summary, withoutDetails := Summarize(p), *p
 	if withoutDetails.Details = nil; !reflect.DeepEqual(Summarize(&withoutDetails), summary) {
 		t.Errorf("without details, got %+v, want %+v", Summarize(&withoutDetails), summary)
@@ -101,7 +110,7 @@ func TestSummarize_EachEffectAppearsOnce(t *testing.T) {
 	for _, row := range summary.Rows {
 		got = append(got, row.Op+" "+row.Object.Name+": "+strings.Join(row.Effects, "; "))
 	}
-	want := []string{"generates config.key", "delete data: ", "update a: rolls its pods", "re-run changed: ", "re-run terminating: runs again: the current Job is being deleted"}
+	want := []string{"generates config.key", "delete data: ", "update a: new pods", "re-run changed: ", "re-run terminating: runs again: the current Job is being deleted"}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -147,6 +156,9 @@ func TestSummarize_PairsLegacyFindings(t *testing.T) {
 			{Text: p.Warnings[0]}, {p.Warnings[1], "limits", "Job/a", "no limits"}, {p.Warnings[2], "probes", "Job/a", "no probes"},
 			{p.Warnings[3], "limits", "Job/b", "no limits"},
 		},
+		Entries: []Entry{
+			warningEntry("", p.Warnings[0]), warningEntry("limits", "limits: no limits (Job/a, Job/b)"), warningEntry("probes", "probes: no probes (Job/a)"),
+		},
 	}
 	if got := Summarize(p); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
@@ -173,6 +185,11 @@ func TestSummarize_ReadsDetails(t *testing.T) {
 			{Message: "3", MissingSecret: "s"}, {Message: "… and 2 more"},
 		},
 		Warnings: []Notice{{Text: "6"}, {"8", "limits", "Job/a", "9"}},
+		Entries: []Entry{
+			{Effect: effect.OnObject(OpRerun, "Job/a"), Place: PlaceRow},
+			{Effect: effect.Effect{Kind: effect.Other, Subject: "Job/a", Message: "Job/a 10"}, ID: v1alpha1.DetailRerun, Place: PlaceRow},
+			warningEntry("", "6"), warningEntry("limits", "limits: 9 (Job/a)"),
+		},
 	}
 	if got := Summarize(p); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/cli/autoupdate"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/diff"
+	"zaentrum.io/zae/internal/cli/planview"
 	"zaentrum.io/zae/internal/fault"
 )
 
@@ -36,6 +37,7 @@ type changeFlags struct {
 	atomic         bool
 	includePending bool
 	refuseDeletion bool
+	details        bool
 	waitFlag       *pflag.Flag
 	timeoutFlag    *pflag.Flag
 	timeout        time.Duration
@@ -53,7 +55,8 @@ type changeFlags struct {
 func (g *changeFlags) register(flags *pflag.FlagSet) {
 	flags.BoolVarP(&g.yes, "yes", "y", false, "skip the confirmation prompt; a refused plan is never installed")
 	flags.BoolVar(&g.wait, "wait", false, "wait until the addon is Ready and registered and its Jobs have completed")
-	flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes a PVC or a database, which --yes would confirm")
+	flags.BoolVar(&g.refuseDeletion, "no-delete-data", false, "refuse a plan that deletes data, unmounts a PVC or drops a generated value, which --yes would confirm")
+	flags.BoolVar(&g.details, "details", false, planview.DetailsUsage)
 	g.waitFlag = flags.Lookup("wait")
 	flags.DurationVar(&g.timeout, "timeout", cmdutil.ChangeTimeout, "maximum `DURATION` of each wait, such as 90s")
 	g.timeoutFlag = flags.Lookup("timeout")

@@ -25,7 +25,7 @@ func (ch *change) resolveBindings(ctx context.Context) error {
 	for _, path := range ch.values.Unbind {
 		if !cmdutil.IsBound(ch.before, path) {
 			return fault.New(fault.Usage, "--unbind %s: the input is not bound to a service; %s", path, valueflags.NothingSent).
-				WithHint("see: zae addon status %s", ch.name)
+				WithHint("see: zae addon status %s --details", ch.name)
 		}
 		ch.values.Clear = append(ch.values.Clear, path)
 	}

@@ -5,7 +5,6 @@ import (
 
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 	"zaentrum.io/zae/internal/client"
 	"zaentrum.io/zae/internal/fault"
@@ -16,9 +15,6 @@ func (ch *change) confirm(ctx context.Context, doc *apitype.AddonChart) error {
 	if ch.flags.yes {
 		return nil
 	}
-	if ch.kind == kindReplace { // the first warning may have scrolled out of view
-		ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
-	}
 	return ch.a.ConfirmWithDefault(ctx, "Install this plan?", lowRisk(doc))
 }
 
@@ -28,7 +24,7 @@ func (ch *change) checkDataDeletion(doc *apitype.AddonChart) error {
 	if !ch.flags.refuseDeletion || loss == "" {
 		return nil
 	}
-	return fault.New(fault.PlanBlocked, "--no-delete-data refuses the plan: %s", loss).WithHint("omit the flag to confirm the deletion")
+	return fault.New(fault.PlanBlocked, "--no-delete-data refuses the plan: %s", loss).WithHint("omit the flag to accept that")
 }
 
 // install confirms and installs the plan with the given ETag. If that plan was replaced within the same generation, it
@@ -36,9 +32,6 @@ func (ch *change) checkDataDeletion(doc *apitype.AddonChart) error {
 func (ch *change) install(ctx context.Context, tag string, confirmed bool) (replanned bool, _ error) {
 	if err := ch.checkBulkPlan(ch.planned); err != nil {
 		return false, err
-	}
-	if !confirmed {
-		ch.warnNotAtomic(ch.planned)
 	}
 	if ch.before != nil && ch.before.LastAppliedChart != nil && ch.before.Supports(apitype.FeatureRestore) {
 		ch.deployedRevision(ctx) // for the undo command

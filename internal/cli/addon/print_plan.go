@@ -3,6 +3,7 @@ package addon
 import (
 	"zaentrum.io/zae/internal/cli/addonview"
 	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/ui"
 )
 
 // printPlan prints to stdout. With -o it prints to stderr, and only in an interactive session.
@@ -16,6 +17,7 @@ func (ch *change) printPlan(v *planview.View) {
 	to := ch.a.Out
 	if ch.flags.output != "" {
 		if !ch.a.Interactive() {
+			ch.warnNotAtomic(v.Doc)
 			return
 		}
 		to = ch.a.Err
@@ -23,11 +25,17 @@ func (ch *change) printPlan(v *planview.View) {
 	ch.printServices(to)
 	addonview.PrintReleaseNotes(to, v.Doc.Name+" "+v.Doc.Plan.Chart.Version, v.Doc.ReleaseNotes)
 	v.Rollback = ch.flags.rollback
-	v.Print(to)
+	v.Details = ch.flags.details
+	v.PrintBody(to)
 	if v.Doc.Plan.ChangesNothing() && v.Doc.LastAppliedChart != nil && !ch.isNoopPlan(v.Doc) && !v.Doc.PlanIncomplete {
 		ch.a.Err.Printf("note: no objects of %s will change\n", ch.name)
 	}
 	for _, note := range ch.values.Notes(v.Schema) {
 		ch.a.Err.Printf("note: %s\n", note)
 	}
+	ch.warnNotAtomic(v.Doc)
+	if ch.kind == kindReplace && !ch.flags.yes && !ch.flags.dryRun { // the first warning may have scrolled out of view
+		ch.a.Err.Printf("%s this replaces the installed addon %s\n", ui.Style(ui.Changed, "warning:"), ch.name)
+	}
+	v.PrintAlerts(to)
 }

@@ -86,17 +86,17 @@ func (ch *change) printUndo() {
 	default:
 		ch.a.Err.Printf("to undo it: %s\n", undo)
 	}
-	if upgraded := ch.reached(stageInstalled) && !ch.flags.rollback; undo != "" && upgraded && mayMigrateData(ch.planned) {
-		ch.a.Err.Printf("that undoes no migration of data; with a backup, this does: zae addon rollback %s --with-data\n", ch.name)
+	if upgraded := ch.reached(stageInstalled) && !ch.flags.rollback; undo != "" && upgraded && backsUpFirst(ch.planned) {
+		ch.a.Err.Printf("to restore the data too: zae addon rollback %s --with-data\n", ch.name)
 	}
 }
 
-// mayMigrateData reports whether a plan runs another version on an addon that is backed up, or has data that is not.
-func mayMigrateData(planned *apitype.AddonChart) bool {
+// backsUpFirst reports whether a plan runs another version on an addon that is backed up.
+func backsUpFirst(planned *apitype.AddonChart) bool {
 	if planned == nil || planned.DeployedVersion == "" || planned.DeployedVersion == planned.DesiredVersion {
 		return false
 	}
-	return planned.Backups != nil || planned.BackupWarning != ""
+	return planned.Backups != nil
 }
 
 // reverseUpgradeCommand returns the upgrade that restores the previous spec, or "" if flags cannot express it.

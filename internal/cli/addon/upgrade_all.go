@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/cli/addonview"
@@ -215,7 +216,7 @@ func (ch *change) checkBulkPlan(doc *apitype.AddonChart) error {
 	switch hold := doc.Hold(); {
 	case ch.flags.harmlessOnly && hold != nil:
 		refusal = fault.New(fault.PlanBlocked, "the plan for %s needs review: %s", ch.name, hold)
-	case ch.flags.bulk && ch.flags.yes && len(doc.Plan.DeletesData) > 0:
+	case ch.flags.bulk && ch.flags.yes && plan.DataLoss(doc.Plan) != "":
 		refusal = fault.New(fault.PlanBlocked, "the plan for %s deletes data, which --all --yes does not confirm", ch.name)
 	default:
 		return nil

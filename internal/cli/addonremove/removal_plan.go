@@ -95,14 +95,19 @@ func (l *removal) printIncomplete(p *ui.Printer, name string) {
 	}
 }
 
-// print lists what will be deleted, data first. doc is nil if the addon has no resource; it may still be registered.
+// print lists what will be deleted, data last. doc is nil if the addon has no resource; it may still be registered.
 func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 	if doc == nil {
 		p.Printf("addon %s has no resource; only its registration, if any, will be deleted\n", name)
 		return
 	}
 	p.Printf("removing %s deletes:\n", strings.Join(ui.NonEmpty(doc.Name, cmp.Or(doc.DeployedVersion, doc.Chart.Version)), " "))
+	objects := cmdutil.Names(l.Objects, v1alpha1.ObjectRef.String)
+	p.Wrapped("  ", cmp.Or(strings.Join(objects, ", "), "its ZaentrumAddon resource"))
 	t := ui.Table{Indent: "  "}
+	if !l.keepValues {
+		l.addValuesRows(&t)
+	}
 	deleted, kept := l.claims()
 	for _, o := range deleted {
 		t.Row(ui.Style(ui.Bad, o.String()), "its data may be lost")
@@ -110,13 +115,6 @@ func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 	for _, id := range l.DeletedServices {
 		t.Row(ui.Style(ui.Bad, "service "+id), "it "+serviceplan.PendingLoss)
 	}
-	if !l.keepValues {
-		l.addValuesRows(&t)
-	}
-	for _, o := range l.Objects {
-		t.Row(o, "")
-	}
-	t.Row("registration", "app, tiles and slots")
 	t.Print(p)
 	l.printIncomplete(p, name)
 	for _, o := range kept {
@@ -136,7 +134,6 @@ func (l *removal) print(p *ui.Printer, name string, doc *apitype.AddonChart) {
 	if !l.keepValues && len(l.SecretInputs)+len(l.GeneratedValues) > 0 {
 		p.Printf("to keep secret inputs and generated values: --keep-values\n")
 	}
-	l.printServiceHints(p)
 }
 
 // printServiceHints prints how to delete the services that no other consumer uses.
@@ -149,6 +146,7 @@ func (l *removal) printServiceHints(p *ui.Printer) {
 }
 
 func (l *removal) addValuesRows(t *ui.Table) {
+	t.Field("secret inputs", strings.Join(l.SecretInputs, ", "))
 	switch generated := strings.Join(l.GeneratedValues, ", "); {
 	case l.LosesKeys && generated != "":
 		t.Row(ui.Style(ui.Bad, "generated values"), generated+": data encrypted with them becomes unreadable")
@@ -156,9 +154,6 @@ func (l *removal) addValuesRows(t *ui.Table) {
 		t.Row(ui.Style(ui.Bad, "generated values"), "if any; data encrypted with them becomes unreadable")
 	case generated != "":
 		t.Row("generated values", generated+": never used")
-	}
-	if len(l.SecretInputs) > 0 {
-		t.Row("secret inputs", strings.Join(l.SecretInputs, ", "))
 	}
 }
 

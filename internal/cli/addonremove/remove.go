@@ -46,9 +46,9 @@ func New(a *cmdutil.App) *cobra.Command {
 		Long: `Remove an addon: its objects, its registration and, unless you pass --keep-values, its secret inputs
 and generated values. Data encrypted with a generated value is unreadable without it.
 
---keep-data keeps the PVCs and the values. A new addon of the same name takes them back, and
-zae addon list --kept lists them. It is the default for an addon with the annotation
-zaentrum.io/keep-data; pass --keep-data=false to delete such an addon's data.
+--keep-data keeps the PVCs, the chart's version and the values. A new addon of the same name takes
+them back, and zae addon list --kept lists them. It is the default for an addon with the
+annotation zaentrum.io/keep-data; pass --keep-data=false to delete such an addon's data.
 
 zae first lists what will be deleted. If that includes data, you must type the addon's name to
 confirm. Afterwards, zae prints the command to add the addon again.
@@ -112,7 +112,10 @@ func runRemove(ctx context.Context, a *cmdutil.App, name string, o *removeOption
 		if before == nil {
 			return fault.New(fault.NotFound, "addon %s not found", name).WithHint("see: zae addon list")
 		}
-		return l.printDryRun(a, o.output, name, func() { l.print(a.Out, name, before) })
+		return l.printDryRun(a, o.output, name, func() {
+			l.print(a.Out, name, before)
+			l.printServiceHints(a.Out)
+		})
 	}
 	request := o.RemoveOptions
 	if l.keepData { // as shown, even if the annotation is removed meanwhile
@@ -195,9 +198,6 @@ func WaitDeleted(ctx context.Context, a *cmdutil.App, c *client.Client, name str
 func printRemoved(a *cmdutil.App, doc *apitype.DeleteAnswer, claims []v1alpha1.ObjectRef, kept []keptSecret, services []apitype.KeptService) {
 	var t ui.Table
 	t.Row("removed", "addon "+doc.Name)
-	for _, row := range doc.Removed {
-		t.Row("removed", row)
-	}
 	for _, claim := range claims {
 		t.Row("kept", claim)
 	}

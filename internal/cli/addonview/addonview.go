@@ -11,9 +11,10 @@ import (
 )
 
 type viewOptions struct {
-	output cmdutil.Format
-	watch  bool
-	json   bool
+	output  cmdutil.Format
+	watch   bool
+	json    bool
+	details bool
 }
 
 // connect validates the flags and returns a client.

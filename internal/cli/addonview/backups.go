@@ -25,7 +25,14 @@ func LastBackupText(a *cmdutil.App, backups *v1alpha1.AddonBackups) string {
 	return text
 }
 
-func addBackupRows(a *cmdutil.App, t *ui.Table, doc *apitype.AddonChart) {
+func (t *statusTable) addBackups() {
+	a := t.app
+	doc := t.doc
+	if t.details {
+		t.addWarning("backup", doc.BackupWarning)
+	} else if doc.BackupWarning != "" {
+		t.Row("backup", ui.Style(ui.Changed, "off"))
+	}
 	if doc.Atomic != nil && doc.Atomic.State == v1alpha1.AtomicRolledBack {
 		t.Row("data", "not rolled back"+WithDataHint(doc, doc.Atomic.Revision))
 	}
@@ -49,12 +56,12 @@ func addBackupRows(a *cmdutil.App, t *ui.Table, doc *apitype.AddonChart) {
 		t.Row("repository", ui.Style(ui.Bad, "damage found "+a.Since(repository.DamagedAt)+": "+repository.Error))
 	case repository.Error != "":
 		t.Row("repository", ui.Style(ui.Changed, "cannot be checked: "+repository.Error))
-	case repository.CheckedAt != nil:
+	case repository.CheckedAt != nil && t.details:
 		t.Row("repository", "checked "+a.Since(repository.CheckedAt))
 	}
 	if trial := backups.Trial; trial != nil && trial.Error != "" {
 		t.Row("trial restore", ui.Style(ui.Bad, "failed "+a.Since(&trial.Time)+": "+trial.Error))
-	} else if trial != nil {
+	} else if trial != nil && t.details {
 		t.Row("trial restore", "passed "+a.Since(&trial.Time)+" ("+trial.Backup+")")
 	}
 	for _, d := range backups.RetainedDatabases {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -48,6 +49,7 @@ With --kept, list the PVCs and values Secrets that removed addons left instead.`
 	cmd.Flags().BoolVar(&o.json, "json", false, "print a JSON array of addons, without the enclosing object of -o json")
 	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "watch for changes")
 	cmd.Flags().BoolVar(&kept, "kept", false, "list the data and values that removed addons left")
+	cmd.Flags().BoolVar(&o.details, "details", false, "show every column on a terminal, as a piped list does")
 	return cmd
 }
 
@@ -64,7 +66,7 @@ func runList(ctx context.Context, a *cmdutil.App, o *viewOptions) error {
 		return err
 	}
 	names := cmdutil.Names(got.Doc.Addons, func(addon apitype.Addon) string { return addon.Name })
-	return a.Print(o.output, o.listDocument(got), names, func() { printList(a, &got.Doc) })
+	return a.Print(o.output, o.listDocument(got), names, func() { printList(a, &got.Doc, o.details) })
 }
 
 // listDocument returns the list to print. With --json it is a bare array, as the platform's scripts expect.
@@ -77,25 +79,62 @@ func (o *viewOptions) listDocument(got *client.Response[apitype.Addons]) json.Ra
 	return raw
 }
 
-func printList(a *cmdutil.App, doc *apitype.Addons) {
+func printList(a *cmdutil.App, doc *apitype.Addons, details bool) {
 	if len(doc.Addons) == 0 {
 		a.Err.Printf("no addons found; to find one: zae addon search; to add one: zae addon add NAME or oci://registry/path/chart\n")
 		return
 	}
 	t := listTable(doc)
+	var dropped []string
+	if a.Out.TTY && !details { // scripts rely on the columns of a piped list
+		dropped = shortenList(a.Out, &t, doc)
+	}
 	t.Print(a.Out)
+	if len(dropped) > 0 {
+		a.Err.Wrapped("", ui.Style(ui.Faint, "Not shown: "+strings.Join(dropped, ", ")+" (see --details)"))
+	}
+}
+
+// shortenList leaves one line per addon, and returns the columns that have content but no room.
+func shortenList(p *ui.Printer, t *ui.Table, doc *apitype.Addons) []string {
+	deploysOther := func(addon apitype.Addon) bool {
+		desired, deployed := listedVersions(addon)
+		return deployed != "" && deployed != desired
+	}
+	failsToRegister := func(addon apitype.Addon) bool {
+		return addon.RegistrationError != "" || (!addon.Registered && addon.Phase == v1alpha1.PhaseReady)
+	}
+	t.DropColumns("FROM")
+	if !slices.ContainsFunc(doc.Addons, deploysOther) {
+		t.DropColumns("DEPLOYED")
+	}
+	if !slices.ContainsFunc(doc.Addons, failsToRegister) {
+		t.DropColumns("REGISTERED")
+	}
+	t.DropEmptyColumns(p)
+	return t.Fit(p)
+}
+
+func listedVersions(addon apitype.Addon) (desired, deployed string) {
+	c := addon.Chart
+	if c == nil {
+		return addon.DesiredVersion, addon.DeployedVersion
+	}
+	deployed = addon.DeployedVersion
+	if c.LastApplied != nil {
+		deployed = cmp.Or(deployed, c.LastApplied.Version)
+	}
+	return cmp.Or(addon.DesiredVersion, c.Version), deployed
 }
 
 func listTable(doc *apitype.Addons) ui.Table {
 	var t ui.Table
 	t.Header("NAME", "PHASE", "VERSION", "DEPLOYED", "READY", "REGISTERED", "FROM", "UPDATE", "ACCESS", "APP VERSION")
 	for _, addon := range doc.Addons {
-		desired, deployed, from := addon.DesiredVersion, addon.DeployedVersion, addon.Address
-		if c := addon.Chart; c != nil {
-			from, desired = chart.DisplayRef(c.Ref), cmp.Or(desired, c.Version)
-			if c.LastApplied != nil {
-				deployed = cmp.Or(deployed, c.LastApplied.Version)
-			}
+		desired, deployed := listedVersions(addon)
+		from := addon.Address
+		if addon.Chart != nil {
+			from = chart.DisplayRef(addon.Chart.Ref)
 		}
 		t.Row(addon.Name, phaseText(addon.Phase, addon.Suspended), ui.OrDash(desired), ui.OrDash(deployed), readyText(addon.Components),
 			registeredText(addon.Registered, addon.RegistrationError), from, updateText(addon.Update), ui.OrDash(addon.Access), ui.OrDash(addon.AppVersion))
@@ -147,7 +186,15 @@ func registeredText(registered bool, why string) string {
 
 func watchList(ctx context.Context, a *cmdutil.App, c *client.Client, o *viewOptions) error {
 	view := &watch.Table{Printer: a.Out}
-	show := watch.Changes(a, o.output, func(list *apitype.Addons) { view.Update(listTable(list)) })
+	show := watch.Changes(a, o.output, func(list *apitype.Addons) {
+		t := listTable(list)
+		// Rows that are appended rather than redrawn need constant columns.
+		redrawn := a.Out.Live && len(t.Rows) < a.Out.Height
+		if redrawn && !o.details && len(list.Addons) > 0 {
+			shortenList(a.Out, &t, list)
+		}
+		view.Update(t)
+	})
 	return c.WatchList(ctx, func(got *client.Response[apitype.Addons]) (bool, error) {
 		return show(&client.Response[apitype.Addons]{Doc: got.Doc, Raw: o.listDocument(got)})
 	})

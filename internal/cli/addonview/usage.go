@@ -1,23 +1,58 @@
 package addonview
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
+	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/ui"
 )
 
-func addUsageRows(a *cmdutil.App, t *ui.Table, all []apitype.Usage) {
-	for _, usage := range all {
+// addUsage adds the fullest measured volume and container or, with details, all of them.
+func (t *statusTable) addUsage() {
+	if t.details {
+		t.addAllUsage()
+		return
+	}
+	measured := map[string][]apitype.Usage{}
+	for _, usage := range t.doc.Usage {
+		if usage.Unknown == "" {
+			measured[usage.Resource] = append(measured[usage.Resource], usage)
+		}
+	}
+	for _, resource := range slices.Sorted(maps.Keys(measured)) {
+		fullest := slices.MaxFunc(measured[resource], func(a, b apitype.Usage) int {
+			return cmp.Or(cmp.Compare(percent(a), percent(b)), cmp.Compare(a.UsedBytes, b.UsedBytes))
+		})
+		text := strings.Join(ui.NonEmpty(fullest.Name, amountText(fullest)), ": ")
+		if others := len(measured[resource]) - 1; others > 0 {
+			text += fmt.Sprintf(", and %d more", others)
+		}
+		t.Row(resource, text)
+	}
+}
+
+// percent is 0 without a limit.
+func percent(usage apitype.Usage) int64 {
+	if usage.LimitBytes <= 0 {
+		return 0
+	}
+	return 100 * usage.UsedBytes / usage.LimitBytes
+}
+
+func (t *statusTable) addAllUsage() {
+	for _, usage := range t.doc.Usage {
 		text := amountText(usage)
 		if usage.Name != "" {
 			text = usage.Name + ": " + text
 		}
 		if usage.Unknown == "" {
-			text += ", measured " + a.Since(&metav1.Time{Time: usage.MeasuredAt})
+			text += ", measured " + t.app.Since(&metav1.Time{Time: usage.MeasuredAt})
 		}
 		if usage.Unknown == "" && usage.Resource == "disk" {
 			text += " for its whole file system"
@@ -34,7 +69,7 @@ func amountText(usage apitype.Usage) string {
 	case usage.Unknown != "":
 		return "unknown: " + usage.Unknown
 	case usage.LimitBytes > 0:
-		return fmt.Sprintf("%s of %s (%d%%)", used, limit, 100*usage.UsedBytes/usage.LimitBytes)
+		return fmt.Sprintf("%s of %s (%d%%)", used, limit, percent(usage))
 	}
 	return used + " without a limit"
 }

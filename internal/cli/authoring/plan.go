@@ -53,29 +53,32 @@ Exit status: 0 the plan can be installed; 1 the plan is refused; 2 invalid usage
 		Args: cmdutil.ExactArgs("CHART or NAME"),
 	}
 	var f addonFlag
+	var details bool
 	cmd.RunE = cmdutil.RunE(func(ctx context.Context, args []string) error {
-		remote, err := isAddon(a, args[0], f, cmd)
+		remote, err := isAddon(a, args[0], f, cmd, "details")
 		switch {
 		case err != nil:
 			return err
 		case !remote:
-			return runChartPlan(ctx, a, args[0], &o, out)
+			return runChartPlan(ctx, a, args[0], &o, out, details)
 		}
-		return runAddonPlan(ctx, a, args[0], out)
+		return runAddonPlan(ctx, a, args[0], out, details)
 	})
 	o.register(cmd.Flags())
 	f.register(cmd.Flags())
+	cmd.Flags().BoolVar(&details, "details", false, planview.DetailsUsage)
 	out.Register(cmd.Flags(), "json", "yaml", "table", "name", "markdown")
 	return cmd
 }
 
-func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags, out cmdutil.Format) error {
+func runChartPlan(ctx context.Context, a *cmdutil.App, arg string, o *offlineFlags, out cmdutil.Format, details bool) error {
 	c, checked, err := openAndCheck(ctx, a, arg, o)
 	if err != nil {
 		return err
 	}
 	defer c.close()
 	v := c.view(checked)
+	v.Details = details
 	if out == "markdown" {
 		a.Out.Raw(planview.Markdown(a.Out.Sanitize, v, checked.Findings))
 	} else {
@@ -206,7 +209,7 @@ func withSources(refusal error, findings []guard.Finding) error {
 // planWait is how long to wait for a plan in progress.
 const planWait = time.Minute
 
-func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format) error {
+func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out cmdutil.Format, details bool) error {
 	c, got, err := readAddon(ctx, a, name)
 	if err != nil {
 		return err
@@ -217,6 +220,7 @@ func runAddonPlan(ctx context.Context, a *cmdutil.App, name string, out cmdutil.
 		}
 	}
 	v := planview.New(&got.Doc, nil, nil)
+	v.Details = details
 	v.LoadDeployed(ctx, c)
 	v.LoadKeptSecrets(ctx, c)
 	if out == "markdown" && got.Doc.Plan != nil {

@@ -2,6 +2,7 @@ package diff
 
 import (
 	"encoding/json"
+	"html"
 	"reflect"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/compare"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/cli/planview"
@@ -79,6 +81,55 @@ func changeEach(t *testing.T, name string, v reflect.Value, check func(field str
 	}
 }
 
+// formats returns a plan in each format that users see without asking for details.
+func formats(preview *apitype.Preview) map[string]string {
+	r := newReport(preview)
+	view := planview.New(&preview.Addon, nil, nil)
+	var table, review, page strings.Builder
+	r.print(&ui.Printer{Writer: &table, Redactor: new(ui.Redactor)})
+	view.Print(&ui.Printer{Writer: &review, Redactor: new(ui.Redactor)})
+	document, _ := json.Marshal(r)
+	for _, e := range preview.Addon.Summary().Entries {
+		if slices.Contains([]string{plan.PlaceAlert, plan.PlaceNote, plan.PlaceWarning}, e.Place) {
+			page.WriteString(e.Message + "\n")
+		}
+	}
+	return map[string]string{
+		"diff": table.String(), "diff's JSON": string(document), "diff's Markdown": r.markdown(strings.TrimSpace),
+		"plan": review.String(), "plan's Markdown": html.UnescapeString(planview.Markdown(strings.TrimSpace, view, nil)),
+		"page's list": page.String(),
+	}
+}
+
+// coveredElsewhere lists the differences whose message no format prints, with what reports them instead.
+var coveredElsewhere = map[string]string{
+	compare.ClaimDeleted: "the row and its effect", compare.ObjectRemoved: "the row", compare.ObjectAdded: "the row",
+	compare.InputRequired: "a values error", compare.NewWarning: "the warning", compare.ImmutableField: "the dry run",
+	compare.AccessChanged: "the route's effects",
+}
+
+func TestEffects_EveryDifference(t *testing.T) {
+	const marker = "the-difference"
+	for _, id := range append(slices.Clone(compare.Held), "of-a-later-release") {
+		preview := previewOf(deployedAddon())
+		preview.Addon.Plan.Comparison = &v1alpha1.Comparison{Differences: []v1alpha1.Difference{{ID: id, To: marker, Message: marker}}}
+		preview.Addon.PlanSummary = plan.Summarize(preview.Addon.Plan)
+		want := 1
+		if coveredElsewhere[id] != "" {
+			want = 0
+		}
+		for format, text := range formats(preview) {
+			got := strings.Count(text, marker)
+			if format == "diff's JSON" { // it has the message and the fields
+				got = min(got, 1)
+			}
+			if got != want {
+				t.Errorf("the %s reports %s %d times, want %d:\n%s", format, id, got, want, text)
+			}
+		}
+	}
+}
+
 func TestEffects_EveryFieldOfTheSpec(t *testing.T) {
 	a := deployedAddon()
 	if r := newReport(previewOf(a)); r.Changed {
@@ -90,15 +141,8 @@ func TestEffects_EveryFieldOfTheSpec(t *testing.T) {
 		if r.Changed == (withoutEffect[field] != "") {
 			t.Errorf("%s has the effects %q; give it one in plan.AddSpecEffects, or list it in withoutEffect", field, r.Effects)
 		}
-		var table, review strings.Builder
-		r.print(&ui.Printer{Writer: &table, Redactor: new(ui.Redactor)})
-		planview.New(&preview.Addon, nil, nil).Print(&ui.Printer{Writer: &review, Redactor: new(ui.Redactor)})
-		document, _ := json.Marshal(r)
-		for format, text := range map[string]string{
-			"table": table.String(), "plan": review.String(), "JSON": string(document), "Markdown": r.markdown(strings.TrimSpace),
-			"page": strings.Join(preview.Addon.Summary().Effects, "\n"),
-		} {
-			for _, effect := range r.Effects {
+		for format, text := range formats(preview) {
+			for _, effect := range preview.Addon.Plan.Effects {
 				if !strings.Contains(text, effect) || strings.Contains(text, "no changes") {
 					t.Errorf("%s: the %s hides %q:\n%s", field, format, effect, text)
 				}

@@ -43,7 +43,10 @@ func newReport(p *apitype.Preview) *report {
 		return r
 	}
 	r.Version, r.Changed = planned.Chart.Version, !planned.ChangesNothing()
-	r.Effects, r.Warnings, r.Errors = planned.Effects, (&planview.View{Doc: &p.Addon}).Warnings(), slices.Concat(planned.Violations, planned.ValuesErrors)
+	view := &planview.View{Doc: &p.Addon}
+	r.Effects = view.Effects()
+	r.Warnings = view.Warnings()
+	r.Errors = slices.Concat(planned.Violations, planned.ValuesErrors)
 	return r
 }
 
@@ -70,7 +73,7 @@ func (r *report) summary() string {
 		text = "widens access; " + text
 	}
 	if slices.ContainsFunc(r.EffectDetails, func(e effect.Effect) bool { return e.Kind == effect.Data }) {
-		text = "deletes data; " + text
+		text = "may lose data; " + text
 	}
 	return text
 }

@@ -1,6 +1,7 @@
 package planview
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
@@ -13,12 +14,11 @@ import (
 )
 
 func (v *View) printInputs(p *ui.Printer) {
-	if len(v.Inputs) == 0 {
-		return
-	}
-	p.Printf("%s\n", ui.Style(ui.Strong, "Inputs"))
 	t := ui.Table{Indent: "  "}
 	for _, in := range v.Inputs {
+		if !v.showsInput(in) {
+			continue
+		}
 		kind := ""
 		if in.Secret {
 			kind = "secret"
@@ -27,7 +27,32 @@ func (v *View) printInputs(p *ui.Printer) {
 		}
 		t.Row(in.Path, kind, v.State(in))
 	}
-	t.Print(p)
+	printTable(p, "Inputs", t)
+}
+
+// hasEntry reports whether one of the plan's effects is about an input.
+func (v *View) hasEntry(in inputs.Input) bool {
+	return len(v.entries(func(e addonplan.Entry) bool { return e.Subject == in.Path })) > 0
+}
+
+// showsInput reports whether an input needs attention or changes. A first install omits only the defaults.
+func (v *View) showsInput(in inputs.Input) bool {
+	path := strings.Split(in.Path, ".")
+	value, isPlain := values.Get(v.Doc.Values, path)
+	exposed := in.Secret && isPlain
+	setNow := v.Values != nil && v.Values.Secrets[in.Path] != ""
+	if v.Details || v.missing(in) || exposed || setNow {
+		return true
+	}
+	isSet := isPlain || slices.Contains(v.Doc.SecretKeys, in.Path) || v.planInput(in.Path).State == v1alpha1.InputSet
+	if v.isFirstInstall() {
+		return isSet || (in.Generate != "" && !v.hasEntry(in))
+	}
+	if !v.deployedKnown {
+		return true
+	}
+	deployed, _ := values.Get(v.deployed, path)
+	return !reflect.DeepEqual(value, deployed) || v.Doc.SecretRefs[in.Path] != v.deployedRefs[in.Path]
 }
 
 // State describes an input's value or, for a secret, only whether it is set.

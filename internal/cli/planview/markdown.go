@@ -24,7 +24,7 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 	m.line("### Plan for " + m.code(v.Doc.Name) + " " + m.code(p.Chart.Version))
 	m.line("")
 	m.line(fmt.Sprintf("The plan **%s**: %s, %s, %s, %s, %s.", verdict, display.Count(len(p.Objects), "object"), display.Count(len(p.Workloads), "workload"),
-		display.Count(len(p.Violations), "violation"), display.Count(len(p.ValuesErrors), "values error"), display.Count(len(p.Warnings), "warning")))
+		display.Count(len(p.Violations), "violation"), display.Count(len(p.ValuesErrors), "values error"), display.Count(len(v.Warnings()), "warning")))
 	m.line("")
 	m.line("Chart " + m.code(p.Chart.Name) + ", archive " + m.code(p.Chart.Digest))
 	if signature := p.Chart.Signature; signature != nil && signature.Verified {
@@ -33,7 +33,9 @@ func Markdown(show func(string) string, v *View, findings []guard.Finding) strin
 
 	m.table("Violations", []string{"problem", "rule", "template", "fix"}, violationRows(m, findings))
 	m.table("Values errors", []string{"problem", "fix"}, valuesRows(m, v))
-	m.table("Warnings", []string{"warning"}, rows(p.Warnings, func(w string) []string { return []string{m.code(w)} }))
+	oneCell := func(text string) []string { return []string{m.code(text)} }
+	m.table("Effects", []string{"effect"}, rows(v.Effects(), oneCell))
+	m.table("Warnings", []string{"warning"}, rows(v.Warnings(), oneCell))
 	m.table("Objects", []string{"kind", "name", "waits for"}, rows(p.Objects, func(o v1alpha1.ObjectRef) []string {
 		return []string{m.code(o.Kind), m.code(o.Name), ui.OrDash(addonplan.WaitsFor(o))}
 	}))

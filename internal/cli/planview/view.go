@@ -23,6 +23,9 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
+// DetailsUsage describes the flag that sets View.Details.
+const DetailsUsage = "also show what the plan leaves unchanged, and every changed field"
+
 // View presents an addon's plan in comparison with what is deployed.
 type View struct {
 	Doc    *apitype.AddonChart
@@ -30,6 +33,7 @@ type View struct {
 	// deployed holds the deployed plain values, if deployedKnown. They can differ from the previous spec, which may
 	// never have been installed.
 	deployed      map[string]any
+	deployedRefs  map[string]apitype.SecretRef
 	deployedKnown bool
 	computed      *addonplan.Summary // see summary
 
@@ -43,6 +47,8 @@ type View struct {
 	FromFile bool
 	// Adding is true for zae addon add of a new addon, which can create its services.
 	Adding bool
+	// Details adds what the plan leaves unchanged, and every changed field.
+	Details bool
 	// Rollback is true for zae addon rollback.
 	Rollback bool
 	// Rendered is true for zae addon render.
@@ -55,7 +61,7 @@ type View struct {
 func New(doc, before *apitype.AddonChart, g *valueflags.Values) *View {
 	v := &View{Doc: doc, Values: g}
 	if before != nil && (!before.Suspended || before.LastAppliedChart == nil) {
-		v.deployed, v.deployedKnown = before.Values, true
+		v.setDeployed(before.Values, before.SecretRefs)
 	}
 	// If a blocked plan has no schema, the chart's schema may be unreadable rather than absent, so treat it as unknown.
 	if doc.Plan != nil && (doc.Plan.ValuesSchema != "" || !doc.Plan.Blocked()) {
@@ -64,6 +70,12 @@ func New(doc, before *apitype.AddonChart, g *valueflags.Values) *View {
 		v.Inputs = v.Schema.Inputs()
 	}
 	return v
+}
+
+func (v *View) setDeployed(plain map[string]any, refs map[string]apitype.SecretRef) {
+	v.deployed = plain
+	v.deployedRefs = refs
+	v.deployedKnown = true
 }
 
 // LoadDeployed reads the deployed values from the history if they are unknown, and returns that revision. It is best
@@ -78,7 +90,7 @@ func (v *View) LoadDeployed(ctx context.Context, c *client.Client) *apitype.Inst
 	}
 	last := &history.Doc.Installs[0]
 	if !last.ValuesLeftOut {
-		v.deployed, v.deployedKnown = last.Values, true
+		v.setDeployed(last.Values, last.SecretRefs)
 	}
 	return last
 }
@@ -108,18 +120,31 @@ func (v *View) LoadKeptSecrets(ctx context.Context, c *client.Client) {
 
 func createdAt(s apitype.ValuesSecret) time.Time { return ptr.Deref(s.CreatedAt, metav1.Time{}).Time }
 
-// Print prints the plan, ending with a summary line.
+func (v *View) isFirstInstall() bool { return v.Doc.LastAppliedChart == nil }
+
+// Print prints the plan.
 func (v *View) Print(p *ui.Printer) {
 	if v.Empty() {
 		return
 	}
+	v.PrintBody(p)
+	v.PrintAlerts(p)
+}
+
+// PrintBody prints a plan that is not Empty up to its counts. PrintAlerts prints the rest.
+func (v *View) PrintBody(p *ui.Printer) {
 	v.printHead(p)
-	p.Section("Deleted data or wider access", v.summary().Serious)
-	v.PrintObjects(p)
+	v.printObjects(p)
 	v.printRoute(p)
-	v.printComparison(p)
-	v.printNotices(p)
 	v.printInputs(p)
+	v.printNotices(p)
+	if !v.Details {
+		v.printUnchanged(p)
+	}
+	runsNewCode := v.Doc.Plan.Comparison != nil || len(v.Doc.Plan.Changes.Images) > 0
+	if runsNewCode && v.Doc.BackupWarning != "" && !v.showsBackupWarning() {
+		p.Wrapped("", "No backup is taken first, because backups are off.")
+	}
 	n := v.counts()
 	line := fmt.Sprintf("plan: %d add, %d update, ", n["add"], n["update"])
 	for _, op := range []string{"adopt", "re-run"} {
@@ -134,7 +159,9 @@ func (v *View) Print(p *ui.Printer) {
 // Fingerprint returns the printed plan plus its untruncated data, for comparing plans in memory.
 func (v *View) Fingerprint() string {
 	var b strings.Builder
-	v.Print(&ui.Printer{Writer: &b, Redactor: new(ui.Redactor)})
+	whole := *v
+	whole.Details = true
+	whole.Print(&ui.Printer{Writer: &b, Redactor: new(ui.Redactor)})
 	in := []any{v.Doc.Chart, v.Doc.Values, v.Doc.SecretRefs}
 	if v.Doc.Plan != nil {
 		in = append(in, v.Doc.Plan.Chart, v.Doc.Plan.Changes)
@@ -165,12 +192,12 @@ func (v *View) printHead(p *ui.Printer) {
 		version = last.Version + " → " + version
 	}
 	generation := "" // offline plans have none
-	if v.Doc.Generation > 0 {
+	if v.Details && v.Doc.Generation > 0 {
 		generation = fmt.Sprintf("generation %d", v.Doc.Generation)
 	}
 	parts := ui.NonEmpty(version, generation, ui.ShortDigest(digest))
 	p.Printf("%s  %s\n", ui.Style(ui.Strong, "Plan for "+v.Doc.Name), strings.Join(parts, "   "))
-	if v.Doc.Plan != nil && v.Doc.Plan.Chart.Description != "" {
+	if v.Doc.Plan.Chart.Description != "" && (v.Details || v.isFirstInstall()) {
 		p.Wrapped("  ", v.Doc.Plan.Chart.Description)
 	}
 	if plan := v.Doc.Plan; plan != nil && plan.Chart.Signature != nil && plan.Chart.Signature.Verified {

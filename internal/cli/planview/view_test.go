@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -47,30 +46,13 @@ func TestInputHint_BoundInteger(t *testing.T) {
 	}
 }
 
-func TestPrint_Comparison(t *testing.T) {
-	t.Parallel()
-	tag := v1alpha1.Difference{ID: "image-tag", Harmless: true, Message: "a new tag"}
-	field := v1alpha1.Difference{ID: "field-changed", Message: "a field"}
-	for want, c := range map[string]v1alpha1.Comparison{
-		`Harmless changes\W+image-tag\n`: {Harmless: true, Differences: []v1alpha1.Difference{tag, tag}},
-		`Changes to review\W+field-changed: a field\W+to see .* zae addon diff .*\n\s*plan:`: {Differences: []v1alpha1.Difference{field, tag}, Omitted: 9},
-		`Changes to review(\W+field-changed: a field){5}\W+and 4 more`:                       {Differences: slices.Repeat([]v1alpha1.Difference{field}, 7), Omitted: 2},
-	} {
-		var out bytes.Buffer
-		New(&apitype.AddonChart{Plan: &v1alpha1.Plan{Comparison: &c}}, nil, nil).Print(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)})
-		if !regexp.MustCompile(want).Match(out.Bytes()) {
-			t.Errorf("got\n%s\nwant %s", &out, want)
-		}
-	}
-}
-
 func TestPrint_RollbackExpectsLowerVersion(t *testing.T) {
 	t.Parallel()
 	for _, rollback := range []bool{false, true} {
 		var out bytes.Buffer
-		v := New(&apitype.AddonChart{Plan: &v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{{ID: "version-not-raised"}}}}}, nil, nil)
+		v := New(&apitype.AddonChart{Plan: &v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{{ID: "version-not-raised", Message: "not higher"}}}}}, nil, nil)
 		v.Rollback = rollback
-		if v.Print(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)}); bytes.Contains(out.Bytes(), []byte("Changes to review")) == rollback {
+		if v.Print(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)}); bytes.Contains(out.Bytes(), []byte("not higher")) == rollback {
 			t.Errorf("with Rollback set to %t, got\n%s", rollback, &out)
 		}
 	}
@@ -147,5 +129,20 @@ func TestMarkdown_EscapesChartText(t *testing.T) {
 	}
 	if n := strings.Count(got, "\n#### "); n != 7 {
 		t.Errorf("%d headings:\n%s", n, got)
+	}
+}
+
+func TestPrint_SummaryOfAnOlderServer(t *testing.T) {
+	t.Parallel()
+	var doc apitype.AddonChart
+	err := json.Unmarshal([]byte(`{"planSummary": {"appVersion": "1"},
+		"plan": {"comparison": {"differences": [{"id": "mount-changed", "message": "no longer mounted"}]}}}`), &doc)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out strings.Builder
+	New(&doc, nil, nil).Print(&ui.Printer{Writer: &out, Redactor: new(ui.Redactor)})
+	if want := "Data at risk\n  no longer mounted\n"; !strings.HasSuffix(out.String(), want) {
+		t.Errorf("got\n%s\nwant it to end with\n%s", &out, want)
 	}
 }

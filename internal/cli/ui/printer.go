@@ -184,13 +184,18 @@ func (p *Printer) toASCII(text string) string {
 	return asciiFallback.Replace(text)
 }
 
+// truncate shortens sanitized text to room cells, ending with an ellipsis.
+func (p *Printer) truncate(text string, room int) string {
+	return ansi.Truncate(text, room, p.toASCII("…"))
+}
+
 // StatusLine overwrites the current line of a live terminal. Empty text clears it.
 func (p *Printer) StatusLine(text string) {
 	if !p.Live {
 		return
 	}
 	if text = p.Sanitize(text); p.Width > 1 {
-		text = ansi.Truncate(text, p.Width-1, p.toASCII("…"))
+		text = p.truncate(text, p.Width-1)
 	}
 	p.Raw("\r" + text + "\x1b[K")
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Table aligns rows in columns. On a narrow terminal it wraps cells and moves trailing columns below their row; it
-// never truncates.
+// truncates only in Fit.
 type Table struct {
 	Indent    string
 	hasHeader bool

@@ -18,7 +18,8 @@ type Progress struct {
 	Printer *ui.Printer
 	Now     func() time.Time
 	Name    string
-	// OmitReady leaves out the addon's row once it is Ready, for a caller that reports success itself.
+	// OmitReady leaves out the addon's row once it is Ready, for a caller that reports success itself. A
+	// component or Job then gets a line only when it has a problem or finishes.
 	OmitReady bool
 	shown     map[string]string
 	block     int // number of lines to erase before redrawing
@@ -79,12 +80,16 @@ func (g *Progress) Update(doc *apitype.AddonChart, generation int64) {
 		if g.shown[r.Subject] == state {
 			continue
 		}
+		_, seen := g.shown[r.Subject]
 		g.shown[r.Subject] = state
 		if g.Printer.Events != nil {
 			emitState(g.Printer.Events, g.Name, r)
 			continue
 		}
-		g.Line(r.Subject, r.Status)
+		finished := seen && r.mark == ui.Good
+		if finished || !g.OmitReady || !r.isRoutine() {
+			g.Line(r.Subject, r.Status)
+		}
 	}
 }
 
@@ -157,7 +162,7 @@ func addonText(doc *apitype.AddonChart, generation int64) string {
 	case doc.Phase == v1alpha1.PhaseInstalling && waiting > 0:
 		return "applied, waiting for " + display.Count(waiting, "component")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc) && ActiveJobs(doc) > 0:
-		return "Ready and registered, waiting for " + display.Count(ActiveJobs(doc), "job")
+		return "Ready, waiting for " + display.Count(ActiveJobs(doc), "job")
 	case doc.Phase == v1alpha1.PhaseReady && Registered(doc):
 		return "Ready and registered"
 	case doc.Phase == v1alpha1.PhaseReady && RegistrationError(doc) != "":
@@ -261,4 +266,15 @@ type Row struct {
 	component       *v1alpha1.Component
 	job             *v1alpha1.JobRun
 	mark            ui.Role
+}
+
+// isRoutine reports whether the row is that of a component or Job without a problem.
+func (r Row) isRoutine() bool {
+	switch {
+	case r.component != nil:
+		return r.component.Reason == "" || r.component.RollingOut
+	case r.job != nil:
+		return r.job.Reason == "" && r.job.State != v1alpha1.JobFailed
+	}
+	return false
 }

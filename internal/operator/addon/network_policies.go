@@ -146,7 +146,7 @@ func policyEffects(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) (effects []st
 	}
 	switch desired, deployed := p.PlannedRoute(), a.DeployedRoute(); {
 	case !desired.Isolated() && deployed.Isolated():
-		effects = append(effects, ingress+" is deleted: every pod can connect to the addon", sharedAccess)
+		effects = append(effects, ingress+" is deleted: every pod can connect to the addon, and any signed-in user can call its API")
 	case !desired.Isolated(), deployed.Isolated() && slices.EqualFunc(desired.Peers, deployed.Peers, samePeer):
 	case len(desired.Peers) == 0:
 		effects = append(effects, ingress+" admits only zae's API server and the addon's own pods")

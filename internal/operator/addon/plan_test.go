@@ -79,7 +79,8 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 		t.Error(d)
 	}
 	if d := cmp.Diff([]string{
-		"Deployment/example rolls its pods: values checksum, containers[primary].args, containers[primary].image",
+		"Deployment/example stops until its new pods are ready (strategy Recreate)",
+		"Deployment/example replaces its pods: values checksum, containers[primary].args, containers[primary].image",
 		"Deployment/example-worker rolls its pods: values checksum, containers[worker].envFrom, containers[worker].image",
 		"Job/example-migrate runs again: its pod template changes (values checksum, containers[migrate].image)",
 	}, p.Effects); d != "" {

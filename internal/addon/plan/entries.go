@@ -1,0 +1,112 @@
+package plan
+
+import (
+	"slices"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
+)
+
+// The places of an Entry.
+const (
+	PlaceAlert     = "alert"
+	PlaceRow       = "row"
+	PlaceNote      = "note"
+	PlaceWarning   = "warning"
+	PlaceUnchanged = "unchanged"
+	PlaceDetail    = "detail"
+)
+
+// Entry is one thing that a plan does or warns about.
+type Entry struct {
+	effect.Effect
+	// Where clients show it: alert (where the user decides), row (the object's row already shows it), note, warning,
+	// unchanged (a warning that the deployed revision has too) or detail (on request). Show an unknown place as a note.
+	Place string `json:"place"`
+	// The ID of the plan's detail or difference that the entry describes, if any.
+	ID string `json:"id,omitempty"`
+	// The route that would apply a restriction which the new chart suggests.
+	SuggestedRoute *v1alpha1.Route `json:"suggestedRoute,omitempty"`
+}
+
+// Effects returns everything that a plan does, including its changes to objects. p may be nil.
+func Effects(p *v1alpha1.Plan) (effects []effect.Effect) {
+	if p == nil {
+		return nil
+	}
+	for _, e := range Summarize(p).Entries {
+		if e.Kind != effect.Warning && e.Place != PlaceDetail {
+			effects = append(effects, e.Effect)
+		}
+	}
+	return effects
+}
+
+// DataLoss returns the first effect that deletes data or makes it unusable, or "". p may be nil.
+func DataLoss(p *v1alpha1.Plan) string {
+	for _, e := range Effects(p) {
+		if e.Kind == effect.Data {
+			return e.Message
+		}
+	}
+	return ""
+}
+
+// addEntries builds the list from which every format of a plan is printed. s has its rows and warnings.
+func (s *Summary) addEntries(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) {
+	for text, d := range described(p, v1alpha1.PlanEffects, known) {
+		s.addStoredEffect(p, text, d)
+	}
+	for _, row := range s.Rows {
+		s.addRowEntries(row)
+	}
+	s.addDifferences(p)
+	s.addWarningEntries(p, known)
+	slices.SortStableFunc(s.Entries, func(a, b Entry) int { return effect.Compare(a.Effect, b.Effect) })
+}
+
+func (s *Summary) addStoredEffect(p *v1alpha1.Plan, text string, d v1alpha1.PlanDetail) {
+	e := Entry{Effect: decodeEffect(text, d), ID: d.ID, Place: PlaceNote}
+	row := s.row(d.Object)
+	interrupts := e.Kind == effect.Address || e.Kind == effect.Downtime
+	startsShared := e.IsFirstRoute() && !plannedRoute(p).Isolated()
+	if e.Serious() || interrupts || startsShared {
+		e.Place = PlaceAlert
+	} else if row != nil && d.ID != v1alpha1.DetailStaleEnv {
+		e.Place = PlaceRow
+		row.addEffect(d)
+	}
+	s.Entries = append(s.Entries, e)
+
+	deletedWithRow := row != nil && row.DeletesData
+	if e.Place == PlaceRow || deletedWithRow {
+		return
+	}
+	s.Effects = append(s.Effects, text)
+	if e.Serious() {
+		s.Serious = append(s.Serious, text)
+	}
+}
+
+// IsFirstRoute reports whether the entry describes the whole route of a new addon.
+func (e Entry) IsFirstRoute() bool { return e.Kind == effect.Access && e.Subject == "" }
+
+func (s *Summary) addRowEntries(row Row) {
+	name := row.Object.String()
+	isLoss := func(e Entry) bool { return e.Kind == effect.Data && e.Subject == name }
+	if row.DeletesData && !slices.ContainsFunc(s.Entries, isLoss) { // the platform's plans have no effects
+		s.Entries = append(s.Entries, Entry{Effect: effect.DataLoss(name), ID: v1alpha1.DetailDataDeleted, Place: PlaceAlert})
+	}
+	if row.Op != OpRefused {
+		s.Entries = append(s.Entries, Entry{Effect: effect.OnObject(row.Op, name), Place: PlaceRow})
+	}
+}
+
+// row returns nil if the object does not change.
+func (s *Summary) row(o v1alpha1.ObjectRef) *Row {
+	i := slices.IndexFunc(s.Rows, func(r Row) bool { return r.Object == o })
+	if i < 0 {
+		return nil
+	}
+	return &s.Rows[i]
+}

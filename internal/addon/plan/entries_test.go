@@ -1,0 +1,109 @@
+package plan_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/yaml"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/kube/manifest"
+)
+
+func entriesWithID(p *v1alpha1.Plan, id string) []plan.Entry {
+	return slices.DeleteFunc(plan.Summarize(p).Entries, func(e plan.Entry) bool { return e.ID != id })
+}
+
+func TestEntries_GuardrailWarningIsHiddenOnlyIfKnown(t *testing.T) {
+	t.Parallel()
+	web := v1alpha1.ObjectRef{Kind: "Deployment", Name: "web"}
+	modifies := func(field string) v1alpha1.Plan {
+		return v1alpha1.Plan{Changes: v1alpha1.Changes{Modified: []v1alpha1.ModifiedObject{{Kind: web.Kind, Name: web.Name, Fields: []string{field}}}}}
+	}
+	differs := func(d v1alpha1.Difference) v1alpha1.Plan {
+		return v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Differences: []v1alpha1.Difference{d}}}
+	}
+	added := v1alpha1.Changes{Added: []v1alpha1.ObjectRef{web}}
+	builtin := v1alpha1.PlanChart{Requested: &v1alpha1.AppliedChart{Ref: chart.BuiltinRepository + "/miniflux"}}
+	chosenTag := []v1alpha1.PlanInput{{Path: "image.tag", State: v1alpha1.InputSet}}
+	for name, tc := range map[string]struct {
+		plan v1alpha1.Plan
+		want string
+	}{
+		"a first install":        {v1alpha1.Plan{Changes: added}, plan.PlaceWarning},
+		"a built-in image":       {v1alpha1.Plan{Changes: added, Chart: builtin}, plan.PlaceDetail},
+		"a chosen tag":           {v1alpha1.Plan{Changes: added, Chart: builtin, Inputs: chosenTag}, plan.PlaceWarning},
+		"other replicas":         {modifies("spec.replicas"), plan.PlaceUnchanged},
+		"another container":      {modifies("spec.template.spec.containers[sidecar]"), plan.PlaceWarning},
+		"a new warning":          {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "pinned-digest"}), plan.PlaceWarning},
+		"another new warning":    {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNewWarning, Object: web, To: "root-group"}), plan.PlaceUnchanged},
+		"no deployed chart":      {differs(v1alpha1.Difference{ID: v1alpha1.DifferenceNotCompared}), plan.PlaceWarning},
+		"a truncated comparison": {v1alpha1.Plan{Comparison: &v1alpha1.Comparison{Omitted: 1}}, plan.PlaceWarning},
+	} {
+		plan.Add(&tc.plan, "no digest", v1alpha1.PlanDetail{List: v1alpha1.PlanWarnings, ID: v1alpha1.DetailGuardrail, Rule: "pinned-digest", Object: web})
+		if got := entriesWithID(&tc.plan, v1alpha1.DetailGuardrail); len(got) != 1 || got[0].Place != tc.want {
+			t.Errorf("%s: got %+v, want one entry at %s", name, got, tc.want)
+		}
+	}
+}
+
+func TestEntries_SuggestedRouteOnlyRestricts(t *testing.T) {
+	t.Parallel()
+	planned := v1alpha1.Route{Mode: v1alpha1.RouteIsolated, Access: v1alpha1.AccessSignedIn, PublicPaths: []string{"/feed"}}
+	for _, tc := range []struct{ annotation, value, place, route string }{
+		{v1alpha1.ChartAnnotationRoles, "staff", plan.PlaceWarning, "isolated, for users with the role staff, public paths /feed"},
+		{v1alpha1.ChartAnnotationSignInPaths, "/feed/admin", plan.PlaceWarning, "isolated, for any signed-in user, public paths /feed, sign-in paths /feed/admin"},
+		{v1alpha1.ChartAnnotationAccess, "public", plan.PlaceWarning, ""},
+		{v1alpha1.ChartAnnotationMode, "shared", plan.PlaceWarning, ""},
+		{v1alpha1.ChartAnnotationPublicPaths, "/feed", plan.PlaceDetail, ""},
+	} {
+		difference := v1alpha1.Difference{ID: v1alpha1.DifferenceAccessChanged, Path: "annotations[" + tc.annotation + "]"}
+		got := entriesWithID(&v1alpha1.Plan{
+			Route:          &v1alpha1.RouteStatus{Route: planned},
+			SuggestedRoute: route.ForNewAddon(map[string]string{tc.annotation: tc.value}),
+			Comparison:     &v1alpha1.Comparison{Differences: []v1alpha1.Difference{difference}},
+		}, difference.ID)[0]
+		suggested := ""
+		if got.SuggestedRoute != nil {
+			suggested = route.Describe(got.SuggestedRoute)
+		}
+		if got.Place != tc.place || suggested != tc.route {
+			t.Errorf("%s=%s: got %s with %q, want %s with %q", tc.annotation, tc.value, got.Place, suggested, tc.place, tc.route)
+		}
+	}
+}
+
+func TestAddChanges_StaleVariables(t *testing.T) {
+	t.Parallel()
+	var web manifest.Object
+	err := yaml.Unmarshal([]byte(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [
+  {envFrom: [{configMapRef: {name: all}}], env: [{name: A, valueFrom: {secretKeyRef: {name: one, key: a}}}]}]}}}}`), &web.Tree)
+	if err != nil {
+		t.Fatal(err)
+	}
+	change := func(id, field string) plan.Change {
+		kind, name, _ := strings.Cut(id, "/")
+		return plan.Change{Ref: v1alpha1.ObjectRef{Kind: kind, Name: name}, Fields: []string{field}}
+	}
+	for name, tc := range map[string]struct {
+		changes []plan.Change
+		want    int
+	}{
+		"envFrom":      {[]plan.Change{change("ConfigMap/all", "data.x")}, 1},
+		"a used key":   {[]plan.Change{change("Secret/one", "data.a")}, 1},
+		"another key":  {[]plan.Change{change("Secret/one", "data.b")}, 0},
+		"a label":      {[]plan.Change{change("ConfigMap/all", "metadata.labels.x")}, 0},
+		"with scaling": {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.replicas")}, 1},
+		"new pods":     {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.template.spec.volumes")}, 0},
+	} {
+		p := &v1alpha1.Plan{}
+		plan.AddChanges(p, tc.changes, manifest.Set{web})
+		if got := entriesWithID(p, v1alpha1.DetailStaleEnv); len(got) != tc.want {
+			t.Errorf("%s: got %+v, want %d entries", name, got, tc.want)
+		}
+	}
+}

@@ -1,0 +1,102 @@
+package plan
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/effect"
+)
+
+// The packages guard and chart define these, but are not below this one.
+const (
+	rulePinnedDigest = "pinned-digest"
+	builtinCharts    = "oci://zae.alt/builtin/"
+)
+
+// addWarningEntries adds the plan's warnings, with one entry per guardrail and place.
+func (s *Summary) addWarningEntries(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) {
+	byPlace := map[string][]v1alpha1.PlanDetail{}
+	for text, d := range described(p, v1alpha1.PlanWarnings, known) {
+		if d.ID != v1alpha1.DetailGuardrail {
+			s.addMessage(effect.Warning, PlaceWarning, text)
+			continue
+		}
+		place := s.guardrailPlace(p, d)
+		byPlace[place] = append(byPlace[place], d)
+	}
+	for _, place := range []string{PlaceWarning, PlaceUnchanged, PlaceDetail} {
+		for _, e := range groupByRule(byPlace[place]) {
+			s.Entries = append(s.Entries, Entry{Effect: e, ID: v1alpha1.DetailGuardrail, Place: place})
+		}
+	}
+}
+
+func groupByRule(warnings []v1alpha1.PlanDetail) (effects []effect.Effect) {
+	objects := map[string]map[string][]string{} // by rule and message
+	for _, w := range warnings {
+		if objects[w.Rule] == nil {
+			objects[w.Rule] = map[string][]string{}
+		}
+		objects[w.Rule][w.Text] = append(objects[w.Rule][w.Text], subject(w.Object))
+	}
+	for _, rule := range slices.Sorted(maps.Keys(objects)) {
+		var parts []string
+		for _, message := range slices.Sorted(maps.Keys(objects[rule])) {
+			names := slices.Compact(slices.Sorted(slices.Values(objects[rule][message])))
+			parts = append(parts, message+" ("+strings.Join(names, ", ")+")")
+		}
+		effects = append(effects, effect.Effect{Kind: effect.Warning, Subject: rule, Message: rule + ": " + strings.Join(parts, "; ")})
+	}
+	return effects
+}
+
+func (s *Summary) guardrailPlace(p *v1alpha1.Plan, warning v1alpha1.PlanDetail) string {
+	switch {
+	case warning.Rule == rulePinnedDigest && runsBuiltinImages(p):
+		return PlaceDetail
+	case s.mayBeNew(p, warning):
+		return PlaceWarning
+	}
+	return PlaceUnchanged
+}
+
+// runsBuiltinImages reports whether zae chose the plan's images, rather than the admin.
+func runsBuiltinImages(p *v1alpha1.Plan) bool {
+	if p.Chart.Requested == nil || !strings.HasPrefix(p.Chart.Requested.Ref, builtinCharts) {
+		return false
+	}
+	repository, tag := ImageInputs(p.Chart.Annotations)
+	return !slices.ContainsFunc(p.Inputs, func(in v1alpha1.PlanInput) bool {
+		return in.State == v1alpha1.InputSet && (in.Path == repository || in.Path == tag)
+	})
+}
+
+// mayBeNew is false only if the deployed revision is known to have a guardrail's warning too.
+func (s *Summary) mayBeNew(p *v1alpha1.Plan, warning v1alpha1.PlanDetail) bool {
+	setsMode := slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.IsFirstRoute() || e.Subject == "route.mode" })
+	if p.Blocked() || setsMode {
+		return true
+	}
+	if c := p.Comparison; c != nil {
+		return c.Omitted > 0 || slices.ContainsFunc(c.Differences, func(d v1alpha1.Difference) bool {
+			isNew := d.ID == v1alpha1.DifferenceNewWarning && d.Object == warning.Object && d.To == warning.Rule
+			return isNew || d.ID == v1alpha1.DifferenceNotCompared
+		})
+	}
+	if warning.Rule == rulePinnedDigest && len(p.Changes.Images) > 0 {
+		return true
+	}
+	sameObjects := len(p.Changes.Added)+len(p.Changes.Removed)+len(p.Changes.Adopted) == 0
+	return !sameObjects || slices.ContainsFunc(p.Changes.Modified, mayCauseWarning)
+}
+
+// mayCauseWarning is false if only an object's configuration or images change.
+func mayCauseWarning(m v1alpha1.ModifiedObject) bool {
+	return len(m.Fields) == 0 || slices.ContainsFunc(m.Fields, func(field string) bool {
+		isVariable := strings.Contains(field, "].env[") && strings.HasSuffix(field, "].value")
+		configures := isVariable || isDataField(field) || field == checksumField || field == "spec.replicas"
+		return !configures && !isImage(field)
+	})
+}

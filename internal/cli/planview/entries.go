@@ -1,0 +1,149 @@
+package planview
+
+import (
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	addonplan "zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/base/effect"
+	"zaentrum.io/zae/internal/cli/addonargs"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// entries returns the entries of the plan that match.
+func (v *View) entries(matches func(addonplan.Entry) bool) (found []addonplan.Entry) {
+	for _, e := range v.summary().Entries {
+		intended := v.Rollback && e.ID == v1alpha1.DifferenceVersionNotRaised
+		if !intended && matches(e) {
+			found = append(found, e)
+		}
+	}
+	return found
+}
+
+func at(place string) func(addonplan.Entry) bool {
+	return func(e addonplan.Entry) bool { return e.Place == place }
+}
+
+// isNote is also true for the places of a later release.
+func isNote(e addonplan.Entry) bool {
+	others := []string{addonplan.PlaceAlert, addonplan.PlaceRow, addonplan.PlaceWarning, addonplan.PlaceUnchanged, addonplan.PlaceDetail}
+	return !slices.Contains(others, e.Place)
+}
+
+func isWarning(e addonplan.Entry) bool { return e.Kind == effect.Warning }
+
+// nextStep returns the command that resolves an entry once the plan is installed, or "".
+func (v *View) nextStep(e addonplan.Entry) string {
+	if e.ID == v1alpha1.DetailStaleEnv {
+		return "afterwards, run: " + ui.CommandLine("zae addon restart", v.Doc.Name, strings.TrimPrefix(e.Subject, "Deployment/"))
+	}
+	if e.SuggestedRoute == nil {
+		return ""
+	}
+	args := append([]string{v.Doc.Name}, addonargs.Route(v.Doc.Route, e.SuggestedRoute)...)
+	return "to apply it: " + ui.CommandLine("zae addon upgrade", args...)
+}
+
+// lines returns one line for each entry that matches.
+func (v *View) lines(matches func(addonplan.Entry) bool) (lines []string) {
+	for _, e := range v.entries(matches) {
+		lines = append(lines, strings.Join(ui.NonEmpty(e.Message, v.nextStep(e)), "; "))
+	}
+	return lines
+}
+
+// Effects returns what the plan does besides changing objects, the most serious first.
+func (v *View) Effects() []string {
+	return v.lines(func(e addonplan.Entry) bool {
+		return e.Kind != effect.Object && !isWarning(e) && e.Place != addonplan.PlaceDetail
+	})
+}
+
+// Warnings returns all of the plan's warnings, grouped by guardrail.
+func (v *View) Warnings() []string { return v.lines(isWarning) }
+
+// printEntries prints nothing if there are no entries. Commands are not wrapped, so that they can be copied.
+func (v *View) printEntries(p *ui.Printer, title ui.Styled, entries []addonplan.Entry) {
+	if len(entries) > 0 {
+		p.Printf("%s\n", title)
+	}
+	for _, e := range entries {
+		p.Wrapped("  ", e.Message)
+		if step := v.nextStep(e); step != "" {
+			p.Printf("    %s\n", step)
+		}
+	}
+}
+
+func (v *View) printNotices(p *ui.Printer) {
+	v.printEntries(p, ui.Style(ui.Strong, "Effects"), v.entries(func(e addonplan.Entry) bool {
+		if e.Place == addonplan.PlaceDetail {
+			return v.Details && !isWarning(e)
+		}
+		return isNote(e) && !e.IsFirstRoute() // printRoute shows that one
+	}))
+	warnings := v.entries(at(addonplan.PlaceWarning))
+	if v.Details {
+		warnings = v.entries(isWarning)
+	}
+	if v.showsBackupWarning() {
+		warnings = append(warnings, addonplan.Entry{Effect: effect.Effect{Message: v.Doc.BackupWarning}})
+	}
+	v.printEntries(p, ui.Style(ui.Strong, "Warnings"), warnings)
+}
+
+func (v *View) showsBackupWarning() bool {
+	addsData := v.isFirstInstall() || len(addonplan.Data(v.Doc.Plan.Changes.Added)) > 0
+	return v.Doc.BackupWarning != "" && (addsData || v.Details)
+}
+
+// The titles of alerts.
+var (
+	titleDowntime = ui.Style(ui.Changed, "Downtime")
+	titleAccess   = ui.Style(ui.Changed, "Access")
+	titleWider    = ui.Style(ui.Bad, "Wider access")
+	titleData     = ui.Style(ui.Bad, "Data at risk")
+)
+
+func alertTitle(e addonplan.Entry) ui.Styled {
+	switch {
+	case e.Kind == effect.Data:
+		return titleData
+	case e.Widens && !e.IsFirstRoute():
+		return titleWider
+	case e.Kind == effect.Access:
+		return titleAccess
+	}
+	return titleDowntime
+}
+
+// PrintAlerts prints the end of a plan. The most serious effects come last, directly above the question.
+func (v *View) PrintAlerts(p *ui.Printer) {
+	for _, title := range []ui.Styled{titleDowntime, titleAccess, titleWider, titleData} {
+		v.printEntries(p, title, v.entries(func(e addonplan.Entry) bool {
+			return e.Place == addonplan.PlaceAlert && alertTitle(e) == title
+		}))
+	}
+}
+
+// PrintInStatus prints the part of the plan that belongs in a status: what is not applied yet, and the warnings.
+func (v *View) PrintInStatus(p *ui.Printer) {
+	if v.Doc.Suspended && !v.Doc.Plan.Changes.Empty() {
+		p.Printf("\n")
+		v.printObjects(p)
+	}
+	v.printEntries(p, ui.Style(ui.Strong, "Effects"), v.entries(isNote))
+	isGuardrail := func(e addonplan.Entry) bool { return e.ID == v1alpha1.DetailGuardrail }
+	v.printEntries(p, ui.Style(ui.Strong, "Warnings"), v.entries(func(e addonplan.Entry) bool {
+		if isGuardrail(e) {
+			return v.Details
+		}
+		return isWarning(e) && !strings.Contains(v.Doc.Message, e.Message)
+	}))
+	v.PrintAlerts(p)
+	if !v.Details {
+		printOmitted(p, "Not shown", counted(len(v.entries(isGuardrail)), "guardrail warning"))
+	}
+}
