@@ -27,9 +27,9 @@ func newRoot(a *cmdutil.App) *cobra.Command {
 	root := cmdutil.Group(&cobra.Command{
 		Use:   "zae COMMAND",
 		Short: "run web applications on Kubernetes, with sign-in, databases and backups",
-		Long: `zae installs Helm charts on Kubernetes as guarded addons. It asks for their inputs, shows a plan
-before it installs or upgrades one, and keeps them running. It can give each an address, sign-in, a
-database and, once a repository is set, backups.
+		Long: `zae installs Helm charts on Kubernetes as guarded addons. zae asks for an addon's inputs, shows a
+plan before it installs or upgrades it, and keeps it running. An addon can get an address, sign-in,
+a database and, once a repository is set, backups.
 
 Select the server with --url, ZAE_URL or zae context. Authenticate with zae login or ZAE_TOKEN.
 Addons can declare commands: list them with zae discover, and run one as zae SERVICE COMMAND.`,

@@ -109,7 +109,7 @@ func (s *shell) run(command string) string {
 }
 
 var (
-	confirmPrompt = regexp.MustCompile(`\[y/N\] $`)
+	confirmPrompt = regexp.MustCompile(`\[(y/N|Y/n)\] $`)
 	namePrompt    = regexp.MustCompile(`Type "([^"]+)" to confirm: $`)
 	secretPrompt  = regexp.MustCompile(`(?i)database[ .]url[^\n]*: $`)
 	deviceCode    = regexp.MustCompile(`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`)

@@ -69,7 +69,11 @@ var userCode = regexp.MustCompile(`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`)
 
 // Login runs zae login --device and approves the printed code as user.
 func (s *Stack) Login(ctx context.Context, user string, echo io.Writer) (Result, error) {
-	args := []string{"login", "--device", "--url", s.URL}
+	return s.LoginWith(ctx, []string{"login", "--device", "--url", s.URL}, user, echo)
+}
+
+// LoginWith is like Login for any command line that prints a device code.
+func (s *Stack) LoginWith(ctx context.Context, args []string, user string, echo io.Writer) (Result, error) {
 	cmd := exec.CommandContext(ctx, s.options.Zae, args...)
 	cmd.Env = s.Env()
 	var stdout bytes.Buffer

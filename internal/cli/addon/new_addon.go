@@ -46,7 +46,8 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 			return err
 		}
 	}
-	if installs && v.RefusesChart() {
+	modeChanged := suggestRoute && !body.Route.Isolated()
+	if installs && (modeChanged || v.RefusesChart()) {
 		if err := ch.checkChart(ctx, body); err != nil {
 			return err
 		}
@@ -70,7 +71,7 @@ func (o *addOptions) defaultRoute(suggested *v1alpha1.Route) *v1alpha1.Route {
 }
 
 // checkChart reports a refused chart before the addon is created, so that nothing is left to remove. It needs a preview
-// of its own, because the first one may have failed only for its provisional route or values.
+// of its own, because the first one had a provisional route and untyped values.
 func (ch *change) checkChart(ctx context.Context, body *apitype.CreateRequest) error {
 	previewed, err := ch.previewChart(ctx, apitype.PreviewRequest{Create: body})
 	if err != nil {
