@@ -76,7 +76,7 @@ func affectsAddon(t *v1alpha1.ZaentrumBackupTask) bool {
 
 func (l *ledger) health() v1alpha1.RepositoryHealth {
 	health := l.Health
-	health.Error = cmp.Or(health.Error, l.SyncError)
+	health.SyncError = l.SyncError
 	return health
 }
 
@@ -281,7 +281,7 @@ func (c *Controller) startDueBackups(ctx context.Context, addons []v1alpha1.Zaen
 	}
 }
 
-// dueAt returns the scheduled time for which a backup must start now, or nil. A failed one waits for the next such time.
+// dueAt returns the time of the scheduled backup or the retry that must start now, or nil.
 func (c *Controller) dueAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
 	passed := func(t *metav1.Time) bool { return t != nil && !t.After(c.now()) }
 	installed := a.Status.LastAppliedChart != nil && a.DeletionTimestamp == nil
@@ -291,7 +291,7 @@ func (c *Controller) dueAt(a *v1alpha1.ZaentrumAddon) *metav1.Time {
 	s := c.Summary(a)
 	due := s.DueAt
 	if s.FailedAt != nil && !s.FailedAt.Before(due) {
-		due = nextRun(c.options.Schedule, s.FailedAt.Time)
+		due = nextAttempt(nextRun(c.options.Schedule, s.FailedAt.Time), s.Failure)
 	}
 	busy := s.Task != "" && s.TaskPhase != v1alpha1.BackupUnhealthy
 	if busy || !passed(due) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -85,6 +84,7 @@ func (r checkSteps) notePassed(ctx context.Context) error {
 			r.warn("damage was found earlier, and only a check of all data clears that")
 		}
 		l.Health.CheckedAt = new(metav1.NewTime(r.now()))
+		l.Health.CheckFailure = nil
 		l.Checks++
 		loss = l.loss()
 	})
@@ -131,16 +131,10 @@ func (r checkSteps) verify(ctx context.Context) error {
 	if err := r.jobs.run(ctx, jobs...); err != nil {
 		return err
 	}
-	now := new(metav1.NewTime(r.now()))
-	r.task.Status.Plan.Backup.VerifiedAt = now
-	return r.ledger.edit(ctx, func(l *ledger) {
-		r.surveyor.noteTrial(l, "")
-		l.Verified[rec.Backup.ID] = now
-		if len(l.Verified) > maxRemembered {
-			byTime := func(a, b string) int { return l.Verified[a].Compare(l.Verified[b].Time) }
-			delete(l.Verified, slices.MinFunc(slices.Collect(maps.Keys(l.Verified)), byTime))
-		}
-	})
+	now := metav1.NewTime(r.now())
+	r.task.Status.Plan.Backup.VerifiedAt = &now
+	r.task.Status.Plan.Backup.TrialFailedAt = nil
+	return r.ledger.edit(ctx, func(l *ledger) { r.surveyor.notePassedTrial(l, now) })
 }
 
 // warnOfLimits reports what a restore of a backup cannot bring back.

@@ -5,7 +5,9 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -30,6 +32,9 @@ type ledger struct {
 	// Checks counts the checks that passed, so that each reads another share of the data.
 	Checks   int                     `json:"checks,omitempty"`
 	Verified map[string]*metav1.Time `json:"verified,omitempty"` // by backup ID
+	// FailedTrials has the backups whose last trial failed.
+	FailedTrials map[string]*metav1.Time `json:"failedTrials,omitempty"`
+	TrialRetry   *trialRetry             `json:"trialRetry,omitempty"`
 	// Addons and Removed have the short UIDs of addons with backups.
 	Addons  []string `json:"addons,omitempty"`
 	Removed []string `json:"removed,omitempty"`
@@ -48,7 +53,7 @@ type ledger struct {
 func decodeLedger(object *corev1.ConfigMap) *ledger {
 	l := &ledger{
 		Verified: map[string]*metav1.Time{}, Gone: map[types.UID][]goneBackup{}, Trials: map[types.UID]*v1alpha1.BackupTrial{},
-		Retained: map[string][]v1alpha1.RetainedDatabase{},
+		Retained: map[string][]v1alpha1.RetainedDatabase{}, FailedTrials: map[string]*metav1.Time{},
 	}
 	if object != nil {
 		_ = json.Unmarshal([]byte(object.Data[ledgerKey]), l) // what cannot be read is learned again
@@ -122,13 +127,21 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	if c.track(l, addons) {
 		return ledgerStore{c.live, namespace}.edit(ctx, func(l *ledger) { c.track(l, addons) })
 	}
-	if len(l.Addons)+len(l.Removed) == 0 {
+	if retry := l.TrialRetry; retry != nil && !backingOff(&retry.Failure, c.now()) {
+		key := fmt.Sprint(retry.Failure.Since.Unix(), retry.Failure.Attempts)
+		if err := c.startTask(ctx, namespace, "trial", key, retry.Spec); err != nil {
+			return err
+		}
+	}
+	if !l.hasBackups() {
 		return nil
 	}
-	if digest := syncDigest(l, c.cachedUsers(namespace)); digest != "" && digest != l.Synced && !c.syncIsOpen(namespace, l) {
+	digest := syncDigest(l, c.cachedUsers(namespace))
+	if l.needsSync(digest, c.now()) && !c.syncIsRunning(namespace) {
 		return c.startTask(ctx, namespace, "sync", digest+object.ResourceVersion, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSync})
 	}
-	due := nextRun(c.options.CheckSchedule, cmp.Or(l.Health.CheckedAt, &object.CreationTimestamp).Time)
+	scheduled := nextRun(c.options.CheckSchedule, cmp.Or(l.Health.CheckedAt, &object.CreationTimestamp).Time)
+	due := nextAttempt(scheduled, l.Health.CheckFailure)
 	if due == nil || due.After(c.now()) {
 		return nil
 	}
@@ -136,19 +149,19 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 		v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionCheck, ReadPercent: c.options.CheckPercent})
 }
 
-// syncIsOpen reports whether a Sync is running, or has failed since the last check and the last complete backup.
-func (c *Controller) syncIsOpen(namespace string, l *ledger) bool {
-	tasks := slices.DeleteFunc(c.tasks.List(), func(t *v1alpha1.ZaentrumBackupTask) bool { return t.Namespace != namespace })
-	usedSince := func(failure *metav1.Time) bool {
-		return failure.Before(l.Health.CheckedAt) || slices.ContainsFunc(tasks, func(t *v1alpha1.ZaentrumBackupTask) bool {
-			return t.Status.Backup != nil && failure.Before(&t.Status.Since)
-		})
+func (l *ledger) hasBackups() bool { return len(l.Addons)+len(l.Removed) > 0 }
+
+// needsSync is also true if a failed change has been reverted, since only a Sync clears the failure.
+func (l *ledger) needsSync(digest string, now time.Time) bool {
+	if l.SyncError != "" {
+		return !backingOff(l.Health.SyncFailure, now)
 	}
-	return slices.ContainsFunc(tasks, func(t *v1alpha1.ZaentrumBackupTask) bool {
-		if t.Spec.Action != v1alpha1.ActionSync || t.Status.Phase == v1alpha1.BackupSucceeded {
-			return false
-		}
-		return t.Status.Phase != v1alpha1.BackupFailed || !usedSince(&t.Status.Since)
+	return digest != "" && digest != l.Synced
+}
+
+func (c *Controller) syncIsRunning(namespace string) bool {
+	return slices.ContainsFunc(c.tasks.List(), func(t *v1alpha1.ZaentrumBackupTask) bool {
+		return t.Namespace == namespace && t.Spec.Action == v1alpha1.ActionSync && !t.Status.Phase.Finished()
 	})
 }
 

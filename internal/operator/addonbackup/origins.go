@@ -34,7 +34,10 @@ func (r readSteps) describeBackups(ctx context.Context, snapshots []snapshot) (c
 		b := &complete[i]
 		b.Foreign = b.Installation != "" && b.Installation != own
 		b.Removed = slices.Contains(removed, shortID(b.AddonUID))
-		b.VerifiedAt = known.Verified[b.ID]
+		b.TrialFailedAt = known.FailedTrials[b.ID]
+		if b.TrialFailedAt == nil {
+			b.VerifiedAt = known.Verified[b.ID]
+		}
 	}
 	return complete, damaged, nil
 }

@@ -125,7 +125,7 @@ func TestProblems_FailedSyncIsRepeated(t *testing.T) {
 	c.setUsers("ada")
 	c.setPassword("password")
 	before := c.snapshots()
-	c.resolve("check-failed/repository")
+	c.resolve("people-unsaved/repository")
 	c.equal("the users were saved", c.snapshots() != before, true)
 
 	c.setPassword("wrong")

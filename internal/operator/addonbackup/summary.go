@@ -24,7 +24,8 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 	object := c.ledgers.Get(a.Namespace, ledgerName)
 	known := decodeLedger(object)
 	gone := known.Gone[a.UID]
-	for _, t := range c.tasksOf(a) {
+	tasks := c.tasksOf(a)
+	for _, t := range tasks {
 		addTask(s, a, t, gone)
 	}
 	if object != nil {
@@ -36,9 +37,9 @@ func (c *Controller) Summary(a *v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups {
 	s.Repository.SecretMissingAt = secretMissingAt
 	s.Volumes = slices.DeleteFunc(s.Volumes, func(v v1alpha1.VolumeUsage) bool { return !slices.Contains(a.Status.VolumeClaims, v.Name) })
 	s.DueAt = c.nextDue(s, a, gone)
-	if c.plausible(s.Last) && s.FailedAt != nil && !s.Last.Time.Before(s.FailedAt) {
-		s.FailedAt = nil
-		s.Error = ""
+	c.addFailures(s, tasks)
+	if c.options.CheckSchedule == "" {
+		cancelRetry(s.Repository.CheckFailure)
 	}
 	return s
 }
@@ -112,9 +113,6 @@ func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.Za
 		if restored.AddonUID != a.UID {
 			s.RestoredFrom = restored.ID
 		}
-	case isBackup && status.Phase == v1alpha1.BackupFailed && !status.Since.Before(s.FailedAt):
-		s.FailedAt = status.Since.DeepCopy()
-		s.Error = status.Error
 	}
 	if isBackup && len(status.Volumes) > 0 { // during a restore, a volume holds two copies
 		s.Volumes = slices.Clone(status.Volumes)

@@ -152,6 +152,9 @@ func (r surveyor) compare(ctx context.Context, listing result) error {
 		if !slices.ContainsFunc(listing.Snapshots, isLastSync) {
 			l.Synced = ""
 		}
+		if failures := l.Health.SyncFailure; backingOff(failures, now.Time) { // the repository answers again
+			failures.RetryAt = &now
+		}
 		installed := map[types.UID]bool{}
 		for i := range addons.Items {
 			a := &addons.Items[i]
@@ -183,43 +186,43 @@ func (r surveyor) noteFailure(ctx context.Context, failed *failure) error {
 	if r.options.Repository == "" {
 		return nil
 	}
-	action := r.task.Spec.Action
 	now := metav1.NewTime(r.now())
 	return r.ledger.note(ctx, func(l *ledger) {
 		if failed.exitCode == exitNoRepository {
 			l.identify(r.options.Repository, "", now)
 		}
-		if action == v1alpha1.ActionCheck {
-			l.Health.CheckedAt = &now
-		}
-		if action == v1alpha1.ActionVerify && failed.reason != v1alpha1.BackupCanceled {
-			r.noteTrial(l, failed.text())
-		}
-		reportedAsLoss := failed.reason == v1alpha1.BackupNotFound && l.loss() != ""
-		switch {
-		case failed.reason == v1alpha1.BackupDamaged:
+		if failed.reason == v1alpha1.BackupDamaged {
 			l.Health.DamagedAt = cmp.Or(l.Health.DamagedAt, &now)
 			l.Health.Error = failed.text()
 			l.Verified = nil // any backup may share the damaged data
-		case action == v1alpha1.ActionSync:
+		}
+		switch r.task.Spec.Action {
+		case v1alpha1.ActionCheck:
+			l.noteFailedCheck(failed, now)
+		case v1alpha1.ActionVerify:
+			r.noteFailedTrial(l, failed, now)
+		case v1alpha1.ActionSync:
 			l.SyncError = failed.text()
-		case action == v1alpha1.ActionCheck && l.Health.DamagedAt == nil && !reportedAsLoss:
-			l.Health.Error = failed.text()
+			l.Health.SyncFailure = countFailure(l.Health.SyncFailure, failed.reason, now)
+			scheduleRetry(l.Health.SyncFailure, now, maxSyncBackoff)
 		}
 	})
 }
 
-// noteTrial records the result of a trial restore, unless an admin has chosen an older backup. cause is empty if it passed.
-func (r surveyor) noteTrial(l *ledger, cause string) {
-	id := r.task.Spec.Backup
-	if plan := r.task.Status.Plan; plan != nil {
-		id = plan.Backup.ID
-	}
-	if r.addon == nil {
+// noteFailedCheck schedules a retry if the check could not run. Damage and loss are results, and are reported as such.
+func (l *ledger) noteFailedCheck(failed *failure, now metav1.Time) {
+	health := &l.Health
+	health.CheckedAt = &now
+	reportedAsLoss := failed.reason == v1alpha1.BackupNotFound && l.loss() != ""
+	if reportedAsLoss || failed.reason == v1alpha1.BackupDamaged {
+		health.CheckFailure = nil
 		return
 	}
-	last := r.cached.Summary(r.addon).Last
-	if r.task.Spec.Cause == v1alpha1.CauseSchedule || (last != nil && last.ID == id) {
-		l.Trials[r.addon.UID] = &v1alpha1.BackupTrial{Backup: id, Time: metav1.NewTime(r.now()), Error: cause}
+	if health.DamagedAt == nil {
+		health.Error = failed.text()
+	}
+	health.CheckFailure = countFailure(health.CheckFailure, failed.reason, now)
+	if l.hasBackups() && failed.reason != v1alpha1.BackupCanceled {
+		scheduleRetry(health.CheckFailure, now, maxBackoff)
 	}
 }

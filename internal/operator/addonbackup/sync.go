@@ -67,6 +67,7 @@ func (r syncSteps) sync(ctx context.Context) error {
 	return r.ledger.edit(ctx, func(l *ledger) {
 		l.Synced = string(digest)
 		l.SyncError = ""
+		l.Health.SyncFailure = nil
 	})
 }
 
