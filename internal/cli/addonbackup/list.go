@@ -134,14 +134,10 @@ func runList(ctx context.Context, a *cmdutil.App, name string, f *Flags) error {
 			return
 		}
 		var t ui.Table
-		t.Header("ID", "ADDON", "TIME", "CAUSE", "VERSION", "SIZE", "DATA", "LEFT OUT", "VERIFIED", "ORIGIN")
+		t.Header("ID", "ADDON", "TIME", "CAUSE", "VERSION", "SIZE", "DATA", "LEFT OUT", "HEALTHY", "VERIFIED", "ORIGIN")
 		for _, b := range backups {
-			verified := "never"
-			if b.VerifiedAt != nil {
-				verified = a.Since(b.VerifiedAt)
-			}
 			t.Row(b.ID, b.Addon, a.Since(&b.Time), causeText(&b), ui.OrDash(b.Version), ui.Bytes(b.Bytes),
-				ui.OrDash(strings.Join(b.Data, ", ")), ui.OrDash(strings.Join(b.LeftOut, ", ")), verified, originText(&b))
+				ui.OrDash(strings.Join(b.Data, ", ")), ui.OrDash(strings.Join(b.LeftOut, ", ")), healthText(&b), trialText(a, &b), originText(&b))
 		}
 		t.Print(a.Out)
 	})
@@ -157,6 +153,26 @@ func (r *taskRunner) list(ctx context.Context, selector apitype.AddonSelector) (
 	err = r.wait(ctx, task)
 	r.printWarnings(task.Status.Warnings)
 	return append([]v1alpha1.Backup{}, task.Status.Backups...), err
+}
+
+func healthText(b *v1alpha1.Backup) string {
+	switch {
+	case b.WasHealthy():
+		return "yes"
+	case b.WasUnhealthy():
+		return "no"
+	}
+	return "unknown"
+}
+
+func trialText(a *cmdutil.App, b *v1alpha1.Backup) string {
+	switch {
+	case b.TrialFailedAt != nil:
+		return "failed " + a.Since(b.TrialFailedAt)
+	case b.VerifiedAt != nil:
+		return a.Since(b.VerifiedAt)
+	}
+	return "never"
 }
 
 func causeText(b *v1alpha1.Backup) string {

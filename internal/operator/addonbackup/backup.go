@@ -226,6 +226,9 @@ func (r backupSteps) record(ctx context.Context) error {
 		rec.Contents = complete[i].contents
 		err = r.blobs.storeRecord(ctx, blobSafety, rec)
 	case !r.addonRemoved():
+		if rec.Backup.WasUnhealthy() {
+			r.warn("the addon was not healthy, so it may not work after a restore of this backup")
+		}
 		r.warnOfLimits(complete[i], rec)
 		r.warnOfExceededVolumes(complete[i])
 		err = r.selectExpired(ctx, out.Snapshots)

@@ -55,6 +55,7 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 		rec.Backup.Version = a.DeployedVersion()
 		rec.Backup.Revision = a.Status.History[0].Revision
 		rec.Backup.Live = !r.restores() && (r.task.Spec.Live || a.Annotations[v1alpha1.AnnotationLiveBackup] == "true")
+		rec.Backup.Healthy = healthOf(a)
 		summary := r.cached.Summary(a)
 		rec.RestoredFrom = summary.RestoredFrom
 		rec.Backup.Sequence = max(remembered.Sequence, cmp.Or(summary.Last, &v1alpha1.Backup{}).Sequence) + 1
@@ -81,6 +82,7 @@ func (r capturer) capture(ctx context.Context, target, earlier *record) (*record
 	if earlier != nil {
 		rec.Backup.Cause = earlier.Backup.Cause
 		rec.Backup.Live = earlier.Backup.Live
+		rec.Backup.Healthy = earlier.Backup.Healthy
 	}
 	if err := r.captureValues(ctx, rec); err != nil {
 		return nil, err

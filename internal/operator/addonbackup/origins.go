@@ -55,10 +55,10 @@ func candidates(backups []stored, addon, origin string) (newest []stored) {
 		}
 		newest = append(newest, b)
 		// Another installation's copy may be a drill, unless the original was in that installation too.
-		i := slices.IndexFunc(backups, func(original stored) bool { return original.ID == b.restoredFrom })
+		i := slices.IndexFunc(backups, func(original stored) bool { return original.ID == b.RestoredFrom })
 		inUseHere := !b.Foreign || continued[b.ID]
 		if i >= 0 && (inUseHere || backups[i].Installation == b.Installation) {
-			continued[b.restoredFrom] = true
+			continued[b.RestoredFrom] = true
 		}
 	}
 	return slices.DeleteFunc(newest, func(b stored) bool { return continued[b.ID] })

@@ -25,7 +25,7 @@ type planner struct {
 	charts  chartStore
 }
 
-// plan compares a backup with the cluster. Its Backup field is not set.
+// plan compares a backup with the cluster. It leaves out the fields that need the repository.
 func (r planner) plan(ctx context.Context, target *record) (*v1alpha1.RestorePlan, error) {
 	p := &v1alpha1.RestorePlan{}
 	if err := r.planVolumes(ctx, target, p); err != nil {
@@ -242,6 +242,7 @@ func (r planner) confirmedTarget(ctx context.Context) (*record, error) {
 		}
 	}
 	p.Backup = confirmed.Backup
+	p.LastHealthy = confirmed.LastHealthy
 	r.task.Status.Plan = p
 	return target, nil
 }

@@ -84,11 +84,11 @@ func (r readSteps) readBackups(ctx context.Context) error {
 			return err
 		}
 	}
-	return r.selectBackup(ctx, complete[i], out)
+	return r.selectBackup(ctx, complete[i], complete, out)
 }
 
 // selectBackup stores what the later phases need of a backup, and sets the plan.
-func (r readSteps) selectBackup(ctx context.Context, b stored, out result) error {
+func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out result) error {
 	target, err := decodeRecord(out.Record, r.task.Spec.Addon)
 	if err != nil {
 		return err
@@ -124,6 +124,8 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, out result) error
 		return err
 	}
 	plan.Backup = b.Backup
+	plan.LastHealthy = lastHealthy(all, b)
+	r.warnOfBadBackup(plan)
 	r.task.Status.Plan = plan
 	if len(plan.Needs) > 0 {
 		return failf(v1alpha1.BackupUnavailable, "the restore needs %s", strings.Join(plan.Needs, "; and "))

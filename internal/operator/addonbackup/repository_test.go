@@ -285,8 +285,8 @@ func TestCandidates(t *testing.T) {
 		var backups []stored
 		for entry := range strings.FieldsSeq(history) {
 			f := strings.Split(entry, ":")
-			b := v1alpha1.Backup{ID: f[0], Installation: f[1], Foreign: f[1] != "here", AddonUID: types.UID(f[2])}
-			backups = append(backups, stored{Backup: b, restoredFrom: f[3]})
+			b := v1alpha1.Backup{ID: f[0], Installation: f[1], Foreign: f[1] != "here", AddonUID: types.UID(f[2]), RestoredFrom: f[3]}
+			backups = append(backups, stored{Backup: b})
 		}
 		var got []string
 		for _, b := range candidates(backups, "", "") {

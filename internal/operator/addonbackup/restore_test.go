@@ -183,7 +183,8 @@ func testRecordedRepository(t *testing.T, repository string) {
 		RESTIC_PASSWORD=c4n4ry-restic-password exec "${0%/*}/../bin/restic" "$@"`
 	c.must(os.WriteFile(filepath.Join(c.mkdir(c.dir, "faults"), "restic"), []byte(restic), 0o755))
 	c.shell(`rm -r "$1/repository"; cp -r "$2" "$1"; chmod -R a+rX "$1/repository"`, c.dir, repository)
-	c.restore(taskSpec{Addon: "ledger"}, "")
+	plan := c.restore(taskSpec{Addon: "ledger"}, "").Plan
+	c.equal("its health is unknown", plan.Backup.Healthy == nil, true)
 	c.equal("the files", c.shell(`cat "$1"/entries/*`, c.volume("ledger")), "1\n2\n3")
 	c.equal("the rows", c.sql("SELECT n FROM entries ORDER BY n"), "1\n2\n3")
 	spec, values := c.addon("ledger").Spec, &corev1.Secret{}

@@ -58,6 +58,9 @@ func (r retention) protected(own []stored) []string {
 	}
 	keepNewest(func(b stored) bool { return r.verified[b.ID] != nil })
 	keepNewest(func(b stored) bool { return b.Cause == v1alpha1.CauseUpgrade })
+	keepNewest(func(b stored) bool { return b.WasHealthy() && b.Cause != v1alpha1.CauseRestore })
+	// Earlier releases did not record the health, so the last good backup may be one of theirs.
+	keepNewest(func(b stored) bool { return !b.WasUnhealthy() && b.Cause != v1alpha1.CauseRestore })
 	history := r.addon.Status.History
 	earlier := history[min(1, len(history)):]
 	if i := slices.IndexFunc(earlier, func(revision v1alpha1.Installation) bool { return revision.Ready }); i >= 0 {

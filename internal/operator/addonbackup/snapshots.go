@@ -42,7 +42,8 @@ const (
 	tagData         = "data="
 	tagLeftOut      = "left-out="
 	tagLive         = "live"
-	tagDefault      = "default" // may be restored without naming it
+	tagHealthy      = "healthy=" // true or false
+	tagDefault      = "default"  // may be restored without naming it
 	tagRestoredFrom = "restored-from="
 	tagInstallation = "installation=" // also on partInstallation
 
@@ -98,6 +99,9 @@ func recordTags(rec *record) []string {
 	for _, item := range b.LeftOut {
 		tags = append(tags, tagLeftOut+item)
 	}
+	if b.Healthy != nil {
+		tags = append(tags, tagHealthy+strconv.FormatBool(*b.Healthy))
+	}
 	if b.Live {
 		tags = append(tags, tagLive)
 	}
@@ -110,8 +114,17 @@ func recordTags(rec *record) []string {
 // stored is a complete backup in the repository.
 type stored struct {
 	v1alpha1.Backup
-	restoredFrom string
-	contents     map[string]content // by part
+	contents map[string]content // by part
+}
+
+// findBackup returns nil if no backup has the ID.
+func findBackup(backups []stored, id string) *stored {
+	for i := range backups {
+		if backups[i].ID == id {
+			return &backups[i]
+		}
+	}
+	return nil
 }
 
 // content describes the snapshot of a PVC or a database.
@@ -159,16 +172,19 @@ func completeBackups(snapshots []snapshot, namespace string) (complete []stored,
 	}
 	for _, s := range snapshots {
 		id := s.value(tagBackup)
-		if s.Host != namespace || s.value(tagPart) != partRecord || slices.ContainsFunc(complete, func(b stored) bool { return b.ID == id }) {
+		if s.Host != namespace || s.value(tagPart) != partRecord || findBackup(complete, id) != nil {
 			continue
 		}
-		b := stored{restoredFrom: s.value(tagRestoredFrom), contents: map[string]content{}, Backup: v1alpha1.Backup{
+		b := stored{contents: map[string]content{}, Backup: v1alpha1.Backup{
 			ID: id, Addon: s.value(tagAddon), Time: metav1.NewTime(s.Time), Cause: v1alpha1.BackupCause(s.value(tagCause)),
 			Version: s.value(tagVersion), Live: slices.Contains(s.Tags, tagLive), Data: s.values(tagData), LeftOut: s.values(tagLeftOut),
-			Installation: s.value(tagInstallation), AddonUID: types.UID(s.value(tagUID)),
+			Installation: s.value(tagInstallation), AddonUID: types.UID(s.value(tagUID)), RestoredFrom: s.value(tagRestoredFrom),
 		}}
 		b.Revision, _ = strconv.ParseInt(s.value(tagRevision), 10, 64) // 0 is unknown
 		b.Sequence, _ = strconv.ParseInt(s.value(tagSequence), 10, 64)
+		if healthy, err := strconv.ParseBool(s.value(tagHealthy)); err == nil {
+			b.Healthy = &healthy
+		}
 		whole := true
 		for _, part := range b.Data {
 			held, found := contents[[2]string{id, part}]
