@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ import (
 // TestAddonBackup_Drill loses a cluster with three addons, and restores them on a new one.
 func TestAddonBackup_Drill(t *testing.T) {
 	storage := t.TempDir()
-	b := withBackups(newNode(t), storage)
+	b := withBackups(newNode(t), storage, "addonBackups.retention=77d")
 	b.run(0, "addon add miniflux --set admin.username=auditor --create-services --yes --wait --timeout 15m")
 	b.run(0, "addon add webdav --role user --yes --wait")
 	b.addLedger()
@@ -60,7 +61,8 @@ func TestAddonBackup_Drill(t *testing.T) {
 	// The new registry lacks the ledger's chart, which returns from the backup.
 	t.Log(b.run(0, "addon backups", "miniflux", "postgres/miniflux", "pvc/webdav"))
 	b.run(0, "addon backups ledger --verify", "passed")
-	t.Log(b.run(0, "addon restore --all --yes"))
+	recovery := b.run(0, "addon restore --all --yes", "users and blocks", "API tokens", "addonBackups.retention")
+	t.Log(recovery)
 	if after := describe(b); after != before {
 		t.Errorf("before the loss:\n%s\nafter the restore:\n%s", before, after)
 	}
@@ -76,6 +78,24 @@ func TestAddonBackup_Drill(t *testing.T) {
 		t.Errorf("Miniflux has %s users, so the restored one did not sign in", got)
 	}
 	b.checkNoSecrets(b.exec(b.ledgerPod(), `echo "$KEY"`))
+	b.applyRecoveredValues(recovery.Stderr)
+	if args := b.get("deploy/zae-operator", ".spec.template.spec.containers[0].args"); !strings.Contains(args, "--backup-retention=77d") {
+		t.Errorf("the retention has not returned: %s", args)
+	}
+}
+
+// applyRecoveredValues follows the commands in the output of a recovery.
+func (b *backupHarness) applyRecoveredValues(output string) {
+	b.Helper()
+	command := regexp.MustCompile(`get secret (\S+) -o jsonpath='\{(\S+)\}'`).FindStringSubmatch(output)
+	if command == nil {
+		b.Fatal("the recovery printed no command for the values")
+	}
+	values, err := base64.StdEncoding.DecodeString(b.get("secret/"+command[1], command[2]))
+	b.must(err)
+	file := filepath.Join(b.TempDir(), "values.yaml")
+	b.must(os.WriteFile(file, values, 0o600))
+	b.install("-f", file)
 }
 
 func (b *backupHarness) signInToMiniflux(user string) {

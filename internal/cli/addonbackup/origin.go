@@ -28,6 +28,9 @@ func (r *restorer) chooseOrigin(ctx context.Context, newest []v1alpha1.Backup) (
 	var ids []string
 	for _, b := range newest {
 		r.a.Err.Printf("  backup %s: %s, %s, origin %s\n", b.ID, r.a.Since(&b.Time), ui.Bytes(b.Bytes), originText(&b))
+		if b.RestoredFrom != "" {
+			r.a.Err.Printf("    this origin was restored from backup %s\n", b.RestoredFrom)
+		}
 		ids = append(ids, b.ID)
 	}
 	if r.o.Yes || !r.a.Interactive() {

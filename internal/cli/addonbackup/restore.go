@@ -91,6 +91,9 @@ skips removed addons, asks once, and continues after a failure.`,
 type restorer struct {
 	*taskRunner
 	o *RestoreOptions
+
+	described      map[string]bool // the installations whose recovery has been printed
+	valuesCommands []string
 }
 
 func newRestorer(ctx context.Context, a *cmdutil.App, o *RestoreOptions) (*restorer, error) {
@@ -98,7 +101,10 @@ func newRestorer(ctx context.Context, a *cmdutil.App, o *RestoreOptions) (*resto
 		return nil, err
 	}
 	runner, err := o.connect(ctx, a)
-	return &restorer{runner, o}, err
+	if err != nil {
+		return nil, err
+	}
+	return &restorer{taskRunner: runner, o: o, described: map[string]bool{}}, nil
 }
 
 // Restore plans the restore of one addon, asks for confirmation and waits until the addon is Ready.
@@ -107,6 +113,7 @@ func Restore(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	if err != nil {
 		return err
 	}
+	defer r.printValuesCommands()
 	name := o.Request.Addon
 	task, err := send(ctx, r.taskRunner, r.c.PlanRestore, o.Request)
 	if err != nil {
@@ -165,6 +172,7 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 	if r.Output != cmdutil.FormatTable {
 		p = r.a.Err
 	}
+	r.printRecovery(p, plan)
 	server, _ := r.a.Instance() // connect has checked it
 	p.Printf("restoring %s on %s from backup %s (%s, %s):\n", ui.Style(ui.Strong, backup.Addon), server.String(), backup.ID,
 		backup.Time.UTC().Format(time.RFC3339), causeText(backup))
@@ -190,6 +198,9 @@ func (r *restorer) printPlan(plan *v1alpha1.RestorePlan) {
 		t.Row("route", route.Describe(plan.Route))
 	}
 	t.Row("origin", originText(backup))
+	if backup.Foreign && backup.RestoredFrom != "" {
+		t.Row("continues", "backup "+backup.RestoredFrom+" of an earlier origin")
+	}
 	t.Row("size", ui.Bytes(backup.Bytes))
 	t.Field("extensions", strings.Join(backup.Extensions, ", "))
 	if len(plan.InPlace) > 0 {
@@ -239,6 +250,7 @@ func (r *restorer) confirm(ctx context.Context, task *apitype.BackupTask) error 
 func (r *restorer) finish(ctx context.Context, task *apitype.BackupTask) error {
 	name, restored, shown := task.Spec.Addon, task.Status.Plan.Backup.ID, task.Status.Warnings
 	err := r.wait(ctx, task)
+	r.noteValues(task)
 	r.printWarnings(slices.DeleteFunc(slices.Clone(task.Status.Warnings), func(w string) bool { return slices.Contains(shown, w) }))
 	if err != nil {
 		return err

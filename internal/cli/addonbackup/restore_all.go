@@ -39,6 +39,7 @@ func restoreAll(ctx context.Context, a *cmdutil.App, o *RestoreOptions) error {
 	if err != nil {
 		return err
 	}
+	defer r.printValuesCommands()
 	all, err := r.candidates(ctx)
 	if err != nil {
 		return err

@@ -42,17 +42,21 @@ type helmHook struct {
 	Name string `json:"name"`
 }
 
-// decodeHooks reads a release record, which is base64 of gzipped JSON. Helm's own decoder has no size limit.
 func decodeHooks(record []byte) []helmHook {
-	unzipped, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(record)))
-	if err != nil {
-		return nil
-	}
 	var release struct {
 		Hooks []helmHook `json:"hooks"`
 	}
-	if json.NewDecoder(io.LimitReader(unzipped, maxReleaseRecord)).Decode(&release) != nil {
+	if err := DecodeHelmRecord(record, &release); err != nil {
 		return nil
 	}
 	return release.Hooks
+}
+
+// DecodeHelmRecord reads a release record, which is base64 of gzipped JSON. Helm's own decoder has no size limit.
+func DecodeHelmRecord(record []byte, into any) error {
+	unzipped, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(record)))
+	if err != nil {
+		return err
+	}
+	return json.NewDecoder(io.LimitReader(unzipped, maxReleaseRecord)).Decode(into)
 }

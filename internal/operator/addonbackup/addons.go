@@ -248,7 +248,7 @@ func (c *Controller) runSchedule(ctx context.Context) error {
 		if err := c.cache.List(ctx, &addons, client.UnsafeDisableDeepCopy); err != nil {
 			continue
 		}
-		if c.ledgers.Current() && c.users.Current() {
+		if c.ledgers.Current() && c.users.Current() && c.releases.Current() {
 			if err := c.maintain(ctx, addons.Items); err != nil {
 				ctrl.LoggerFrom(ctx).Info("cannot record a removal, or start a check or a sync", "error", err.Error())
 			}

@@ -20,6 +20,7 @@ const (
 	blobKey         = "key"     // encrypts the results of Jobs
 	blobTargetChart = "target.tgz"
 	blobUsers       = "users"
+	blobValues      = "values"
 	blobDigest      = "digest"    // of what a Sync saves
 	blobPassword    = "password-" // followed by the name of a service
 	blobReader      = "reader-"   // likewise

@@ -25,6 +25,7 @@ type checkSteps struct {
 	jobs      jobRunner
 	databases databaseJobs
 	surveyor  surveyor
+	syncer    syncSteps
 }
 
 // check checks the repository, or verifies one backup.
@@ -76,6 +77,9 @@ func (r checkSteps) notePassed(ctx context.Context) error {
 	err := r.ledger.edit(ctx, func(l *ledger) {
 		if repaired := l.Health.DamagedAt != nil && r.shares() == 1; repaired {
 			l.Synced = "" // the repair may have dropped the users
+		}
+		if len(namedSecrets(r.syncer.currentValues())) > 0 {
+			l.Synced = "" // nothing watches those Secrets
 		}
 		if l.Health.DamagedAt == nil || r.shares() == 1 {
 			l.Health.DamagedAt = nil

@@ -79,6 +79,7 @@ func withInformers(c *Controller) *Controller {
 	}}})
 	c.ledgers = informer.New(nil, informer.Options[*corev1.ConfigMap]{})
 	c.secrets = informer.New(nil, informer.Options[*corev1.Secret]{})
+	c.releases = informer.New(nil, informer.Options[*corev1.Secret]{})
 	c.users = informer.New(nil, informer.Options[*corev1.ConfigMap]{})
 	return c
 }
@@ -149,7 +150,7 @@ func (c *fakeCluster) addon(name string) *v1alpha1.ZaentrumAddon {
 	return a
 }
 
-func (c *fakeCluster) addAddon(name string) {
+func (c *fakeCluster) addWorkload(name string) {
 	m := named(name, v1alpha1.LabelAddon, name)
 	mounts := []corev1.VolumeMount{{Name: "data"}}
 	d := &appsv1.Deployment{ObjectMeta: m}
@@ -160,7 +161,13 @@ func (c *fakeCluster) addAddon(name string) {
 			{VolumeMounts: mounts}, {VolumeMounts: mounts, SecurityContext: &corev1.SecurityContext{RunAsUser: new(int64(workerUser))}},
 		},
 	}
-	c.create(d, &v1alpha1.ZaentrumAddon{ObjectMeta: m},
+	c.create(d)
+}
+
+func (c *fakeCluster) addAddon(name string) {
+	c.addWorkload(name)
+	m := named(name, v1alpha1.LabelAddon, name)
+	c.create(&v1alpha1.ZaentrumAddon{ObjectMeta: m},
 		&corev1.PersistentVolumeClaim{ObjectMeta: m, Spec: corev1.PersistentVolumeClaimSpec{VolumeName: name}})
 	c.settle()
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -42,18 +43,19 @@ type Addons struct {
 
 // Controller runs the tasks of one shard.
 type Controller struct {
-	options Options
-	addons  Addons
-	shard   *operator.Shard
-	live    client.Client
-	cache   client.Reader
-	events  events.EventRecorder
-	logs    func(context.Context, *corev1.Pod, *corev1.PodLogOptions) ([]byte, error)
-	ledgers *informer.Informer[*corev1.ConfigMap]
-	users   *informer.Informer[*corev1.ConfigMap]
-	secrets *informer.Informer[*corev1.Secret] // only the repository's
-	tasks   *informer.Informer[*v1alpha1.ZaentrumBackupTask]
-	now     func() time.Time
+	options  Options
+	addons   Addons
+	shard    *operator.Shard
+	live     client.Client
+	cache    client.Reader
+	events   events.EventRecorder
+	logs     func(context.Context, *corev1.Pod, *corev1.PodLogOptions) ([]byte, error)
+	ledgers  *informer.Informer[*corev1.ConfigMap]
+	users    *informer.Informer[*corev1.ConfigMap]
+	secrets  *informer.Informer[*corev1.Secret] // only the repository's
+	releases *informer.Informer[*corev1.Secret] // see releaseSelector
+	tasks    *informer.Informer[*v1alpha1.ZaentrumBackupTask]
+	now      func() time.Time
 }
 
 const indexAddon = "addon"
@@ -74,8 +76,12 @@ func Setup(s *operator.Shard, b *builder.Builder, o Options, addons Addons, now 
 	c.ledgers = informer.New(watch("configmaps", ledgerName), informer.Options[*corev1.ConfigMap]{Name: ledgerName})
 	c.users = informer.New(watch("configmaps", usersName), informer.Options[*corev1.ConfigMap]{Name: usersName})
 	c.secrets = informer.New(watch("secrets", o.Secret), informer.Options[*corev1.Secret]{Name: o.Secret})
+	releases := toolscache.NewFilteredListWatchFromClient(pods.RESTClient(), "secrets", s.Namespace, func(options *metav1.ListOptions) {
+		options.LabelSelector = releaseSelector
+	})
+	c.releases = informer.New(releases, informer.Options[*corev1.Secret]{Name: "zae-release"})
 	if c.enabled() {
-		err := errors.Join(s.Manager.Add(c.ledgers), s.Manager.Add(c.users), s.Manager.Add(c.secrets))
+		err := errors.Join(s.Manager.Add(c.ledgers), s.Manager.Add(c.users), s.Manager.Add(c.secrets), s.Manager.Add(c.releases))
 		if err != nil {
 			return nil, err
 		}

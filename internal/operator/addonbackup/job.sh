@@ -100,12 +100,12 @@ save_blobs() {
 
 as_json() { printf '"' && base64 <"$1" | tr -d '\n' && printf '"'; }
 
-# read_users prints the newest users of each installation.
-read_users() {
+# read_synced prints each installation's newest copy of a file, which has a tag of the same name.
+read_synced() {
 	printf '{"": null'
-	for tag in $(grep -Eo '"users=[0-9a-f]{8}"' "$WORK/result/snapshots.json" | tr -d '"' | sort -u); do
-		if attempt dump --no-lock --host "$HOST" --tag "$tag" latest /users >"$WORK/users"; then
-			printf ', "%s": ' "${tag#users=}" && as_json "$WORK/users"
+	for tag in $(grep -Eo "\"$1=[0-9a-f]{8}\"" "$WORK/result/snapshots.json" | tr -d '"' | sort -u); do
+		if attempt dump --no-lock --host "$HOST" --tag "$tag" latest "/$1" >"$WORK/$1"; then
+			printf ', "%s": ' "${tag#*=}" && as_json "$WORK/$1"
 		else
 			reported "$corrupt|$missing|no snapshot found" || fail
 		fi
@@ -129,7 +129,8 @@ read)
 	if attempt dump --no-lock --host "$HOST" --tag "$TAGS" latest /chart.tgz >"$WORK/chart" && [ "$(wc -c <"$WORK/chart")" -le 1048576 ]; then
 		as_json "$WORK/chart" >"$WORK/result/chart.json"
 	fi
-	read_users >"$WORK/result/users.json"
+	read_synced users >"$WORK/result/users.json"
+	read_synced values >"$WORK/result/values.json"
 	;;
 read-back) read_back ;;
 record)

@@ -136,7 +136,7 @@ func (c *Controller) maintainNamespace(ctx context.Context, namespace string, ad
 	if !l.hasBackups() {
 		return nil
 	}
-	digest := syncDigest(l, c.cachedUsers(namespace))
+	digest := syncDigest(l, c.cachedUsers(namespace), c.cachedRelease(namespace))
 	if l.needsSync(digest, c.now()) && !c.syncIsRunning(namespace) {
 		return c.startTask(ctx, namespace, "sync", digest+object.ResourceVersion, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSync})
 	}

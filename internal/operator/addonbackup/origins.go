@@ -43,7 +43,7 @@ func (r readSteps) describeBackups(ctx context.Context, snapshots []snapshot) (c
 }
 
 // candidates returns the backups that "the last backup" of an addon could mean: the newest of each origin. An origin does not
-// count if an addon of this installation continues its newest backup. backups is sorted newest first, and origin may be empty.
+// count if another one continues its newest backup. backups is sorted newest first, and origin may be empty.
 func candidates(backups []stored, addon, origin string) (newest []stored) {
 	continued := map[string]bool{}
 	for _, b := range backups {
@@ -54,10 +54,10 @@ func candidates(backups []stored, addon, origin string) (newest []stored) {
 			continue
 		}
 		newest = append(newest, b)
-		// Another installation's copy may be a drill, unless the original was in that installation too.
-		i := slices.IndexFunc(backups, func(original stored) bool { return original.ID == b.RestoredFrom })
-		inUseHere := !b.Foreign || continued[b.ID]
-		if i >= 0 && (inUseHere || backups[i].Installation == b.Installation) {
+		// Another installation's copy of this installation's addon may be a drill.
+		original := findBackup(backups, b.RestoredFrom)
+		inUse := !b.Foreign || continued[b.ID]
+		if original != nil && (inUse || original.Foreign) {
 			continued[b.RestoredFrom] = true
 		}
 	}

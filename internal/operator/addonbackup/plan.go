@@ -242,6 +242,7 @@ func (r planner) confirmedTarget(ctx context.Context) (*record, error) {
 		}
 	}
 	p.Backup = confirmed.Backup
+	p.Recovery = confirmed.Recovery
 	p.LastHealthy = confirmed.LastHealthy
 	r.task.Status.Plan = p
 	return target, nil

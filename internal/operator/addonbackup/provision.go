@@ -28,6 +28,9 @@ func (r restoreSteps) provision(ctx context.Context) error {
 	if err := r.syncer.restoreUsers(ctx); err != nil {
 		return err
 	}
+	if err := r.syncer.restoreValues(ctx); err != nil {
+		return err
+	}
 	lacksData := r.task.Status.Plan.DeployedVersion == "" || len(r.task.Status.Plan.Creates) > 0
 	if lacksData || slices.ContainsFunc(rec.Volumes, volume.exclusive) {
 		if err := r.stopper.stop(ctx); err != nil {

@@ -117,6 +117,11 @@ func (r readSteps) selectBackup(ctx context.Context, b stored, all []stored, out
 			return err
 		}
 	}
+	if r.restores() && b.Foreign {
+		if plan.Recovery, err = r.syncer.planRecovery(ctx, out, b.Installation); err != nil {
+			return err
+		}
+	}
 	if plan.Route != nil && b.Removed {
 		r.warn("the route is that of the backup; a restriction that was added later does not return")
 	}

@@ -280,6 +280,8 @@ func TestCandidates(t *testing.T) {
 		"2:here:b:1 1:lost:a:":               "2",
 		"3:here:b:1 2:other:a: 1:other:a:":   "3 2",
 		"3:here:c:2 2:lost:b:1 1:earlier:a:": "3",
+		"2:lost:b:1 1:earlier:a:":            "2",
+		"3:drill:b:1 2:lost:a: 1:lost:a:":    "3 2",
 		"2:lost:b:1 1:lost:a:":               "2",
 	} {
 		var backups []stored

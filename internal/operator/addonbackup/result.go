@@ -71,7 +71,8 @@ type result struct {
 	Repository string            `json:"repository.json"` // its ID
 	Record     json.RawMessage   `json:"record.json"`
 	Chart      []byte            `json:"chart.json"`
-	Users      map[string][]byte `json:"users.json"` // by installation
+	Users      map[string][]byte `json:"users.json"`  // by installation
+	Values     map[string][]byte `json:"values.json"` // likewise
 }
 
 func unseal(line []byte, key string) (out result, _ error) {

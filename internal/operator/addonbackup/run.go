@@ -292,7 +292,7 @@ func (r *run) describeResult(s state, phase v1alpha1.BackupPhase) string {
 	case s.action == v1alpha1.ActionDelete:
 		return "deleted " + cmp.Or(r.task.Spec.Database, "backup "+r.task.Spec.Backup)
 	case s.action == v1alpha1.ActionSync:
-		return "saved the users and the removals"
+		return "saved the users and zae's values"
 	case s.action == v1alpha1.ActionSkip:
 		return "the change of version proceeds without a backup"
 	}

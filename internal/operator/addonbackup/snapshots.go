@@ -50,6 +50,7 @@ const (
 	// These are only on partInstallation.
 	tagRemoved = "removed="
 	tagUsers   = "users="
+	tagValues  = "values="
 	tagDigest  = "digest=" // see syncDigest
 
 	// The scripts add these to the data.

@@ -32,13 +32,16 @@ func (c *Controller) cachedUsers(namespace string) []byte {
 }
 
 // syncDigest identifies what a Sync would save. It is empty if there is nothing.
-func syncDigest(l *ledger, users []byte) string {
-	if len(l.Removed)+len(users) == 0 {
+func syncDigest(l *ledger, users []byte, release *corev1.Secret) string {
+	if len(l.Removed)+len(users) == 0 && release == nil {
 		return ""
 	}
 	content := append(fmt.Append(nil, l.Removed), users...)
 	if len(users) > 0 { // during an upgrade, an earlier operator may have saved them without their passwords
 		content = append(content, "with passwords"...)
+	}
+	if release != nil { // each revision has a record of its own
+		content = append(content, release.UID...)
 	}
 	return fmt.Sprintf("%x", sha256.Sum256(content))
 }
@@ -55,9 +58,9 @@ type syncSteps struct {
 	jobs    jobRunner
 }
 
-// sync saves the users as a file, and the removals as tags.
+// sync saves the users and the installation's values as files, and the removals as tags.
 func (r syncSteps) sync(ctx context.Context) error {
-	if err := r.jobs.run(ctx, job{step: stepSync, activity: "saving the users and the removals", pod: r.syncPod}); err != nil {
+	if err := r.jobs.run(ctx, job{step: stepSync, activity: "saving the users and zae's values", pod: r.syncPod}); err != nil {
 		return err
 	}
 	digest, err := r.blobs.get(ctx, blobDigest)
@@ -92,13 +95,20 @@ func (r syncSteps) syncPod(ctx context.Context) (*corev1.PodSpec, error) {
 			return nil, err
 		}
 	}
-	digest := syncDigest(l, users)
+	release := r.cached.cachedRelease(r.task.Namespace)
+	if tree := releaseValues(release); tree != nil {
+		tags = append(tags, tagValues+own)
+		if err := r.putValues(ctx, tree); err != nil {
+			return nil, err
+		}
+	}
+	digest := syncDigest(l, users, release)
 	tags = append(tags, tagDigest+digest)
 	if err := r.blobs.put(ctx, blobDigest, []byte(digest)); err != nil {
 		return nil, err
 	}
 	pod := r.pods.newPod(r.pods.ownSettings(), stepSync, tags, series)
-	return pod, r.blobs.mount(ctx, pod, blobDigest, blobUsers)
+	return pod, r.blobs.mount(ctx, pod, blobDigest, blobUsers, blobValues)
 }
 
 // keepUsers stores the users of each installation for restoreUsers, starting with the backup's own.

@@ -1,12 +1,17 @@
 package addonbackup
 
-import "zaentrum.io/zae/api/v1alpha1"
+import (
+	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+)
 
 // cachedState is what steps read from the controller's informers.
 type cachedState interface {
 	Summary(*v1alpha1.ZaentrumAddon) *v1alpha1.AddonBackups
 	repositoryHealth(namespace string) v1alpha1.RepositoryHealth
 	upgradeIsBackingUp(*v1alpha1.ZaentrumAddon) bool
+	cachedRelease(namespace string) *corev1.Secret
 	cachedUsers(namespace string) []byte
 }
 
@@ -44,7 +49,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 	}
 	checker := checkSteps{
 		taskState: state, live: c.live, cache: c.cache, ledger: ledger, blobs: blobs, pods: pods,
-		jobs: jobs, databases: databases, surveyor: surveyor,
+		jobs: jobs, databases: databases, surveyor: surveyor, syncer: syncer,
 	}
 	backup := backupSteps{
 		taskState: state, options: &c.options, ledger: ledger, objects: objects, blobs: blobs, pods: pods,

@@ -1,0 +1,56 @@
+package addonbackup
+
+import (
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+// printRecovery lists what returns of another installation, once for all of its addons.
+func (r *restorer) printRecovery(p *ui.Printer, plan *v1alpha1.RestorePlan) {
+	recovery := plan.Recovery
+	installation := plan.Backup.Installation
+	if recovery == nil || r.described[installation] {
+		return
+	}
+	r.described[installation] = true
+	p.Printf("recovering installation %s:\n", installation)
+	t := ui.Table{Indent: "  "}
+	if recovery.UsersSavedAt != nil {
+		t.Row("restores", "users and blocks, saved "+r.a.Since(recovery.UsersSavedAt))
+	}
+	for _, name := range recovery.Secrets {
+		t.Row("creates", "Secret "+name)
+	}
+	t.Field("values to apply", strings.Join(recovery.Values, ", "))
+	t.Field("values skipped", strings.Join(recovery.SkippedValues, ", "))
+	t.Field("not backed up", strings.Join(recovery.LeftOut, ", "))
+	t.Print(p)
+}
+
+// noteValues remembers the commands that apply an installation's values. An addon whose restore has failed may need them.
+func (r *restorer) noteValues(task *apitype.BackupTask) {
+	status := &task.Status
+	stored := status.Restore != nil && status.Restore.ValuesStored
+	if !stored || status.Plan == nil || status.Plan.Recovery == nil {
+		return
+	}
+	for _, command := range status.Plan.Recovery.Commands {
+		if !slices.Contains(r.valuesCommands, command) {
+			r.valuesCommands = append(r.valuesCommands, command)
+		}
+	}
+}
+
+func (r *restorer) printValuesCommands() {
+	if len(r.valuesCommands) == 0 {
+		return
+	}
+	r.a.Err.Printf("to apply the recovered values of zae, unless this is a drill:\n")
+	for _, command := range r.valuesCommands {
+		r.a.Err.Printf("  %s\n", command)
+	}
+}
