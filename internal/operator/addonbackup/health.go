@@ -93,7 +93,7 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 		return waitf("starting the addon")
 	case stalled && !changed:
 		// Without pods, nothing was written that switching back would lose.
-		pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: a.Name})
+		pods, err := r.objects.addonPods(ctx)
 		if err != nil {
 			return err
 		}

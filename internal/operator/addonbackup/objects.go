@@ -73,9 +73,14 @@ func (r objectReader) activePods(ctx context.Context, labels map[string]string) 
 	return slices.DeleteFunc(pods.Items, operator.HasExited), nil
 }
 
+// addonPods returns the addon's pods that have not exited.
+func (r objectReader) addonPods(ctx context.Context) ([]corev1.Pod, error) {
+	return r.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.owner.addon})
+}
+
 // podUsing returns a scheduled pod of the addon that mounts a PVC, or nil.
 func (r objectReader) podUsing(ctx context.Context, claim string) (*corev1.Pod, error) {
-	pods, err := r.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.owner.addon})
+	pods, err := r.addonPods(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -11,6 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
+	"zaentrum.io/zae/internal/base/display"
 )
 
 // stopper stops the addon and lets it start again.
@@ -42,6 +44,9 @@ func IsStopRequest(s metav1.Object) bool {
 // stop requests the stop, and waits until it has taken effect.
 func (r stopper) stop(ctx context.Context) error {
 	if r.task.Status.StoppedAt == nil {
+		if err := r.awaitStoppable(ctx); err != nil {
+			return err
+		}
 		r.task.Status.StoppedAt = new(metav1.NewTime(r.now()))
 	}
 	if r.restores() || r.task.Spec.EndJobs {
@@ -59,7 +64,38 @@ func (r stopper) stop(ctx context.Context) error {
 	if err := r.live.Create(ctx, r.request()); client.IgnoreAlreadyExists(err) != nil {
 		return err
 	}
-	return waitf("stopping the addon")
+	return r.awaitPods(ctx)
+}
+
+// awaitStoppable keeps the addon running while a stop could not complete.
+func (r stopper) awaitStoppable(ctx context.Context) error {
+	pods, err := r.objects.addonPods(ctx)
+	if err != nil {
+		return err
+	}
+	if blocker := operation.CheckStop(r.task.Spec.Addon, pods); blocker != nil {
+		return waitf("waiting, because %v", blocker)
+	}
+	return nil
+}
+
+// awaitPods describes a stop that has not completed.
+func (r stopper) awaitPods(ctx context.Context) error {
+	pods, err := r.objects.addonPods(ctx)
+	if err != nil {
+		return err
+	}
+	if len(pods) == 0 {
+		return waitf("stopping the addon")
+	}
+	if blocker := operation.CheckStop(r.task.Spec.Addon, pods); blocker != nil {
+		return waitf("stopping the addon: %v", blocker)
+	}
+	var names []string
+	for _, pod := range pods {
+		names = append(names, "pod/"+pod.Name)
+	}
+	return waitf("stopping the addon: waiting for %s", display.JoinFirst(names, 5))
 }
 
 // endJobs deletes the addon's unfinished Jobs, once the operator no longer creates them again.
@@ -122,7 +158,7 @@ func (r stopper) isStopped(ctx context.Context) (bool, error) {
 	if !acknowledged {
 		return false, nil
 	}
-	pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: r.task.Spec.Addon})
+	pods, err := r.objects.addonPods(ctx)
 	if err != nil {
 		return false, err
 	}

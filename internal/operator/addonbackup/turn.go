@@ -34,6 +34,7 @@ type turnSteps struct {
 	charts   chartStore
 	capturer capturer
 	planner  planner
+	stopper  stopper
 }
 
 // awaitRepository makes tasks take turns, because pruning and checking need the repository to themselves. Restores go first.
@@ -70,6 +71,13 @@ func (r turnSteps) isReadyRestore(ctx context.Context, t *v1alpha1.ZaentrumBacku
 	addon := &v1alpha1.ZaentrumAddon{}
 	if r.cache.Get(ctx, addonKey(t), addon) != nil {
 		return true
+	}
+	pods, err := r.objects.activePods(ctx, map[string]string{v1alpha1.LabelAddon: addon.Name})
+	if err != nil {
+		return true
+	}
+	if operation.CheckStop(addon.Name, pods) != nil {
+		return false
 	}
 	blocker := operation.Check(addon, operation.Restore)
 	return blocker == nil || blocker.Kind == operation.BackingUp || blocker.Kind == operation.Stopped
@@ -168,6 +176,11 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 			return err
 		}
 	}
+	if r.restores() { // before the plan, which renders the chart
+		if err := r.stopper.awaitStoppable(ctx); err != nil {
+			return err
+		}
+	}
 	target, err := r.planner.confirmedTarget(ctx)
 	if err != nil {
 		return err
@@ -178,6 +191,11 @@ func (r turnSteps) awaitTurn(ctx context.Context) error {
 	}
 	if current.Addon.UID == "" && len(current.Secrets)+len(r.task.Status.Plan.Replaces) == 0 { // a restore has nothing to save
 		return nil
+	}
+	if current.stops() {
+		if err := r.stopper.awaitStoppable(ctx); err != nil {
+			return err
+		}
 	}
 	if archive, err := r.charts.fetch(ctx, current, current.Digest); err != nil {
 		current.Backup.LeftOut = append(current.Backup.LeftOut, leftOutChart)

@@ -41,7 +41,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 	}
 	turns := turnSteps{
 		taskState: state, cache: c.cache, cached: c, options: &c.options, objects: objects, blobs: blobs,
-		charts: charts, capturer: capturer, planner: planner,
+		charts: charts, capturer: capturer, planner: planner, stopper: stopper,
 	}
 	reader := readSteps{
 		taskState: state, cached: c, ledger: ledger, objects: objects, blobs: blobs, pods: pods,
