@@ -96,7 +96,7 @@ func (j job) explain(pods []corev1.Pod) *failure {
 		cause.reason = v1alpha1.BackupUnavailable
 		cause.message = "the pod ran out of memory; raise addonBackups.resources.limits.memory"
 	case exit.ExitCode == exitNoSnapshot && j.step == stepRead:
-		return failf(cause.reason, "%s", cause.message)
+		return &failure{reason: cause.reason, message: cause.message, exitCode: exit.ExitCode}
 	case rejection != "":
 		cause.message = exitCodes[exitRejected].message + " at " + rejection
 	case exit.ExitCode == exitRowSecurity:

@@ -17,15 +17,16 @@ const maxListed = 1000
 // readSteps lists the backups and selects one.
 type readSteps struct {
 	*taskState
-	cached  cachedState
-	ledger  ledgerStore
-	objects objectReader
-	blobs   blobStore
-	pods    podBuilder
-	jobs    jobRunner
-	room    roomChecker
-	planner planner
-	syncer  syncSteps
+	cached   cachedState
+	ledger   ledgerStore
+	objects  objectReader
+	blobs    blobStore
+	pods     podBuilder
+	jobs     jobRunner
+	room     roomChecker
+	planner  planner
+	syncer   syncSteps
+	surveyor surveyor
 }
 
 // read lists the repository and, for a restore, plans it.
@@ -51,7 +52,7 @@ func (r readSteps) readBackups(ctx context.Context) error {
 		return failf(v1alpha1.BackupNotFound, "addon %s is not installed", spec.Addon)
 	}
 	first := r.pods.readJob(r.selection())
-	out, err := r.jobs.runForResult(ctx, first)
+	out, err := r.readAndSurvey(ctx, first)
 	if err != nil {
 		return err
 	}
@@ -85,6 +86,43 @@ func (r readSteps) readBackups(ctx context.Context) error {
 		}
 	}
 	return r.selectBackup(ctx, complete[i], complete, out)
+}
+
+// readAndSurvey runs a read Job, and withdraws the backups that have vanished from the addons' statuses.
+func (r readSteps) readAndSurvey(ctx context.Context, read job) (result, error) {
+	out, err := r.jobs.runForResult(ctx, read)
+	if exitedWith(err, exitNoSnapshot) && r.addon != nil {
+		if err := r.listAndSurvey(ctx); unfinished(err) {
+			return result{}, err
+		}
+	}
+	if err != nil {
+		return result{}, err
+	}
+	return out, r.survey(ctx, out)
+}
+
+func (r readSteps) listAndSurvey(ctx context.Context) error {
+	listing, err := r.jobs.runForResult(ctx, r.pods.readJob(nil).as("list"))
+	if err != nil {
+		return err
+	}
+	return r.survey(ctx, listing)
+}
+
+// survey ignores a listing that another task may have outdated, since reading does not wait for a turn.
+func (r readSteps) survey(ctx context.Context, listing result) error {
+	others, err := r.objects.otherTasks(ctx)
+	if err != nil {
+		return err
+	}
+	for _, other := range others {
+		finishedMeanwhile := other.Status.Phase.Finished() && !other.Status.Since.Before(&r.task.CreationTimestamp)
+		if active(&other) || finishedMeanwhile {
+			return nil
+		}
+	}
+	return r.surveyor.compare(ctx, listing)
 }
 
 // selectBackup stores what the later phases need of a backup, and sets the plan.

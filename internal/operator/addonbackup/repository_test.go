@@ -1,6 +1,8 @@
 package addonbackup
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -142,6 +144,36 @@ func TestCheck_ReportsVanishedBackups(t *testing.T) {
 	c.equal("due, and reported", []any{c.controller.dueAt(c.addon("notes")) != nil, len(c.summary("notes").Missing)}, "[false 1]")
 	c.check(true, "")
 	c.equal("reported", c.summary("notes").Missing, "[]")
+}
+
+func TestRead_WithdrawsVanishedBackup(t *testing.T) {
+	c := newCluster(t)
+	older := c.diverge()
+	vanish := func() string {
+		id := c.backUp()
+		c.shell(`rm -f "$(ls -t "$1"/repository/snapshots/* | head -n 1)"`, c.dir)
+		return id
+	}
+	first := vanish()
+	c.contains(c.do(v1alpha1.ActionList, taskSpec{}, "").Warnings, first)
+	c.equal("the last backup after a list", c.summary("notes").Last.ID, older)
+	second := vanish()
+	c.restore(taskSpec{Backup: second}, v1alpha1.BackupNotFound)
+	c.equal("the last backup after a restore", c.summary("notes").Last.ID, older)
+
+	// A backup that completes after a listing has not vanished.
+	list := c.await(c.start(taskSpec{Action: v1alpha1.ActionList}), v1alpha1.BackupReading)
+	readLog := c.controller.logs
+	c.controller.logs = func(ctx context.Context, pod *corev1.Pod, options *corev1.PodLogOptions) ([]byte, error) {
+		if strings.Contains(pod.Name, shortID(list.UID)) {
+			return nil, errors.New("the kubelet is unavailable")
+		}
+		return readLog(ctx, pod, options)
+	}
+	last := c.backUp()
+	c.controller.logs = readLog
+	c.finish(list, "")
+	c.equal("the status", []any{c.summary("notes").Last.ID, c.summary("notes").Missing}, []any{last, []string{first, second}})
 }
 
 func TestCheck_ReportsLostRepository(t *testing.T) {

@@ -136,8 +136,8 @@ type surveyor struct {
 	ledger  ledgerStore
 }
 
-// compare compares a listing with what zae remembers. The task must have its turn, so that no backup completes meanwhile. If
-// it has an addon, the listing has no other addon's backups.
+// compare compares a listing with what zae remembers. No other task may have changed the repository since the listing. If
+// the task has an addon, the listing has no other addon's backups.
 func (r surveyor) compare(ctx context.Context, listing result) error {
 	var addons v1alpha1.ZaentrumAddonList
 	if err := r.cache.List(ctx, &addons, client.InNamespace(r.task.Namespace), client.UnsafeDisableDeepCopy); err != nil {

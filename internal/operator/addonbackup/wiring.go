@@ -45,7 +45,7 @@ func (c *Controller) newRun(task *v1alpha1.ZaentrumBackupTask) *run {
 	}
 	reader := readSteps{
 		taskState: state, cached: c, ledger: ledger, objects: objects, blobs: blobs, pods: pods,
-		jobs: jobs, room: room, planner: planner, syncer: syncer,
+		jobs: jobs, room: room, planner: planner, syncer: syncer, surveyor: surveyor,
 	}
 	checker := checkSteps{
 		taskState: state, live: c.live, cache: c.cache, ledger: ledger, blobs: blobs, pods: pods,
