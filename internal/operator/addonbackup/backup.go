@@ -9,6 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
@@ -192,6 +193,29 @@ func (r backupSteps) noteUsage(part string, pods []corev1.Pod) {
 	})
 }
 
+// databaseUsage returns the sizes that the dumps of a backup have recorded.
+func databaseUsage(b stored, rec *record) (all []v1alpha1.DatabaseUsage) {
+	for i := range rec.Services {
+		service := &rec.Services[i]
+		part := service.Ref().String()
+		all = append(all, v1alpha1.DatabaseUsage{Service: part, UsedBytes: b.contents[part].DatabaseBytes, VolumeBytes: volumeBytes(service), MeasuredAt: b.Time})
+	}
+	return all
+}
+
+// volumeBytes returns 0 if the size is unknown, as for an external server.
+func volumeBytes(service *services.Service) int64 {
+	datastore := service.Status.Datastore
+	if datastore == nil || datastore.Storage == nil {
+		return 0
+	}
+	size, err := resource.ParseQuantity(datastore.Storage.Size)
+	if err != nil {
+		return 0
+	}
+	return size.Value()
+}
+
 // record completes the backup.
 func (r backupSteps) record(ctx context.Context) error {
 	if !r.restores() {
@@ -231,6 +255,7 @@ func (r backupSteps) record(ctx context.Context) error {
 		}
 		r.warnOfLimits(complete[i], rec)
 		r.warnOfExceededVolumes(complete[i])
+		r.task.Status.Databases = databaseUsage(complete[i], rec)
 		err = r.selectExpired(ctx, out.Snapshots)
 	}
 	if err != nil {

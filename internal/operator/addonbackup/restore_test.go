@@ -105,6 +105,8 @@ func testOrdinaryDatabases(c *fakeCluster) {
 		FROM places, pg_database, pg_roles WHERE datname = 'app' AND rolname = 'app'`
 	want := c.sql(query)
 	c.diverge()
+	measured := c.summary("notes").Databases[0].UsedBytes
+	c.equal("the measured size is within 10%", c.sql(fmt.Sprintf("SELECT %d.0 / pg_database_size('app') BETWEEN 0.9 AND 1.1", measured)), "t")
 
 	snapshots := c.snapshots()
 	trial := c.do(v1alpha1.ActionVerify, taskSpec{}, "")

@@ -101,6 +101,7 @@ func addTask(s *v1alpha1.AddonBackups, a *v1alpha1.ZaentrumAddon, t *v1alpha1.Za
 		if replaces(status.Backup, s.Last) {
 			compareSize(s, status.Backup)
 			s.Last = status.Backup.DeepCopy()
+			s.Databases = slices.Clone(status.Databases)
 		}
 		if status.Backup.Cause == v1alpha1.CauseUpgrade && replaces(status.Backup, s.BeforeUpgrade) {
 			s.BeforeUpgrade = status.Backup.DeepCopy()

@@ -39,7 +39,7 @@ func diskUsage(addon *v1alpha1.ZaentrumAddon) (all []apitype.Usage) {
 		measured, unknown = backups.Volumes, "the next backup measures it"
 	}
 	for _, database := range addons.Databases(addon) {
-		all = append(all, apitype.Usage{Resource: "disk", Name: database.String(), Unknown: "zae does not measure the volumes of services"})
+		all = append(all, databaseUsage(addon.Status.Backups, database.String()))
 	}
 	for _, claim := range addon.Status.VolumeClaims {
 		usage := apitype.Usage{Resource: "disk", Name: claim, Unknown: unknown}
@@ -51,6 +51,18 @@ func diskUsage(addon *v1alpha1.ZaentrumAddon) (all []apitype.Usage) {
 		all = append(all, usage)
 	}
 	return all
+}
+
+func databaseUsage(backups *v1alpha1.AddonBackups, service string) apitype.Usage {
+	if backups == nil {
+		return apitype.Usage{Resource: "disk", Name: service, Unknown: "backups measure it, and they are off"}
+	}
+	for _, measured := range backups.Databases {
+		if measured.Service == service {
+			return apitype.Usage{Resource: "disk", Name: service, UsedBytes: measured.UsedBytes, LimitBytes: measured.VolumeBytes, MeasuredAt: measured.MeasuredAt.UTC()}
+		}
+	}
+	return apitype.Usage{Resource: "disk", Name: service, Unknown: "the next backup measures it"}
 }
 
 func (s *Service) memoryUsage(ctx context.Context, addon string) (all []apitype.Usage) {
