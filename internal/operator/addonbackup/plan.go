@@ -105,6 +105,9 @@ func (r planner) planService(ctx context.Context, target *record, ref services.R
 		r.warn("%s is not in the backup, and keeps its data", part)
 	case len(others) > 0:
 		r.warn("%s is not replaced, because %s also uses it", part, display.JoinFirst(others, 5))
+	case live != nil && live.IsDown():
+		p.Needs = append(p.Needs, "a running server for "+part+"; zae service status "+part+" shows why it is down; "+
+			"if it cannot be repaired, see docs/reference/backups.md#replace-a-database-server")
 	default:
 		r.addPart(p, part, live != nil, canStage(cmp.Or(live, recorded)))
 		if live == nil && recorded.Spec.Backup != nil {

@@ -12,6 +12,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
@@ -233,6 +234,21 @@ func TestRestore_BrokenCurrentData(t *testing.T) {
 	c.expect("saved")
 	c.equal("left out", safety.LeftOut, "[unreadable parts of postgres/ledger unreadable parts of pvc/notes]")
 	c.restore(taskSpec{Backup: safety.ID}, "")
+	c.expect("current")
+}
+
+func TestRestore_RefusedWhileServerIsDown(t *testing.T) {
+	c := withPostgres(t, managed)
+	c.diverge()
+	service, err := objectReader{live: c.api, owner: taskOwner{namespace: namespace}}.getService(t.Context(), database)
+	c.must(err)
+	service.Status.Conditions = []metav1.Condition{{Type: services.ConditionUnavailable, Status: metav1.ConditionTrue}}
+	u, err := service.Unstructured()
+	c.must(err)
+	c.must(c.api.Update(t.Context(), u))
+
+	unconfirmed := c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes"})
+	c.contains(c.finish(unconfirmed, v1alpha1.BackupUnavailable).Message, "#replace-a-database-server")
 	c.expect("current")
 }
 
