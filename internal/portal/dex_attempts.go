@@ -104,7 +104,7 @@ func (a *passwordAttempts) begin(r *http.Request, login string) (finish func(*ht
 		switch {
 		case account == nil, r.URL.Path != "/auth/local/login": // a connector's user may have the same address
 		case wrong:
-			user := &auth.User{Subject: account.Subject()}
+			user := &auth.Person{Subject: account.Subject()}
 			user.Username = account.Name
 			a.audit.Refusal(r.Context(), user, "", errWrongPassword)
 		case response.StatusCode == http.StatusSeeOther:

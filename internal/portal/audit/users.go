@@ -17,7 +17,7 @@ const repeatInterval = 10 * time.Minute
 // SetUser records which user the write affects.
 func (n *Entry) SetUser(id, name string) { n.changes.Resource, n.changes.Note = "users/"+id, name }
 
-func (a *Logger) userEntry(verb string, user *auth.User, addon, note string) *Entry {
+func (a *Logger) userEntry(verb string, user *auth.Person, addon, note string) *Entry {
 	n := &Entry{userEvent: true, row: store.AuditEntry{
 		At: a.Now(), Subject: httpx.Sanitize(user.Subject), Client: httpx.Sanitize(user.Client), Username: httpx.Sanitize(user.Username),
 		Verb: verb, Addon: addon, Outcome: store.AuditDone,
@@ -27,17 +27,17 @@ func (a *Logger) userEntry(verb string, user *auth.User, addon, note string) *En
 }
 
 // UserEvent records what a user did for themselves. verb is one of the store's Verb constants, which have their own quota.
-func (a *Logger) UserEvent(ctx context.Context, verb string, user *auth.User, addon string) {
+func (a *Logger) UserEvent(ctx context.Context, verb string, user *auth.Person, addon string) {
 	a.finish(ctx, a.userEntry(verb, user, addon, ""))
 }
 
 // Notice is like UserEvent, for something that recurs with each request.
-func (a *Logger) Notice(ctx context.Context, verb string, user *auth.User, addon, note string) {
+func (a *Logger) Notice(ctx context.Context, verb string, user *auth.Person, addon, note string) {
 	a.finishOnce(ctx, a.userEntry(verb, user, addon, note))
 }
 
 // Refusal records that a known user was not admitted.
-func (a *Logger) Refusal(ctx context.Context, user *auth.User, addon string, reason error) {
+func (a *Logger) Refusal(ctx context.Context, user *auth.Person, addon string, reason error) {
 	n := a.userEntry(store.VerbSignIn, user, addon, reason.Error())
 	n.row.Outcome, n.row.Code, n.row.Status = store.AuditForbidden, string(fault.Forbidden), http.StatusForbidden
 	a.finishOnce(ctx, n)

@@ -99,7 +99,7 @@ var ErrRevoked = invalidToken("the user's password was reset, or the user was re
 type Authenticator struct {
 	Config Config
 	// Resolve returns the present rights of a credential's account, or refuses it.
-	Resolve func(context.Context, Credential) (*User, error)
+	Resolve func(context.Context, Credential) (*Person, error)
 	// CurrentGroups optionally replaces the claim groups of each token, or refuses the token.
 	CurrentGroups func(subject string, groups []string) ([]string, error)
 	issuer        *issuer
@@ -154,7 +154,7 @@ type Caller struct {
 	// APIToken is set if the caller sent one.
 	APIToken *store.Credential
 	// Person is nil for an API token or a machine.
-	Person *User
+	Person *Person
 }
 
 // Key identifies one user of one client, or one service account.
@@ -184,7 +184,7 @@ func (a *Authenticator) Authenticate(ctx context.Context, r *http.Request) (Call
 type verified struct {
 	Caller
 	presented
-	user *User
+	user *Person
 }
 
 func (v verified) has(role string) bool {
@@ -198,11 +198,9 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 	if err != nil {
 		return verified{}, err
 	}
-	user := p.Token
-	if user == nil || exact(user.Subject) != "" {
-		if user, err = a.Resolve(ctx, p.Credential); err != nil {
-			return verified{}, err
-		}
+	user, err := a.personOf(ctx, p.Credential)
+	if err != nil {
+		return verified{}, err
 	}
 	v := verified{presented: p, user: user, Caller: Caller{
 		Subject: user.Subject, Client: user.Client, Name: user.Username, Expires: user.Expires, APIToken: user.APIToken,
@@ -220,6 +218,13 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 		v.Viewer = v.Viewer || (admin && v.APIToken.Role != apitype.TokenAdmin)
 	}
 	return v, nil
+}
+
+func (a *Authenticator) personOf(ctx context.Context, c Credential) (*Person, error) {
+	if c.Token != nil && exact(c.Token.Subject) == "" { // an account needs a subject
+		return c.Token.WithoutAccount(), nil
+	}
+	return a.Resolve(ctx, c)
 }
 
 func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented, error) {
@@ -247,9 +252,9 @@ func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented,
 			return presented{}, err
 		}
 	}
-	user := a.userOf(token.Subject, token.Expiry, claims)
+	stated := a.tokenOf(token.Subject, token.Expiry, claims)
 	return presented{claims: claims, Credential: Credential{
-		Token: user, Untrusted: a.checkClient(claims) != nil, Machine: a.isServiceAccount(claims, user.Client),
+		Token: stated, Untrusted: a.checkClient(claims) != nil, Machine: a.isServiceAccount(claims, stated.Client),
 		ProviderSession: stringClaim(claims, "sid"), CodeHash: stringClaim(claims, "c_hash"), accessTokenHash: stringClaim(claims, "at_hash"),
 	}}, nil
 }

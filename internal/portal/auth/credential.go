@@ -42,8 +42,8 @@ func IsOwnToken(token string) bool {
 
 // Credential is what a request has proved, before its account is consulted. One of Token, Secret and Account is set.
 type Credential struct {
-	// Token is the user as a verified token of the provider describes them.
-	Token *User
+	// Token is a verified token of the provider.
+	Token *Token
 	// Untrusted is set if the token's client is not one of zae's, and Machine if it is a service account.
 	Untrusted, Machine bool
 	// ProviderSession and CodeHash are the token's claims sid and c_hash.

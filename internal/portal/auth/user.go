@@ -17,8 +17,25 @@ import (
 // MaxName is the length in bytes of the longest name or email address that applications receive.
 const MaxName = 256
 
-// User is a person, either as one token describes them or as package people does. Only the latter may reach an addon.
-type User struct {
+// Token is what one verified token of the provider states. Its user may since have been blocked, or have lost a role.
+type Token struct {
+	store.Claims
+	// ID is the key of the identity at the provider.
+	ID              string
+	Subject         string
+	Client          string
+	Expires         time.Time
+	AuthenticatedAt store.Seconds
+}
+
+// WithoutAccount takes the token at its word. Only zae's API does that, for a caller who has no account, or whose account
+// cannot be read during a database outage.
+func (t *Token) WithoutAccount() *Person {
+	return &Person{Claims: t.Claims, ID: t.ID, Subject: t.Subject, Client: t.Client, Expires: t.Expires, AuthenticatedAt: t.AuthenticatedAt}
+}
+
+// Person is the account behind a credential, with its present rights.
+type Person struct {
 	store.Claims
 	// ID is the key of the account, and Revision changes with anything that applications learn about it.
 	ID       string
@@ -27,7 +44,7 @@ type User struct {
 	Subject, OpenIDSubject, RequestSubject string
 	// HasPassword is set for an account of the bundled provider, other than a connector's.
 	HasPassword bool
-	// Record is the stored account, or nil. It must not be modified.
+	// Record is the stored account, or nil after Token.WithoutAccount. It must not be modified.
 	Record *store.User
 
 	// Client is the provider's client, if the user sent a token.
@@ -36,15 +53,15 @@ type User struct {
 	Expires time.Time
 	// SignIn is the ID of the credential's sign-in, or "".
 	SignIn string
-	// AuthTime is when the provider authenticated the user, in Unix seconds, or 0 if that is unknown.
-	AuthTime int64
+	// AuthenticatedAt is when the provider authenticated the user.
+	AuthenticatedAt store.Seconds
 	// APIToken is set if that is the credential.
 	APIToken *store.Credential
 }
 
 // Identify is like Authenticate, but accepts only sign-ins and the tokens of zae's own clients. An application that has a
 // client of its own at the provider therefore cannot use its users' tokens on other addons.
-func (a *Authenticator) Identify(ctx context.Context, r *http.Request) (*User, error) {
+func (a *Authenticator) Identify(ctx context.Context, r *http.Request) (*Person, error) {
 	credential, err := a.Credential(ctx, r)
 	if err != nil {
 		return nil, err
@@ -52,49 +69,49 @@ func (a *Authenticator) Identify(ctx context.Context, r *http.Request) (*User, e
 	return a.Resolve(ctx, *credential)
 }
 
-func (a *Authenticator) userOf(subject string, expires time.Time, claims map[string]any) *User {
+func (a *Authenticator) tokenOf(subject string, expires time.Time, claims map[string]any) *Token {
 	name := func(path string) string {
 		if value, _ := claimAt(claims, path).(string); ValidName(value) {
 			return value
 		}
 		return ""
 	}
-	user := &User{ID: store.Identity{Issuer: a.Config.Issuer, Subject: subject}.ID(), Subject: subject, Client: a.issuedTo(claims), Expires: expires}
-	user.Name = name("name")
+	token := &Token{ID: store.Identity{Issuer: a.Config.Issuer, Subject: subject}.ID(), Subject: subject, Client: a.issuedTo(claims), Expires: expires}
+	token.Name = name("name")
 	if verified := claims["email_verified"]; verified != false && verified != "false" {
-		user.Email = name("email")
-		user.EmailVerified = user.Email != "" && (verified == true || verified == "true")
+		token.Email = name("email")
+		token.EmailVerified = token.Email != "" && (verified == true || verified == "true")
 	}
 	switch a.Config.UsernameClaim {
 	case "":
-		user.Username = cmp.Or(name("preferred_username"), user.Email, user.Subject)
+		token.Username = cmp.Or(name("preferred_username"), token.Email, token.Subject)
 	case "email":
-		user.Username = user.Email
+		token.Username = token.Email
 	default:
-		user.Username = name(a.Config.UsernameClaim)
+		token.Username = name(a.Config.UsernameClaim)
 	}
-	user.Roles = stringsAt(claims, a.Config.RoleClaim)
-	user.RolesKnown = claimAt(claims, a.Config.RoleClaim) != nil
-	user.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(user.Roles, stringsAt(claims, "groups")))))
+	token.Roles = stringsAt(claims, a.Config.RoleClaim)
+	token.RolesKnown = claimAt(claims, a.Config.RoleClaim) != nil
+	token.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(token.Roles, stringsAt(claims, "groups")))))
 	// Without iat, the expiry orders a client's tokens.
-	user.Issued = time.Unix(min(expires.Add(-24*time.Hour).Unix(), a.issuer.now().Unix()), 0)
+	token.IssuedAt = time.Unix(min(expires.Add(-24*time.Hour).Unix(), a.issuer.now().Unix()), 0)
 	if issued, ok := claims["iat"].(float64); ok {
-		user.Issued = time.Unix(int64(issued), 0)
+		token.IssuedAt = time.Unix(int64(issued), 0)
 	}
 	if authenticated, ok := claims["auth_time"].(float64); ok {
-		user.AuthTime = max(int64(authenticated), 0)
+		token.AuthenticatedAt = max(store.Seconds(authenticated), 0)
 	}
-	return user
+	return token
 }
 
 // ValidName reports whether applications can receive a name.
 func ValidName(name string) bool { return exact(name) != "" && len(name) <= MaxName }
 
 // EmailAlias returns an undeliverable address that belongs to the user alone.
-func (u *User) EmailAlias() string { return u.OpenIDSubject + "@users.invalid" }
+func (u *Person) EmailAlias() string { return u.OpenIDSubject + "@users.invalid" }
 
 // HeaderGroups returns the groups that a comma-separated list can hold without ambiguity.
-func (u *User) HeaderGroups() string {
+func (u *Person) HeaderGroups() string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(u.Groups), func(group string) bool {
 		return exact(group) == "" || strings.Contains(group, ",")
 	}), ",")

@@ -21,8 +21,7 @@ func (i Identity) ID() string {
 	return hex.EncodeToString(sum[:10])
 }
 
-// Account is what zae has decided about a person, which no provider can supply again. Backups hold it as JSON. Its times
-// are Unix milliseconds, or 0.
+// Account is what zae has decided about a person, which no provider can supply again. Backups hold it as JSON.
 type Account struct {
 	// Identity is the first one. Without an issuer, the account only reserves a name.
 	Identity
@@ -37,18 +36,18 @@ type Account struct {
 	SuccessorIssuer string `json:"successorIssuer,omitempty"`
 
 	Profile
-	// Named is when the profile last changed, and Assigned is set once an admin has changed it.
-	Named    int64 `json:"named,omitempty"`
-	Assigned bool  `json:"assigned,omitempty"`
+	// NamedAt is when the profile last changed, and Assigned is set once an admin has changed it.
+	NamedAt  Millis `json:"named,omitempty"`
+	Assigned bool   `json:"assigned,omitempty"`
 
-	Blocked      bool  `json:"blocked,omitempty"`
-	BlockChanged int64 `json:"blockChanged,omitempty"`
-	// SignedOut is when an admin last ended all sign-ins.
-	SignedOut int64 `json:"signedOut,omitempty"`
-	// CookiesEnded is the last block, sign-out or reset of the password. Applications' earlier cookies are withheld.
-	CookiesEnded int64 `json:"cookiesEnded,omitempty"`
-	// Lost has the time at which each role or group was last withdrawn.
-	Lost map[string]int64 `json:"lost,omitempty"`
+	Blocked        bool   `json:"blocked,omitempty"`
+	BlockChangedAt Millis `json:"blockChanged,omitempty"`
+	// SignedOutAt is when an admin last ended all sign-ins.
+	SignedOutAt Millis `json:"signedOut,omitempty"`
+	// CookiesEndedAt is the last block, sign-out or reset of the password. Applications' earlier cookies are withheld.
+	CookiesEndedAt Millis `json:"cookiesEnded,omitempty"`
+	// RoleRevokedAt has the time at which each role or group was last withdrawn.
+	RoleRevokedAt map[string]Millis `json:"lost,omitempty"`
 }
 
 // Identities returns all identities that point to the account.
@@ -86,10 +85,10 @@ type Claims struct {
 	RolesKnown bool `json:"rolesKnown,omitempty"`
 	// Groups holds the roles and the claim groups.
 	Groups []string `json:"groups,omitempty"`
-	// Issued is when the provider vouched for these claims.
-	Issued time.Time `json:"issued,omitzero"`
-	// Stamp identifies the password at the bundled provider with which the user's sessions were started.
-	Stamp int64 `json:"stamp,omitempty"`
+	// IssuedAt is when the provider vouched for these claims.
+	IssuedAt time.Time `json:"issued,omitzero"`
+	// PasswordSetAt identifies the password at the bundled provider with which the user's sessions were started.
+	PasswordSetAt Millis `json:"stamp,omitempty"`
 }
 
 // User is an account with the state that backups leave out. Its JSON is the column state, which the other columns
@@ -97,12 +96,12 @@ type Claims struct {
 type User struct {
 	Account
 	Claims Claims `json:"-"`
-	// DexChanged identifies the last change at the bundled provider that was recorded.
-	DexChanged int64 `json:"dexChanged,omitempty"`
-	// ClientSignedOut has the time at which a sign-in of each of the bundled provider's clients was last ended.
-	ClientSignedOut map[string]int64 `json:"clientSignedOut,omitempty"`
-	// Reported has, for each addon, the latest time in Lost that it has learned of through OpenID Connect.
-	Reported map[string]int64 `json:"reported,omitempty"`
+	// DexChangedAt identifies the last change at the bundled provider that was recorded.
+	DexChangedAt Millis `json:"dexChanged,omitempty"`
+	// ClientSignedOutAt has the time at which a sign-in of each of the bundled provider's clients was last ended.
+	ClientSignedOutAt map[string]Millis `json:"clientSignedOut,omitempty"`
+	// RevocationReportedAt has, for each addon, the latest time in RoleRevokedAt that it has learned of through OpenID Connect.
+	RevocationReportedAt map[string]Millis `json:"reported,omitempty"`
 	// Revision increases with each write. It is 0 for an account that is not stored.
 	Revision int64 `json:"-"`
 }

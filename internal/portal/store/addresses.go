@@ -10,15 +10,15 @@ type Address struct {
 	Email string `json:"email"`
 	// Owner is an OpenID Connect subject, so that addresses pass on together with the accounts in applications.
 	Owner string `json:"owner"`
-	// Since is in Unix milliseconds. Assigned is set if an admin chose the owner.
-	Since    int64 `json:"since"`
-	Assigned bool  `json:"assigned,omitempty"`
+	// OwnedAt is when the owner got it. Assigned is set if an admin chose the owner.
+	OwnedAt  Millis `json:"since"`
+	Assigned bool   `json:"assigned,omitempty"`
 }
 
 const selectAddresses = "SELECT address, owner, since, assigned FROM addresses "
 
 func scanAddress(r *sql.Rows) (a Address, err error) {
-	err = r.Scan(&a.Email, &a.Owner, &a.Since, &a.Assigned)
+	err = r.Scan(&a.Email, &a.Owner, &a.OwnedAt, &a.Assigned)
 	return a, err
 }
 
@@ -42,5 +42,5 @@ func (t UserTx) PutAddress(ctx context.Context, a Address) error {
 	return execAll(ctx, t.tx,
 		stmt("UPDATE users SET revision = revision + 1 WHERE app_subject IN ($2, (SELECT owner FROM addresses WHERE address = $1))", key, a.Owner),
 		stmt(`INSERT INTO addresses (address, owner, since, assigned) VALUES ($1, $2, $3, $4)
-			ON CONFLICT (address) DO UPDATE SET owner = $2, since = $3, assigned = $4`, key, a.Owner, a.Since, number(a.Assigned)))
+			ON CONFLICT (address) DO UPDATE SET owner = $2, since = $3, assigned = $4`, key, a.Owner, a.OwnedAt, number(a.Assigned)))
 }

@@ -23,8 +23,8 @@ type Session struct {
 	Browser string
 	// SignIn is the ID of the sign-in that the session ends with, or "".
 	SignIn string
-	// AuthTime is when the provider authenticated the user, in Unix seconds, or 0 if it did not state that.
-	AuthTime int64
+	// AuthenticatedAt is when the provider authenticated the user, or 0 if it did not state that.
+	AuthenticatedAt Seconds
 	// Challenge is set until the browser completes the sign-in. ReturnTo is the path that it asked for.
 	Challenge string
 	ReturnTo  string
@@ -76,7 +76,7 @@ func (s *sqlStore) BeginSession(ctx context.Context, n Session, now time.Time) e
 			stmt(trim, n.Subject, true, maxSessions-1),
 			stmt(trim, n.Subject, false, maxSessions-1),
 			stmt("INSERT INTO sessions ("+sessionColumns+", claims) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, '')",
-				n.ID, n.AddonUID, n.UserID, n.Subject, n.Browser, n.Challenge, n.ReturnTo, now.UnixMilli(), n.Expires.UnixMilli(), n.SignIn, n.AuthTime))
+				n.ID, n.AddonUID, n.UserID, n.Subject, n.Browser, n.Challenge, n.ReturnTo, now.UnixMilli(), n.Expires.UnixMilli(), n.SignIn, n.AuthenticatedAt))
 	})
 }
 
@@ -87,7 +87,7 @@ const (
 
 func scanSession(r *sql.Rows) (n Session, err error) {
 	err = r.Scan(&n.ID, &n.AddonUID, &n.UserID, &n.Subject, &n.Browser, &n.Challenge, &n.ReturnTo, (*millis)(&n.Started), (*millis)(&n.Expires),
-		&n.SignIn, &n.AuthTime)
+		&n.SignIn, &n.AuthenticatedAt)
 	return n, err
 }
 
@@ -115,7 +115,7 @@ func (s *sqlStore) CompleteSession(ctx context.Context, c Completion) (done *Ses
 			kept, deleted = c.Previous, c.Code
 		}
 		return execAll(ctx, tx,
-			stmt(complete, done.ID, done.Browser, c.Expires.UnixMilli(), kept, done.SignIn, done.AuthTime),
+			stmt(complete, done.ID, done.Browser, c.Expires.UnixMilli(), kept, done.SignIn, done.AuthenticatedAt),
 			stmt("DELETE FROM sessions WHERE id = $1", deleted))
 	})
 	return done, err

@@ -38,7 +38,7 @@ const (
 func scanUser(r *sql.Rows) (u User, _ error) {
 	var row User
 	var claims, state []byte
-	err := r.Scan(&row.Issuer, &row.Subject, &row.Name, &row.Named, &row.Assigned, &row.Blocked, &row.BlockChanged,
+	err := r.Scan(&row.Issuer, &row.Subject, &row.Name, &row.NamedAt, &row.Assigned, &row.Blocked, &row.BlockChangedAt,
 		&row.Successor, &u.Revision, &claims, &state)
 	if err != nil {
 		return u, err
@@ -50,8 +50,8 @@ func scanUser(r *sql.Rows) (u User, _ error) {
 		u.Profile = Profile{}
 	}
 	u.Identity, u.Successor = row.Identity, row.Successor
-	u.Name, u.Named, u.Assigned = row.Name, row.Named, row.Assigned
-	u.Blocked, u.BlockChanged = row.Blocked, row.BlockChanged
+	u.Name, u.NamedAt, u.Assigned = row.Name, row.NamedAt, row.Assigned
+	u.Blocked, u.BlockChangedAt = row.Blocked, row.BlockChangedAt
 	err = json.Unmarshal(claims, &u.Claims)
 	return u, err
 }
@@ -178,7 +178,7 @@ func (t UserTx) Put(ctx context.Context, u *User) error {
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15) ON CONFLICT (id) DO UPDATE SET name = $4, named = $5,
 			assigned = $6, blocked = $7, block_changed = $8, successor = $9, revision = $10, claims = $11, name_key = $12, search = $13,
 			app_subject = $14, state = $15`,
-			u.ID(), u.Issuer, u.Subject, u.Name, u.Named, number(u.Assigned), number(u.Blocked), u.BlockChanged, u.Successor, u.Revision,
+			u.ID(), u.Issuer, u.Subject, u.Name, u.NamedAt, number(u.Assigned), number(u.Blocked), u.BlockChangedAt, u.Successor, u.Revision,
 			string(claims), nullIfEmpty(FoldName(u.Name)), FoldName(strings.TrimSpace(strings.Join(terms, " "))), u.OpenIDSubject(), string(state)))
 	if err := execAll(ctx, t.tx, writes...); err != nil || !u.Blocked {
 		return err

@@ -11,6 +11,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/store"
 )
 
 const (
@@ -26,7 +27,7 @@ const (
 
 // Groups returns the groups that an addon may learn, the most important first. The first required ones are the roles
 // that its access rule names.
-func (i *Issuer) Groups(route *v1alpha1.Route, user *auth.User) (groups []string, required int) {
+func (i *Issuer) Groups(route *v1alpha1.Route, user *auth.Person) (groups []string, required int) {
 	var named, admin, others []string
 	for _, group := range user.Groups {
 		selected := selects(route, group)
@@ -49,9 +50,9 @@ func selects(route *v1alpha1.Route, group string) bool {
 	})
 }
 
-// LastLoss returns when a user last lost a role or group that an addon can have learned, in Unix milliseconds, or 0.
-func (i *Issuer) LastLoss(route *v1alpha1.Route, user *auth.User) (last int64) {
-	for group, at := range user.Record.Lost {
+// LastLoss returns when a user last lost a role or group that an addon can have learned, or 0.
+func (i *Issuer) LastLoss(route *v1alpha1.Route, user *auth.Person) (last store.Millis) {
+	for group, at := range user.Record.RoleRevokedAt {
 		if group == i.AdminRole || slices.Contains(route.Roles, group) || selects(route, group) {
 			last = max(last, at)
 		}
@@ -61,7 +62,7 @@ func (i *Issuer) LastLoss(route *v1alpha1.Route, user *auth.User) (last int64) {
 
 // Headers returns the headers that name a user to an isolated addon, with as many groups as fit. bearer is set if the
 // token is also sent in the Authorization header.
-func (i *Issuer) Headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.User, bearer bool) (http.Header, error) {
+func (i *Issuer) Headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.Person, bearer bool) (http.Header, error) {
 	groups, required := i.Groups(addon.DeployedRoute(), user)
 	omitting := func(omitted int) (http.Header, error) {
 		reduced := *user
@@ -81,7 +82,7 @@ func (i *Issuer) Headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, use
 	}))
 }
 
-func (i *Issuer) headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.User, omitted int) (http.Header, error) {
+func (i *Issuer) headers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.Person, omitted int) (http.Header, error) {
 	token, err := i.Token(ctx, addon.Name, user)
 	h := http.Header{
 		HeaderToken: {token}, "Remote-User": {user.Username}, "Remote-Subject": {user.RequestSubject},

@@ -49,7 +49,7 @@ type Issuer struct {
 }
 
 // Token returns a token for one addon. It expires no later than the user's own token or session.
-func (i *Issuer) Token(ctx context.Context, addon string, user *auth.User) (string, error) {
+func (i *Issuer) Token(ctx context.Context, addon string, user *auth.Person) (string, error) {
 	signer, err := i.currentSigner(ctx)
 	if err != nil {
 		return "", err

@@ -144,7 +144,7 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 	if err != nil {
 		return "", err
 	}
-	if !isRecent(request, r.Form, user.AuthTime, p.sessions.Now()) {
+	if !isRecent(request, r.Form, int64(user.AuthenticatedAt), p.sessions.Now()) {
 		return "", errNotRecent
 	}
 	if request.IDTokenHint != "" { // it can only cause a refusal, so its signature does not matter
@@ -160,7 +160,7 @@ func (p *Provider) issueCode(r *http.Request, request *oidc.AuthRequest, addon *
 }
 
 // admitted returns the user of a session if the addon still admits them, and otherwise refusal.
-func (p *Provider) admitted(ctx context.Context, addon *v1alpha1.ZaentrumAddon, session string, refusal error) (*auth.User, error) {
+func (p *Provider) admitted(ctx context.Context, addon *v1alpha1.ZaentrumAddon, session string, refusal error) (*auth.Person, error) {
 	user, err := p.sessions.UserByID(ctx, addon, session)
 	if err != nil {
 		return nil, err

@@ -69,7 +69,7 @@ func (p *Provider) token(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any, e
 	lifetime := max(user.Expires.Sub(now), time.Second)
 	claims := &oidc.IDTokenClaims{Claims: p.claims(addon, user, authorized), TokenClaims: oidc.TokenClaims{
 		Issuer: p.sessions.Apps.OIDCIssuer(addon.Name), Audience: oidc.Audience{addon.Name}, Nonce: authorized.Get("nonce"),
-		AuthTime: oidc.Time(user.AuthTime), IssuedAt: oidc.FromTime(now), Expiration: oidc.FromTime(now.Add(min(lifetime, idTokenLifetime))),
+		AuthTime: oidc.Time(user.AuthenticatedAt), IssuedAt: oidc.FromTime(now), Expiration: oidc.FromTime(now.Add(min(lifetime, idTokenLifetime))),
 	}}
 	signer, err := jose.NewSigner(jose.SigningKey{Algorithm: jose.RS256, Key: key}, new(jose.SignerOptions).WithType("JWT"))
 	if err != nil {
@@ -115,7 +115,7 @@ func (p *Provider) userInfo(r *http.Request, addon *v1alpha1.ZaentrumAddon) (any
 }
 
 // claims does not depend on the standard scopes, because the addon gets the same facts in the identity headers.
-func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.User, authorized url.Values) map[string]any {
+func (p *Provider) claims(addon *v1alpha1.ZaentrumAddon, user *auth.Person, authorized url.Values) map[string]any {
 	groups, _ := p.identity.Groups(addon.DeployedRoute(), user)
 	claims := map[string]any{
 		"sub": user.OpenIDSubject, "preferred_username": user.Username, "name": cmp.Or(user.Name, user.Username),

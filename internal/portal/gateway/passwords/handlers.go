@@ -63,7 +63,7 @@ func (s *Service) Create(c *httpx.Call, in apitype.PasswordRequest) (none apityp
 func describe(p store.Password) string { return fmt.Sprintf("%s (%s)", p.ID, httpx.Sanitize(p.Name)) }
 
 // admit returns an addon and the caller, if they may have a password for it.
-func (s *Service) admit(c *httpx.Call, name string) (*v1alpha1.ZaentrumAddon, *auth.User, error) {
+func (s *Service) admit(c *httpx.Call, name string) (*v1alpha1.ZaentrumAddon, *auth.Person, error) {
 	addon, err := s.sessions.Addon(name)
 	if err != nil {
 		return nil, nil, err

@@ -74,7 +74,7 @@ func Take(h http.Header) string {
 
 // Authenticate is like User, but counts an unknown password as a failure. Past the limit, unknown passwords cause no query
 // of their own, and valid ones still pass: behind an ingress controller, their owners may share an address with anyone.
-func (s *Service) Authenticate(ctx context.Context, addon *v1alpha1.ZaentrumAddon, password string) (*auth.User, error) {
+func (s *Service) Authenticate(ctx context.Context, addon *v1alpha1.ZaentrumAddon, password string) (*auth.Person, error) {
 	now := s.sessions.Now()
 	if s.failures.TokensAt(now) < 1 && !s.mayExist(ctx, password) {
 		return nil, httpx.RetryAfter(fault.New(fault.RateLimited, "too many requests had a wrong password, as this one does"), time.Second)
@@ -96,7 +96,7 @@ func (s *Service) mayExist(ctx context.Context, password string) bool {
 }
 
 // User returns the user of a password for this addon, or nil. It fails with fault.Forbidden if they may not use it now.
-func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, password string) (*auth.User, error) {
+func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, password string) (*auth.Person, error) {
 	if !access.AcceptsPasswords(addon) {
 		return nil, notAccepted(addon)
 	}
@@ -112,7 +112,7 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 	} else if err != nil {
 		return nil, err
 	}
-	user.Expires = user.Issued.Add(s.lifetime)
+	user.Expires = user.IssuedAt.Add(s.lifetime)
 	switch {
 	case !s.sessions.Now().Before(user.Expires):
 		stale := fault.New(fault.Forbidden, "the password is suspended, because your last sign-in was too long ago").

@@ -30,7 +30,7 @@ func (tx *transaction) claimAddress(ctx context.Context, u *store.User) (*store.
 	if owned, err := tx.Address(ctx, u.Claims.Email); owned != nil || err != nil {
 		return owned, err
 	}
-	address := store.Address{Email: u.Claims.Email, Owner: u.OpenIDSubject(), Since: tx.now}
+	address := store.Address{Email: u.Claims.Email, Owner: u.OpenIDSubject(), OwnedAt: tx.now}
 	tx.accountsChanged = true
 	return &address, tx.PutAddress(ctx, address)
 }
@@ -50,12 +50,12 @@ func (tx *transaction) takeAddress(ctx context.Context, u *store.User, email str
 	if err := tx.putAccounts(ctx, u); err != nil {
 		return err
 	}
-	return tx.PutAddress(ctx, store.Address{Email: email, Owner: u.OpenIDSubject(), Since: max(tx.now, previous.Since+1), Assigned: true})
+	return tx.PutAddress(ctx, store.Address{Email: email, Owner: u.OpenIDSubject(), OwnedAt: max(tx.now, previous.OwnedAt+1), Assigned: true})
 }
 
 // mergeAddress merges a saved address, in the same order as names.
 func mergeAddress(ctx context.Context, tx *transaction, saved store.Address) error {
-	rank := func(a *store.Address) store.Account { return store.Account{Named: a.Since, Assigned: a.Assigned} }
+	rank := func(a *store.Address) store.Account { return store.Account{NamedAt: a.OwnedAt, Assigned: a.Assigned} }
 	stored, err := tx.Address(ctx, saved.Email)
 	if err != nil || (stored != nil && !outranks(rank(&saved), rank(stored))) {
 		return err

@@ -35,18 +35,18 @@ func (s *Service) RedeemLink(c *httpx.Call, in apitype.LinkPasswordRequest) (non
 }
 
 // ChangePassword sets the password of a user who has one, and ends their other sign-ins.
-func (s *Service) ChangePassword(ctx context.Context, user *auth.User, password string) (apitype.Account, error) {
+func (s *Service) ChangePassword(ctx context.Context, user *auth.Person, password string) (apitype.Account, error) {
 	account, err := s.dexAccount(user.Subject)
 	if err != nil {
 		return apitype.Account{}, err
 	}
-	if account == nil || account.Stamp != user.Stamp { // a reset is about to end this sign-in
+	if account == nil || store.Millis(account.Stamp) != user.PasswordSetAt { // a reset is about to end this sign-in
 		return apitype.Account{}, auth.ErrRevoked
 	}
 	return s.choosePassword(ctx, user, *account, password)
 }
 
-func (s *Service) choosePassword(ctx context.Context, user *auth.User, account dex.Account, password string) (apitype.Account, error) {
+func (s *Service) choosePassword(ctx context.Context, user *auth.Person, account dex.Account, password string) (apitype.Account, error) {
 	if err := s.dex.Choose(ctx, account, password, user.SignIn, s.Now()); err != nil {
 		return apitype.Account{}, err
 	}

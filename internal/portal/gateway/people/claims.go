@@ -12,7 +12,7 @@ import (
 )
 
 // RecordToken creates or updates the account of a token's user. It writes only if the token adds something.
-func (s *Service) RecordToken(ctx context.Context, token *auth.User) error {
+func (s *Service) RecordToken(ctx context.Context, token *auth.Token) error {
 	if err := s.recordAccount(ctx, token.Subject); err != nil { // before the token starts a session
 		return err
 	}
@@ -40,7 +40,7 @@ func (tx *transaction) recordClaims(ctx context.Context, user *store.User, claim
 	case !supersedes(claims, user.Claims):
 		return nil
 	case hasPassword:
-		claims.Roles, claims.Groups, claims.Stamp = user.Claims.Roles, user.Claims.Groups, user.Claims.Stamp
+		claims.Roles, claims.Groups, claims.PasswordSetAt = user.Claims.Roles, user.Claims.Groups, user.Claims.PasswordSetAt
 		user.Claims = claims
 	default:
 		setClaims(user, claims)
@@ -59,37 +59,37 @@ func (tx *transaction) recordClaims(ctx context.Context, user *store.User, claim
 
 // setClaims replaces a user's claims. A token cannot bring back a role that was withdrawn after it was issued.
 func setClaims(user *store.User, claims store.Claims) {
-	claims.Roles = withoutLost(claims.Roles, claims.Issued, user.Lost)
-	claims.Groups = withoutLost(claims.Groups, claims.Issued, user.Lost)
-	recordLosses(user, claims, claims.Issued.UnixMilli())
-	claims.Stamp = user.Claims.Stamp
+	claims.Roles = withoutLost(claims.Roles, claims.IssuedAt, user.RoleRevokedAt)
+	claims.Groups = withoutLost(claims.Groups, claims.IssuedAt, user.RoleRevokedAt)
+	recordLosses(user, claims, store.MillisOf(claims.IssuedAt))
+	claims.PasswordSetAt = user.Claims.PasswordSetAt
 	user.Claims = claims
 }
 
 // recordLosses notes the user's roles and groups that next lacks.
-func recordLosses(user *store.User, next store.Claims, at int64) {
+func recordLosses(user *store.User, next store.Claims, at store.Millis) {
 	for _, group := range user.Claims.Groups {
 		lostRole := slices.Contains(user.Claims.Roles, group) && !slices.Contains(next.Roles, group)
 		if lostRole || !slices.Contains(next.Groups, group) {
-			user.Lost = withLater(user.Lost, group, at)
+			user.RoleRevokedAt = withLater(user.RoleRevokedAt, group, at)
 		}
 	}
 }
 
-func withoutLost(groups []string, issued time.Time, lost map[string]int64) []string {
+func withoutLost(groups []string, issued time.Time, lost map[string]store.Millis) []string {
 	return slices.DeleteFunc(slices.Clone(groups), func(group string) bool {
 		at, wasLost := lost[group]
-		return wasLost && at >= issued.UnixMilli()
+		return wasLost && at >= store.MillisOf(issued)
 	})
 }
 
 // MarkReported records that an addon has learned, through OpenID Connect, of the roles that a user had lost by this time.
-func (s *Service) MarkReported(ctx context.Context, user *auth.User, addon string, loss int64) error {
-	if loss <= user.Record.Reported[addon] {
+func (s *Service) MarkReported(ctx context.Context, user *auth.Person, addon string, loss store.Millis) error {
+	if loss <= user.Record.RevocationReportedAt[addon] {
 		return nil
 	}
 	return s.updateUser(ctx, user.Record.Identity, func(ctx context.Context, tx *transaction, user *store.User) error {
-		user.Reported = withLater(user.Reported, addon, loss)
+		user.RevocationReportedAt = withLater(user.RevocationReportedAt, addon, loss)
 		return tx.Put(ctx, user)
 	})
 }
@@ -116,8 +116,8 @@ func supersedes(token, stored store.Claims) bool {
 	switch {
 	case token.RolesKnown != stored.RolesKnown:
 		return token.RolesKnown
-	case token.Issued.Equal(stored.Issued):
+	case token.IssuedAt.Equal(stored.IssuedAt):
 		return len(token.Roles) < len(stored.Roles)
 	}
-	return token.Issued.After(stored.Issued)
+	return token.IssuedAt.After(stored.IssuedAt)
 }

@@ -48,7 +48,7 @@ func (s *Service) issuedCredential(ctx context.Context, secret string) (*store.C
 }
 
 // admitIssued checks an API token or a sign-in against its account, and adds it to user.
-func (s *Service) admitIssued(ctx context.Context, user *auth.User, c *store.Credential) error {
+func (s *Service) admitIssued(ctx context.Context, user *auth.Person, c *store.Credential) error {
 	user.Expires = c.Expires
 	if c.Kind == store.KindAPIToken {
 		user.Client, user.APIToken = "token:"+c.ID, c
@@ -56,8 +56,8 @@ func (s *Service) admitIssued(ctx context.Context, user *auth.User, c *store.Cre
 			return err
 		}
 	} else {
-		user.Client, user.SignIn, user.AuthTime = c.Client, c.ID, c.Created.Unix()
-		if !user.HasPassword || !s.Now().Before(c.Expires) || c.Created.UnixMilli() < user.Record.SignedOut {
+		user.Client, user.SignIn, user.AuthenticatedAt = c.Client, c.ID, store.SecondsOf(c.Created)
+		if !user.HasPassword || !s.Now().Before(c.Expires) || store.MillisOf(c.Created) < user.Record.SignedOutAt {
 			return auth.ErrSignedOut
 		}
 	}
@@ -66,11 +66,11 @@ func (s *Service) admitIssued(ctx context.Context, user *auth.User, c *store.Cre
 }
 
 // CheckAPIToken returns why a token of this owner is not valid now, or nil.
-func (s *Service) CheckAPIToken(owner *auth.User, c *store.Credential) error {
+func (s *Service) CheckAPIToken(owner *auth.Person, c *store.Credential) error {
 	switch now := s.Now(); {
 	case !now.Before(c.Expires):
 		return auth.Unauthenticated("the API token expired on "+c.Expires.Format(time.DateOnly), hintNewToken)
-	case !owner.HasPassword && now.Sub(owner.Issued) > s.VouchLifetime: // the provider may have removed them
+	case !owner.HasPassword && now.Sub(owner.IssuedAt) > s.VouchLifetime: // the provider may have removed them
 		return fault.New(fault.Forbidden, "the API token is suspended, because its owner's last sign-in was too long ago").
 			WithHint("it works again once %s signs in", Label(owner.Record))
 	}
@@ -78,27 +78,27 @@ func (s *Service) CheckAPIToken(owner *auth.User, c *store.Credential) error {
 }
 
 // admitToken refuses a provider's token whose sign-in has ended, and otherwise adds the token to user.
-func (s *Service) admitToken(ctx context.Context, user *auth.User, c auth.Credential) error {
+func (s *Service) admitToken(ctx context.Context, user *auth.Person, c auth.Credential) error {
 	token, session := c.Token, c.ProviderSession
-	user.Client, user.Expires, user.AuthTime = token.Client, token.Expires, token.AuthTime
+	user.Client, user.Expires, user.AuthenticatedAt = token.Client, token.Expires, token.AuthenticatedAt
 	// The bundled Dex has no auth_time. It asks for the password before every code, and a refreshed token has no c_hash.
 	if user.HasPassword && c.CodeHash != "" {
-		user.AuthTime, session = token.Issued.Unix(), c.CodeHash
+		user.AuthenticatedAt, session = store.SecondsOf(token.IssuedAt), c.CodeHash
 	}
-	if user.AuthTime == 0 || c.Machine { // nothing connects this token to a device
-		if token.Issued.UnixMilli() < max(user.Record.SignedOut, user.Record.ClientSignedOut[token.Client]) {
+	if user.AuthenticatedAt == 0 || c.Machine { // nothing connects this token to a device
+		if store.MillisOf(token.IssuedAt) < max(user.Record.SignedOutAt, user.Record.ClientSignedOutAt[token.Client]) {
 			return auth.ErrSignedOut
 		}
 		return nil
 	}
-	authenticated := time.Unix(user.AuthTime, 0)
-	if authenticated.UnixMilli() < user.Record.SignedOut {
+	authenticated := user.AuthenticatedAt.Time()
+	if store.MillisOf(authenticated) < user.Record.SignedOutAt {
 		return auth.ErrSignedOut
 	}
 	if c.Untrusted || !s.ServesAddons {
 		return nil
 	}
-	user.SignIn = route.SecretHash(fmt.Sprintln(token.ID, token.Client, session, user.AuthTime))[:16]
+	user.SignIn = route.SecretHash(fmt.Sprintln(token.ID, token.Client, session, user.AuthenticatedAt))[:16]
 	return s.recordSignIn(ctx, store.Credential{
 		ID: user.SignIn, Kind: store.KindSignIn, UserID: user.ID, Name: c.Device, Client: token.Client,
 		Created: authenticated, Used: s.Now(), Expires: s.Now().Add(s.SignInLifetime),

@@ -132,12 +132,12 @@ func (s *Service) overlayAccount(user *store.User) (*dex.Account, error) {
 
 func applyRoles(user *store.User, account *dex.Account) {
 	roles := account.Roles()
-	recordLosses(user, store.Claims{Roles: roles, Groups: roles}, account.Changed)
+	recordLosses(user, store.Claims{Roles: roles, Groups: roles}, store.Millis(account.Changed))
 	user.Claims.Roles, user.Claims.Groups = roles, roles
 }
 
 func isRecorded(user *store.User, account *dex.Account) bool {
-	return user.Claims.Stamp >= account.Stamp && user.DexChanged >= account.Changed
+	return user.Claims.PasswordSetAt >= store.Millis(account.Stamp) && user.DexChangedAt >= store.Millis(account.Changed)
 }
 
 // recordAccount stores each change of an account at Dex once.
@@ -160,23 +160,23 @@ func (s *Service) recordAccount(ctx context.Context, subject string) error {
 			return err
 		}
 		applyRoles(user, account)
-		user.Claims.Username, user.Claims.Email, user.DexChanged = account.Name, account.Email, account.Changed
+		user.Claims.Username, user.Claims.Email, user.DexChangedAt = account.Name, account.Email, store.Millis(account.Changed)
 		return tx.putAccounts(ctx, user)
 	})
 }
 
 // recordPassword ends the other sign-ins of a user who has changed their password, and everything after a reset.
 func (tx *transaction) recordPassword(ctx context.Context, user *store.User, account *dex.Account) error {
-	previous := user.Claims.Stamp
-	if previous >= account.Stamp {
+	previous := user.Claims.PasswordSetAt
+	if previous >= store.Millis(account.Stamp) {
 		return nil
 	}
-	user.Claims.Stamp = account.Stamp
+	user.Claims.PasswordSetAt = store.Millis(account.Stamp)
 	if account.ChosenBy != "" {
 		return tx.EndSignIns(ctx, user.ID(), account.ChosenBy)
 	}
 	if previous != 0 {
-		user.CookiesEnded = max(user.CookiesEnded, account.Stamp)
+		user.CookiesEndedAt = max(user.CookiesEndedAt, store.Millis(account.Stamp))
 	}
 	return tx.DeleteSecrets(ctx, user.ID())
 }

@@ -121,7 +121,7 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	identity, _ := s.provider.identityOf(&u.Account)
 	out := apitype.User{
 		ID: u.ID(), Issuer: identity.Issuer, Subject: identity.Subject, Name: u.Name, ProviderName: u.Claims.Username, FullName: u.Claims.Name,
-		Email: u.Claims.Email, Roles: u.Claims.Roles, VerifiedAt: OptionalTime(u.Claims.Issued), Sessions: []apitype.UserSession{},
+		Email: u.Claims.Email, Roles: u.Claims.Roles, VerifiedAt: OptionalTime(u.Claims.IssuedAt), Sessions: []apitype.UserSession{},
 		HasPassword: account != nil,
 	}
 	sessions, err := s.Store.SessionsOf(ctx, out.ID, s.Now())

@@ -169,9 +169,9 @@ func (s *Service) mergeEntries(ctx context.Context, saved []mirrorEntry) error {
 	}
 	accounts, addresses := differences(saved, stored)
 	// Admins' decisions come first, the latest first, because they can free a name.
-	assignedAt := func(a store.Account) int64 {
+	assignedAt := func(a store.Account) store.Millis {
 		if a.Assigned {
-			return a.Named
+			return a.NamedAt
 		}
 		return 0
 	}
@@ -232,7 +232,7 @@ func (s *Service) linkSessions(ctx context.Context) error {
 		if claims == nil {
 			return err
 		}
-		claims.RolesKnown, claims.Issued = true, time.Unix(min(session.Expires.Add(-s.SessionLifetime).Unix(), s.Now().Unix()), 0)
+		claims.RolesKnown, claims.IssuedAt = true, time.Unix(min(session.Expires.Add(-s.SessionLifetime).Unix(), s.Now().Unix()), 0)
 		if !user.Claims.RolesKnown {
 			user.Claims = *claims
 		}

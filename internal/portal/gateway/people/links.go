@@ -81,7 +81,7 @@ func (s *Service) isBlocked(ctx context.Context, u *store.User) (bool, error) {
 		return false, err
 	}
 	return slices.ContainsFunc(*formers, func(former store.User) bool {
-		return former.BlockChanged > u.BlockChanged && s.provider.resembles(u, &former)
+		return former.BlockChangedAt > u.BlockChangedAt && s.provider.resembles(u, &former)
 	}), nil
 }
 
@@ -121,7 +121,7 @@ func (tx *transaction) link(ctx context.Context, user *store.User) (_ *store.Use
 	if user.Name == "" {
 		return former, tx.absorb(ctx, former, user)
 	}
-	if former.Blocked && former.BlockChanged > user.BlockChanged { // the user keeps their new accounts in applications
+	if former.Blocked && former.BlockChangedAt > user.BlockChangedAt { // the user keeps their new accounts in applications
 		mergeDecisions(&user.Account, former.Account)
 		return user, tx.putAccounts(ctx, user)
 	}
@@ -150,12 +150,12 @@ func (tx *transaction) linkBundled(ctx context.Context, user *store.User) (*stor
 // absorb makes other's identities point to heir, and deletes other.
 func (tx *transaction) absorb(ctx context.Context, heir, other *store.User) error {
 	moved := bundledSubject(&heir.Account) == other.Subject
-	if !moved || heir.Claims.Stamp < other.Claims.Stamp { // heir's secrets stem from another provider or password
+	if !moved || heir.Claims.PasswordSetAt < other.Claims.PasswordSetAt { // heir's secrets stem from another provider or password
 		if err := tx.DeleteSecrets(ctx, heir.ID()); err != nil {
 			return err
 		}
 		setClaims(heir, other.Claims)
-		heir.Claims.Stamp, heir.DexChanged = other.Claims.Stamp, other.DexChanged
+		heir.Claims.PasswordSetAt, heir.DexChangedAt = other.Claims.PasswordSetAt, other.DexChangedAt
 	}
 	if err := tx.Replace(ctx, other, heir); err != nil {
 		return err

@@ -12,33 +12,33 @@ import (
 // use. Merging by this order is idempotent.
 func outranks(a, b store.Account) bool {
 	switch {
-	case a.Named == 0 || b.Named == 0:
-		return a.Named != 0
+	case a.NamedAt == 0 || b.NamedAt == 0:
+		return a.NamedAt != 0
 	case a.Assigned != b.Assigned:
 		return a.Assigned
 	case a.Assigned:
-		return a.Named > b.Named
+		return a.NamedAt > b.NamedAt
 	}
-	return a.Named < b.Named
+	return a.NamedAt < b.NamedAt
 }
 
 // mergeDecisions keeps the later of each decision about access.
 func mergeDecisions(a *store.Account, other store.Account) {
-	if other.BlockChanged > a.BlockChanged {
-		a.Blocked, a.BlockChanged = other.Blocked, other.BlockChanged
+	if other.BlockChangedAt > a.BlockChangedAt {
+		a.Blocked, a.BlockChangedAt = other.Blocked, other.BlockChangedAt
 	}
-	a.SignedOut, a.CookiesEnded = max(a.SignedOut, other.SignedOut), max(a.CookiesEnded, other.CookiesEnded)
-	for group, at := range other.Lost {
-		a.Lost = withLater(a.Lost, group, at)
+	a.SignedOutAt, a.CookiesEndedAt = max(a.SignedOutAt, other.SignedOutAt), max(a.CookiesEndedAt, other.CookiesEndedAt)
+	for group, at := range other.RoleRevokedAt {
+		a.RoleRevokedAt = withLater(a.RoleRevokedAt, group, at)
 	}
 }
 
 // withLater returns times with a key's time raised to at. It does not modify times.
-func withLater(times map[string]int64, key string, at int64) map[string]int64 {
+func withLater(times map[string]store.Millis, key string, at store.Millis) map[string]store.Millis {
 	if at <= times[key] {
 		return times
 	}
-	out := make(map[string]int64, len(times)+1)
+	out := make(map[string]store.Millis, len(times)+1)
 	maps.Copy(out, times)
 	out[key] = at
 	return out
@@ -52,10 +52,10 @@ func mergeAccount(ctx context.Context, tx *transaction, saved store.Account) err
 	}
 	before := user.Account
 	mergeDecisions(&user.Account, saved)
-	if user.Claims.Stamp == 0 { // the roles of a user with a password do not come from tokens
+	if user.Claims.PasswordSetAt == 0 { // the roles of a user with a password do not come from tokens
 		setClaims(user, user.Claims) // drops those that were lost since
 	}
-	if user.SignedOut > before.SignedOut {
+	if user.SignedOutAt > before.SignedOutAt {
 		if err := tx.EndSessions(ctx, user.ID()); err != nil {
 			return err
 		}
@@ -97,12 +97,12 @@ func (tx *transaction) mergeProfile(ctx context.Context, user *store.User, saved
 		if rival.ID() == user.ID() {
 			continue
 		}
-		rival.Profile, rival.Named, rival.Assigned = store.Profile{}, 0, false
+		rival.Profile, rival.NamedAt, rival.Assigned = store.Profile{}, 0, false
 		if err := tx.putAccounts(ctx, &rival); err != nil {
 			return err
 		}
 	}
-	user.Profile, user.Named, user.Assigned = saved.Profile, saved.Named, saved.Assigned
+	user.Profile, user.NamedAt, user.Assigned = saved.Profile, saved.NamedAt, saved.Assigned
 	return nil
 }
 
@@ -126,7 +126,7 @@ func (tx *transaction) mergeLinks(ctx context.Context, user *store.User, saved s
 	if user.Claims.Username == "" && saved.Login != "" {
 		user.Login = saved.Login
 	}
-	if tx.provider.awaits(&saved) && !tx.provider.awaits(&user.Account) && saved.Named >= user.Named {
+	if tx.provider.awaits(&saved) && !tx.provider.awaits(&user.Account) && saved.NamedAt >= user.NamedAt {
 		user.Successor, user.SuccessorIssuer = saved.Successor, saved.SuccessorIssuer
 	}
 	return nil

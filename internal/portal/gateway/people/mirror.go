@@ -157,7 +157,7 @@ func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ e
 	}
 	for i := range users {
 		a := &users[i].Account
-		if decided := max(a.Named, a.BlockChanged, a.SignedOut) > 0; decided || len(a.Lost) > 0 {
+		if decided := max(a.NamedAt, a.BlockChangedAt, a.SignedOutAt) > 0; decided || len(a.RoleRevokedAt) > 0 {
 			updateLogin(&users[i])
 			entries = append(entries, mirrorEntry{Account: a})
 		}

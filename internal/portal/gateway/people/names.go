@@ -24,7 +24,7 @@ func explicitProfile(a *store.Account) store.Profile {
 }
 
 // name gives a user their name at the provider, if it is free. token may be nil.
-func (s *Service) name(ctx context.Context, user *store.User, token *auth.User) error {
+func (s *Service) name(ctx context.Context, user *store.User, token *auth.Token) error {
 	wanted := user.Claims.Username
 	if token != nil {
 		wanted = token.Username
@@ -49,7 +49,7 @@ func (tx *transaction) claimName(ctx context.Context, user *store.User, wanted s
 	if user.Profile, err = tx.firstProfile(ctx, user, wanted); err != nil {
 		return err
 	}
-	user.Named = max(tx.now, user.Named+1)
+	user.NamedAt = max(tx.now, user.NamedAt+1)
 	return tx.putAccounts(ctx, user)
 }
 
@@ -64,7 +64,7 @@ func (tx *transaction) firstProfile(ctx context.Context, user *store.User, name 
 		p.AppSubject = randomSubject()
 	}
 	owners, err = tx.WithSubject(ctx, user.Subject) // two providers can use the same subject
-	if slices.ContainsFunc(owners, func(u store.User) bool { return u.ID() != user.ID() && u.Named > 0 }) {
+	if slices.ContainsFunc(owners, func(u store.User) bool { return u.ID() != user.ID() && u.NamedAt > 0 }) {
 		p.RequestSubject = randomSubject()
 	}
 	return p, err
@@ -73,14 +73,14 @@ func (tx *transaction) firstProfile(ctx context.Context, user *store.User, name 
 // setProfile and setBlocked record an admin's decision as later than the previous one, even if the replicas' clocks differ.
 func (tx *transaction) setProfile(user *store.User, p store.Profile) {
 	user.Login = loginOf(user)
-	user.Profile, user.Named = p, max(tx.now, user.Named+1)
+	user.Profile, user.NamedAt = p, max(tx.now, user.NamedAt+1)
 	user.Assigned = true
 }
 
 func (tx *transaction) setBlocked(user *store.User, blocked bool) {
-	user.Blocked, user.BlockChanged = blocked, max(tx.now, user.BlockChanged+1)
+	user.Blocked, user.BlockChangedAt = blocked, max(tx.now, user.BlockChangedAt+1)
 	if blocked {
-		user.CookiesEnded = user.BlockChanged
+		user.CookiesEndedAt = user.BlockChangedAt
 	}
 }
 

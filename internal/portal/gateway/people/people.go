@@ -78,7 +78,7 @@ func (s *Service) Bundled() bool { return s.provider.bundled }
 // record is a cached account.
 type record struct {
 	// user is what applications learn about it.
-	user auth.User
+	user auth.Person
 	// current is false if it has no identity at the provider.
 	current bool
 }
@@ -91,7 +91,7 @@ func (s *Service) record(ctx context.Context, id string) (*record, error) {
 			return none, err
 		}
 		found, err := s.newRecord(ctx, stored)
-		return memo.Loaded[record]{Value: found, Owner: stored.ID(), Bytes: recordBytes + groupBytes*(len(stored.Claims.Groups)+len(stored.Lost))}, err
+		return memo.Loaded[record]{Value: found, Owner: stored.ID(), Bytes: recordBytes + groupBytes*(len(stored.Claims.Groups)+len(stored.RoleRevokedAt))}, err
 	})
 }
 
@@ -101,7 +101,7 @@ func (s *Service) newRecord(ctx context.Context, stored *store.User) (*record, e
 		return nil, err
 	}
 	identity, current := s.provider.identityOf(&stored.Account)
-	user := auth.User{
+	user := auth.Person{
 		ID: stored.ID(), Revision: s.loads.Add(1), Claims: stored.Claims, Record: stored, HasPassword: account != nil,
 		Subject: identity.Subject, OpenIDSubject: stored.OpenIDSubject(), RequestSubject: cmp.Or(stored.RequestSubject, stored.Subject),
 	}

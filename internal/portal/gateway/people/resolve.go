@@ -22,7 +22,7 @@ var (
 )
 
 // resolve returns the account of any credential, with its present rights. addon is for the audit log.
-func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) (*auth.User, error) {
+func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) (*auth.Person, error) {
 	id := c.Account
 	issued, err := s.issuedCredential(ctx, c.Secret)
 	switch {
@@ -58,7 +58,7 @@ func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) 
 	return &user, nil
 }
 
-func (s *Service) refuse(ctx context.Context, user auth.User, addon string, reason error) error {
+func (s *Service) refuse(ctx context.Context, user auth.Person, addon string, reason error) error {
 	user.Username = Label(user.Record)
 	s.Audit.Refusal(ctx, &user, addon, reason)
 	return reason
@@ -66,7 +66,7 @@ func (s *Service) refuse(ctx context.Context, user auth.User, addon string, reas
 
 // ForAddon returns what an addon may learn about a credential's user, and names one who opens their first application. The
 // caller applies the access rule.
-func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c auth.Credential) (*auth.User, error) {
+func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c auth.Credential) (*auth.Person, error) {
 	if err := s.awaitImport(ctx, addon); err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func namelessError(wanted string) error {
 }
 
 // ForAPI implements Authenticator.Resolve.
-func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.User, err error) {
+func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.Person, err error) {
 	s.awaitStart(ctx)
 	if c.Token == nil {
 		user, err = s.resolve(ctx, c, "")
@@ -116,7 +116,7 @@ func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.Use
 }
 
 // tokenForAPI falls back on the provider's token alone, so that a database outage does not lock admins out.
-func (s *Service) tokenForAPI(ctx context.Context, c auth.Credential) (*auth.User, error) {
+func (s *Service) tokenForAPI(ctx context.Context, c auth.Credential) (*auth.Person, error) {
 	if c.Untrusted && s.isApplicationClient(c.Token.Client) {
 		return nil, fault.New(fault.Forbidden, "the client %s belongs to an application, so its tokens work only there", httpx.Sanitize(c.Token.Client))
 	}
@@ -139,11 +139,11 @@ func (s *Service) tokenForAPI(ctx context.Context, c auth.Credential) (*auth.Use
 	return s.unlessKnownBlocked(&token)
 }
 
-func (s *Service) unlessKnownBlocked(token *auth.User) (*auth.User, error) {
+func (s *Service) unlessKnownBlocked(token *auth.Token) (*auth.Person, error) {
 	if blocked := s.lastBlocked.Load(); blocked != nil && blocked.Has(token.Subject) {
 		return nil, errBlocked
 	}
-	return token, nil
+	return token.WithoutAccount(), nil
 }
 
 // observe records a token that the API has received. It returns the user's account, or nil if none is available.
@@ -172,12 +172,12 @@ func IsRefusal(err error) bool {
 }
 
 // rolesInAPI returns the roles of a token that its account has not lost since.
-func rolesInAPI(c auth.Credential, user *auth.User) []string {
+func rolesInAPI(c auth.Credential, user *auth.Person) []string {
 	if c.Machine || user.HasPassword { // the bundled provider's tokens already have the present roles
 		return c.Token.Roles
 	}
-	roles := withoutLost(c.Token.Roles, c.Token.Issued, user.Record.Lost)
-	if user.RolesKnown && c.Token.Issued.Before(user.Issued) {
+	roles := withoutLost(c.Token.Roles, c.Token.IssuedAt, user.Record.RoleRevokedAt)
+	if user.RolesKnown && c.Token.IssuedAt.Before(user.IssuedAt) {
 		return slices.DeleteFunc(roles, func(role string) bool { return !slices.Contains(user.Roles, role) })
 	}
 	return roles

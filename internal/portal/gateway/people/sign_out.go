@@ -38,8 +38,8 @@ func (s *Service) revokeAtDex(ctx context.Context, user *store.User, client stri
 }
 
 // cutoff returns a time after every token of a user so far, even if the provider's clock is ahead.
-func (tx *transaction) cutoff(user *store.User) int64 {
-	return max(tx.now, user.Claims.Issued.UnixMilli()+1)
+func (tx *transaction) cutoff(user *store.User) store.Millis {
+	return max(tx.now, store.MillisOf(user.Claims.IssuedAt)+1)
 }
 
 // SignOut ends all of a user's sign-ins and sessions, and refuses the tokens that the provider has issued for them. It does
@@ -55,8 +55,8 @@ func (s *Service) SignOut(ctx context.Context, user *store.User) (none apitype.S
 	}
 	revokeErr := s.revokeAtDex(ctx, user, "") // first, because a refreshed token would be later than the cutoff
 	err = s.updateUser(ctx, user.Identity, func(ctx context.Context, tx *transaction, user *store.User) error {
-		user.SignedOut = max(user.SignedOut, tx.cutoff(user))
-		user.CookiesEnded = max(user.CookiesEnded+1, tx.now)
+		user.SignedOutAt = max(user.SignedOutAt, tx.cutoff(user))
+		user.CookiesEndedAt = max(user.CookiesEndedAt+1, tx.now)
 		if err := tx.EndSignIns(ctx, user.ID(), ""); err != nil {
 			return err
 		}
@@ -102,7 +102,7 @@ func (s *Service) EndSignIn(ctx context.Context, userID, id string) (bool, error
 			return err
 		}
 		// Dex's refreshed tokens do not identify their device, so all of them end. Other devices have their own secret.
-		user.ClientSignedOut = withLater(user.ClientSignedOut, signIn.Client, tx.cutoff(user))
+		user.ClientSignedOutAt = withLater(user.ClientSignedOutAt, signIn.Client, tx.cutoff(user))
 		return tx.Put(ctx, user)
 	})
 }

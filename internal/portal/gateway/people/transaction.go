@@ -13,7 +13,7 @@ const batchSize = 200
 type transaction struct {
 	store.UserTx
 	provider provider
-	now      int64
+	now      store.Millis
 	// accountsChanged is set once something has changed that backups hold.
 	accountsChanged bool
 }
@@ -39,7 +39,7 @@ func updateLogin(u *store.User) {
 func (s *Service) update(ctx context.Context, change func(context.Context, *transaction) error) error {
 	var tx transaction
 	err := s.Store.UpdateUsers(ctx, func(ctx context.Context, users store.UserTx) error {
-		tx = transaction{UserTx: users, provider: s.provider, now: s.Now().UnixMilli()}
+		tx = transaction{UserTx: users, provider: s.provider, now: store.MillisOf(s.Now())}
 		return change(ctx, &tx)
 	})
 	if tx.accountsChanged {

@@ -57,13 +57,13 @@ func cookieNames(r *http.Request) (names []string) {
 }
 
 // cookiesEnded changes whenever the cookies that an application has set for a user become invalid. It is 0 until then.
-func (p *Proxy) cookiesEnded(addon *v1alpha1.ZaentrumAddon, user *auth.User) int64 {
+func (p *Proxy) cookiesEnded(addon *v1alpha1.ZaentrumAddon, user *auth.Person) int64 {
 	// A sum changes with either part, although they come from different clocks.
-	return user.Record.CookiesEnded + p.Identity.LastLoss(addon.DeployedRoute(), user)
+	return int64(user.Record.CookiesEndedAt + p.Identity.LastLoss(addon.DeployedRoute(), user))
 }
 
 // markOf returns the value of userCookie. Until the user loses a right, it is that of earlier releases.
-func (p *Proxy) markOf(addon *v1alpha1.ZaentrumAddon, user *auth.User) string {
+func (p *Proxy) markOf(addon *v1alpha1.ZaentrumAddon, user *auth.Person) string {
 	owner := user.ID + "\n" + user.Username
 	if ended := p.cookiesEnded(addon, user); ended != 0 {
 		owner += "\n" + strconv.FormatInt(ended, 10)
@@ -117,7 +117,7 @@ func (p *Proxy) cookiePolicyFor(r *http.Request, addon *v1alpha1.ZaentrumAddon, 
 }
 
 // sessionCookiePolicy makes the application sign a user in again after they have lost a right. Their session continues.
-func (p *Proxy) sessionCookiePolicy(r *http.Request, addon *v1alpha1.ZaentrumAddon, user *auth.User) cookiePolicy {
+func (p *Proxy) sessionCookiePolicy(r *http.Request, addon *v1alpha1.ZaentrumAddon, user *auth.Person) cookiePolicy {
 	if p.cookiesEnded(addon, user) == 0 || cookieValue(r, userCookie) == p.markOf(addon, user) {
 		return cookiePolicy{request: r}
 	}

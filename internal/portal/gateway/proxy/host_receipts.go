@@ -27,7 +27,7 @@ const (
 type receiptKey []byte
 
 // receiptKeyFor returns nil if the user's cookies need no receipt.
-func (p *Proxy) receiptKeyFor(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.User) (receiptKey, error) {
+func (p *Proxy) receiptKeyFor(ctx context.Context, addon *v1alpha1.ZaentrumAddon, user *auth.Person) (receiptKey, error) {
 	if user == nil || !p.hasUnreportedLoss(addon, user) {
 		return nil, nil
 	}

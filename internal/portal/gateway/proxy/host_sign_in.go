@@ -70,7 +70,7 @@ func (p *Proxy) beginSignIn(w http.ResponseWriter, r *http.Request, addon, to st
 }
 
 // renewIfDue starts to renew an ageing session if r loads a page, and reports whether it did. The session stays valid.
-func (p *Proxy) renewIfDue(w http.ResponseWriter, r *http.Request, addon string, user *auth.User) bool {
+func (p *Proxy) renewIfDue(w http.ResponseWriter, r *http.Request, addon string, user *auth.Person) bool {
 	half := p.Sessions.Lifetime / 2
 	if r.Header.Get("Sec-Fetch-Dest") != "document" || !isNavigation(r) || user.Expires.Sub(p.Now()) > half {
 		return false

@@ -36,7 +36,7 @@ const (
 
 // caller is who sends a request to an isolated addon. The zero value is anonymous.
 type caller struct {
-	user *auth.User
+	user *auth.Person
 	// credential is the session's secret, a bearer token if token is set, or a password.
 	credential string
 	token      *auth.Credential
@@ -166,9 +166,9 @@ func (p *Proxy) tokenCaller(ctx context.Context, addon *v1alpha1.ZaentrumAddon, 
 
 // hasUnreportedLoss reports whether an application may still grant a role that the user has lost. It learns of that only
 // when they sign in through OpenID Connect.
-func (p *Proxy) hasUnreportedLoss(addon *v1alpha1.ZaentrumAddon, user *auth.User) bool {
+func (p *Proxy) hasUnreportedLoss(addon *v1alpha1.ZaentrumAddon, user *auth.Person) bool {
 	route := addon.DeployedRoute()
-	return route.HasOIDC() && p.Identity.LastLoss(route, user) > user.Record.Reported[addon.Name]
+	return route.HasOIDC() && p.Identity.LastLoss(route, user) > user.Record.RevocationReportedAt[addon.Name]
 }
 
 // awaitsReport reports whether a person's token or password would bypass that sign-in.
@@ -301,7 +301,7 @@ func (p *Proxy) stillAllowed(ctx context.Context, was *v1alpha1.ZaentrumAddon, w
 	case who.user == nil:
 		return isPublic(addon, path)
 	}
-	var user *auth.User
+	var user *auth.Person
 	switch {
 	case who.token != nil:
 		user, err = p.Sessions.People.ForAddon(ctx, addon, *who.token)

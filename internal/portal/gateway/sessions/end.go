@@ -53,7 +53,7 @@ func (s *Service) ClaimBrowser(c *httpx.Call, in apitype.BrowserRequest) (none a
 	return s.claimBrowser(c.WriteCtx, in.Browser, user)
 }
 
-func (s *Service) claimBrowser(ctx context.Context, browser string, user *auth.User) (apitype.SessionsEnded, error) {
+func (s *Service) claimBrowser(ctx context.Context, browser string, user *auth.Person) (apitype.SessionsEnded, error) {
 	if browser == "" {
 		return apitype.SessionsEnded{}, nil
 	}

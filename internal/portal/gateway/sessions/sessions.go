@@ -143,7 +143,7 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	}
 	code, now := rand.Text(), s.Now()
 	begun := store.Session{
-		ID: hash(code), AddonUID: string(addon.UID), UserID: user.ID, Subject: user.Subject, SignIn: user.SignIn, AuthTime: user.AuthTime,
+		ID: hash(code), AddonUID: string(addon.UID), UserID: user.ID, Subject: user.Subject, SignIn: user.SignIn, AuthenticatedAt: user.AuthenticatedAt,
 		Challenge: in.Challenge, ReturnTo: to, Expires: now.Add(codeLifetime),
 	}
 	if in.Browser != "" {
@@ -161,7 +161,7 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 }
 
 // Caller returns the caller of the API as an addon would see them.
-func (s *Service) Caller(c *httpx.Call, addon *v1alpha1.ZaentrumAddon) (*auth.User, error) {
+func (s *Service) Caller(c *httpx.Call, addon *v1alpha1.ZaentrumAddon) (*auth.Person, error) {
 	credential, err := s.Auth.Credential(c.Ctx, c.Request)
 	if err != nil {
 		return nil, err
@@ -170,7 +170,7 @@ func (s *Service) Caller(c *httpx.Call, addon *v1alpha1.ZaentrumAddon) (*auth.Us
 }
 
 // Refuse audits and returns the error for a user whom an addon's access rule does not admit.
-func (s *Service) Refuse(ctx context.Context, user *auth.User, addon string) error {
+func (s *Service) Refuse(ctx context.Context, user *auth.Person, addon string) error {
 	err := fault.New(fault.Forbidden, "you do not have a role that may use %s", addon).WithHint("ask an admin for access")
 	s.Audit.Refusal(ctx, user, addon, err)
 	return err
@@ -185,7 +185,7 @@ type Browser struct {
 
 // SignIn is a completed sign-in.
 type SignIn struct {
-	User *auth.User
+	User *auth.Person
 	// Secret is unchanged if the browser's session was renewed, so that its open streams continue.
 	Secret string
 	// ReturnURL is absolute, so that a path such as //example.org cannot name another host.
@@ -224,7 +224,7 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 }
 
 // User returns the user of an unexpired session on this addon, or nil. An error means that this is unknown.
-func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, secret string) (*auth.User, error) {
+func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, secret string) (*auth.Person, error) {
 	return s.UserByID(ctx, addon, ID(secret))
 }
 
@@ -232,7 +232,7 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, secre
 func ID(secret string) string { return hash(secret) }
 
 // UserByID is like User, for a credential that refers to a session.
-func (s *Service) UserByID(ctx context.Context, addon *v1alpha1.ZaentrumAddon, id string) (*auth.User, error) {
+func (s *Service) UserByID(ctx context.Context, addon *v1alpha1.ZaentrumAddon, id string) (*auth.Person, error) {
 	session, err := people.Cached(ctx, s.People.Cache, id, func(ctx context.Context) (none memo.Loaded[store.Session], _ error) {
 		session, err := s.load(ctx, addon, id)
 		if session == nil {
@@ -246,7 +246,7 @@ func (s *Service) UserByID(ctx context.Context, addon *v1alpha1.ZaentrumAddon, i
 	user, err := s.People.ForAddon(ctx, addon, auth.Credential{Account: session.UserID})
 	switch {
 	case err == nil:
-		user.Expires, user.AuthTime = session.Expires, session.AuthTime
+		user.Expires, user.AuthenticatedAt = session.Expires, session.AuthenticatedAt
 	case people.IsRefusal(err): // the next sign-in gives the reason, and offers another account
 		return nil, nil
 	}

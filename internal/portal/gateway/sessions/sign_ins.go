@@ -20,7 +20,7 @@ const freshFor = 5 * time.Minute
 var errNotFresh = fault.New(fault.Forbidden, "this requires a sign-in with your password in the last five minutes").WithHint("sign in again")
 
 // freshUser returns a caller who has just entered their password at the bundled provider.
-func (s *Service) freshUser(c *httpx.Call) (*auth.User, error) {
+func (s *Service) freshUser(c *httpx.Call) (*auth.Person, error) {
 	s.People.Cache.Sync(c.Ctx)
 	user, err := s.Auth.Identify(c.Ctx, c.Request)
 	switch {
@@ -28,7 +28,7 @@ func (s *Service) freshUser(c *httpx.Call) (*auth.User, error) {
 		return nil, err
 	case !user.HasPassword:
 		return nil, httpx.Invalid("your password and the length of your sign-in are managed by your identity provider")
-	case s.Now().Sub(time.Unix(user.AuthTime, 0)) > freshFor:
+	case s.Now().Sub(user.AuthenticatedAt.Time()) > freshFor:
 		return nil, errNotFresh
 	}
 	return user, nil

@@ -81,14 +81,20 @@ func (s *Service) Create(c *httpx.Call, in apitype.TokenRequest) (none apitype.T
 }
 
 // owner returns the caller's account, if it has room for another token.
-func (s *Service) owner(c *httpx.Call) (*auth.User, error) {
+func (s *Service) owner(c *httpx.Call) (*auth.Person, error) {
 	s.People.Cache.Sync(c.Ctx) // a credential that has just ended must not create one that lasts
-	owner, err := s.Auth.Identify(c.Ctx, c.Request)
-	if err == nil && owner.Record == nil {
-		err = s.People.RecordToken(c.WriteCtx, owner)
-	}
+	credential, err := s.Auth.Credential(c.Ctx, c.Request)
 	if err != nil {
 		return nil, err
+	}
+	owner, err := s.People.ForAPI(c.Ctx, *credential)
+	if err != nil {
+		return nil, err
+	}
+	if owner.Record == nil {
+		if err := s.People.RecordToken(c.WriteCtx, credential.Token); err != nil {
+			return nil, err
+		}
 	}
 	if owner, err = s.People.ForAPI(c.Ctx, auth.Credential{Account: owner.ID}); err != nil {
 		return nil, err
