@@ -109,7 +109,7 @@ type Authenticator struct {
 func New(a Config, now func() time.Time, tracing *telemetry.Tracing) (*Authenticator, error) {
 	a = a.withDefaults()
 	if a.Issuer != "" {
-		if u, err := url.Parse(a.Issuer); err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
+		if u, err := url.Parse(a.Issuer); err != nil || u.Host == "" || !isHTTP(u) {
 			return nil, errors.New("the issuer must be an http or https URL")
 		}
 	}
@@ -298,7 +298,8 @@ func BearerToken(r *http.Request) (string, error) {
 	}
 	scheme, raw, _ := strings.Cut(headers[0], " ")
 	raw = strings.TrimSpace(raw)
-	if len(headers) > 1 || !strings.EqualFold(scheme, "Bearer") || raw == "" || len(raw) > maxToken {
+	oneBearer := len(headers) == 1 && strings.EqualFold(scheme, "Bearer")
+	if !oneBearer || raw == "" || len(raw) > maxToken {
 		return "", invalidToken("the Authorization header must contain exactly one bearer token")
 	}
 	return raw, nil
@@ -332,12 +333,14 @@ func (a *Authenticator) checkClient(claims map[string]any) error {
 // isServiceAccount reports whether the token belongs to a configured service account. The client id alone is not
 // enough, because a user could sign in through the same client.
 func (a *Authenticator) isServiceAccount(claims map[string]any, client string) bool {
-	subject, user := stringClaim(claims, "sub"), stringClaim(claims, "preferred_username")
+	subject := stringClaim(claims, "sub")
+	user := stringClaim(claims, "preferred_username")
 	for _, account := range a.Config.ServiceAccounts {
 		if account == "" {
 			continue
 		}
-		if account == subject || account == client && strings.EqualFold(user, "service-account-"+client) {
+		ownUserOfClient := account == client && strings.EqualFold(user, "service-account-"+client)
+		if account == subject || ownUserOfClient {
 			return true
 		}
 	}

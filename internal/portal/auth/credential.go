@@ -72,17 +72,23 @@ type presented struct {
 
 func (a *Authenticator) read(ctx context.Context, r *http.Request) (p presented, _ error) {
 	raw, err := BearerToken(r)
-	switch {
-	case err != nil:
-	case strings.HasPrefix(raw, prefixCookie):
-		p.Secret, err = cookieSecret(r, raw)
-	case IsOwnToken(raw):
-		p.Secret = raw
-	default:
-		p, err = a.verifyToken(ctx, raw)
-		p.Device = deviceOf(r.UserAgent())
+	if err != nil {
+		return p, err
 	}
-	return p, err
+	if strings.HasPrefix(raw, prefixCookie) {
+		p.Secret, err = cookieSecret(r, raw)
+		return p, err
+	}
+	if IsOwnToken(raw) {
+		p.Secret = raw
+		return p, nil
+	}
+	p, err = a.verifyToken(ctx, raw)
+	if err != nil {
+		return p, err
+	}
+	p.Device = deviceOf(r.UserAgent())
+	return p, nil
 }
 
 // Credential returns a request's credential for an addon, without consulting its account. It accepts what Identify does.

@@ -61,11 +61,13 @@ func newIssuer(a Config, now func() time.Time, tracing *telemetry.Tracing) *issu
 		transport = own
 	}
 	i := &issuer{config: a, now: now, tracing: tracing, failure: &lastFailure{log: a.Log}}
-	i.userInfos.MaxAge, i.userInfos.Now = userInfoTTL, now
+	i.userInfos.MaxAge = userInfoTTL
+	i.userInfos.Now = now
 	i.client = &http.Client{
 		Transport: &issuerTransport{next: transport, tracing: tracing}, Timeout: issuerTimeout,
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
-			if len(via) > 3 || via[0].URL.Scheme == "https" && r.URL.Scheme != "https" {
+			downgrade := via[0].URL.Scheme == "https" && r.URL.Scheme != "https"
+			if len(via) > 3 || downgrade {
 				return responseError("too many redirects, or a redirect from https to http")
 			}
 			return nil
@@ -146,9 +148,11 @@ func (i *issuer) keyFetchFailed() bool {
 // loadVerifier returns the verifier, running discovery if needed. It returns nil if discovery fails.
 func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 	i.mu.Lock()
-	verifier, failed := i.verifier, i.failedAt
+	verifier := i.verifier
+	failed := i.failedAt
 	i.mu.Unlock()
-	if verifier != nil || !failed.IsZero() && i.now().Sub(failed) < discoveryInterval {
+	justFailed := !failed.IsZero() && i.now().Sub(failed) < discoveryInterval
+	if verifier != nil || justFailed {
 		return verifier
 	}
 	found := i.flight.DoChan("find", func() (any, error) {
@@ -169,7 +173,9 @@ func (i *issuer) loadVerifier(ctx context.Context) *oidc.IDTokenVerifier {
 			i.failedAt = i.now()
 			return nil, err
 		}
-		i.verifier, i.keys, i.origins = verifier, keys, origins
+		i.verifier = verifier
+		i.keys = keys
+		i.origins = origins
 		return verifier, nil
 	})
 	select {
@@ -251,7 +257,7 @@ func originsOf(addresses ...string) []string {
 	var out []string
 	for _, address := range addresses {
 		u, err := url.Parse(address)
-		if err != nil || u.Scheme != "https" && u.Scheme != "http" || InsecureURL(address) {
+		if err != nil || !isHTTP(u) || InsecureURL(address) {
 			continue
 		}
 		if u.User == nil && originHost().MatchString(u.Host) {
@@ -302,3 +308,5 @@ func InsecureURL(address string) bool {
 	addr, err := netip.ParseAddr(host)
 	return err != nil || !addr.Unmap().IsLoopback()
 }
+
+func isHTTP(u *url.URL) bool { return u.Scheme == "https" || u.Scheme == "http" }

@@ -58,7 +58,8 @@ func (k *keySet) VerifySignature(ctx context.Context, raw string) ([]byte, error
 		return nil, errNoMatchingKey
 	}
 	k.mu.Lock()
-	keys, age := k.keys, k.now().Sub(k.fetchedAt)
+	keys := k.keys
+	age := k.now().Sub(k.fetchedAt)
 	k.mu.Unlock()
 	if age < keysMaxAge {
 		if payload, err := verifyWith(signed, keys); err == nil {
@@ -98,10 +99,12 @@ func (k *keySet) refresh(ctx context.Context) ([]jose.JSONWebKey, error) {
 		k.failure.record(err)
 		k.mu.Lock()
 		defer k.mu.Unlock()
-		if k.failed = err != nil; k.failed {
+		k.failed = err != nil
+		if k.failed {
 			return nil, errNoKeys
 		}
-		k.keys, k.fetchedAt = keys, now
+		k.keys = keys
+		k.fetchedAt = now
 		return keys, nil
 	})
 	select {
@@ -116,7 +119,9 @@ func (k *keySet) refresh(ctx context.Context) ([]jose.JSONWebKey, error) {
 func verifyWith(signed *jose.JSONWebSignature, keys []jose.JSONWebKey) ([]byte, error) {
 	head := signed.Signatures[0].Header
 	for _, key := range keys {
-		if head.KeyID != "" && key.KeyID != head.KeyID || key.Algorithm != "" && key.Algorithm != head.Algorithm {
+		otherID := head.KeyID != "" && key.KeyID != head.KeyID
+		otherAlgorithm := key.Algorithm != "" && key.Algorithm != head.Algorithm
+		if otherID || otherAlgorithm {
 			continue
 		}
 		if payload, err := signed.Verify(key.Key); err == nil {

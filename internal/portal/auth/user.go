@@ -131,8 +131,14 @@ func (a *Authenticator) IsProviderToken(token string, ownClients []string) bool 
 	_, rest, _ := strings.Cut(token, ".")
 	encoded, _, _ := strings.Cut(rest, ".")
 	payload, err := base64.RawURLEncoding.DecodeString(encoded)
+	if err != nil {
+		return false
+	}
 	var claims map[string]any
-	if err != nil || json.Unmarshal(payload, &claims) != nil || a.Config.Issuer == "" || stringClaim(claims, "iss") != a.Config.Issuer {
+	if err := json.Unmarshal(payload, &claims); err != nil {
+		return false
+	}
+	if a.Config.Issuer == "" || stringClaim(claims, "iss") != a.Config.Issuer {
 		return false
 	}
 	client := a.issuedTo(claims)

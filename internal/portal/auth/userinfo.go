@@ -34,16 +34,21 @@ func (i *issuer) fetchUserInfo(ctx context.Context, accessToken string) (*map[st
 	i.mu.Lock()
 	provider := i.provider
 	i.mu.Unlock()
-	var claims map[string]any
 	response, err := provider.UserInfo(oidc.ClientContext(ctx, i.client), oauth2.StaticTokenSource(&oauth2.Token{AccessToken: accessToken}))
-	if err == nil {
-		err = response.Claims(&claims)
-	}
-	if refused, ok := errors.AsType[*statusError](err); ok && (refused.status == http.StatusUnauthorized || refused.status == http.StatusForbidden) {
-		return nil, invalidToken("the issuer's userinfo endpoint refused the access token")
-	}
 	if err != nil {
-		return nil, issuerUnavailable("cannot read the user's claims from the issuer's userinfo endpoint: " + summarize(err))
+		return nil, userInfoError(err)
+	}
+	var claims map[string]any
+	if err := response.Claims(&claims); err != nil {
+		return nil, userInfoError(err)
 	}
 	return &claims, nil
+}
+
+func userInfoError(err error) error {
+	refused, ok := errors.AsType[*statusError](err)
+	if ok && (refused.status == http.StatusUnauthorized || refused.status == http.StatusForbidden) {
+		return invalidToken("the issuer's userinfo endpoint refused the access token")
+	}
+	return issuerUnavailable("cannot read the user's claims from the issuer's userinfo endpoint: " + summarize(err))
 }

@@ -16,19 +16,29 @@ func (s *Service) emailWithheld(ctx context.Context, u *store.User) (bool, error
 		return false, nil
 	}
 	address, err := s.Store.Address(ctx, u.Claims.Email)
-	if address == nil && err == nil && u.Name != "" {
+	if err != nil {
+		return false, err
+	}
+	if address == nil && u.Name != "" {
 		err = s.update(ctx, func(ctx context.Context, tx *transaction) (err error) {
 			address, err = tx.claimAddress(ctx, u)
 			return err
 		})
+		if err != nil {
+			return false, err
+		}
 	}
-	return address != nil && address.Owner != u.OpenIDSubject(), err
+	return address != nil && address.Owner != u.OpenIDSubject(), nil
 }
 
 // claimAddress returns the ownership of a user's address, which is theirs if it had none.
 func (tx *transaction) claimAddress(ctx context.Context, u *store.User) (*store.Address, error) {
-	if owned, err := tx.Address(ctx, u.Claims.Email); owned != nil || err != nil {
-		return owned, err
+	owned, err := tx.Address(ctx, u.Claims.Email)
+	if err != nil {
+		return nil, err
+	}
+	if owned != nil {
+		return owned, nil
 	}
 	address := store.Address{Email: u.Claims.Email, Owner: u.OpenIDSubject(), OwnedAt: tx.now}
 	tx.accountsChanged = true
@@ -57,8 +67,11 @@ func (tx *transaction) takeAddress(ctx context.Context, u *store.User, email str
 func mergeAddress(ctx context.Context, tx *transaction, saved store.Address) error {
 	rank := func(a *store.Address) store.Account { return store.Account{NamedAt: a.OwnedAt, Assigned: a.Assigned} }
 	stored, err := tx.Address(ctx, saved.Email)
-	if err != nil || (stored != nil && !outranks(rank(&saved), rank(stored))) {
+	if err != nil {
 		return err
+	}
+	if stored != nil && !outranks(rank(&saved), rank(stored)) {
+		return nil
 	}
 	tx.accountsChanged = true
 	return tx.PutAddress(ctx, saved)

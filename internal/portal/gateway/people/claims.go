@@ -40,7 +40,9 @@ func (tx *transaction) recordClaims(ctx context.Context, user *store.User, claim
 	case !supersedes(claims, user.Claims):
 		return nil
 	case hasPassword:
-		claims.Roles, claims.Groups, claims.PasswordSetAt = user.Claims.Roles, user.Claims.Groups, user.Claims.PasswordSetAt
+		claims.Roles = user.Claims.Roles
+		claims.Groups = user.Claims.Groups
+		claims.PasswordSetAt = user.Claims.PasswordSetAt
 		user.Claims = claims
 	default:
 		setClaims(user, claims)
@@ -51,7 +53,8 @@ func (tx *transaction) recordClaims(ctx context.Context, user *store.User, claim
 	if !hasPassword && supersedes(claims, user.Claims) { // the account of a connector's user at another address
 		setClaims(user, claims)
 	}
-	if updateLogin(user); reflect.DeepEqual(before, user.Account) {
+	updateLogin(user)
+	if reflect.DeepEqual(before, user.Account) {
 		return tx.Put(ctx, user)
 	}
 	return tx.putAccounts(ctx, user)

@@ -25,8 +25,11 @@ const (
 func (s *Service) credential(ctx context.Context, key string, find func(context.Context, string) (*store.Credential, error)) (*store.Credential, error) {
 	return Cached(ctx, s.Cache, "credential:"+key, func(ctx context.Context) (none memo.Loaded[store.Credential], _ error) {
 		found, err := find(ctx, key)
-		if found == nil {
+		if err != nil {
 			return none, err
+		}
+		if found == nil {
+			return none, nil
 		}
 		return memo.Loaded[store.Credential]{Value: found, Owner: found.UserID, Bytes: credentialBytes}, nil
 	})
@@ -38,9 +41,12 @@ func (s *Service) issuedCredential(ctx context.Context, secret string) (*store.C
 		return nil, nil
 	}
 	found, err := s.credential(ctx, route.SecretHash(secret), s.Store.CredentialByHash)
+	if err != nil {
+		return nil, err
+	}
 	switch {
-	case found != nil || err != nil:
-		return found, err
+	case found != nil:
+		return found, nil
 	case strings.HasPrefix(secret, auth.PrefixAPIToken):
 		return nil, auth.Unauthenticated("the API token is wrong or was revoked", hintNewToken)
 	}
@@ -51,13 +57,18 @@ func (s *Service) issuedCredential(ctx context.Context, secret string) (*store.C
 func (s *Service) admitIssued(ctx context.Context, user *auth.Person, c *store.Credential) error {
 	user.Expires = c.Expires
 	if c.Kind == store.KindAPIToken {
-		user.Client, user.APIToken = "token:"+c.ID, c
+		user.Client = "token:" + c.ID
+		user.APIToken = c
 		if err := s.CheckAPIToken(user, c); err != nil {
 			return err
 		}
 	} else {
-		user.Client, user.SignIn, user.AuthenticatedAt = c.Client, c.ID, store.SecondsOf(c.Created)
-		if !user.HasPassword || !s.Now().Before(c.Expires) || store.MillisOf(c.Created) < user.Record.SignedOutAt {
+		user.Client = c.Client
+		user.SignIn = c.ID
+		user.AuthenticatedAt = store.SecondsOf(c.Created)
+		expired := !s.Now().Before(c.Expires)
+		signedOut := store.MillisOf(c.Created) < user.Record.SignedOutAt
+		if !user.HasPassword || expired || signedOut {
 			return auth.ErrSignedOut
 		}
 	}
@@ -79,11 +90,15 @@ func (s *Service) CheckAPIToken(owner *auth.Person, c *store.Credential) error {
 
 // admitToken refuses a provider's token whose sign-in has ended, and otherwise adds the token to user.
 func (s *Service) admitToken(ctx context.Context, user *auth.Person, c auth.Credential) error {
-	token, session := c.Token, c.ProviderSession
-	user.Client, user.Expires, user.AuthenticatedAt = token.Client, token.Expires, token.AuthenticatedAt
+	token := c.Token
+	session := c.ProviderSession
+	user.Client = token.Client
+	user.Expires = token.Expires
+	user.AuthenticatedAt = token.AuthenticatedAt
 	// The bundled Dex has no auth_time. It asks for the password before every code, and a refreshed token has no c_hash.
 	if user.HasPassword && c.CodeHash != "" {
-		user.AuthenticatedAt, session = store.SecondsOf(token.IssuedAt), c.CodeHash
+		user.AuthenticatedAt = store.SecondsOf(token.IssuedAt)
+		session = c.CodeHash
 	}
 	if user.AuthenticatedAt == 0 || c.Machine { // nothing connects this token to a device
 		if store.MillisOf(token.IssuedAt) < max(user.Record.SignedOutAt, user.Record.ClientSignedOutAt[token.Client]) {
@@ -113,8 +128,12 @@ func (s *Service) recordSignIn(ctx context.Context, signIn store.Credential) err
 		return err
 	case found == nil:
 		return s.Store.UpdateUsers(ctx, func(ctx context.Context, tx store.UserTx) error {
-			if concurrent, err := tx.Credential(ctx, signIn.ID); concurrent != nil || err != nil {
+			concurrent, err := tx.Credential(ctx, signIn.ID)
+			if err != nil {
 				return err
+			}
+			if concurrent != nil {
+				return nil
 			}
 			return tx.PutCredential(ctx, signIn)
 		})

@@ -106,9 +106,13 @@ func (s *Service) awaitsName(ctx context.Context, name, except string) bool {
 
 // CurrentGroups implements Authenticator.CurrentGroups.
 func (s *Service) CurrentGroups(subject string, groups []string) ([]string, error) {
-	switch account, err := s.dexAccount(subject); {
+	account, err := s.dexAccount(subject)
+	if err != nil {
+		return nil, err
+	}
+	switch {
 	case account == nil:
-		return groups, err
+		return groups, nil
 	case account.Accepts(groups):
 		return account.Roles(), nil
 	}
@@ -122,8 +126,11 @@ func (s *Service) overlayAccount(user *store.User) (*dex.Account, error) {
 		return nil, nil
 	}
 	account, err := s.dexAccount(identity.Subject)
-	if account == nil {
+	if err != nil {
 		return nil, err
+	}
+	if account == nil {
+		return nil, nil
 	}
 	user.Blocked = user.Blocked || account.Removed
 	applyRoles(user, account)
@@ -133,7 +140,8 @@ func (s *Service) overlayAccount(user *store.User) (*dex.Account, error) {
 func applyRoles(user *store.User, account *dex.Account) {
 	roles := account.Roles()
 	recordLosses(user, store.Claims{Roles: roles, Groups: roles}, store.Millis(account.Changed))
-	user.Claims.Roles, user.Claims.Groups = roles, roles
+	user.Claims.Roles = roles
+	user.Claims.Groups = roles
 }
 
 func isRecorded(user *store.User, account *dex.Account) bool {
@@ -143,24 +151,36 @@ func isRecorded(user *store.User, account *dex.Account) bool {
 // recordAccount stores each change of an account at Dex once.
 func (s *Service) recordAccount(ctx context.Context, subject string) error {
 	account, err := s.dexAccount(subject)
-	if account == nil || account.Email == "" {
+	if err != nil {
 		return err
 	}
+	if account == nil || account.Email == "" {
+		return nil
+	}
 	key := s.keyOf(*account)
-	if found, err := s.record(ctx, key.ID()); err != nil || (found != nil && isRecorded(found.user.Record, account)) {
+	found, err := s.record(ctx, key.ID())
+	if err != nil {
 		return err
+	}
+	if found != nil && isRecorded(found.user.Record, account) {
+		return nil
 	}
 	return s.updateUser(ctx, key, func(ctx context.Context, tx *transaction, user *store.User) error {
 		user.Claims.Username = account.Name
 		user, err := tx.link(ctx, user)
-		if err != nil || isRecorded(user, account) {
+		if err != nil {
 			return err
+		}
+		if isRecorded(user, account) {
+			return nil
 		}
 		if err := tx.recordPassword(ctx, user, account); err != nil {
 			return err
 		}
 		applyRoles(user, account)
-		user.Claims.Username, user.Claims.Email, user.DexChangedAt = account.Name, account.Email, store.Millis(account.Changed)
+		user.Claims.Username = account.Name
+		user.Claims.Email = account.Email
+		user.DexChangedAt = store.Millis(account.Changed)
 		return tx.putAccounts(ctx, user)
 	})
 }
@@ -191,13 +211,22 @@ func (s *Service) recordAccounts(ctx context.Context) {
 	if s.dex.recorded.Swap(true) {
 		return
 	}
-	all, err := s.dexAccounts()
-	for i := 0; i < len(all) && err == nil; i++ {
-		err = s.recordAccount(ctx, all[i].Subject())
-	}
-	if err != nil {
+	if err := s.recordEachAccount(ctx); err != nil {
 		s.dex.recorded.Store(false)
 	}
+}
+
+func (s *Service) recordEachAccount(ctx context.Context) error {
+	all, err := s.dexAccounts()
+	if err != nil {
+		return err
+	}
+	for _, account := range all {
+		if err := s.recordAccount(ctx, account.Subject()); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // ChangeAccount serves POST /api/portal/account-changes.

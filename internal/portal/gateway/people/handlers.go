@@ -45,7 +45,8 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
 		return out, err
 	}
 	if len(users) > int(limit) {
-		users, out.Next = users[:limit], offset+limit
+		users = users[:limit]
+		out.Next = offset + limit
 	}
 	for _, user := range users {
 		described, err := s.describe(c.Ctx, &user)
@@ -88,8 +89,12 @@ func Label(u *store.User) string { return httpx.Sanitize(cmp.Or(u.Name, loginOf(
 func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
 	s.recordAccounts(ctx)
 	for _, lookup := range []func(context.Context, string) (*store.User, error){s.Store.User, s.Store.UserByName} {
-		if user, err := lookup(ctx, ref); err != nil || (user != nil && user.Issuer != "") {
-			return user, err
+		user, err := lookup(ctx, ref)
+		if err != nil {
+			return nil, err
+		}
+		if user != nil && user.Issuer != "" {
+			return user, nil
 		}
 	}
 	users, err := s.Store.SearchUsers(ctx, ref, 0, maxPageSize)
@@ -158,9 +163,11 @@ func OptionalTime(t time.Time) *metav1.Time {
 
 // status describes a user, whose account at the bundled provider may be nil.
 func (s *Service) status(ctx context.Context, u *store.User, account *dex.Account) (string, error) {
-	switch blocked, err := s.isBlocked(ctx, u); {
-	case err != nil:
+	blocked, err := s.isBlocked(ctx, u)
+	if err != nil {
 		return "", err
+	}
+	switch {
 	case account != nil && account.Removed:
 		return apitype.UserRemoved, nil
 	case !u.Blocked && s.provider.isFormer(&u.Account):
@@ -173,10 +180,13 @@ func (s *Service) status(ctx context.Context, u *store.User, account *dex.Accoun
 		return apitype.UserActive, nil
 	}
 	holder, err := s.Store.UserByName(ctx, u.Claims.Username)
-	if holder != nil || u.Claims.Username == "" {
-		return apitype.UserNeedsName, err
+	if err != nil {
+		return "", err
 	}
-	return apitype.UserNew, err
+	if holder != nil || u.Claims.Username == "" {
+		return apitype.UserNeedsName, nil
+	}
+	return apitype.UserNew, nil
 }
 
 // Patch serves PATCH /api/portal/users/{user}.
@@ -256,7 +266,8 @@ func (s *Service) Migrate(c *httpx.Call, in apitype.UserMigrationRequest) (apity
 		return out, nil
 	}
 	err = s.updateUsers(c.WriteCtx, accounts, func(ctx context.Context, tx *transaction, user *store.User) error {
-		user.Successor, user.SuccessorIssuer = s.provider.successorKeys(user)[match], s.provider.issuer
+		user.Successor = s.provider.successorKeys(user)[match]
+		user.SuccessorIssuer = s.provider.issuer
 		return tx.putAccounts(ctx, user)
 	})
 	if err != nil {

@@ -82,7 +82,8 @@ func (s *Service) importAll(ctx context.Context, retry bool) {
 	if s.imports.failing.Load() && !retry {
 		return
 	}
-	addons, changed := map[types.UID]*v1alpha1.ZaentrumAddon{}, !s.imports.started.Load()
+	addons := map[types.UID]*v1alpha1.ZaentrumAddon{}
+	changed := !s.imports.started.Load()
 	for _, addon := range s.Cluster.AllCached() {
 		if access.Isolated(addon) || s.dex != nil { // shared addons need Dex's users too
 			addons[addon.UID] = addon
@@ -96,7 +97,8 @@ func (s *Service) importAll(ctx context.Context, retry bool) {
 	if err == nil {
 		s.imports.addons.Store(&addons)
 	}
-	if wasFailing := s.imports.failing.Swap(err != nil); err != nil && !wasFailing && ctx.Err() == nil {
+	wasFailing := s.imports.failing.Swap(err != nil)
+	if err != nil && !wasFailing && ctx.Err() == nil {
 		s.Log.ErrorContext(ctx, "cannot import the users' names and blocks; addons that are new to this server admit no user", "error", err)
 	}
 }
@@ -118,20 +120,24 @@ func (s *Service) importSources(ctx context.Context) error {
 		s.imports.started.Store(true)
 	}
 	version, err := s.importConfigMap(ctx, restoredName, s.imports.version)
-	if err == nil {
-		if version != s.imports.version {
-			s.formerBlocks.Forget("")
-		}
-		s.imports.version = version
+	if err != nil {
+		return err
 	}
-	return err
+	if version != s.imports.version {
+		s.formerBlocks.Forget("")
+	}
+	s.imports.version = version
+	return nil
 }
 
 // importConfigMap merges every key of a ConfigMap, unless it still has the version merged. It returns its version.
 func (s *Service) importConfigMap(ctx context.Context, name, merged string) (string, error) {
 	source, err := s.configMap(ctx, name)
-	if err != nil || source.ResourceVersion == merged {
+	if err != nil {
 		return merged, err
+	}
+	if source.ResourceVersion == merged {
+		return merged, nil
 	}
 	if len(source.OwnerReferences) > 0 { // a chart must not decide who users are
 		s.Log.WarnContext(ctx, "ignoring a ConfigMap of names and blocks that has an owner", "name", name)
@@ -145,9 +151,11 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 		}
 		saved = append(saved, entries...)
 	}
-	err = s.mergeEntries(ctx, saved)
+	if err := s.mergeEntries(ctx, saved); err != nil {
+		return "", err
+	}
 	// Accounts follow their blocks. The mirror is only a copy of Dex's storage, so it restores none.
-	if err == nil && s.dex != nil && name == restoredName {
+	if s.dex != nil && name == restoredName {
 		ctx, cancel := context.WithTimeout(ctx, clusterTimeout) // the next attempt continues with the rest
 		defer cancel()
 		var bundled []dex.Account
@@ -156,9 +164,11 @@ func (s *Service) importConfigMap(ctx context.Context, name, merged string) (str
 				bundled = append(bundled, *entry.Dex)
 			}
 		}
-		err = s.dex.Restore(ctx, bundled)
+		if err := s.dex.Restore(ctx, bundled); err != nil {
+			return "", err
+		}
 	}
-	return source.ResourceVersion, err
+	return source.ResourceVersion, nil
 }
 
 // mergeEntries merges the saved accounts and addresses that differ from the stored ones.
@@ -187,7 +197,8 @@ func (s *Service) mergeEntries(ctx context.Context, saved []mirrorEntry) error {
 }
 
 func differences(saved, stored []mirrorEntry) (accounts []store.Account, addresses []store.Address) {
-	storedAccounts, storedAddresses := map[store.Identity]*store.Account{}, sets.New[store.Address]()
+	storedAccounts := map[store.Identity]*store.Account{}
+	storedAddresses := sets.New[store.Address]()
 	for _, entry := range stored {
 		if entry.Address != nil {
 			storedAddresses.Insert(*entry.Address)
@@ -217,8 +228,11 @@ func (s *Service) LinkSessions(ctx context.Context, addon *v1alpha1.ZaentrumAddo
 
 func (s *Service) linkSessions(ctx context.Context) error {
 	sessions, err := s.Store.UnlinkedSessions(ctx)
-	if err != nil || len(sessions) == 0 {
+	if err != nil {
 		return err
+	}
+	if len(sessions) == 0 {
+		return nil
 	}
 	if _, err := s.receivesRoles(ctx, s.Auth.WebClient, true); err != nil { // their roles came from its tokens
 		return err
@@ -229,10 +243,14 @@ func (s *Service) linkSessions(ctx context.Context) error {
 			return err
 		}
 		claims, err := tx.UnlinkedClaims(ctx, user.Subject)
-		if claims == nil {
+		if err != nil {
 			return err
 		}
-		claims.RolesKnown, claims.IssuedAt = true, time.Unix(min(session.Expires.Add(-s.SessionLifetime).Unix(), s.Now().Unix()), 0)
+		if claims == nil {
+			return nil
+		}
+		claims.RolesKnown = true
+		claims.IssuedAt = time.Unix(min(session.Expires.Add(-s.SessionLifetime).Unix(), s.Now().Unix()), 0)
 		if !user.Claims.RolesKnown {
 			user.Claims = *claims
 		}

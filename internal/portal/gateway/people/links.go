@@ -65,7 +65,8 @@ func loginOf(u *store.User) string { return cmp.Or(u.Claims.Username, u.Login, u
 
 // resembles reports whether a user of the provider may be the person of a former provider's account.
 func (p provider) resembles(u, former *store.User) bool {
-	own, other := p.successorKeys(u), p.successorKeys(former)
+	own := p.successorKeys(u)
+	other := p.successorKeys(former)
 	sameEmail := u.Claims.Email != "" && strings.EqualFold(u.Claims.Email, former.Claims.Email)
 	return own[0] == other[0] || own[1] == other[1] || sameEmail
 }
@@ -73,8 +74,8 @@ func (p provider) resembles(u, former *store.User) bool {
 // isBlocked also covers a user who resembles a blocked user of a former provider, until a migration links them to an account
 // or an admin unblocks them.
 func (s *Service) isBlocked(ctx context.Context, u *store.User) (bool, error) {
-	formers, err := s.formerBlocks.Get(ctx, "", s.loadBlocks)
-	if u.Blocked || len(u.Links) > 0 {
+	formers, err := s.formerBlocks.Get(ctx, "", s.loadBlocks) // for every user, to prepare for an outage
+	if u.Blocked || len(u.Links) > 0 {                        // their result does not depend on that call
 		return u.Blocked, nil
 	}
 	if err != nil {
@@ -91,7 +92,8 @@ func (s *Service) loadBlocks(ctx context.Context) (*[]store.User, error) {
 	if err != nil {
 		return nil, err
 	}
-	formers, subjects := []store.User{}, sets.New[string]()
+	formers := []store.User{}
+	subjects := sets.New[string]()
 	for _, u := range blocked {
 		if identity, current := s.provider.identityOf(&u.Account); current {
 			subjects.Insert(identity.Subject)
@@ -106,16 +108,20 @@ func (s *Service) loadBlocks(ctx context.Context) (*[]store.User, error) {
 // link returns the account that a user of the provider continues: their own from another address of the bundled
 // provider, the one that a migration has assigned to them, or else user itself. It stores what it changes.
 func (tx *transaction) link(ctx context.Context, user *store.User) (_ *store.User, err error) {
-	if user.Bundled = tx.provider.bundled; user.Bundled {
+	user.Bundled = tx.provider.bundled
+	if user.Bundled {
 		if user, err = tx.linkBundled(ctx, user); err != nil {
 			return nil, err
 		}
 	}
 	keys := tx.provider.successorKeys(user)
 	formers, err := tx.WithSuccessor(ctx, keys[0], keys[1])
+	if err != nil {
+		return nil, err
+	}
 	formers = slices.DeleteFunc(formers, func(u store.User) bool { return !tx.provider.awaits(&u.Account) })
-	if err != nil || len(formers) != 1 {
-		return user, err
+	if len(formers) != 1 {
+		return user, nil
 	}
 	former := &formers[0]
 	if user.Name == "" {
@@ -136,13 +142,17 @@ func (tx *transaction) linkBundled(ctx context.Context, user *store.User) (*stor
 	}
 	others = slices.DeleteFunc(others, func(u store.User) bool { return u.ID() == user.ID() || bundledSubject(&u.Account) != identity.Subject })
 	for i := range others {
-		other := &others[i]
-		if keepsName := user.Name != "" && (other.Name == "" || outranks(user.Account, other.Account)); !keepsName {
-			user, other = other, user
+		heir := &others[i]
+		absorbed := user
+		keepsName := user.Name != "" && (heir.Name == "" || outranks(user.Account, heir.Account))
+		if keepsName {
+			absorbed = heir
+			heir = user
 		}
-		if err := tx.absorb(ctx, user, other); err != nil {
+		if err := tx.absorb(ctx, heir, absorbed); err != nil {
 			return nil, err
 		}
+		user = heir
 	}
 	return user, nil
 }
@@ -155,14 +165,16 @@ func (tx *transaction) absorb(ctx context.Context, heir, other *store.User) erro
 			return err
 		}
 		setClaims(heir, other.Claims)
-		heir.Claims.PasswordSetAt, heir.DexChangedAt = other.Claims.PasswordSetAt, other.DexChangedAt
+		heir.Claims.PasswordSetAt = other.Claims.PasswordSetAt
+		heir.DexChangedAt = other.DexChangedAt
 	}
 	if err := tx.Replace(ctx, other, heir); err != nil {
 		return err
 	}
 	heir.Links = slices.Concat(heir.Links, other.Identities())
 	heir.Bundled = moved || other.Bundled
-	heir.Successor, heir.SuccessorIssuer = "", ""
+	heir.Successor = ""
+	heir.SuccessorIssuer = ""
 	mergeDecisions(&heir.Account, other.Account)
 	if heir.Name == "" && other.Name != "" {
 		tx.setProfile(heir, explicitProfile(&other.Account))
@@ -178,7 +190,8 @@ func (s *Service) linkAll(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	awaited, accountsOf := sets.New[string](), map[string]int{}
+	awaited := sets.New[string]()
+	accountsOf := map[string]int{}
 	for _, u := range users {
 		if s.provider.awaits(&u.Account) {
 			awaited.Insert(u.Successor)

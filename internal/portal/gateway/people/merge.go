@@ -25,9 +25,11 @@ func outranks(a, b store.Account) bool {
 // mergeDecisions keeps the later of each decision about access.
 func mergeDecisions(a *store.Account, other store.Account) {
 	if other.BlockChangedAt > a.BlockChangedAt {
-		a.Blocked, a.BlockChangedAt = other.Blocked, other.BlockChangedAt
+		a.Blocked = other.Blocked
+		a.BlockChangedAt = other.BlockChangedAt
 	}
-	a.SignedOutAt, a.CookiesEndedAt = max(a.SignedOutAt, other.SignedOutAt), max(a.CookiesEndedAt, other.CookiesEndedAt)
+	a.SignedOutAt = max(a.SignedOutAt, other.SignedOutAt)
+	a.CookiesEndedAt = max(a.CookiesEndedAt, other.CookiesEndedAt)
 	for group, at := range other.RoleRevokedAt {
 		a.RoleRevokedAt = withLater(a.RoleRevokedAt, group, at)
 	}
@@ -63,8 +65,11 @@ func mergeAccount(ctx context.Context, tx *transaction, saved store.Account) err
 	if err := tx.mergeProfile(ctx, user, saved); err != nil {
 		return err
 	}
-	if err := tx.mergeLinks(ctx, user, saved); err != nil || reflect.DeepEqual(before, user.Account) {
+	if err := tx.mergeLinks(ctx, user, saved); err != nil {
 		return err
+	}
+	if reflect.DeepEqual(before, user.Account) {
+		return nil
 	}
 	return tx.putAccounts(ctx, user)
 }
@@ -97,12 +102,16 @@ func (tx *transaction) mergeProfile(ctx context.Context, user *store.User, saved
 		if rival.ID() == user.ID() {
 			continue
 		}
-		rival.Profile, rival.NamedAt, rival.Assigned = store.Profile{}, 0, false
+		rival.Profile = store.Profile{}
+		rival.NamedAt = 0
+		rival.Assigned = false
 		if err := tx.putAccounts(ctx, &rival); err != nil {
 			return err
 		}
 	}
-	user.Profile, user.NamedAt, user.Assigned = saved.Profile, saved.NamedAt, saved.Assigned
+	user.Profile = saved.Profile
+	user.NamedAt = saved.NamedAt
+	user.Assigned = saved.Assigned
 	return nil
 }
 
@@ -127,7 +136,8 @@ func (tx *transaction) mergeLinks(ctx context.Context, user *store.User, saved s
 		user.Login = saved.Login
 	}
 	if tx.provider.awaits(&saved) && !tx.provider.awaits(&user.Account) && saved.NamedAt >= user.NamedAt {
-		user.Successor, user.SuccessorIssuer = saved.Successor, saved.SuccessorIssuer
+		user.Successor = saved.Successor
+		user.SuccessorIssuer = saved.SuccessorIssuer
 	}
 	return nil
 }

@@ -55,11 +55,13 @@ func (s *Service) Run(ctx context.Context) {
 			continue
 		}
 		due = s.Now().Add(resyncInterval)
-		if err := s.writeMirror(ctx); ctx.Err() != nil {
+		err := s.writeMirror(ctx)
+		switch {
+		case ctx.Err() != nil:
 			s.mirror.current.Store(false)
-		} else if err == nil {
+		case err == nil:
 			s.mirror.warning.Store(nil)
-		} else {
+		default:
 			due = s.Now().Add(retryInterval)
 			warning := "backups lack the latest names and blocks: " + err.Error()
 			if s.mirror.warning.Swap(&warning) == nil {
@@ -90,8 +92,11 @@ func (s *Service) configMap(ctx context.Context, name string) (*corev1.ConfigMap
 
 func (s *Service) writeMirror(ctx context.Context) error {
 	accounts, err := s.mirrorEntries(ctx)
-	if err != nil || len(accounts) == 0 {
+	if err != nil {
 		return err
+	}
+	if len(accounts) == 0 {
+		return nil
 	}
 	mirror, err := s.configMap(ctx, MirrorName)
 	if err != nil {
@@ -108,9 +113,12 @@ func (s *Service) writeMirror(ctx context.Context) error {
 		}
 	}
 	data, err := encodeAccounts(accounts)
-	switch {
-	case err != nil, bytes.Equal(data, mirror.BinaryData[mirrorKey]):
+	if err != nil {
 		return err
+	}
+	switch {
+	case bytes.Equal(data, mirror.BinaryData[mirrorKey]):
+		return nil
 	case len(data) > corev1.MaxSecretSize:
 		return fmt.Errorf("%d accounts and addresses do not fit into ConfigMap %s", len(accounts), MirrorName)
 	}
@@ -146,7 +154,10 @@ func (s *Service) mirrorEntries(ctx context.Context) (entries []mirrorEntry, _ e
 		entries = append(entries, mirrorEntry{Dex: new(account.WithoutSecrets())})
 	}
 	stored, err := s.storedEntries(ctx)
-	return append(entries, stored...), err
+	if err != nil {
+		return nil, err
+	}
+	return append(entries, stored...), nil
 }
 
 // storedEntries leaves out the accounts that the provider's next token would recreate.
@@ -163,10 +174,13 @@ func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ e
 		}
 	}
 	addresses, err := s.Store.Addresses(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for i := range addresses {
 		entries = append(entries, mirrorEntry{Address: &addresses[i]})
 	}
-	return entries, err
+	return entries, nil
 }
 
 func encodeAccounts(accounts []mirrorEntry) ([]byte, error) {

@@ -17,7 +17,8 @@ func randomSubject() string { return route.SecretHash(rand.Text())[:32] }
 // explicitProfile returns a profile whose subjects no longer depend on its name or its account.
 func explicitProfile(a *store.Account) store.Profile {
 	p := a.Profile
-	if p.AppSubject = p.OpenIDSubject(); a.Issuer != "" {
+	p.AppSubject = p.OpenIDSubject()
+	if a.Issuer != "" {
 		p.RequestSubject = cmp.Or(p.RequestSubject, a.Subject)
 	}
 	return p
@@ -43,8 +44,11 @@ func (tx *transaction) claimName(ctx context.Context, user *store.User, wanted s
 		return nil
 	}
 	holder, err := tx.Holder(ctx, wanted)
-	if err != nil || holder != nil {
+	if err != nil {
 		return err
+	}
+	if holder != nil {
+		return nil
 	}
 	if user.Profile, err = tx.firstProfile(ctx, user, wanted); err != nil {
 		return err
@@ -64,21 +68,26 @@ func (tx *transaction) firstProfile(ctx context.Context, user *store.User, name 
 		p.AppSubject = randomSubject()
 	}
 	owners, err = tx.WithSubject(ctx, user.Subject) // two providers can use the same subject
+	if err != nil {
+		return p, err
+	}
 	if slices.ContainsFunc(owners, func(u store.User) bool { return u.ID() != user.ID() && u.NamedAt > 0 }) {
 		p.RequestSubject = randomSubject()
 	}
-	return p, err
+	return p, nil
 }
 
 // setProfile and setBlocked record an admin's decision as later than the previous one, even if the replicas' clocks differ.
 func (tx *transaction) setProfile(user *store.User, p store.Profile) {
 	user.Login = loginOf(user)
-	user.Profile, user.NamedAt = p, max(tx.now, user.NamedAt+1)
+	user.Profile = p
+	user.NamedAt = max(tx.now, user.NamedAt+1)
 	user.Assigned = true
 }
 
 func (tx *transaction) setBlocked(user *store.User, blocked bool) {
-	user.Blocked, user.BlockChangedAt = blocked, max(tx.now, user.BlockChangedAt+1)
+	user.Blocked = blocked
+	user.BlockChangedAt = max(tx.now, user.BlockChangedAt+1)
 	if blocked {
 		user.CookiesEndedAt = user.BlockChangedAt
 	}
@@ -104,12 +113,15 @@ func (tx *transaction) assignName(ctx context.Context, user *store.User, name st
 		return err
 	}
 	previous := explicitProfile(&user.Account)
-	next, reserved := previous, store.Profile{Name: previous.Name, FormerNameOf: previous.AppSubject}
+	next := previous
+	reserved := store.Profile{Name: previous.Name, FormerNameOf: previous.AppSubject}
 	switch {
 	case taken.AppSubject != "":
-		next, reserved = taken, previous
+		next = taken
+		reserved = previous
 		if next.RequestSubject == "" { // an earlier release reserved the name without it
-			next.RequestSubject, reserved.RequestSubject = previous.RequestSubject, ""
+			next.RequestSubject = previous.RequestSubject
+			reserved.RequestSubject = ""
 		}
 	case previous.Name == "":
 		if next, err = tx.firstProfile(ctx, user, name); err != nil {
@@ -118,8 +130,11 @@ func (tx *transaction) assignName(ctx context.Context, user *store.User, name st
 	}
 	next.Name = name
 	tx.setProfile(user, next)
-	if err := tx.putAccounts(ctx, user); err != nil || store.FoldName(previous.Name) == store.FoldName(name) {
+	if err := tx.putAccounts(ctx, user); err != nil {
 		return err
+	}
+	if store.FoldName(previous.Name) == store.FoldName(name) {
+		return nil
 	}
 	return tx.reserve(ctx, reserved)
 }
@@ -127,8 +142,11 @@ func (tx *transaction) assignName(ctx context.Context, user *store.User, name st
 // releaseName frees a name for user, and returns the profile that another account had under it, if any.
 func (tx *transaction) releaseName(ctx context.Context, user *store.User, name string, take bool) (none store.Profile, _ error) {
 	holder, err := tx.Holder(ctx, name)
-	if holder == nil || holder.ID() == user.ID() {
+	if err != nil {
 		return none, err
+	}
+	if holder == nil || holder.ID() == user.ID() {
+		return none, nil
 	}
 	ownFormerName := holder.FormerNameOf != "" && holder.FormerNameOf == user.OpenIDSubject()
 	if !take && !ownFormerName {

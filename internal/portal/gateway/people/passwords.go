@@ -11,13 +11,18 @@ import (
 // Passwords lists a user's passwords, except those of removed addons.
 func (s *Service) Passwords(ctx context.Context, userID string) ([]apitype.Password, error) {
 	stored, err := s.Store.PasswordsOf(ctx, userID)
+	if err != nil {
+		return nil, err
+	}
 	out := []apitype.Password{}
 	for _, p := range stored {
-		if addon, known := s.Cluster.Cached(p.Addon); !known || (addon != nil && string(addon.UID) == p.AddonUID) {
+		addon, known := s.Cluster.Cached(p.Addon)
+		installed := addon != nil && string(addon.UID) == p.AddonUID
+		if installed || !known {
 			out = append(out, apitype.Password{
 				ID: p.ID, Addon: p.Addon, Name: p.Name, CreatedAt: metav1.NewTime(p.Created), UsedAt: OptionalTime(p.Used),
 			})
 		}
 	}
-	return out, err
+	return out, nil
 }

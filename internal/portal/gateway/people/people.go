@@ -22,7 +22,8 @@ const (
 	// OutageGrace is how long cached accounts and credentials are trusted while the database is unavailable.
 	OutageGrace = 5 * time.Minute
 	// recordBytes and groupBytes estimate the memory of a cached account, and of each of its groups.
-	recordBytes, groupBytes = 1400, 100
+	recordBytes = 1400
+	groupBytes  = 100
 )
 
 // Options configures a Service.
@@ -87,11 +88,18 @@ type record struct {
 func (s *Service) record(ctx context.Context, id string) (*record, error) {
 	return Cached(ctx, s.Cache, id, func(ctx context.Context) (none memo.Loaded[record], _ error) {
 		stored, err := s.Store.User(ctx, id)
-		if stored == nil {
+		if err != nil {
 			return none, err
 		}
+		if stored == nil {
+			return none, nil
+		}
 		found, err := s.newRecord(ctx, stored)
-		return memo.Loaded[record]{Value: found, Owner: stored.ID(), Bytes: recordBytes + groupBytes*(len(stored.Claims.Groups)+len(stored.RoleRevokedAt))}, err
+		if err != nil {
+			return none, err
+		}
+		size := recordBytes + groupBytes*(len(stored.Claims.Groups)+len(stored.RoleRevokedAt))
+		return memo.Loaded[record]{Value: found, Owner: stored.ID(), Bytes: size}, nil
 	})
 }
 
@@ -107,8 +115,12 @@ func (s *Service) newRecord(ctx context.Context, stored *store.User) (*record, e
 	}
 	user.Username = stored.Name
 	withheld, err := s.emailWithheld(ctx, stored)
-	if withheld {
-		user.Email, user.EmailVerified = "", false
+	if err != nil {
+		return nil, err
 	}
-	return &record{user: user, current: current}, err
+	if withheld {
+		user.Email = ""
+		user.EmailVerified = false
+	}
+	return &record{user: user, current: current}, nil
 }

@@ -25,9 +25,10 @@ var (
 func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) (*auth.Person, error) {
 	id := c.Account
 	issued, err := s.issuedCredential(ctx, c.Secret)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
+	}
+	switch {
 	case issued != nil:
 		id = issued.UserID
 	case c.Token != nil:
@@ -41,9 +42,11 @@ func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) 
 		return nil, ErrNoAccount
 	}
 	user := found.user
-	if blocked, err := s.isBlocked(ctx, user.Record); err != nil {
+	blocked, err := s.isBlocked(ctx, user.Record)
+	if err != nil {
 		return nil, err
-	} else if blocked {
+	}
+	if blocked {
 		return nil, s.refuse(ctx, user, addon, errBlocked)
 	}
 	switch {
@@ -76,19 +79,25 @@ func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 		}
 	}
 	user, err := s.resolve(ctx, c, addon.Name)
-	if err == nil && user.Username == "" {
+	if err != nil {
+		return nil, err
+	}
+	if user.Username == "" {
 		if err := s.name(ctx, user.Record, c.Token); err != nil {
 			return nil, err
 		}
 		user, err = s.resolve(ctx, c, addon.Name)
+		if err != nil {
+			return nil, err
+		}
 	}
 	switch {
-	case err != nil:
-		return nil, err
 	case user.Username == "":
 		return nil, s.refuse(ctx, *user, addon.Name, namelessError(user.Record.Claims.Username))
 	case c.Token != nil && !c.Token.RolesKnown: // a client that is not given the roles cannot use them either
-		user.Roles, user.Groups, user.RolesKnown = nil, c.Token.Groups, false
+		user.Roles = nil
+		user.Groups = c.Token.Groups
+		user.RolesKnown = false
 	}
 	return user, nil
 }
@@ -109,10 +118,13 @@ func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.Per
 	} else {
 		user, err = s.tokenForAPI(context.WithoutCancel(ctx), c)
 	}
-	if user != nil && user.Record != nil {
+	if err != nil {
+		return nil, err
+	}
+	if user.Record != nil {
 		user.Username = cmp.Or(user.Username, user.Record.Claims.Username)
 	}
-	return user, err
+	return user, nil
 }
 
 // tokenForAPI falls back on the provider's token alone, so that a database outage does not lock admins out.
@@ -151,18 +163,29 @@ func (s *Service) observe(ctx context.Context, c auth.Credential) *record {
 	limited, cancel := context.WithTimeout(ctx, apiTimeout)
 	defer cancel()
 	found, err := s.record(limited, c.Token.ID)
-	if c.Untrusted || err != nil || (found == nil && !s.ServesAddons) {
+	if err != nil {
+		return nil
+	}
+	if c.Untrusted {
 		return found
 	}
-	if found != nil {
+	switch {
+	case found != nil:
 		err = s.RecordToken(limited, c.Token)
-	} else if err = s.RecordToken(ctx, c.Token); err == nil { // without the limit, because a new identity may be blocked
-		found, err = s.record(ctx, c.Token.ID)
+	case s.ServesAddons:
+		found, err = s.firstRecord(ctx, c.Token) // without the limit, because a new identity may be blocked
 	}
 	if err != nil {
 		s.Log.WarnContext(ctx, "cannot update the user's record", "user", c.Token.ID, "error", err)
 	}
 	return found
+}
+
+func (s *Service) firstRecord(ctx context.Context, token *auth.Token) (*record, error) {
+	if err := s.RecordToken(ctx, token); err != nil {
+		return nil, err
+	}
+	return s.record(ctx, token.ID)
 }
 
 // IsRefusal distinguishes a credential that is refused from one that cannot be checked.

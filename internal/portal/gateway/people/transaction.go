@@ -31,7 +31,8 @@ func (tx *transaction) putAccounts(ctx context.Context, users ...*store.User) er
 }
 
 func updateLogin(u *store.User) {
-	if u.Login = loginOf(u); u.Login == u.Name {
+	u.Login = loginOf(u)
+	if u.Login == u.Name {
 		u.Login = ""
 	}
 }

@@ -26,19 +26,45 @@ func (s *Service) End(c *httpx.Call, _ httpx.Empty) (out apitype.SessionsEnded, 
 	if err != nil {
 		return out, err
 	}
-	var ids []string
-	if browser := c.Request.URL.Query().Get("browser"); browser == "" {
-		ids, err = s.Store.EndSessions(c.WriteCtx, user.ID, user.Subject)
-	} else if ids, err = s.Store.EndOtherUsersSessions(c.WriteCtx, hash(browser), ""); err == nil {
-		out, err = s.endSignIn(c.WriteCtx, user.ID, user.SignIn)
+	browser := c.Request.URL.Query().Get("browser")
+	if browser == "" {
+		out, err = s.endEverywhere(c.WriteCtx, user)
+	} else {
+		out, err = s.endInBrowser(c.WriteCtx, user, browser)
+	}
+	if out.Ended+out.SignIns > 0 { // also after a partial failure
+		s.Audit.UserEvent(c.WriteCtx, store.VerbSignOut, user, "")
+	}
+	if err != nil {
+		return out, err
 	}
 	if out.SignIns > 0 && user.HasPassword {
 		auth.SignInCookie{}.Set(c.Header, -1)
 	}
-	if out.Ended += s.ended(c.WriteCtx, ids).Ended; out.Ended+out.SignIns > 0 {
-		s.Audit.UserEvent(c.WriteCtx, store.VerbSignOut, user, "")
+	return out, nil
+}
+
+func (s *Service) endEverywhere(ctx context.Context, user *auth.Person) (none apitype.SessionsEnded, _ error) {
+	ids, err := s.Store.EndSessions(ctx, user.ID, user.Subject)
+	if err != nil {
+		return none, err
 	}
-	return out, err
+	return s.ended(ctx, ids), nil
+}
+
+// endInBrowser ends a browser's sessions, and then its sign-in. If that fails, it still returns the sessions.
+func (s *Service) endInBrowser(ctx context.Context, user *auth.Person, browser string) (none apitype.SessionsEnded, _ error) {
+	ids, err := s.Store.EndOtherUsersSessions(ctx, hash(browser), "")
+	if err != nil {
+		return none, err
+	}
+	sessions := s.ended(ctx, ids)
+	out, err := s.endSignIn(ctx, user.ID, user.SignIn)
+	if err != nil {
+		return sessions, err
+	}
+	out.Ended += sessions.Ended
+	return out, nil
 }
 
 // ClaimBrowser serves PUT /api/portal/sessions/browser.
@@ -58,7 +84,10 @@ func (s *Service) claimBrowser(ctx context.Context, browser string, user *auth.P
 		return apitype.SessionsEnded{}, nil
 	}
 	ids, err := s.Store.EndOtherUsersSessions(ctx, hash(browser), user.ID)
-	return s.ended(ctx, ids), err
+	if err != nil {
+		return apitype.SessionsEnded{}, err
+	}
+	return s.ended(ctx, ids), nil
 }
 
 // EndOfUser serves DELETE /api/portal/users/{user}/sessions.
@@ -78,20 +107,29 @@ func (s *Service) EndOfUser(c *httpx.Call, _ httpx.Empty) (none apitype.Sessions
 	id := httpx.Sanitize(query.Get("session"))
 	if i := slices.IndexFunc(all, func(session store.Session) bool { return session.PublicID() == id }); i >= 0 {
 		ids, err := s.Store.EndSession(c.WriteCtx, all[i].ID)
-		return s.ended(c.WriteCtx, ids), err
+		if err != nil {
+			return none, err
+		}
+		return s.ended(c.WriteCtx, ids), nil
 	}
 	out, err := s.endSignIn(c.WriteCtx, user.ID(), id)
-	if err == nil && out.SignIns == 0 {
+	if err != nil {
+		return none, err
+	}
+	if out.SignIns == 0 {
 		return none, fault.New(fault.NotFound, "the user has no session or sign-in %q", id)
 	}
-	return out, err
+	return out, nil
 }
 
 // SignOut ends the session with this secret, if there is one.
 func (s *Service) SignOut(ctx context.Context, addon *v1alpha1.ZaentrumAddon, secret string) error {
 	user, err := s.User(ctx, addon, secret)
-	if user == nil {
+	if err != nil {
 		return err
+	}
+	if user == nil {
+		return nil
 	}
 	if _, err := s.Store.EndSession(ctx, hash(secret)); err != nil {
 		return err

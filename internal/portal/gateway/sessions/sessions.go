@@ -141,7 +141,8 @@ func (s *Service) Begin(c *httpx.Call, in apitype.SessionRequest) (apitype.Sessi
 	if !access.Admits(addon, user.Roles) {
 		return zero, s.Refuse(c.Ctx, user, addon.Name)
 	}
-	code, now := rand.Text(), s.Now()
+	code := rand.Text()
+	now := s.Now()
 	begun := store.Session{
 		ID: hash(code), AddonUID: string(addon.UID), UserID: user.ID, Subject: user.Subject, SignIn: user.SignIn, AuthenticatedAt: user.AuthenticatedAt,
 		Challenge: in.Challenge, ReturnTo: to, Expires: now.Add(codeLifetime),
@@ -197,7 +198,8 @@ var errInvalidCode = fault.New(fault.Forbidden, "this sign-in has expired, was a
 
 // Complete redeems a code in the browser that began the sign-in.
 func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, code string, browser Browser) (*SignIn, error) {
-	secret, now := rand.Text(), s.Now()
+	secret := rand.Text()
+	now := s.Now()
 	completion := store.Completion{
 		Code: hash(code), AddonUID: string(addon.UID), Previous: hash(browser.Secret), ID: hash(secret), Now: now, Expires: now.Add(s.Lifetime),
 	}
@@ -205,8 +207,11 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 		completion.Challenges = append(completion.Challenges, hash(nonce))
 	}
 	session, err := s.Store.CompleteSession(ctx, completion)
-	if err != nil || session == nil {
-		return nil, cmp.Or[error](err, errInvalidCode)
+	if err != nil {
+		return nil, err
+	}
+	if session == nil {
+		return nil, errInvalidCode
 	}
 	s.People.Cache.Sync(ctx)
 	renewed := session.ID == completion.Previous
@@ -214,8 +219,11 @@ func (s *Service) Complete(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 		secret = browser.Secret
 	}
 	user, err := s.User(ctx, addon, secret)
+	if err != nil {
+		return nil, err
+	}
 	if user == nil {
-		return nil, cmp.Or[error](err, errInvalidCode)
+		return nil, errInvalidCode
 	}
 	if !renewed {
 		s.Audit.UserEvent(ctx, store.VerbSignIn, user, addon.Name)
@@ -235,29 +243,40 @@ func ID(secret string) string { return hash(secret) }
 func (s *Service) UserByID(ctx context.Context, addon *v1alpha1.ZaentrumAddon, id string) (*auth.Person, error) {
 	session, err := people.Cached(ctx, s.People.Cache, id, func(ctx context.Context) (none memo.Loaded[store.Session], _ error) {
 		session, err := s.load(ctx, addon, id)
-		if session == nil {
+		if err != nil {
 			return none, err
+		}
+		if session == nil {
+			return none, nil
 		}
 		return memo.Loaded[store.Session]{Value: session, Owner: session.UserID, Bytes: sessionBytes}, nil
 	})
-	if session == nil || session.AddonUID != string(addon.UID) || !s.Now().Before(session.Expires) {
+	if err != nil {
 		return nil, err
 	}
-	user, err := s.People.ForAddon(ctx, addon, auth.Credential{Account: session.UserID})
-	switch {
-	case err == nil:
-		user.Expires, user.AuthenticatedAt = session.Expires, session.AuthenticatedAt
-	case people.IsRefusal(err): // the next sign-in gives the reason, and offers another account
+	if session == nil || session.AddonUID != string(addon.UID) || !s.Now().Before(session.Expires) {
 		return nil, nil
 	}
-	return user, err
+	user, err := s.People.ForAddon(ctx, addon, auth.Credential{Account: session.UserID})
+	if people.IsRefusal(err) { // the next sign-in gives the reason, and offers another account
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	user.Expires = session.Expires
+	user.AuthenticatedAt = session.AuthenticatedAt
+	return user, nil
 }
 
 // load also finds a session that a replica of an earlier release has just started.
 func (s *Service) load(ctx context.Context, addon *v1alpha1.ZaentrumAddon, id string) (*store.Session, error) {
 	session, err := s.Store.Session(ctx, id)
+	if err != nil {
+		return nil, err
+	}
 	if session == nil || session.UserID != "" {
-		return session, err
+		return session, nil
 	}
 	if err := s.People.LinkSessions(ctx, addon); err != nil {
 		return nil, err

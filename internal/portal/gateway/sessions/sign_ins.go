@@ -52,7 +52,9 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 	if err != nil {
 		return none, err
 	}
-	secret, expires := auth.NewSecret(auth.PrefixSignIn), s.Now().Add(s.People.SignInLifetime)
+	sameUser := previous != nil && previous.UserID == user.ID
+	secret := auth.NewSecret(auth.PrefixSignIn)
+	expires := s.Now().Add(s.People.SignInLifetime)
 	err = s.Store.UpdateUsers(c.WriteCtx, func(ctx context.Context, tx store.UserTx) error {
 		signIn, err := tx.Credential(ctx, user.SignIn)
 		if err != nil {
@@ -61,26 +63,29 @@ func (s *Service) StartSignIn(c *httpx.Call, in apitype.SignInRequest) (none api
 		if signIn == nil || signIn.Kind != store.KindSignIn || signIn.Hash != "" {
 			return errNotFresh
 		}
-		signIn.Hash, signIn.Expires = route.SecretHash(secret), expires
-		if err := tx.PutCredential(ctx, *signIn); err != nil || previous == nil {
+		signIn.Hash = route.SecretHash(secret)
+		signIn.Expires = expires
+		if err := tx.PutCredential(ctx, *signIn); err != nil {
 			return err
 		}
-		if previous.UserID == user.ID { // the browser keeps its sessions
+		if sameUser { // the browser keeps its sessions
 			return tx.EndSignIn(ctx, *previous, signIn.ID)
 		}
 		return nil
 	})
-	if err == nil && previous != nil && previous.UserID != user.ID {
-		_, err = s.People.EndSignIn(c.WriteCtx, previous.UserID, previous.ID)
-	}
 	if err != nil {
 		return none, err
+	}
+	if previous != nil && !sameUser {
+		if _, err := s.People.EndSignIn(c.WriteCtx, previous.UserID, previous.ID); err != nil {
+			return none, err
+		}
 	}
 	s.People.Cache.Sync(c.WriteCtx)
 	s.Audit.UserEvent(c.WriteCtx, store.VerbSignIn, user, "")
 	if in.Cookie {
 		cookie := auth.SignInCookie{Secret: secret, Token: auth.NewCookieToken()}
-		if previous != nil && previous.UserID == user.ID { // the user's open tabs continue
+		if sameUser { // the user's open tabs continue
 			cookie.Token = auth.SignInCookieOf(c.Request).Token
 		}
 		cookie.Set(c.Header, int(s.People.SignInLifetime.Seconds()))
@@ -96,8 +101,11 @@ func (s *Service) cookieSignIn(c *httpx.Call) (*store.Credential, error) {
 		return nil, nil
 	}
 	found, err := s.Store.CredentialByHash(c.Ctx, route.SecretHash(secret))
-	if found == nil || found.Kind != store.KindSignIn {
+	if err != nil {
 		return nil, err
+	}
+	if found == nil || found.Kind != store.KindSignIn {
+		return nil, nil
 	}
 	return found, nil
 }
@@ -109,10 +117,13 @@ func (s *Service) ListSignIns(c *httpx.Call, _ httpx.Empty) (out apitype.SignIns
 		return out, err
 	}
 	out.SignIns, err = s.People.SignIns(c.Ctx, user.ID)
+	if err != nil {
+		return out, err
+	}
 	for i, signIn := range out.SignIns {
 		out.SignIns[i].Current = signIn.ID == user.SignIn
 	}
-	return out, err
+	return out, nil
 }
 
 // EndSignIn serves DELETE /api/portal/sign-ins/{id}.
@@ -142,8 +153,12 @@ func (s *Service) endSignIn(ctx context.Context, userID, id string) (out apitype
 	if err != nil {
 		return out, err
 	}
-	if found, err := s.People.EndSignIn(ctx, userID, id); !found || err != nil {
+	found, err := s.People.EndSignIn(ctx, userID, id)
+	if err != nil {
 		return out, err
+	}
+	if !found {
+		return out, nil
 	}
 	out.SignIns = 1
 	for _, session := range sessions {
