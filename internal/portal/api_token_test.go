@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"encoding/json"
 	"io"
 	"net/http"
 	"slices"
@@ -45,8 +46,11 @@ func TestAPIToken_LimitedToItsAddon(t *testing.T) {
 	b.expectRejected("POST", apitype.PathAddonCharts, create("other"), http.StatusForbidden, "forbidden", ci)
 	b.expectRejected("POST", apitype.PathPreviews, `{"create": `+create("other")+`}`, http.StatusForbidden, "forbidden", ci)
 
+	var task apitype.BackupTask
+	b.expect("POST", apitype.PathAddonBackups+"/backup", `{"addon": "other"}`, http.StatusAccepted, &task)
+	foreign := strings.NewReplacer("tasks/{name}", "tasks/"+task.Name, "{name}", "other", "{", "", "}", "")
 	for _, call := range b.portal.Calls() {
-		method, path, id := call[0], strings.NewReplacer("{name}", "other", "{", "", "}", "").Replace(call[1]), call[2]
+		method, path, id := call[0], foreign.Replace(call[1]), call[2]
 		if viewer.MayCall(id) || (method == "GET" && !strings.Contains(path, "/addon")) {
 			continue
 		}
@@ -54,11 +58,40 @@ func TestAPIToken_LimitedToItsAddon(t *testing.T) {
 		if method != "GET" && method != "DELETE" {
 			body = "{}"
 		}
+		if id == "createAddonChart" {
+			body = create("") // the chart's name is not that of the token's addon
+		}
 		// These two validate their body first. The model test tries to use the token on addons.
 		validates := id == "beginSession" || id == "createPassword"
 		if r := b.do(method, path, body, ci); r.status != http.StatusForbidden && !validates {
 			t.Errorf("%s: got %s", id, r)
 		}
+	}
+}
+
+func TestAPIToken_ScopeFollowsTheTarget(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t, func(o *portal.Options) { o.WritesPerSecond = 1000 })
+	ci := bearer(b.newAPIToken(`{"name": "ci", "role": "admin", "addons": ["example"]}`).Token)
+	b.must(b.do("POST", apitype.PathAddonCharts, `{"chart": "`+exampleRef+`", "version": "1.2.0"}`, ci).wantStatus(http.StatusAccepted))
+	if got := b.addon("example").Spec.Chart.Version; got != "1.2.0" {
+		t.Errorf("the addon has version %s", got)
+	}
+	for _, action := range []string{"backup", "skip", "list", "verify", "restore"} {
+		path := apitype.PathAddonBackups + "/" + action
+		b.must(b.do("POST", path, `{"addon": "other"}`, ci).wantStatus(http.StatusForbidden))
+		r := b.do("POST", path, `{"addon": "example"}`, ci)
+		b.must(r.wantStatus(http.StatusAccepted))
+		var task apitype.BackupTask
+		b.must(json.Unmarshal(r.body, &task))
+		b.must(b.do("POST", apitype.PathBackupTasks+"/"+task.Name+"/cancel", nil, ci).wantStatus(http.StatusAccepted))
+	}
+	r := b.do("POST", apitype.PathAddonBackups+"/delete", `{"addon": "example", "backup": "0000beef"}`, ci)
+	if r.status != http.StatusForbidden || !strings.Contains(r.String(), "delete addon backup") {
+		t.Errorf("got %s, want a refusal that names the operation", r)
+	}
+	for _, id := range []string{"no-backup/other", "component-down/zae-operator"} {
+		b.must(b.do("POST", apitype.PathSilence, apitype.SilenceRequest{ID: id, Seconds: 60}, ci).wantStatus(http.StatusForbidden))
 	}
 }
 

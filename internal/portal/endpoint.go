@@ -137,7 +137,7 @@ func decodeAndHandle[In, Out any](s *Server, rt route, from auth.Caller, c *http
 	if err := httpx.DecodeBody(w, c.Request, &in); err != nil {
 		return out, err
 	}
-	if err := checkBodyScope(from, in); err != nil {
+	if err := s.checkBodyScope(c, rt, from, &in); err != nil {
 		return out, err
 	}
 	if c.Name != "" && !httpx.ValidName(c.Name) {

@@ -35,8 +35,11 @@ func newTokenCreate(a *cmdutil.App) *cobra.Command {
 		Use:     "create NAME",
 		Aliases: []string{"add"},
 		Short:   "create an API token",
-		Long: `Create an API token, and print it once on standard output. With --addon, it is an admin's token only
-for those addons, and a viewer's otherwise.`,
+		Long: `Create an API token, and print it once on standard output.
+
+With --addon, the token can add, change, back up, restore and remove only those
+addons, and can read the status of the rest. It can still make its addons
+public, and bind any service, such as another addon's database.`,
 		Example: "  zae token create ci --addon example\n  zae token create dashboard --role viewer --days 365",
 		Args:    cmdutil.ExactArgs("NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
@@ -75,6 +78,9 @@ func createToken(ctx context.Context, a *cmdutil.App, request apitype.TokenReque
 		a.Out.Printf("%s\n", token.Token)
 		a.Err.Printf("Save the token now and pass it in ZAE_TOKEN; it is not shown again. Its ID is %s, and it expires on %s.\n",
 			token.ID, token.ExpiresAt.UTC().Format(time.DateOnly))
+		if len(token.Addons) > 0 {
+			a.Err.Printf("note: it can still bind any service, and make its addons public\n")
+		}
 	})
 }
 

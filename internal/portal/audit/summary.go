@@ -12,8 +12,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
-// spellOut turns an operation ID, such as installAddonChart, into words.
-func spellOut(verb string) string {
+// SpellOut turns an operation ID, such as installAddonChart, into words.
+func SpellOut(verb string) string {
 	var words strings.Builder
 	for _, r := range strings.NewReplacer("AddonChart", "Addon", "patch", "change").Replace(verb) {
 		if unicode.IsUpper(r) {

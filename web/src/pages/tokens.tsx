@@ -83,7 +83,7 @@ function CreateDialog({ onClose }: { onClose: () => void }) {
       {role === 'admin' ? (
         <TextInput
           label="Addons"
-          help="The only addons that it may change, separated by commas. Leave empty for all."
+          help="The only addons that it may change, separated by commas. Leave empty for all. It can still make them public, and bind any service, such as another addon’s database."
           value={addons}
           onChange={(e) => setAddons(e.target.value)}
         />

@@ -1,0 +1,79 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"zaentrum.io/zae/testbed/stack"
+)
+
+// A pipeline with a token for one addon follows the CLI's suggestions as they are printed.
+func TestScopedToken_SuggestionsWork(t *testing.T) {
+	h := newHarness(t)
+	h.login()
+	token := strings.TrimSpace(h.zae(0, "token", "create", "wiki-ci", "--addon", "wiki").Stdout)
+	pipeline := func(exit int, args ...string) string {
+		t.Helper()
+		r, err := h.Zae(h.ctx, stack.Call{Args: args, Env: []string{"ZAE_TOKEN=" + token}})
+		h.must(err)
+		if r.Exit != exit {
+			t.Fatalf("exit %d, want %d\n%s", r.Exit, exit, r)
+		}
+		t.Log(r)
+		return r.Stdout + r.Stderr
+	}
+	suggested := func(output, start string) []string {
+		t.Helper()
+		command := regexp.MustCompile("zae (" + start + "[^;\n]*)").FindStringSubmatch(output)
+		if command == nil {
+			t.Fatalf("zae %s is not suggested in:\n%s", start, output)
+		}
+		return strings.Fields(command[1])
+	}
+	dir := filepath.Join(t.TempDir(), "wiki")
+	h.zae(0, "addon", "init", "wiki", "--dir", dir)
+	deploy := func(text string) string {
+		objects := `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: "{{ .Release.Name }}-pages"}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: "{{ .Release.Name }}-text"}
+data: {text: ` + text + `}`
+		h.must(os.WriteFile(filepath.Join(dir, "templates", "extra.yaml"), []byte(objects), 0o600))
+		return pipeline(0, "addon", "add", dir, "--yes", "--wait")
+	}
+	deployed := func(addon, text string) {
+		t.Helper()
+		h.eventually(addon+" has the text "+text, func() bool { return h.get("configmap/"+addon+"-text", ".data.text") == text })
+	}
+
+	deploy("first")
+	upgraded := deploy("second")
+	deployed("wiki", "second")
+	pipeline(0, append(suggested(upgraded, "addon rollback wiki"), "--yes")...)
+	deployed("wiki", "first")
+
+	problems := func() string { return pipeline(0, "problem", "list") }
+	h.eventually("the missing backup is reported", func() bool { return strings.Contains(problems(), "no-backup") })
+	pipeline(0, suggested(problems(), "problem silence no-backup")...)
+	h.eventually("the problem is gone", func() bool { return !strings.Contains(problems(), "no-backup") })
+
+	// Simulated pods cannot take a backup, so these get as far as the operator, which has no repository.
+	listOwn := suggested(pipeline(5, "addon", "backups"), "addon backups")
+	for _, args := range [][]string{listOwn, {"addon", "backup", "wiki"}, {"addon", "rollback", "wiki", "--with-data", "--revision", "1", "--yes"}} {
+		if output := pipeline(3, args...); !strings.Contains(output, "repository") {
+			t.Errorf("%v: got %s", args, output)
+		}
+	}
+
+	addOther := []string{"addon", "add", dir, "--name", "blog", "--yes"}
+	token = strings.TrimSpace(h.zae(0, suggested(pipeline(5, addOther...), "token create")...).Stdout)
+	pipeline(0, addOther...)
+	deployed("blog", "second")
+}
