@@ -1,8 +1,44 @@
 components:
   schemas:
+    AccessEnded:
+      description: AccessEnded reports what a sign-out, a block, an unblock, a reset,
+        a removal or a taken name has ended.
+      properties:
+        ended:
+          description: Describes what has ended, for people.
+          items:
+            type: string
+          type: array
+        passwords:
+          description: The revoked passwords for other clients.
+          items:
+            $ref: '#/components/schemas/Password'
+          type: array
+        remaining:
+          description: Describes the access that remains.
+          items:
+            type: string
+          type: array
+        sessions:
+          type: integer
+        signIns:
+          description: The number of sign-ins, and of sessions on addons.
+          type: integer
+        tokens:
+          description: The revoked API tokens, except those that had expired.
+          items:
+            $ref: '#/components/schemas/Token'
+          type: array
+      required:
+      - signIns
+      - sessions
+      type: object
     Account:
       description: Account is a user of the bundled provider.
       properties:
+        accessEnded:
+          $ref: '#/components/schemas/AccessEnded'
+          description: Set after a reset or a removal, unless the database is unavailable.
         email:
           type: string
         name:
@@ -10,6 +46,16 @@ components:
         removed:
           type: boolean
         roles:
+          items:
+            type: string
+          type: array
+        warnings:
+          description: Consequences of the change that the admin may not expect.
+          items:
+            type: string
+          type: array
+        withdrawnRoles:
+          description: The roles that set-roles has withdrawn.
           items:
             type: string
           type: array
@@ -2739,6 +2785,9 @@ components:
         client:
           description: The OAuth client that the token was issued to.
           type: string
+        email:
+          description: The address with which such a caller signs in.
+          type: string
         expiresAt:
           format: date-time
           type: string
@@ -3157,7 +3206,7 @@ components:
           type: string
         take:
           description: Allows a name that another user has or had. This user then
-            gets that user's accounts.
+            gets that user's accounts, and the present holder loses all access.
           type: boolean
         takeEmail:
           description: The user's email address, to pass it on to them from the account
@@ -5212,6 +5261,9 @@ components:
     SessionsEnded:
       description: SessionsEnded is the response to DELETE /api/portal/sessions.
       properties:
+        accessEnded:
+          $ref: '#/components/schemas/AccessEnded'
+          description: Set after an admin's sign-out.
         ended:
           description: The number of sessions that were ended.
           type: integer
@@ -5808,6 +5860,10 @@ components:
     User:
       description: User is a person's account, with their latest identity.
       properties:
+        accessEnded:
+          $ref: '#/components/schemas/AccessEnded'
+          description: Set in the response to a block or an unblock. After a name
+            was taken, it describes the former holder.
         email:
           type: string
         emailWithheld:
@@ -5822,6 +5878,11 @@ components:
         id:
           type: string
         issuer:
+          type: string
+        linkExpiresAt:
+          description: When the person's unused link to choose a password expires,
+            or expired.
+          format: date-time
           type: string
         name:
           description: The name that applications see. It is absent until the user
@@ -5852,6 +5913,11 @@ components:
           type: string
         subject:
           type: string
+        tokens:
+          description: The person's API tokens that have not expired.
+          items:
+            $ref: '#/components/schemas/Token'
+          type: array
         verifiedAt:
           description: When the provider issued the newest token.
           format: date-time
@@ -5914,6 +5980,9 @@ components:
     Users:
       description: Users is the response to GET /api/portal/users.
       properties:
+        adminRole:
+          description: The roles that grant admin and viewer access.
+          type: string
         bundled:
           description: Whether the installation uses the bundled provider, to which
             admins can add people.
@@ -5925,6 +5994,8 @@ components:
           items:
             $ref: '#/components/schemas/User'
           type: array
+        viewerRole:
+          type: string
         warning:
           description: Set if the latest names and blocks cannot be saved for backups.
           type: string

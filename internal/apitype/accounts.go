@@ -36,4 +36,10 @@ type Account struct {
 	Name    string   `json:"name"`
 	Roles   []string `json:"roles"`
 	Removed bool     `json:"removed,omitempty"`
+	// The roles that set-roles has withdrawn.
+	WithdrawnRoles []string `json:"withdrawnRoles,omitempty"`
+	// Consequences of the change that the admin may not expect.
+	Warnings []string `json:"warnings,omitempty"`
+	// Set after a reset or a removal, unless the database is unavailable.
+	AccessEnded *AccessEnded `json:"accessEnded,omitempty"`
 }

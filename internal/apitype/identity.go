@@ -26,4 +26,6 @@ type Me struct {
 	SignIn string `json:"signIn,omitempty"`
 	// Whether the caller has a password at the bundled provider.
 	HasPassword bool `json:"hasPassword,omitempty"`
+	// The address with which such a caller signs in.
+	Email string `json:"email,omitempty"`
 }

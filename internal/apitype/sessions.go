@@ -40,6 +40,8 @@ type SessionsEnded struct {
 	SignIns int `json:"signIns,omitempty"`
 	// Describes the access that survives an admin's sign-out.
 	Remaining []string `json:"remaining,omitempty"`
+	// Set after an admin's sign-out.
+	AccessEnded *AccessEnded `json:"accessEnded,omitempty"`
 }
 
 // IssuerConfiguration is the OpenID configuration of an isolated addon's issuer. It only serves to verify tokens.

@@ -50,6 +50,12 @@ type User struct {
 	EmailWithheld bool `json:"emailWithheld,omitempty"`
 	// Whether the person has a password at the bundled provider.
 	HasPassword bool `json:"hasPassword,omitempty"`
+	// The person's API tokens that have not expired.
+	Tokens []Token `json:"tokens,omitempty"`
+	// When the person's unused link to choose a password expires, or expired.
+	LinkExpiresAt *metav1.Time `json:"linkExpiresAt,omitempty"`
+	// Set in the response to a block or an unblock. After a name was taken, it describes the former holder.
+	AccessEnded *AccessEnded `json:"accessEnded,omitempty"`
 }
 
 // UserSession is the sign-in of one browser to one isolated addon.
@@ -71,6 +77,9 @@ type Users struct {
 	Warning string `json:"warning,omitempty"`
 	// Whether the installation uses the bundled provider, to which admins can add people.
 	Bundled bool `json:"bundled,omitempty"`
+	// The roles that grant admin and viewer access.
+	AdminRole  string `json:"adminRole,omitempty"`
+	ViewerRole string `json:"viewerRole,omitempty"`
 }
 
 // PatchUserRequest is the body of PATCH /api/portal/users/{user}. A block or a new name ends the user's sessions.
@@ -78,7 +87,7 @@ type PatchUserRequest struct {
 	Blocked *bool `json:"blocked,omitempty"`
 	// The name that applications see from now on.
 	Name *string `json:"name,omitempty"`
-	// Allows a name that another user has or had. This user then gets that user's accounts.
+	// Allows a name that another user has or had. This user then gets that user's accounts, and the present holder loses all access.
 	Take bool `json:"take,omitempty"`
 	// The user's email address, to pass it on to them from the account that had it first.
 	TakeEmail string `json:"takeEmail,omitempty"`

@@ -61,6 +61,8 @@ type Account struct {
 	ChosenBy string `json:"zaeChosenBy,omitempty"`
 	// LinkHash is the hash of the secret with which the user can choose a password, for LinkLifetime after Stamp.
 	LinkHash string `json:"zaeLinkHash,omitempty"`
+	// Invited is set while the account has never had a password, so that no application can know it.
+	Invited bool `json:"zaeInvited,omitempty"`
 	// StagedHash is set in a placeholder, which holds a restored hash until the account itself is restored.
 	StagedHash []byte `json:"zaeStagedHash,omitempty"`
 }
@@ -100,6 +102,9 @@ func (a *Account) setRoles(roles []string) {
 func (a Account) Accepts(groups []string) bool {
 	return !a.Removed && slices.Contains(groups, fmt.Sprint(stampPrefix, a.Stamp))
 }
+
+// IsWithdrawnInvitation reports whether the account was removed before anyone could use it. It reserves nothing.
+func (a Account) IsWithdrawnInvitation() bool { return a.Removed && a.Invited }
 
 // Public returns the account as the API shows it.
 func (a Account) Public() apitype.Account {
@@ -169,6 +174,7 @@ func changed(all []Account, c apitype.AccountChange, now time.Time) (Account, er
 	if c.Action != apitype.AccountSetRoles {
 		account.Hash = []byte(cmp.Or(c.PasswordHash, unusableHash))
 		account.Stamp = account.Changed
+		account.Invited = account.Invited && c.PasswordHash == ""
 		account.ChosenBy, account.LinkHash = "", c.LinkHash
 	}
 	if c.Action == apitype.AccountResetPassword {
@@ -180,7 +186,8 @@ func changed(all []Account, c apitype.AccountChange, now time.Time) (Account, er
 
 func existing(all []Account, c apitype.AccountChange) (Account, error) {
 	found := slices.DeleteFunc(slices.Clone(all), func(a Account) bool {
-		return !strings.EqualFold(a.Email, c.User) && !strings.EqualFold(a.Name, c.User) && a.Subject() != c.User
+		hasName := strings.EqualFold(a.Name, c.User) && !a.IsWithdrawnInvitation()
+		return !strings.EqualFold(a.Email, c.User) && !hasName && a.Subject() != c.User
 	})
 	switch {
 	case len(found) == 0:
@@ -201,14 +208,22 @@ func added(all []Account, c apitype.AccountChange) (Account, error) {
 		return account, err
 	}
 	sameEmail := slices.IndexFunc(all, func(a Account) bool { return a.Email == account.Email })
-	sameName := slices.IndexFunc(all, func(a Account) bool { return a.Name == account.Name })
+	if sameEmail >= 0 {
+		account.Changed = all[sameEmail].Changed // the next change must be later
+		if c.Returning && c.Name == "" {
+			account.Name = all[sameEmail].Name
+		}
+	}
+	sameName := slices.IndexFunc(all, func(a Account) bool { return a.Name == account.Name && !a.IsWithdrawnInvitation() })
+	isNew := sameEmail < 0 || all[sameEmail].IsWithdrawnInvitation()
 	switch {
 	case sameEmail < 0 && c.Returning:
 		return account, fault.New(fault.NotFound, "no removed user has the address %s", account.Email)
-	case sameEmail < 0 && sameName >= 0:
+	case isNew && sameName >= 0:
 		return account, fault.New(fault.NameTaken, "the name %s is or was used by %s", account.Name, all[sameName].Email).
 			WithHint("choose another with --name; zae user set-name --take then passes on the accounts, if you want that")
-	case sameEmail < 0:
+	case isNew:
+		account.Invited = true
 		return account, nil
 	case !all[sameEmail].Removed:
 		return account, fault.New(fault.NameTaken, "%s already exists", account.Email).WithHint("for a new password, run zae user reset-password")

@@ -31,7 +31,15 @@ func LinkHash(secret string) string { return fmt.Sprintf("%x", sha256.Sum256([]b
 
 // AcceptsLink reports whether a link's secret can set the account's password.
 func (a Account) AcceptsLink(secret string, now time.Time) bool {
-	return !a.Removed && a.LinkHash == LinkHash(secret) && now.Before(time.UnixMilli(a.Stamp).Add(LinkLifetime))
+	return !a.Removed && a.LinkHash == LinkHash(secret) && now.Before(a.LinkExpiry())
+}
+
+// LinkExpiry returns the zero time if the account has no unused link.
+func (a Account) LinkExpiry() time.Time {
+	if a.LinkHash == "" {
+		return time.Time{}
+	}
+	return time.UnixMilli(a.Stamp).Add(LinkLifetime)
 }
 
 // NeedsPassword reports whether the user cannot sign in until they choose a password.
@@ -67,6 +75,7 @@ func (s Storage) Choose(ctx context.Context, seen Account, password, signIn stri
 		account.Changed = max(now.UnixMilli(), account.Changed+1, account.Stamp+1)
 		account.Hash, account.Stamp = hash, account.Changed
 		account.ChosenBy, account.LinkHash = signIn, ""
+		account.Invited = false
 		account.setRoles(account.Roles())
 		return []Account{account}, s.Revoke(ctx, seen.Subject(), "") // first, because a refresh would obtain the new stamp
 	})

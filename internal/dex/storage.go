@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base32"
 	"hash/fnv"
+	"slices"
 	"strings"
 	"time"
 
@@ -45,18 +46,44 @@ type Storage struct {
 	Fault func(error) error
 }
 
+// Result is an account after an admin's change.
+type Result struct {
+	Account
+	// WithdrawnRoles are those that a change of roles has not kept.
+	WithdrawnRoles []string
+}
+
+// Public returns the result as the API shows it.
+func (r Result) Public() apitype.Account {
+	out := r.Account.Public()
+	out.WithdrawnRoles = r.WithdrawnRoles
+	return out
+}
+
 // Change applies an admin's change. Except for a change of roles, it also ends the user's sign-ins at Dex.
-func (s Storage) Change(ctx context.Context, c apitype.AccountChange, now time.Time) (account Account, _ error) {
+func (s Storage) Change(ctx context.Context, c apitype.AccountChange, now time.Time) (result Result, _ error) {
 	err := s.update(ctx, func(stored content) (_ []Account, err error) {
-		if account, err = changed(stored.accounts, c, now); err == nil && c.Action != apitype.AccountSetRoles {
-			err = s.Revoke(ctx, account.Subject(), "") // first, because a refresh would obtain the new stamp
+		if result.Account, err = changed(stored.accounts, c, now); err != nil {
+			return nil, err
 		}
-		return []Account{account}, err
+		writes := []Account{result.Account}
+		if c.Action != apitype.AccountSetRoles {
+			return writes, s.Revoke(ctx, result.Subject(), "") // first, because a refresh would obtain the new stamp
+		}
+		before, err := existing(stored.accounts, c)
+		if err != nil {
+			return nil, err
+		}
+		result.WithdrawnRoles = slices.DeleteFunc(before.Roles(), func(role string) bool { return slices.Contains(c.Roles, role) })
+		return writes, nil
 	})
-	if err == nil && c.Action == apitype.AccountResetPassword {
-		err = s.Revoke(ctx, account.Subject(), "") // the old password was still valid during the first call
+	if err != nil {
+		return result, err
 	}
-	return account, err
+	if c.Action == apitype.AccountResetPassword {
+		return result, s.Revoke(ctx, result.Subject(), "") // the old password was still valid during the first call
+	}
+	return result, nil
 }
 
 // AddFirstAdmin adds a user if there is none, and returns their password. Otherwise it returns "".

@@ -26,6 +26,7 @@ type credentialKind string
 
 const (
 	providerToken  credentialKind = "provider token"
+	refreshToken   credentialKind = "refresh token"
 	cliSignIn      credentialKind = "CLI sign-in"
 	apiToken       credentialKind = "API token"
 	hostSession    credentialKind = "session"
@@ -44,6 +45,8 @@ type issuedCredential struct {
 	kind   credentialKind
 	owner  *accessPerson
 	header string
+	// id is the public ID of a password or an API token, or the name of a refresh token's object at Dex.
+	id string
 	// admin is false for an external provider's token that never had the role, or whose owner has lost it since.
 	admin, ended bool
 }
@@ -105,8 +108,10 @@ func (m *accessModel) call(token, method, path string, body any) (out map[string
 	return out
 }
 
-func (m *accessModel) add(kind credentialKind, p *accessPerson, header string) {
-	m.credentials = append(m.credentials, &issuedCredential{kind: kind, owner: p, header: header, admin: p.admin || m.bundled})
+func (m *accessModel) add(kind credentialKind, p *accessPerson, header string) *issuedCredential {
+	c := &issuedCredential{kind: kind, owner: p, header: header, admin: p.admin || m.bundled}
+	m.credentials = append(m.credentials, c)
+	return c
 }
 
 func (p *accessPerson) roles() []string {
@@ -151,9 +156,7 @@ func (m *accessModel) userURL(p *accessPerson) string { return apitype.PathUsers
 func (m *accessModel) join(other *accessPerson) {
 	p := &accessPerson{subject: m.unique("subject"), login: m.unique("user"), email: m.unique("mail") + "@example.org", admin: true}
 	if m.bundled {
-		_, hash := dex.NewPassword()
-		change := apitype.AccountChange{Action: "add", User: p.email, Name: p.login, Roles: p.roles(), PasswordHash: hash}
-		m.call(m.token, "POST", apitype.PathAccountChanges, change)
+		m.changeAccount(p, apitype.AccountChange{Action: "add", Name: p.login, Roles: p.roles()})
 	} else {
 		p.login, p.email = other.login, strings.ToUpper(other.email)
 		m.renameAtProvider(other)
@@ -170,6 +173,7 @@ func (m *accessModel) join(other *accessPerson) {
 
 func (m *accessModel) signIn(p *accessPerson) {
 	token := m.newToken(p)
+	m.addRefreshToken(p, token)
 	if m.bundled {
 		token = fmt.Sprint(m.call(token, "POST", apitype.PathSignIns, cliExchange)["token"])
 		m.add(cliSignIn, p, "Authorization: Bearer "+token)
@@ -179,18 +183,12 @@ func (m *accessModel) signIn(p *accessPerson) {
 	m.add(hostSession, p, session)
 	code, _ := m.anyReplica().authorize("", session)
 	m.add(accessToken, p, "Authorization: Bearer "+m.anyReplica().redeem("notes", code, "").Access)
-	password := m.call(token, "POST", apitype.PathPasswords, `{"addon": "wiki", "name": "phone"}`)["password"]
-	m.add(clientPassword, p, basicHeader("", fmt.Sprint(password)))
+	password := m.call(token, "POST", apitype.PathPasswords, `{"addon": "wiki", "name": "phone"}`)
+	m.add(clientPassword, p, basicHeader("", fmt.Sprint(password["password"]))).id = fmt.Sprint(password["id"])
 	if p.admin {
 		created := m.call(token, "POST", "/api/portal/tokens", map[string]any{"name": m.unique("ci"), "role": "admin"})
-		m.add(apiToken, p, fmt.Sprint("Authorization: Bearer ", created["token"]))
+		m.add(apiToken, p, fmt.Sprint("Authorization: Bearer ", created["token"])).id = fmt.Sprint(created["id"])
 	}
-}
-
-func (m *accessModel) toggleBlock(p *accessPerson) {
-	p.blocked = !p.blocked
-	m.call(m.token, "PATCH", m.userURL(p), map[string]any{"blocked": p.blocked})
-	m.endStored(p)
 }
 
 func (m *accessModel) toggleRole(p *accessPerson) {
@@ -219,11 +217,6 @@ func (m *accessModel) renameAtProvider(p *accessPerson) {
 		m.call(m.newToken(p), "GET", apitype.PathMe, nil)
 		m.owns(p, p.email)
 	}
-}
-
-func (m *accessModel) signOut(p *accessPerson) {
-	m.call(m.token, "DELETE", m.userURL(p)+"/sessions", nil)
-	m.end(p, providerToken, cliSignIn, hostSession, accessToken)
 }
 
 // startReplica starts a server with its own connections to the database.
@@ -264,6 +257,7 @@ func (m *accessModel) moveProvider(*accessPerson) {
 	}
 	m.restart()
 	m.end(nil, providerToken)
+	m.credentials = slices.DeleteFunc(m.credentials, func(c *issuedCredential) bool { return c.kind == refreshToken })
 	for _, p := range m.people {
 		if !m.bundled {
 			p.subject = m.unique("subject")
@@ -368,6 +362,7 @@ func (m *accessModel) round() {
 	steps := []step{
 		{"join", m.join}, {"sign in", m.signIn}, {"block", m.toggleBlock}, {"change the role", m.toggleRole}, {"rename", m.rename},
 		{"rename at the provider", m.renameAtProvider}, {"sign out", m.signOut}, {"move the provider", m.moveProvider}, {"restore", m.restoreDatabase},
+		{"block and unblock", m.blockAndUnblock}, {"reset", m.reset}, {"remove and add again", m.removeAndReturn}, {"take the name", m.takeName},
 	}
 	for _, i := range m.random.Perm(len(steps)) {
 		p := oneOf(m.random, m.people...)
@@ -381,9 +376,13 @@ func (m *accessModel) round() {
 }
 
 func (m *accessModel) checkAll() {
+	m.checkRefreshTokens()
 	for _, check := range []func(*issuedCredential) error{m.checkAPI, m.checkProxy, m.checkOpenID} {
 		m.wait()
 		for i, c := range m.credentials {
+			if c.kind == refreshToken {
+				continue
+			}
 			if err := check(c); err != nil {
 				m.t.Fatalf("credential %d, a %s of %+v: %v", i, c.kind, *c.owner, err)
 			}

@@ -108,7 +108,9 @@ func TestAccounts_OnlyTakeChangesSubjects(t *testing.T) {
 		}
 	}
 	h.patchUser("user-c", `{"name": "user-e", "take": true}`)
-	if got := h.subjects(c); got[0] == first[0] || got[1] == first[1] || got[0] == second[0] || got[1] == second[1] {
+	h.expectName(c, "")
+	h.patchUser("user-c", `{"blocked": false}`)
+	if got := h.subjects(h.deviceToken("user-c", "user-c", "staff")); got[0] == first[0] || got[1] == first[1] || got[0] == second[0] || got[1] == second[1] {
 		t.Errorf("a person who lost their account got the used subjects %v", got)
 	}
 }

@@ -66,6 +66,8 @@ func (m *peopleModel) issue(p *modelPerson) {
 	if token.editor {
 		roles = withRoles("editor")
 	}
+	m.wait()
+	roles["iat"] = time.Now().Add(time.Duration(m.skew.Load())).Unix()
 	token.raw = m.personToken(p.subject, token.name, roles)
 	p.tokens = append(p.tokens, token)
 }
@@ -134,6 +136,9 @@ func (m *peopleModel) step() error {
 			m.endSessions(p)
 		}
 		m.anyReplica().patchUser(p.subject, fmt.Sprintf(`{"blocked": %t}`, p.blocked))
+		p.tokens = nil // they have ended, which TestAccess_Model checks
+		p.newest = 0
+		m.issue(p)
 	case n < 8 && !p.blocked:
 		p.newest = last
 		m.endSessions(p)

@@ -153,7 +153,8 @@ func TestPeople_AdminEndsAccess(t *testing.T) {
 	h.expectName(token, "")
 	h.must(h.do("PATCH", h.userPath("1"), `{"blocked": false}`, bearer(token)).wantStatus(http.StatusForbidden))
 	h.patchUser("1", `{"blocked": false}`)
-	h.expectName(token, "alice")
+	h.expectMe(bearer(h.refreshed(token)), http.StatusUnauthorized)
+	h.expectName(h.deviceToken("1", "alice"), "alice")
 	h.expectAudited("alice sign in wiki done", "admin end user sessions  done alice", "admin change user  done block alice", "alice sign in notes forbidden")
 }
 
@@ -178,7 +179,7 @@ func TestPeople_ChangeOfProvider(t *testing.T) {
 		h.expectName(h.personToken(prefix+"1", "samuel", nil), "sam")
 		h.expectName(h.personToken(prefix+"2", "kim", nil), "")
 		h.patchUser(prefix+"2", `{"blocked": false}`)
-		h.expectName(h.personToken(prefix+"2", "kim", nil), "kim")
+		h.expectName(h.deviceToken(prefix+"2", "kim"), "kim")
 	}
 }
 
@@ -238,7 +239,7 @@ func TestPeople_ReturnAfterALoss(t *testing.T) {
 	h.patchUser("2", `{"blocked": false}`)
 	h.patchUser("1", `{"name": "s.lee"}`)
 	restore(map[string][]byte{"again": saved["people"]})
-	h.expectName(blocked, "kim")
+	h.expectName(h.deviceToken("2", "kim"), "kim")
 	h.expectName(renamed, "s.lee")
 
 	restore(map[string][]byte{"damaged": saved["people"][:20]})

@@ -36,10 +36,15 @@ sign in again; to prevent that, use zae user block.`,
 			return err
 		}
 		return a.Print(output, got.Doc, args, func() {
-			a.Out.Printf("sessions ended: %d\nsign-ins ended: %d\n", got.Doc.Ended, got.Doc.SignIns)
-			for _, access := range got.Doc.Remaining {
-				a.Err.Printf("not ended: %s\n", access)
+			if session == nil {
+				a.Out.Printf("%s is signed out\n", args[0])
 			}
+			if got.Doc.AccessEnded != nil {
+				printAccessEnded(a, got.Doc.AccessEnded)
+				return
+			}
+			a.Out.Printf("sessions ended: %d\nsign-ins ended: %d\n", got.Doc.Ended, got.Doc.SignIns)
+			printItems(a, "not ended", got.Doc.Remaining)
 		})
 	})
 	return cmd
@@ -61,7 +66,7 @@ func newUnblock(a *cmdutil.App) *cobra.Command {
 	return setBlocked(a, false, &cobra.Command{
 		Use:     "unblock USER",
 		Short:   "let a blocked person sign in again",
-		Long:    "Let a blocked person sign in again, with the name that they had.",
+		Long:    "Let a blocked person sign in again, with the name that they had. Their earlier\nsign-ins, passwords for other clients and API tokens do not return.",
 		Example: "  zae user unblock dev",
 		Args:    cmdutil.ExactArgs("USER"),
 	})
@@ -80,15 +85,27 @@ func setBlocked(a *cmdutil.App, blocked bool, cmd *cobra.Command) *cobra.Command
 		if err != nil {
 			return err
 		}
-		if blocked {
-			printSurvivors(a)
-		}
-		return a.Print(output, got.Doc, []string{got.Doc.ID}, func() { a.Out.Printf("%s is %sed\n", fullLabel(got.Doc), cmd.Name()) })
+		return a.Print(output, got.Doc, []string{got.Doc.ID}, func() {
+			a.Out.Printf("%s is %sed\n", fullLabel(got.Doc), cmd.Name())
+			printAccessEnded(a, got.Doc.AccessEnded)
+		})
 	})
 	return cmd
 }
 
-// printSurvivors names the access that zae cannot end.
-func printSurvivors(a *cmdutil.App) {
-	a.Err.Printf("not ended: keys and sessions that applications issued themselves, on their public paths\n")
+// printAccessEnded prints the server's report, which may be nil.
+func printAccessEnded(a *cmdutil.App, report *apitype.AccessEnded) {
+	if report != nil {
+		printItems(a, "ended", report.Ended)
+		printItems(a, "not ended", report.Remaining)
+	}
+}
+
+func printItems(a *cmdutil.App, title string, items []string) {
+	if len(items) > 0 {
+		a.Err.Printf("%s:\n", title)
+	}
+	for _, item := range items {
+		a.Err.Printf("  %s\n", item)
+	}
 }

@@ -1,6 +1,7 @@
 package user
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"strings"
@@ -38,7 +39,7 @@ func newAccountCommands(a *cmdutil.App) []*cobra.Command {
 		Args:    cmdutil.ExactArgs("EMAIL"),
 	}
 	add.Flags().StringVar(&o.change.Name, "name", "", "`NAME` that applications see (default: the part before the @)")
-	add.Flags().StringSliceVar(&o.change.Roles, "role", nil, "assign this `ROLE`; repeatable")
+	add.Flags().StringSliceVar(&o.change.Roles, "role", nil, "assign this `ROLE`, such as zaentrum-admin; repeatable")
 	add.Flags().BoolVar(&o.change.Returning, "returning", false, "add a removed user again, with their accounts in applications")
 	commands := []*cobra.Command{add, {
 		Use:     "remove USER",
@@ -120,13 +121,10 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 	return a.Print(o.output, result, []string{result.Email}, func() {
 		if result.Removed {
 			a.Out.Printf("%s is removed\n", result.Email)
-			printSurvivors(a)
+			o.printEffects(a, result.Account)
 			return
 		}
 		a.Out.Printf("name:     %s\nroles:    %s\n", result.Name, ui.OrDash(strings.Join(result.Roles, ", ")))
-		if o.change.Action == apitype.AccountSetRoles {
-			a.Err.Printf("note: an application's own keys, and copies of its cookies, can keep a withdrawn role; withdraw it there too\n")
-		}
 		if result.Link != "" {
 			a.Out.Printf("email:    %s\nlink:     %s\n", result.Email, result.Link)
 			a.Err.Printf("Send the link privately; it is not shown again. It works once, within 7 days.\n")
@@ -134,7 +132,30 @@ func (o *accountOptions) run(ctx context.Context, a *cmdutil.App) (err error) {
 		if result.Password != "" {
 			PrintCredentials(a, result.Email, result.Password)
 		}
+		o.printEffects(a, result.Account)
 	})
+}
+
+// allEnded stands in for the server's report, as with --direct.
+var allEnded = &apitype.AccessEnded{
+	Ended:     []string{"all sign-ins, sessions, API tokens and passwords for other clients"},
+	Remaining: []string{"keys and sessions that applications issued themselves, on their public paths"},
+}
+
+func (o *accountOptions) printEffects(a *cmdutil.App, account apitype.Account) {
+	if account.Removed || o.change.Action == apitype.AccountResetPassword {
+		printAccessEnded(a, cmp.Or(account.AccessEnded, allEnded))
+		if o.direct {
+			a.Err.Printf("for the names of the tokens, run zae audit\n")
+		}
+	}
+	if len(account.WithdrawnRoles) > 0 {
+		a.Err.Printf("withdrawn: %s\n", strings.Join(account.WithdrawnRoles, ", "))
+		a.Err.Printf("note: an application's own keys and sessions can keep a withdrawn role\n")
+	}
+	for _, warning := range account.Warnings {
+		a.Err.Printf("warning: %s\n", warning)
+	}
 }
 
 // newLink adds a link to the change. Its secret is in the fragment, which reaches no access log.

@@ -50,12 +50,15 @@ func newSetName(a *cmdutil.App) *cobra.Command {
 		Short: "choose the name that applications see",
 		Long: `Choose the name that applications see for a person, and end their sessions. They keep their accounts
 in applications that use OpenID Connect or the subject. An application that finds its users by name
-opens another account. The previous name stays reserved.`,
+opens another account. The previous name stays reserved.
+
+Use --take if a person has a new account, as after a change of their address.
+The account that has the name now is blocked, and loses its password and tokens.`,
 		Example: "  zae user set-name dev.ops@example.org dev.ops\n  zae user set-name 5d41402abc4b2a76b971 dev --take",
 		Args:    cmdutil.ExactArgs("USER", "NAME"),
 		RunE:    cmdutil.RunE(func(ctx context.Context, args []string) error { return o.run(ctx, a, args[0], args[1]) }),
 	}
-	cmd.Flags().BoolVar(&o.take, "take", false, "allow a name that another person has or had, and pass on their accounts")
+	cmd.Flags().BoolVar(&o.take, "take", false, "take the name from another account, and end its access")
 	o.register(cmd)
 	return cmd
 }
@@ -71,6 +74,7 @@ func (o *nameOptions) run(ctx context.Context, a *cmdutil.App, ref, name string)
 	}
 	if o.take {
 		a.Err.Printf("%s will get the accounts named %s in all applications\n", fullLabel(user.Doc), name)
+		a.Err.Printf("if another account has that name, it loses all access, including API tokens\n")
 	} else {
 		a.Err.Printf("%s will be named %s; an application that finds its users by name will open another account\n", fullLabel(user.Doc), name)
 	}
@@ -80,9 +84,12 @@ func (o *nameOptions) run(ctx context.Context, a *cmdutil.App, ref, name string)
 	user, err = c.PatchUser(ctx, user.Doc.ID, apitype.PatchUserRequest{Name: &name, Take: o.take})
 	switch {
 	case err == nil:
-		return a.Print(o.output, user.Doc, []string{user.Doc.ID}, func() { a.Out.Printf("applications now see %s\n", name) })
+		return a.Print(o.output, user.Doc, []string{user.Doc.ID}, func() {
+			a.Out.Printf("applications now see %s\n", name)
+			printAccessEnded(a, user.Doc.AccessEnded)
+		})
 	case fault.CodeOf(err) == fault.NameTaken:
-		return fault.From(err).WithHint("choose another name, or add --take to pass on its accounts in all applications")
+		return fault.From(err).WithHint("choose another name, or add --take if this is the same person")
 	}
 	return err
 }

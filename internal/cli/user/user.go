@@ -90,20 +90,13 @@ func printList(a *cmdutil.App, users []apitype.User) {
 		a.Err.Printf("no users found\n")
 		return
 	}
-	var t ui.Table
-	t.Header("NAME", "EMAIL", "STATUS", "SESSIONS", "PASSWORDS", "VERIFIED", "ID")
+	table := usersTable(a, users)
+	table.Print(a.Out)
 	statuses := map[string]bool{}
 	for _, u := range users {
-		t.Row(label(u), ui.OrDash(u.Email), u.Status, strconv.Itoa(len(u.Sessions)), strconv.Itoa(len(u.Passwords)),
-			ui.OrDash(a.Since(u.VerifiedAt)), u.ID)
 		statuses[u.Status] = true
-	}
-	t.Print(a.Out)
-	for _, u := range users {
 		warnOfEmail(a, u)
-	}
-	if statuses[apitype.UserNeedsPassword] {
-		a.Err.Printf("a user who needs a password has to open their link; for a new one, run zae user reset-password USER --link\n")
+		warnOfLink(a, u)
 	}
 	if statuses[apitype.UserNeedsName] {
 		a.Err.Printf("a user who needs a name cannot open applications; run zae user set-name ID NAME\n")
@@ -111,6 +104,36 @@ func printList(a *cmdutil.App, users []apitype.User) {
 			a.Err.Printf("after a change of provider, run zae user migrate\n")
 		}
 	}
+}
+
+// usersTable is narrow on a terminal. Scripts get every column, in its released position.
+func usersTable(a *cmdutil.App, users []apitype.User) (t ui.Table) {
+	if a.Out.TTY {
+		t.Header("NAME", "EMAIL", "STATUS", "ID", "ROLES")
+		for _, u := range users {
+			t.Row(label(u), ui.OrDash(u.Email), u.Status, u.ID, rolesOf(u))
+		}
+		return t
+	}
+	t.Header("NAME", "EMAIL", "STATUS", "SESSIONS", "PASSWORDS", "VERIFIED", "ID", "ROLES")
+	for _, u := range users {
+		t.Row(label(u), ui.OrDash(u.Email), u.Status, strconv.Itoa(len(u.Sessions)), strconv.Itoa(len(u.Passwords)),
+			ui.OrDash(a.Since(u.VerifiedAt)), u.ID, rolesOf(u))
+	}
+	return t
+}
+
+func rolesOf(u apitype.User) string { return ui.OrDash(strings.Join(u.Roles, ",")) }
+
+func warnOfLink(a *cmdutil.App, u apitype.User) {
+	if u.Status != apitype.UserNeedsPassword {
+		return
+	}
+	if u.LinkExpiresAt != nil && a.Process.Now().Before(u.LinkExpiresAt.Time) {
+		a.Err.Printf("the link of %s expires %s\n", u.Email, a.Until(u.LinkExpiresAt.Time))
+		return
+	}
+	a.Err.Printf("the link of %s has expired; run %s\n", label(u), ui.CommandLine("zae user reset-password", u.Email, "--link"))
 }
 
 func warnOfEmail(a *cmdutil.App, u apitype.User) {
@@ -124,8 +147,8 @@ func newShow(a *cmdutil.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "show USER",
 		Aliases: []string{"status", "get", "describe", "sessions"},
-		Short:   "show a person's roles, sign-ins and passwords",
-		Long:    "Show what the identity provider last stated about a person, and list their sign-ins, sessions\nand passwords.",
+		Short:   "show a person's roles, sign-ins and tokens",
+		Long:    "Show what the identity provider last stated about a person, and list their sign-ins, sessions,\npasswords and API tokens.",
 		Example: "  zae user show dev",
 		Args:    cmdutil.ExactArgs("USER"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
@@ -141,7 +164,7 @@ func newShow(a *cmdutil.App) *cobra.Command {
 }
 
 func printUser(a *cmdutil.App, u apitype.User) {
-	var facts, signIns, passwords, sessions ui.Table
+	var facts, signIns, passwords, tokens, sessions ui.Table
 	for _, field := range [][2]string{
 		{"name", u.Name}, {"status", u.Status}, {"id", u.ID}, {"provider", u.Issuer}, {"subject", u.Subject}, {"name at provider", u.ProviderName},
 		{"full name", u.FullName}, {"email", u.Email}, {"roles", strings.Join(u.Roles, ", ")}, {"verified", a.Since(u.VerifiedAt)},
@@ -151,6 +174,7 @@ func printUser(a *cmdutil.App, u apitype.User) {
 	facts.Print(a.Out)
 	a.Out.Printf("\n")
 	warnOfEmail(a, u)
+	warnOfLink(a, u)
 	if len(u.SignIns) > 0 {
 		signIns.Header("SIGN-IN", "DEVICE", "STARTED", "USED")
 		for _, s := range u.SignIns {
@@ -165,6 +189,14 @@ func printUser(a *cmdutil.App, u apitype.User) {
 			passwords.Row(p.ID, p.Addon, p.Name, a.Since(&p.CreatedAt), ui.OrDash(a.Since(p.UsedAt)))
 		}
 		passwords.Print(a.Out)
+		a.Out.Printf("\n")
+	}
+	if len(u.Tokens) > 0 {
+		tokens.Header("API TOKEN", "NAME", "ROLE", "ADDONS", "USED")
+		for _, t := range u.Tokens {
+			tokens.Row(t.ID, t.Name, t.Role, cmp.Or(strings.Join(t.Addons, ","), "all"), ui.OrDash(a.Since(t.UsedAt)))
+		}
+		tokens.Print(a.Out)
 		a.Out.Printf("\n")
 	}
 	if len(u.Sessions) == 0 {

@@ -3,8 +3,10 @@ package audit
 import (
 	"context"
 	"net/http"
+	"strings"
 	"time"
 
+	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -16,6 +18,24 @@ const repeatInterval = 10 * time.Minute
 
 // SetUser records which user the write affects.
 func (n *Entry) SetUser(id, name string) { n.changes.Resource, n.changes.Note = "users/"+id, name }
+
+// AddEnded appends the access that the write has ended to its note.
+func (n *Entry) AddEnded(report *apitype.AccessEnded) {
+	if len(report.Ended) > 0 {
+		n.changes.Note += "; ended " + strings.Join(report.Ended, ", ")
+	}
+}
+
+// AccessEnded records what a reset or a removal has ended. It is an entry of its own, because those can bypass the server.
+func (a *Logger) AccessEnded(ctx context.Context, id, name string, report *apitype.AccessEnded) {
+	if len(report.Ended) == 0 {
+		return
+	}
+	n := &Entry{row: store.AuditEntry{At: a.Now(), Username: "zae", Verb: "endAccess", Outcome: store.AuditDone}}
+	n.SetUser(id, "the password of "+name+" was reset or removed")
+	n.AddEnded(report)
+	a.finish(ctx, n)
+}
 
 func (a *Logger) userEntry(verb string, user *auth.Person, addon, note string) *Entry {
 	n := &Entry{userEvent: true, row: store.AuditEntry{

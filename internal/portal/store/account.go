@@ -42,6 +42,8 @@ type Account struct {
 
 	Blocked        bool   `json:"blocked,omitempty"`
 	BlockChangedAt Millis `json:"blockChanged,omitempty"`
+	// Replaced is set if the only reason for the block is that another account took over the name.
+	Replaced bool `json:"replaced,omitempty"`
 	// SignedOutAt is when an admin last ended all sign-ins.
 	SignedOutAt Millis `json:"signedOut,omitempty"`
 	// CookiesEndedAt is the last block, sign-out or reset of the password. Applications' earlier cookies are withheld.

@@ -17,6 +17,8 @@ type Users interface {
 	// AllUsers includes reserved names. It is sorted by the time of naming.
 	AllUsers(ctx context.Context) ([]User, error)
 	BlockedUsers(ctx context.Context) ([]User, error)
+	// UsersWhoLostTheirName returns those whose name an admin has passed on, and who have not got another.
+	UsersWhoLostTheirName(ctx context.Context) ([]User, error)
 	// Address returns nil if an email address has no owner.
 	Address(ctx context.Context, email string) (*Address, error)
 	Addresses(ctx context.Context) ([]Address, error)
@@ -99,6 +101,10 @@ func (s *sqlStore) AllUsers(ctx context.Context) ([]User, error) {
 
 func (s *sqlStore) BlockedUsers(ctx context.Context) ([]User, error) {
 	return rowsOf(ctx, s, selectUsers+"blocked = 1", scanUser)
+}
+
+func (s *sqlStore) UsersWhoLostTheirName(ctx context.Context) ([]User, error) {
+	return rowsOf(ctx, s, selectUsers+"name_key IS NULL AND assigned = 1 AND issuer <> ''", scanUser)
 }
 
 func (s *sqlStore) RoleClients(ctx context.Context) ([]string, error) {

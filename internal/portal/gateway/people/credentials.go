@@ -67,8 +67,8 @@ func (s *Service) admitIssued(ctx context.Context, user *auth.Person, c *store.C
 		user.SignIn = c.ID
 		user.AuthenticatedAt = store.SecondsOf(c.Created)
 		expired := !s.Now().Before(c.Expires)
-		signedOut := store.MillisOf(c.Created) < user.Record.SignedOutAt
-		if !user.HasPassword || expired || signedOut {
+		ended := store.MillisOf(c.Created) < user.Record.SignedOutAt
+		if !user.HasPassword || expired || ended {
 			return auth.ErrSignedOut
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -16,10 +15,8 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/informer"
 	"zaentrum.io/zae/internal/kube/lenient"
-	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/cluster"
-	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
 )
 
@@ -92,16 +89,33 @@ func (s *Service) dexAccounts() (all []dex.Account, _ error) {
 	return all, nil
 }
 
-// awaitsName reports whether a user of the bundled provider, other than except, is to get a name with their first application.
-func (s *Service) awaitsName(ctx context.Context, name, except string) bool {
-	all, _ := s.dexAccounts() // the caller could not have signed in before they were read
-	return slices.ContainsFunc(all, func(account dex.Account) bool {
-		if account.Removed || account.Subject() == except || store.FoldName(account.Name) != store.FoldName(name) {
-			return false
+// invitedAs returns the user of the bundled provider who is to get a name with their first application, or nil.
+func (s *Service) invitedAs(ctx context.Context, name string) (*store.User, error) {
+	all, err := s.dexAccounts()
+	if err != nil {
+		return nil, err
+	}
+	for _, account := range all {
+		if account.Removed || store.FoldName(account.Name) != store.FoldName(name) {
+			continue
 		}
-		found, _ := s.record(ctx, s.keyOf(account).ID())
-		return found == nil || found.user.Username == ""
-	})
+		user, err := s.Store.User(ctx, s.keyOf(account).ID())
+		if err != nil {
+			return nil, err
+		}
+		if user != nil && user.Name == "" {
+			return user, nil
+		}
+	}
+	return nil, nil
+}
+
+func (s *Service) isWithdrawnInvitation(user store.User) bool {
+	account, err := s.overlayAccount(&user)
+	if err != nil || account == nil {
+		return false
+	}
+	return account.IsWithdrawnInvitation() && user.Name == ""
 }
 
 // CurrentGroups implements Authenticator.CurrentGroups.
@@ -157,6 +171,10 @@ func (s *Service) recordAccount(ctx context.Context, subject string) error {
 	if account == nil || account.Email == "" {
 		return nil
 	}
+	return s.recordDexAccount(ctx, account)
+}
+
+func (s *Service) recordDexAccount(ctx context.Context, account *dex.Account) error {
 	key := s.keyOf(*account)
 	found, err := s.record(ctx, key.ID())
 	if err != nil {
@@ -165,7 +183,15 @@ func (s *Service) recordAccount(ctx context.Context, subject string) error {
 	if found != nil && isRecorded(found.user.Record, account) {
 		return nil
 	}
-	return s.updateUser(ctx, key, func(ctx context.Context, tx *transaction, user *store.User) error {
+	var report *apitype.AccessEnded
+	if found != nil {
+		if report, err = s.accessReport(ctx, *found.user.Record, reasonOf(account)); err != nil {
+			return err
+		}
+	}
+	var ended bool // by this call, and not by another replica
+	err = s.updateUser(ctx, key, func(ctx context.Context, tx *transaction, user *store.User) error {
+		ended = false
 		user.Claims.Username = account.Name
 		user, err := tx.link(ctx, user)
 		if err != nil {
@@ -174,7 +200,7 @@ func (s *Service) recordAccount(ctx context.Context, subject string) error {
 		if isRecorded(user, account) {
 			return nil
 		}
-		if err := tx.recordPassword(ctx, user, account); err != nil {
+		if ended, err = tx.recordPassword(ctx, user, account); err != nil {
 			return err
 		}
 		applyRoles(user, account)
@@ -183,22 +209,38 @@ func (s *Service) recordAccount(ctx context.Context, subject string) error {
 		user.DexChangedAt = store.Millis(account.Changed)
 		return tx.putAccounts(ctx, user)
 	})
+	if err != nil {
+		return err
+	}
+	if ended && report != nil {
+		s.Audit.AccessEnded(ctx, found.user.ID, Label(found.user.Record), report)
+	}
+	return nil
 }
 
-// recordPassword ends the other sign-ins of a user who has changed their password, and everything after a reset.
-func (tx *transaction) recordPassword(ctx context.Context, user *store.User, account *dex.Account) error {
+// reasonOf returns why an admin's change has replaced an account's password.
+func reasonOf(account *dex.Account) reason {
+	if account.Removed {
+		return accountRemoved
+	}
+	return passwordReset
+}
+
+// recordPassword ends the other sign-ins of a user who has changed their password. After a reset or a removal, it ends
+// all access.
+func (tx *transaction) recordPassword(ctx context.Context, user *store.User, account *dex.Account) (endedAll bool, _ error) {
 	previous := user.Claims.PasswordSetAt
 	if previous >= store.Millis(account.Stamp) {
-		return nil
+		return false, nil
 	}
 	user.Claims.PasswordSetAt = store.Millis(account.Stamp)
-	if account.ChosenBy != "" {
-		return tx.EndSignIns(ctx, user.ID(), account.ChosenBy)
+	switch {
+	case account.ChosenBy != "":
+		return false, tx.EndSignIns(ctx, user.ID(), account.ChosenBy)
+	case previous == 0: // the first password that this database sees
+		return false, tx.DeleteSecrets(ctx, user.ID())
 	}
-	if previous != 0 {
-		user.CookiesEndedAt = max(user.CookiesEndedAt, store.Millis(account.Stamp))
-	}
-	return tx.DeleteSecrets(ctx, user.ID())
+	return true, tx.endAccess(ctx, user, reasonOf(account))
 }
 
 // recordAccounts calls recordAccount for all accounts after one has changed, and again after a failure.
@@ -227,48 +269,4 @@ func (s *Service) recordEachAccount(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// ChangeAccount serves POST /api/portal/account-changes.
-func (s *Service) ChangeAccount(c *httpx.Call, in apitype.AccountChange) (none apitype.Account, _ error) {
-	if s.dex == nil {
-		return none, httpx.Invalid("this installation does not use the bundled provider").WithHint("manage accounts at %s", s.Auth.Issuer)
-	}
-	entry := audit.From(c.WriteCtx)
-	note := httpx.Sanitize(strings.Join(append([]string{in.Action, in.User}, in.Roles...), " "))
-	entry.SetNote(note)
-	if in.Action != apitype.AccountAdd {
-		subject, err := s.subjectOf(c.Ctx, in.User)
-		if err != nil {
-			return none, err
-		}
-		in.User = subject
-		staysAdmin := in.Action == apitype.AccountResetPassword || slices.Contains(in.Roles, s.Auth.AdminRole)
-		if _, caller, _ := strings.Cut(c.Caller, "\n"); caller == subject && !staysAdmin {
-			return none, httpx.Invalid("you cannot remove yourself or your own role %s", s.Auth.AdminRole).WithHint("ask another admin")
-		}
-	}
-	account, err := s.dex.Change(c.WriteCtx, in, s.Now())
-	if err != nil {
-		return none, err
-	}
-	id := s.keyOf(account).ID()
-	if found, _ := s.record(c.WriteCtx, id); found != nil {
-		id = found.user.ID
-	}
-	entry.SetUser(id, note)
-	return account.Public(), nil
-}
-
-// subjectOf is like find, but an email address always means the account, although a connector's user may have it too.
-func (s *Service) subjectOf(ctx context.Context, ref string) (string, error) {
-	if account, err := dex.NewAccount(ref, ""); err == nil {
-		return account.Subject(), nil
-	}
-	user, err := s.find(ctx, httpx.Sanitize(ref))
-	if err != nil {
-		return "", err
-	}
-	identity, _ := s.provider.identityOf(&user.Account)
-	return identity.Subject, nil
 }

@@ -17,7 +17,6 @@ import (
 	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
-	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
 )
@@ -27,6 +26,8 @@ const defaultPageSize, maxPageSize = 50, 500
 // List serves GET /api/portal/users.
 func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
 	out := apitype.Users{Users: []apitype.User{}, Warning: ptr.Deref(s.mirror.warning.Load(), ""), Bundled: s.Bundled()}
+	out.AdminRole = s.Auth.AdminRole
+	out.ViewerRole = s.Auth.ViewerRole
 	if err := httpx.CheckQuery(c.Request, "search", "offset", "limit"); err != nil {
 		return out, err
 	}
@@ -48,7 +49,7 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Users, error) {
 		users = users[:limit]
 		out.Next = offset + limit
 	}
-	for _, user := range users {
+	for _, user := range slices.DeleteFunc(users, s.isWithdrawnInvitation) {
 		described, err := s.describe(c.Ctx, &user)
 		if err != nil {
 			return out, err
@@ -106,7 +107,10 @@ func (s *Service) find(ctx context.Context, ref string) (*store.User, error) {
 		identity, _ := s.provider.identityOf(&u.Account)
 		return identity.Subject != ref && !strings.EqualFold(loginOf(&u), ref) && !strings.EqualFold(u.Claims.Email, ref)
 	})
-	if current := slices.DeleteFunc(slices.Clone(users), func(u store.User) bool { return s.provider.isFormer(&u.Account) }); len(current) > 0 {
+	unused := func(u store.User) bool {
+		return s.provider.isFormer(&u.Account) || u.Replaced || s.isWithdrawnInvitation(u)
+	}
+	if current := slices.DeleteFunc(slices.Clone(users), unused); len(current) > 0 {
 		users = current
 	}
 	switch {
@@ -145,6 +149,12 @@ func (s *Service) describe(ctx context.Context, u *store.User) (apitype.User, er
 	}
 	if out.SignIns, err = s.SignIns(ctx, out.ID); err != nil {
 		return out, err
+	}
+	if out.Tokens, err = s.tokensOf(ctx, u); err != nil {
+		return out, err
+	}
+	if account != nil {
+		out.LinkExpiresAt = OptionalTime(account.LinkExpiry())
 	}
 	if out.EmailWithheld, err = s.emailWithheld(ctx, u); err != nil {
 		return out, err
@@ -187,55 +197,6 @@ func (s *Service) status(ctx context.Context, u *store.User, account *dex.Accoun
 		return apitype.UserNeedsName, nil
 	}
 	return apitype.UserNew, nil
-}
-
-// Patch serves PATCH /api/portal/users/{user}.
-func (s *Service) Patch(c *httpx.Call, in apitype.PatchUserRequest) (none apitype.User, _ error) {
-	target, err := s.Target(c)
-	if err != nil {
-		return none, err
-	}
-	entry := audit.From(c.WriteCtx)
-	_, caller, _ := strings.Cut(c.Caller, "\n")
-	identity, current := s.provider.identityOf(&target.Account)
-	switch {
-	case in.TakeEmail != "" && in.Blocked == nil && in.Name == nil:
-		entry.SetNote(fmt.Sprintf("address %s passed to %s", httpx.Sanitize(in.TakeEmail), Label(target)))
-	case in.TakeEmail != "", (in.Blocked == nil) == (in.Name == nil):
-		return none, httpx.Invalid("set one of blocked, name and takeEmail")
-	case in.Name != nil && !auth.ValidName(*in.Name):
-		return none, httpx.Invalid("a name must have 1 to %d bytes, without control characters or surrounding spaces", auth.MaxName)
-	case in.Name != nil && !in.Take && s.awaitsName(c.Ctx, *in.Name, identity.Subject):
-		return none, fault.New(fault.NameTaken, "the name %s belongs to a user who has not opened an application yet", httpx.Sanitize(*in.Name)).
-			WithHint("choose another name, or first give that user another")
-	case in.Name != nil:
-		entry.SetNote(fmt.Sprintf("name of %s set to %s", Label(target), httpx.Sanitize(*in.Name)))
-	case !*in.Blocked:
-		entry.SetNote("unblock " + Label(target))
-	case current && identity.Subject == caller:
-		return none, httpx.Invalid("you cannot block yourself").WithHint("ask another admin")
-	default:
-		entry.SetNote("block " + Label(target))
-	}
-	err = s.updateUser(c.WriteCtx, target.Identity, func(ctx context.Context, tx *transaction, user *store.User) error {
-		target = user
-		if in.TakeEmail != "" {
-			return tx.takeAddress(ctx, user, in.TakeEmail)
-		}
-		if in.Name != nil {
-			return tx.assignName(ctx, user, *in.Name, in.Take)
-		}
-		tx.setBlocked(user, *in.Blocked)
-		return tx.putAccounts(ctx, user)
-	})
-	if err == nil && !current { // a user of the provider may inherit the block
-		s.formerBlocks.Forget("")
-		err = s.linkAll(c.WriteCtx)
-	}
-	if err != nil {
-		return none, err
-	}
-	return s.describe(c.WriteCtx, target)
 }
 
 // Migrate serves POST /api/portal/user-migrations.

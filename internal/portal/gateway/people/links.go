@@ -67,6 +67,9 @@ func loginOf(u *store.User) string { return cmp.Or(u.Claims.Username, u.Login, u
 func (p provider) resembles(u, former *store.User) bool {
 	own := p.successorKeys(u)
 	other := p.successorKeys(former)
+	if former.Replaced { // its name and address now belong to an account that is not blocked
+		return own[0] == other[0]
+	}
 	sameEmail := u.Claims.Email != "" && strings.EqualFold(u.Claims.Email, former.Claims.Email)
 	return own[0] == other[0] || own[1] == other[1] || sameEmail
 }

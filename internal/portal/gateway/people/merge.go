@@ -26,6 +26,7 @@ func outranks(a, b store.Account) bool {
 func mergeDecisions(a *store.Account, other store.Account) {
 	if other.BlockChangedAt > a.BlockChangedAt {
 		a.Blocked = other.Blocked
+		a.Replaced = other.Replaced
 		a.BlockChangedAt = other.BlockChangedAt
 	}
 	a.SignedOutAt = max(a.SignedOutAt, other.SignedOutAt)

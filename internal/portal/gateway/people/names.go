@@ -77,20 +77,12 @@ func (tx *transaction) firstProfile(ctx context.Context, user *store.User, name 
 	return p, nil
 }
 
-// setProfile and setBlocked record an admin's decision as later than the previous one, even if the replicas' clocks differ.
+// setProfile records an admin's decision as later than the previous one, even if the replicas' clocks differ.
 func (tx *transaction) setProfile(user *store.User, p store.Profile) {
 	user.Login = loginOf(user)
 	user.Profile = p
 	user.NamedAt = max(tx.now, user.NamedAt+1)
 	user.Assigned = true
-}
-
-func (tx *transaction) setBlocked(user *store.User, blocked bool) {
-	user.Blocked = blocked
-	user.BlockChangedAt = max(tx.now, user.BlockChangedAt+1)
-	if blocked {
-		user.CookiesEndedAt = user.BlockChangedAt
-	}
 }
 
 // reserve keeps a profile that is no longer in use, because applications still have its accounts.

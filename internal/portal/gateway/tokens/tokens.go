@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/base/lazy"
@@ -115,10 +113,7 @@ func summary(token store.Credential) string {
 }
 
 func (s *Service) describe(ctx context.Context, token store.Credential) (apitype.Token, error) {
-	out := apitype.Token{
-		ID: token.ID, Name: token.Name, Owner: token.UserID, Role: token.Role, Addons: token.Addons,
-		CreatedAt: metav1.NewTime(token.Created), ExpiresAt: metav1.NewTime(token.Expires), UsedAt: people.OptionalTime(token.Used),
-	}
+	out := people.PublicToken(token, token.UserID)
 	owner, err := s.People.ForAPI(ctx, auth.Credential{Account: token.UserID})
 	if err == nil {
 		out.Owner = people.Label(owner.Record)

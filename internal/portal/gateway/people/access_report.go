@@ -1,0 +1,130 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/base/display"
+	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/portal/store"
+)
+
+// accessReport lists what ends for a reason, and what remains. It must be called before the access ends.
+func (s *Service) accessReport(ctx context.Context, user store.User, why reason) (*apitype.AccessEnded, error) {
+	held, err := s.describe(ctx, &user)
+	if err != nil {
+		return nil, err
+	}
+	report := &apitype.AccessEnded{SignIns: len(held.SignIns), Sessions: len(held.Sessions)}
+	if why == nameTaken {
+		report.Ended = append(report.Ended, "all access of the former account "+accountLabel(&user))
+	}
+	if report.SignIns > 0 {
+		report.Ended = append(report.Ended, display.Count(report.SignIns, "sign-in"))
+	}
+	if report.Sessions > 0 {
+		report.Ended = append(report.Ended, display.Count(report.Sessions, "session")+" on applications")
+	}
+	if why.revokesSecrets() {
+		report.Passwords = held.Passwords
+		report.Tokens = held.Tokens
+	}
+	for _, password := range report.Passwords {
+		report.Ended = append(report.Ended, fmt.Sprintf("password %q (for %s, %s)", password.Name, password.Addon, lastUse(password.UsedAt)))
+	}
+	for _, token := range report.Tokens {
+		report.Ended = append(report.Ended, tokenLabel(token))
+	}
+	report.Remaining = remaining(held, why)
+	if why == nameTaken || why == accountUnblocked {
+		return report, nil
+	}
+	namesakes, err := s.namesakes(ctx, &user)
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range namesakes {
+		report.Remaining = append(report.Remaining, fmt.Sprintf("another account with this name, %s: zae user show %s", accountLabel(&other), other.ID()))
+	}
+	return report, nil
+}
+
+func remaining(held apitype.User, why reason) (all []string) {
+	if !why.revokesSecrets() {
+		if len(held.Passwords) > 0 {
+			all = append(all, fmt.Sprintf("%s for other clients: zae user revoke %s", display.Count(len(held.Passwords), "password"), held.ID))
+		}
+		for _, token := range held.Tokens {
+			all = append(all, fmt.Sprintf("API token %q: zae token revoke %s", token.Name, token.ID))
+		}
+	}
+	if !held.HasPassword && !why.isLasting() {
+		all = append(all, "the session at the identity provider, if its tokens lack the claim auth_time")
+	}
+	if why != accountUnblocked {
+		all = append(all, "keys and sessions that applications issued themselves, on their public paths")
+	}
+	return all
+}
+
+// accountLabel distinguishes accounts with the same name.
+func accountLabel(u *store.User) string { return httpx.Sanitize(cmp.Or(u.Claims.Email, u.ID())) }
+
+func tokenLabel(token apitype.Token) string {
+	scope := token.Role
+	if len(token.Addons) > 0 {
+		scope = "for " + strings.Join(token.Addons, ", ")
+	}
+	return fmt.Sprintf("API token %q (%s, %s)", token.Name, scope, lastUse(token.UsedAt))
+}
+
+func lastUse(at *metav1.Time) string {
+	if at == nil {
+		return "never used"
+	}
+	return "last used on " + at.UTC().Format(time.DateOnly)
+}
+
+// namesakes returns the live accounts that have a user's name only at the provider. They may be the same person's.
+func (s *Service) namesakes(ctx context.Context, user *store.User) ([]store.User, error) {
+	if user.Name == "" {
+		return nil, nil
+	}
+	found, err := s.Store.SearchUsers(ctx, user.Name, 0, maxPageSize)
+	if err != nil {
+		return nil, err
+	}
+	return s.onlyLive(slices.DeleteFunc(found, func(other store.User) bool {
+		return other.Name != "" || store.FoldName(loginOf(&other)) != store.FoldName(user.Name)
+	}))
+}
+
+// onlyLive returns the accounts to which a person can sign in.
+func (s *Service) onlyLive(users []store.User) (live []store.User, _ error) {
+	for _, user := range users {
+		if _, err := s.overlayAccount(&user); err != nil {
+			return nil, err
+		}
+		if _, current := s.provider.identityOf(&user.Account); current && !user.Blocked {
+			live = append(live, user)
+		}
+	}
+	return live, nil
+}
+
+// Superseded returns the accounts that still have access although another has taken their name, as releases up to 0.6.0
+// left them.
+func (s *Service) Superseded(ctx context.Context) ([]store.User, error) {
+	users, err := s.Store.UsersWhoLostTheirName(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return s.onlyLive(users)
+}
