@@ -28,12 +28,17 @@ const checkLink = () => redeemLink('', true)
 export default function ChoosePasswordPage({ api }: { api?: Api }) {
   const [account, setAccount] = useState<Account>()
   const link = useFetch(api ? undefined : checkLink)
+  const me = useFetch(api?.me)
   useEvent(window, 'hashchange', () => window.location.reload()) // another link was pasted into this tab
   const home = pathOf({ page: 'home' })
   if (account) {
     return (
       <AuthCard title="Your password is set">
-        <p role="status">{api ? 'Your other browsers and CLIs are signed out.' : `Sign in with it as ${account.email}.`}</p>
+        <p role="status">
+          {api
+            ? 'Your other browsers and CLIs are signed out. Your API tokens and passwords for other clients still work.'
+            : `Sign in with it as ${account.email}.`}
+        </p>
         <div className="row">
           <a className="button primary" href={api ? home : `${home}?login=1`}>
             {api ? 'Home' : 'Sign in'}
@@ -56,8 +61,7 @@ export default function ChoosePasswordPage({ api }: { api?: Api }) {
   if (!api && !link.doc) return <Waiting label="Checking your link" />
   return (
     <AuthCard title="Choose a password">
-      {link.doc ? <p>You will sign in as {link.doc.email}.</p> : null}
-      <PasswordForm save={(password) => (api ? api.changePassword(password) : redeemLink(password)).then(setAccount)}>
+      <PasswordForm email={(link.doc ?? me.doc)?.email} save={(password) => (api ? api.changePassword(password) : redeemLink(password)).then(setAccount)}>
         {api ? (
           <a className="button" href={home}>
             Cancel
@@ -68,7 +72,7 @@ export default function ChoosePasswordPage({ api }: { api?: Api }) {
   )
 }
 
-function PasswordForm({ save, children }: { save: (password: string) => Promise<void>; children: ReactNode }) {
+function PasswordForm({ email, save, children }: { email: string | undefined; save: (password: string) => Promise<void>; children: ReactNode }) {
   const { run, busy, error } = useRequest()
   const [password, setPassword] = useState('')
   const [repeated, setRepeated] = useState('')
@@ -84,6 +88,7 @@ function PasswordForm({ save, children }: { save: (password: string) => Promise<
         if (!busy && !tooShort && !differs) run(save(password))
       }}
     >
+      <TextInput label="You sign in as" autoComplete="username" readOnly value={email ?? ''} />
       <TextInput
         label="New password"
         help={`At least ${minLength} characters. Several unrelated words work well.`}

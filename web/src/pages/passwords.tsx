@@ -44,7 +44,8 @@ export function OwnPasswords({ api, from: { doc, error, reload } }: { api: Api; 
     <Card title="Passwords for other clients">
       <div className="stack">
         <p className="soft">
-          Git, calendar apps and file managers need a password of their own. Sign in here every {durationText(doc.lifetimeSeconds / 3600)} to keep them working.
+          Git, calendar apps and file managers need a password of their own.
+          {doc.lifetimeSeconds ? ` Sign in here every ${durationText(doc.lifetimeSeconds / 3600)} to keep them working.` : null}
         </p>
         {error ? <ErrorNotice error={error} onRetry={reload} /> : null}
         <PasswordTable passwords={doc.passwords} onRevoke={setDialog} />

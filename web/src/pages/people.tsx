@@ -1,27 +1,16 @@
 import { useCallback, useState } from 'react'
-import type { User, UserSession } from '../api/types'
-import { useAction } from '../flow/action'
+import type { User } from '../api/types'
 import { useDebounced, useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Ago, Badge, Button, Card, Checkbox, Dialog, Facts, Notice, Table, TextInput, useNow, type Tone } from '../ui'
+import { Ago, Button, Card, Notice, Table, TextInput, useNow } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
-import { ErrorNotice, PageHeader } from './common'
-import { AddPersonDialog, ResetPasswordDialog } from './invite'
+import { PageHeader } from './common'
+import { AddPersonDialog } from './invite'
 import { Loaded } from './loaded'
-import { PasswordTable } from './passwords'
-import { SignInTable } from './sign-ins'
+import { labelOf, PersonDialog, statusOf } from './person'
+import { rolesText } from './roles'
 
 const pageSize = 50
-const tones: Record<string, Tone> = { active: 'good', blocked: 'bad', 'needs-name': 'warn', 'needs-password': 'warn' }
-
-const survivesBlock = 'Not ended: keys and sessions that applications issued themselves, on their public paths'
-
-const labelOf = (user: User) => sanitize(user.name ?? user.providerName ?? user.subject)
-const statusOf = (user: User) => (
-  <Badge plain tone={tones[user.status]}>
-    {capitalize(user.status.replace('-', ' '))}
-  </Badge>
-)
 
 /** Lists the people who have signed in, and lets an admin end their access or choose their names. */
 export default function PeoplePage() {
@@ -50,12 +39,12 @@ function People({ search }: { search: string }) {
       [api, search, offset],
     ),
   )
+  const own = list.doc ?? {}
   const columns = {
     Name: labelOf,
     Email: (user: User) => sanitize(user.email ?? '–') + (user.emailWithheld ? ' (withheld)' : ''),
     Status: statusOf,
-    Sessions: (user: User) => user.sessions.length,
-    Passwords: (user: User) => user.passwords?.length ?? 0,
+    Roles: (user: User) => rolesText(user.roles, own),
     Verified: (user: User) => (user.verifiedAt ? <Ago at={user.verifiedAt} now={now} /> : '–'),
     Actions: (user: User) => (
       <Button small aria-label={`Manage ${labelOf(user)}`} onClick={() => setManaged(user)}>
@@ -85,115 +74,16 @@ function People({ search }: { search: string }) {
           </Card>
           {adding ? (
             <AddPersonDialog
+              own={own}
               onClose={() => {
                 setAdding(false)
                 list.reload()
               }}
             />
           ) : null}
-          {managed ? <PersonDialog user={managed} onChanged={list.reload} onClose={() => setManaged(undefined)} /> : null}
+          {managed ? <PersonDialog own={own} user={managed} onChanged={list.reload} onClose={() => setManaged(undefined)} /> : null}
         </>
       )}
     </Loaded>
-  )
-}
-
-function PersonDialog({ user, onChanged, onClose }: { user: User; onChanged: () => void; onClose: () => void }) {
-  const { api, flash } = useServices()
-  const label = labelOf(user)
-  const { run, error, disabledReason: busy } = useAction(label)
-  const [name, setName] = useState(user.name ?? '')
-  const [take, setTake] = useState(false)
-  const [resetting, setResetting] = useState(false)
-  const blocked = user.status === 'blocked'
-  const finish = () => {
-    onClose()
-    onChanged()
-  }
-  const report = (text: string, hint?: string) => {
-    finish()
-    flash({ kind: 'good', text, hint })
-  }
-  const change = (request: Promise<unknown>, text: string, hint?: string) => run(request, () => report(text, hint))
-  const signOut = () =>
-    run(api.endUserSessions(user.id), ({ remaining }) => report(`${label} is signed out`, remaining && `Not ended: ${remaining.join('; ')}`))
-  if (resetting && user.email) return <ResetPasswordDialog email={user.email} onClose={finish} />
-  const columns = {
-    Application: (session: UserSession) => session.addon,
-    Expires: (session: UserSession) => new Date(session.expiresAt).toLocaleString(),
-    Actions: (session: UserSession) => (
-      <Button small disabledReason={busy} onClick={() => change(api.endUserSessions(user.id, session.id), `A session of ${label} was ended`)}>
-        End
-      </Button>
-    ),
-  }
-  const actions = (
-    <>
-      <Button disabledReason={busy} onClick={signOut}>
-        End all sign-ins
-      </Button>
-      <Button
-        variant={blocked ? 'primary' : 'danger'}
-        disabledReason={busy}
-        onClick={() =>
-          change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`, blocked ? undefined : survivesBlock)
-        }
-      >
-        {blocked ? 'Unblock' : 'Block'}
-      </Button>
-    </>
-  )
-  return (
-    <Dialog title={label} closeText="Close" busy={busy} onClose={onClose} actions={actions}>
-      <Facts
-        facts={{
-          Status: statusOf(user),
-          'At the provider': sanitize([user.providerName, user.fullName, user.email].filter(Boolean).join(', ')),
-          Subject: sanitize(user.subject),
-          Roles: sanitize(user.roles?.join(', ') ?? 'None'),
-        }}
-      />
-      {user.emailWithheld ? (
-        <Notice kind="warn" title="Applications do not receive this email address, because another person had it first">
-          <p className="soft">
-            To pass it on, with the accounts that applications find by it, run <code>zae user take-email {user.id}</code>.
-          </p>
-        </Notice>
-      ) : null}
-      {user.hasPassword && user.status !== 'removed' ? (
-        <div className="row">
-          <Button small onClick={() => setResetting(true)}>
-            Reset password
-          </Button>
-        </div>
-      ) : null}
-      <SignInTable signIns={user.signIns ?? []} busy={busy} onEnd={({ id }) => change(api.endUserSessions(user.id, id), `A sign-in of ${label} was ended`)} />
-      {user.sessions.length > 0 ? <Table label="Sessions" rows={user.sessions} rowKey={(session) => session.id} columns={columns} /> : null}
-      <PasswordTable
-        passwords={user.passwords ?? []}
-        busy={busy}
-        onRevoke={({ id }) => change(api.revokeUserPassword(user.id, id), `A password of ${label} was revoked`)}
-      />
-      <TextInput
-        label="Name in applications"
-        value={name}
-        onChange={(e) => {
-          setName(e.target.value)
-          setTake(false)
-        }}
-      />
-      {error ? <ErrorNotice error={error} /> : null}
-      {error?.code === 'name-taken' ? (
-        <Checkbox label="Take over this name and its accounts" checked={take} onChange={(e) => setTake(e.target.checked)} />
-      ) : null}
-      {name !== (user.name ?? '') ? (
-        <div className="row">
-          <p className="soft">An application that finds its users by name, and not through OpenID Connect, then opens another account.</p>
-          <Button disabledReason={busy} onClick={() => change(api.patchUser(user.id, { name, take }), `Applications now see ${sanitize(name)}`)}>
-            Set name
-          </Button>
-        </div>
-      ) : null}
-    </Dialog>
   )
 }

@@ -3,11 +3,12 @@ import type { Token } from '../api/types'
 import { useAction } from '../flow/action'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Ago, Button, Card, Dialog, Select, Table, TextInput, useNow } from '../ui'
+import { Button, Card, Dialog, Select, Table, TextInput, useNow } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 import { ErrorNotice, PageHeader } from './common'
 import { Loaded } from './loaded'
 import { SecretDialog } from './secret-dialog'
+import { usageColumns } from './token-table'
 
 /** Lists, creates and revokes the API tokens of scripts. */
 export default function TokensPage() {
@@ -26,8 +27,7 @@ export default function TokensPage() {
       </>
     ),
     Owner: (t: Token) => sanitize(t.owner),
-    Role: (t: Token) => capitalize(t.role) + (t.addons ? ` of ${t.addons.join(', ')}` : ''),
-    Used: (t: Token) => (t.usedAt ? <Ago at={t.usedAt} now={now} /> : 'Never'),
+    ...usageColumns(now),
     Expires: (t: Token) => new Date(t.expiresAt).toLocaleDateString(),
     Actions: (t: Token) => (
       <Button small aria-label={`Revoke ${t.name}`} onClick={() => setDialog(t)}>

@@ -1,0 +1,15 @@
+import type { Token } from '../api/types'
+import { Ago, Table, useNow } from '../ui'
+import { capitalize } from '../ui/text'
+
+/** The columns that show what depends on a token. */
+export const usageColumns = (now: number) => ({
+  Role: (t: Token) => capitalize(t.role) + (t.addons ? ` of ${t.addons.join(', ')}` : ''),
+  Used: (t: Token) => (t.usedAt ? <Ago at={t.usedAt} now={now} /> : 'Never'),
+})
+
+/** Lists the API tokens of one person. */
+export function TokenTable({ tokens }: { tokens: Token[] }) {
+  const now = useNow(15_000)
+  return <Table label="API tokens" rows={tokens} rowKey={(t) => t.id} columns={{ Name: (t: Token) => t.name, ...usageColumns(now) }} />
+}
