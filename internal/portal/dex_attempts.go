@@ -2,6 +2,7 @@ package portal
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"fmt"
@@ -17,6 +18,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/audit"
 	"zaentrum.io/zae/internal/portal/auth"
+	"zaentrum.io/zae/internal/portal/httpx"
 )
 
 const (
@@ -25,6 +27,9 @@ const (
 	failureBurst      = 5
 	failuresPerSecond = 1.0 / 60
 	accountShare      = 4
+
+	// guessesPerDay wrong passwords for one account are a problem, even if they stay below those limits.
+	guessesPerDay = accountShare * failureBurst
 
 	knownBrowserLifetime = 365 * 24 * time.Hour
 )
@@ -38,12 +43,15 @@ type passwordAttempts struct {
 	audit                 *audit.Logger
 	now                   func() time.Time
 	perSource, perAccount *rateLimiter
+	// guesses only counts, and delays nothing.
+	guesses *rateLimiter
 }
 
 func (s *Server) newPasswordAttempts() *passwordAttempts {
 	return &passwordAttempts{
 		account: s.people.AccountByEmail, audit: s.audit, now: s.o.Now,
 		perSource:  newRateLimiter(failuresPerSecond, failureBurst, s.o.Now),
+		guesses:    newRateLimiter(guessesPerDay/(24*time.Hour).Seconds(), guessesPerDay-1, s.o.Now),
 		perAccount: newRateLimiter(accountShare*failuresPerSecond, accountShare*failureBurst, s.o.Now),
 	}
 }
@@ -101,15 +109,27 @@ func (a *passwordAttempts) begin(r *http.Request, login string) (finish func(*ht
 		if !wrong {
 			refund()
 		}
-		switch {
-		case account == nil, r.URL.Path != "/auth/local/login": // a connector's user may have the same address
-		case wrong:
-			user := &auth.Person{Subject: account.Subject()}
-			user.Username = account.Name
-			a.audit.Refusal(r.Context(), user, "", errWrongPassword)
-		case response.StatusCode == http.StatusSeeOther:
+		if account == nil || r.URL.Path != "/auth/local/login" { // a connector's user may have the same address
+			return nil
+		}
+		if wrong {
+			a.recordFailure(r, account)
+		}
+		if response.StatusCode == http.StatusSeeOther {
 			response.Header.Add("Set-Cookie", knownBrowserCookie(account).String())
 		}
 		return nil
 	}
+}
+
+// recordFailure writes to the audit log, from which every replica learns of sustained guessing.
+func (a *passwordAttempts) recordFailure(r *http.Request, account *dex.Account) {
+	user := &auth.Person{Subject: account.Subject()}
+	user.Username = account.Name
+	a.audit.Refusal(r.Context(), user, "", errWrongPassword)
+	if a.guesses.limiterFor(account.Email).AllowN(a.now(), 1) {
+		return
+	}
+	address := cmp.Or(strings.TrimSpace(clientAddress(r)), r.RemoteAddr)
+	a.audit.Guessing(r.Context(), user, fmt.Sprintf("at least %d wrong passwords, the last from %s", guessesPerDay, httpx.Sanitize(address)))
 }

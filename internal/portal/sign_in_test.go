@@ -244,7 +244,7 @@ func TestSignIn_WrongPasswordsSpareTheOwner(t *testing.T) {
 	}
 	h.must(try(9, "wrong", known+"0").wantStatus(http.StatusTooManyRequests))
 	h.must(try(0, "right", known).wantStatus(http.StatusSeeOther))
-	h.expectAudited("dev sign in  forbidden wrong password")
+	h.expectAudited("dev sign in  forbidden wrong password", "at least 20 wrong passwords, the last from 192.0.2.3")
 }
 
 // isPersonal reports whether a path manages the caller's own credentials, which every user may do.

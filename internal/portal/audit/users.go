@@ -53,19 +53,27 @@ func (a *Logger) UserEvent(ctx context.Context, verb string, user *auth.Person, 
 
 // Notice is like UserEvent, for something that recurs with each request.
 func (a *Logger) Notice(ctx context.Context, verb string, user *auth.Person, addon, note string) {
-	a.finishOnce(ctx, a.userEntry(verb, user, addon, note))
+	a.finishOnce(ctx, a.userEntry(verb, user, addon, note), note)
 }
 
 // Refusal records that a known user was not admitted.
 func (a *Logger) Refusal(ctx context.Context, user *auth.Person, addon string, reason error) {
 	n := a.userEntry(store.VerbSignIn, user, addon, reason.Error())
 	n.row.Outcome, n.row.Code, n.row.Status = store.AuditForbidden, string(fault.Forbidden), http.StatusForbidden
-	a.finishOnce(ctx, n)
+	a.finishOnce(ctx, n, reason.Error())
 }
 
-func (a *Logger) finishOnce(ctx context.Context, n *Entry) {
+// Guessing records that an account has had too many wrong passwords. It is not repeated for each client address.
+func (a *Logger) Guessing(ctx context.Context, user *auth.Person, note string) {
+	n := a.userEntry(store.VerbGuessPassword, user, "", note)
+	n.row.Outcome = store.AuditForbidden
+	a.finishOnce(ctx, n, store.VerbGuessPassword)
+}
+
+// finishOnce skips an entry if a recent one has the same user, addon and topic.
+func (a *Logger) finishOnce(ctx context.Context, n *Entry, topic string) {
 	a.initRecent.Do(func() { a.recent.MaxAge, a.recent.Now = repeatInterval, a.Now })
-	first, _ := a.recent.Get([3]string{n.row.Subject, n.row.Addon, n.changes.Note}, func() (*Entry, error) { return n, nil })
+	first, _ := a.recent.Get([3]string{n.row.Subject, n.row.Addon, topic}, func() (*Entry, error) { return n, nil })
 	if first == n {
 		a.finish(ctx, n)
 	}

@@ -30,12 +30,13 @@ const (
 	VerbSignOut    = "signOut"
 	VerbOmitGroups = "omitGroups"
 
+	VerbGuessPassword  = "guessPassword"
 	VerbCreatePassword = "createPassword"
 	VerbRevokePassword = "revokePassword"
 	VerbChoosePassword = "choosePassword"
 
 	isUserEvent = "verb IN ('" + VerbSignIn + "', '" + VerbSignOut + "', '" + VerbOmitGroups + "', '" +
-		VerbCreatePassword + "', '" + VerbRevokePassword + "', '" + VerbChoosePassword + "')"
+		VerbCreatePassword + "', '" + VerbRevokePassword + "', '" + VerbChoosePassword + "', '" + VerbGuessPassword + "')"
 )
 
 // AuditEntry records one write request.
@@ -63,7 +64,10 @@ type AuditQuery struct {
 	Resource string
 	// Before optionally selects entries with a lower id.
 	Before int64
-	Limit  int
+	// Verb and Since optionally select the entries of one operation, and those after a time.
+	Verb  string
+	Since time.Time
+	Limit int
 }
 
 func (s *sqlStore) AddAudit(ctx context.Context, e AuditEntry) (int64, error) {
@@ -104,6 +108,14 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error
 		// are escaped.
 		args = append(args, `%"resource":"`+q.Resource+`"%`)
 		where = append(where, fmt.Sprintf("addon = '' AND changes LIKE $%d", len(args)))
+	}
+	if q.Verb != "" {
+		args = append(args, q.Verb)
+		where = append(where, fmt.Sprintf("verb = $%d", len(args)))
+	}
+	if !q.Since.IsZero() {
+		args = append(args, q.Since.UnixMicro())
+		where = append(where, fmt.Sprintf("id > $%d", len(args)))
 	}
 	if q.Before > 0 {
 		args = append(args, q.Before)
