@@ -29,7 +29,7 @@ type PasswordAddon struct {
 type Passwords struct {
 	Passwords []Password      `json:"passwords"`
 	Addons    []PasswordAddon `json:"addons"`
-	// How long passwords work after their user's last sign-in to the portal.
+	// How long passwords work after their user's last sign-in to the portal, or 0 if there is no limit.
 	LifetimeSeconds int64 `json:"lifetimeSeconds"`
 }
 

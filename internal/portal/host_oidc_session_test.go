@@ -96,6 +96,10 @@ func TestHost_ApplicationsSignOutPath(t *testing.T) {
 		return nil
 	})
 	h.must(h.visit("notes", "GET", "/", session).wantStatus(http.StatusUnauthorized))
+	form := b.visit(h.fixture, "notes", "POST", "/-/fetch-redirect", "Sec-Fetch-Site: same-origin", "Sec-Fetch-Mode: navigate")
+	if !strings.Contains(form.String(), "Signed out of notes") {
+		t.Errorf("the form that Gitea submits next got %s", form)
+	}
 	b.open(h.fixture, "notes", h.token)
 	h.app.last()
 	if b.visit(h.fixture, "notes", "GET", "/", navigation...); h.app.last() == nil {

@@ -36,7 +36,11 @@ func testToken(ctx context.Context, a *cmdutil.App, i client.Instance, s *signed
 	case err != nil && code != fault.Unavailable: // unavailable addons are reported only after authorization
 		v.limit = fault.From(err)
 	}
-	if me, err := c.Me(ctx); err == nil {
+	me, err := c.Me(ctx)
+	if code := fault.CodeOf(err); code == fault.Forbidden && v.limit != nil { // it needs no role, so the person is blocked
+		return v, err
+	}
+	if err == nil {
 		v.me = me.Doc
 	}
 	if v.limit != nil && v.limit.Code == fault.Forbidden && v.me.AdminRole != "" {

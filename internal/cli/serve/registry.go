@@ -29,17 +29,24 @@ func newRegistryCopy(a *cmdutil.App) *cobra.Command {
 		Short: "copy the database to an empty one",
 		Long: `Copy the database to an empty one, as a backup or to migrate between SQLite and PostgreSQL. FROM and
 TO are SQLite file paths or postgres://USER@HOST:5432/NAME; put passwords in PGPASSWORD or
-PGPASSFILE. FROM may be in use: the copy is a consistent snapshot. Sessions and the passwords that
-users created for their clients are not copied.`,
+PGPASSFILE. FROM may be in use: the copy is a consistent snapshot. Sessions, API tokens and the
+passwords that users created for their clients are not copied.`,
 		Example: `  zae registry copy /var/lib/zae/registry.db backup.db
   zae registry copy /var/lib/zae/registry.db postgres://zae@db:5432/zae`,
 		Args: cmdutil.ExactArgs("FROM", "TO"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error {
+			tokens, err := store.UncopiedTokens(ctx, args[0])
+			if err != nil {
+				return err
+			}
 			rows, err := store.Copy(ctx, args[0], args[1])
 			if err != nil {
 				return err
 			}
 			a.Err.Printf("copied %d rows; sessions and the passwords of other clients are not copied\n", rows)
+			for _, token := range tokens {
+				a.Err.Printf("warning: API token %q is not copied; create it again\n", token.Name)
+			}
 			return a.Print(out, map[string]int{"rows": rows}, nil, func() {})
 		}),
 	}

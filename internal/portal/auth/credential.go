@@ -21,8 +21,10 @@ const (
 )
 
 // ErrSignedOut refuses every credential of a sign-in that has ended.
-var ErrSignedOut = challenge(fault.Unauthenticated, "invalid_token", "this sign-in has ended",
-	hintSignIn+"; if that fails too, first sign out at the identity provider")
+var ErrSignedOut = invalidToken("this sign-in has ended")
+
+// ErrProviderSignedOut is ErrSignedOut for an external provider, which may reuse the authentication that has ended.
+var ErrProviderSignedOut = Unauthenticated("this sign-in has ended", hintSignIn+"; if that fails too, first sign out at the identity provider")
 
 // Unauthenticated returns a 401 error for a token that zae issued.
 func Unauthenticated(message, hint string) error {

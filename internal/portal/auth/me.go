@@ -20,6 +20,9 @@ func (a *Authenticator) Me(c *httpx.Call, _ httpx.Empty) (apitype.Me, error) {
 		IsViewer: who.Viewer, ViewerRole: a.Config.ViewerRole,
 		SignIn: who.user.SignIn, HasPassword: who.user.HasPassword,
 	}
+	if who.user.HasPassword {
+		me.Email = who.user.Record.Claims.Email
+	}
 	if who.APIToken != nil {
 		me.Addons = who.APIToken.Addons
 	}

@@ -41,6 +41,24 @@ func Copy(ctx context.Context, from, to string) (int, error) {
 	return rows, errors.Join(err, target.db.Close())
 }
 
+// UncopiedTokens returns the API tokens that Copy leaves behind in a database.
+func UncopiedTokens(ctx context.Context, from string) ([]Credential, error) {
+	const credentialsSince = 17
+	source, err := openExisting(ctx, from)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = source.db.Close() }()
+	version, err := source.schemaVersion(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if version < credentialsSince {
+		return nil, nil
+	}
+	return source.APITokens(ctx)
+}
+
 // openExisting opens a database without creating or migrating it.
 func openExisting(ctx context.Context, dsn string) (*sqlStore, error) {
 	if !strings.Contains(dsn, "://") {

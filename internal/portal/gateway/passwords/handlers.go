@@ -23,6 +23,9 @@ func (s *Service) List(c *httpx.Call, _ httpx.Empty) (apitype.Passwords, error) 
 	if err != nil {
 		return out, err
 	}
+	if user.HasPassword {
+		out.LifetimeSeconds = 0
+	}
 	for _, addon := range s.sessions.Cluster.AllCached() {
 		if s.sessions.Apps.Enabled() && access.AcceptsPasswords(addon) && access.Admits(addon, user.Roles) {
 			annotations := cmp.Or(addon.Status.Plan, &v1alpha1.Plan{}).Chart.Annotations

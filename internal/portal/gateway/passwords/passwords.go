@@ -113,6 +113,9 @@ func (s *Service) User(ctx context.Context, addon *v1alpha1.ZaentrumAddon, passw
 		return nil, err
 	}
 	user.Expires = user.IssuedAt.Add(s.lifetime)
+	if user.HasPassword { // zae sees every change at the bundled provider, so it needs no recent sign-in
+		user.Expires = s.sessions.Now().Add(s.lifetime)
+	}
 	switch {
 	case !s.sessions.Now().Before(user.Expires):
 		stale := fault.New(fault.Forbidden, "the password is suspended, because your last sign-in was too long ago").

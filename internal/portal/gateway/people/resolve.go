@@ -3,6 +3,7 @@ package people
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -54,6 +55,9 @@ func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) 
 		err = s.admitIssued(ctx, &user, issued)
 	case c.Token != nil:
 		err = s.admitToken(ctx, &user, c)
+	}
+	if errors.Is(err, auth.ErrSignedOut) && !s.Bundled() {
+		return nil, auth.ErrProviderSignedOut
 	}
 	if err != nil {
 		return nil, err

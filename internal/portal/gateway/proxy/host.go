@@ -74,11 +74,11 @@ func (p *Proxy) serveHost(w http.ResponseWriter, r *http.Request, name string) e
 		if !who.explicit() && p.renewIfDue(w, r, name, who.user) {
 			return nil
 		}
-	case who.user == nil && !ex.foreign && isFormOfEndedSession(r): // on a public path too, where its input would be lost
-		return cmp.Or[error](err, errNoSession)
 	case who.user == nil && hasJustSignedOut(r):
 		p.writeSignedOut(w, name)
 		return nil
+	case who.user == nil && !ex.foreign && isFormOfEndedSession(r): // on a public path too, where its input would be lost
+		return cmp.Or[error](err, errNoSession)
 	case public:
 		who = caller{}
 	case ex.foreign && !who.explicit():

@@ -60,6 +60,8 @@ func (p *Proxy) followSignOut(r *http.Request, addon *v1alpha1.ZaentrumAddon, ex
 	return p.Sessions.SignOut(r.Context(), addon, who.credential)
 }
 
+// hasJustSignedOut includes forms, because Gitea's script submits one to reach the page after its sign-out.
 func hasJustSignedOut(r *http.Request) bool {
-	return isNavigation(r) && cookieValue(r, signedOutCookie) != ""
+	loadsPage := isNavigation(r) || r.Header.Get("Sec-Fetch-Mode") == "navigate"
+	return loadsPage && cookieValue(r, signedOutCookie) != ""
 }
