@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -45,13 +44,18 @@ func (a Account) LinkExpiry() time.Time {
 // NeedsPassword reports whether the user cannot sign in until they choose a password.
 func (a Account) NeedsPassword() bool { return !a.Removed && string(a.Hash) == unusableHash }
 
-func (a Account) checkPassword(password string) error {
-	distinct := len(slices.Compact(slices.Sorted(slices.Values([]rune(password)))))
-	switch {
-	case utf8.RuneCountInString(password) < minPassword, len(password) > maxPasswordBytes:
+func (a Account) checkPassword(password, issuer string) error {
+	if utf8.RuneCountInString(password) < minPassword || len(password) > maxPasswordBytes {
 		return fault.New(fault.Invalid, "a password must have at least %d characters, and at most %d bytes", minPassword, maxPasswordBytes)
-	case distinct < minDistinctCharacters, strings.EqualFold(password, a.Email), strings.EqualFold(password, a.Name):
-		return fault.New(fault.Invalid, "this password is too easy to guess").WithHint("use several unrelated words, or a password manager")
+	}
+	guessable, err := isGuessable(password, a.Email, a.Name, issuer, "zaentrum-administrator", "changeme")
+	if err != nil {
+		return err
+	}
+	distinct := len(slices.Compact(slices.Sorted(slices.Values([]rune(password)))))
+	if guessable || distinct < minDistinctCharacters {
+		return fault.New(fault.Invalid, "this password is too easy to guess").
+			WithHint("avoid common passwords, sequences and your address; use several unrelated words, or a password manager")
 	}
 	return nil
 }
@@ -59,7 +63,7 @@ func (a Account) checkPassword(password string) error {
 // Choose sets a user's own password, unless it has changed since seen was read. It ends their sign-ins at Dex, and uses
 // up their link. signIn is the one that makes the change, or "".
 func (s Storage) Choose(ctx context.Context, seen Account, password, signIn string, now time.Time) error {
-	if err := seen.checkPassword(password); err != nil {
+	if err := seen.checkPassword(password, s.Issuer); err != nil {
 		return err
 	}
 	hash, err := bcrypt.GenerateFromPassword([]byte(password), 10)

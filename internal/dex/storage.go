@@ -42,6 +42,8 @@ func objectName(email string) string {
 type Storage struct {
 	Client    client.Client
 	Namespace string
+	// Issuer is optional. A chosen password must not consist of its domain.
+	Issuer string
 	// Fault translates the errors of Client. It must keep them as the cause.
 	Fault func(error) error
 }
