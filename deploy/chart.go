@@ -17,7 +17,7 @@ import (
 
 // crds and monitoring are embedded separately, because the chart has symlinks to them, which embed does not follow.
 //
-//go:embed chart/Chart.yaml chart/values.* all:chart/templates crds/*.yaml crds/services monitoring
+//go:embed chart/Chart.yaml chart/values.* chart/dex all:chart/templates crds/*.yaml crds/services monitoring
 var files embed.FS
 
 // Image is the repository of a published release's image, and the chart's default. It is set with -ldflags -X.

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	addonroute "zaentrum.io/zae/internal/addon/route"
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/dex"
 	"zaentrum.io/zae/internal/portal/auth"
 )
 
@@ -25,6 +27,8 @@ type dexHost struct {
 	service         *url.URL
 	hostname        string
 	pageCallback    string
+	home            string
+	storage         dex.Storage
 	perAddress, all *rateLimiter
 	attempts        *passwordAttempts
 }
@@ -46,6 +50,8 @@ func newDexHost(o Options) (*dexHost, error) {
 		Transport: &http.Transport{ResponseHeaderTimeout: o.RequestTimeout, DisableKeepAlives: true},
 		service:   service, hostname: addonroute.Hostname(issuer.Host),
 		pageCallback: strings.TrimSuffix(o.PublicOrigin, "/") + "/portal/settings/addons/signed-in",
+		home:         strings.TrimSuffix(o.PublicOrigin, "/") + apitype.PathHomePage,
+		storage:      dex.Storage{Client: o.Client, Namespace: o.Namespace, Fault: func(err error) error { return err }},
 		perAddress:   newRateLimiter(signInsPerSecond/2, signInBurst/2, o.Now), all: newRateLimiter(signInsPerSecond, signInBurst, o.Now),
 	}, nil
 }
@@ -63,7 +69,10 @@ func (d *dexHost) RoundTrip(r *http.Request) (*http.Response, error) {
 func (d *dexHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r.Pattern = "dex"
 	query := r.URL.Query()
-	switch signsIn := strings.HasPrefix(r.URL.Path, "/auth/") || r.URL.Path == "/device/code"; {
+	signsIn := strings.HasPrefix(r.URL.Path, "/auth/") || r.URL.Path == "/device/code" || r.URL.Path == dex.DeviceCallback
+	switch {
+	case r.URL.Path == "/": // password managers open it
+		http.Redirect(w, r, d.home, http.StatusFound)
 	case query.Get("prompt") == "none" && query.Get("redirect_uri") == d.pageCallback:
 		// Dex has no browser session and would show its form, interrupting a user whose session is still valid.
 		response := url.Values{"error": {"login_required"}, "state": {query.Get("state")}}
@@ -71,11 +80,14 @@ func (d *dexHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case !signsIn:
 		d.forward(w, r, nil)
 	case len(r.URL.RawQuery) > maxSignInBytes || r.ContentLength > maxSignInBytes:
-		http.Error(w, "The sign-in request is too large.", http.StatusRequestEntityTooLarge)
+		d.refuse(w, r, http.StatusRequestEntityTooLarge, "The sign-in request is too large")
 	case !d.allows(r):
 		w.Header().Set("Retry-After", "60")
-		http.Error(w, "There are too many sign-in attempts. Try again in a minute.", http.StatusTooManyRequests)
+		d.refuse(w, r, http.StatusTooManyRequests, "There are too many sign-in attempts. Try again in a minute")
+	case r.URL.Path == dex.DeviceCallback:
+		d.forwardDeviceCallback(w, r)
 	default:
+		dropForeignBackLink(r.URL)
 		r.Body = http.MaxBytesReader(w, r.Body, maxSignInBytes)
 		d.forwardSignIn(w, r)
 	}
@@ -98,22 +110,35 @@ func (d *dexHost) forwardSignIn(w http.ResponseWriter, r *http.Request) {
 	}
 	login, err := submittedLogin(r)
 	if err != nil {
-		http.Error(w, "The sign-in request is too large or incomplete.", http.StatusBadRequest)
+		d.refuse(w, r, http.StatusBadRequest, "The sign-in request is too large or incomplete")
 		return
 	}
 	finish := d.attempts.begin(r, login) //nolint:bodyclose // it returns a function, not a response
 	if finish == nil {
 		w.Header().Set("Retry-After", "60")
-		http.Error(w, "There were too many wrong passwords for this account. Try again in a minute.", http.StatusTooManyRequests)
+		d.refuse(w, r, http.StatusTooManyRequests, "There were too many wrong passwords for this account. Try again in a minute")
 		return
 	}
 	d.forward(w, r, finish)
 }
 
+// forward passes a request to Dex. observe optionally sees the response first.
 func (d *dexHost) forward(w http.ResponseWriter, r *http.Request, observe func(*http.Response) error) {
-	proxy := httputil.ReverseProxy{Transport: d, Rewrite: (*httputil.ProxyRequest).SetXForwarded, ModifyResponse: observe}
-	proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) {
-		http.Error(w, "Signing in is unavailable. Try again in a minute.", http.StatusServiceUnavailable)
+	proxy := httputil.ReverseProxy{Transport: d, Rewrite: (*httputil.ProxyRequest).SetXForwarded}
+	proxy.ModifyResponse = func(response *http.Response) error {
+		if observe != nil {
+			if err := observe(response); err != nil {
+				return err
+			}
+		}
+		return checkStale(response)
+	}
+	proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, err error) {
+		if errors.Is(err, errStaleSignIn) {
+			http.Redirect(w, r, d.home, http.StatusSeeOther)
+			return
+		}
+		d.refuse(w, r, http.StatusServiceUnavailable, signInUnavailable)
 	}
 	proxy.ServeHTTP(w, r)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
 	"testing"
@@ -30,8 +31,8 @@ func (b *fixture) withDex(o *portal.Options) {
 	o.Apps = route.Apps{Scheme: "https", Domain: appsDomain, Issuer: appsIssuer}
 }
 
-// installDex creates the chart's CRDs and Role.
-func (h *hostFixture) installDex() {
+// installDex creates the chart's CRDs and Role, and returns the content of Dex's ConfigMap.
+func (h *hostFixture) installDex() (files map[string]string) {
 	t := h.t
 	archive, err := zaechart.Archive("dev")
 	h.must(err)
@@ -42,6 +43,10 @@ func (h *hostFixture) installDex() {
 	}})
 	h.must(err)
 	for _, o := range chart.Objects {
+		if o.ID().Kind == "ConfigMap" && o.ID().Name == dex.Name {
+			files, _, err = unstructured.NestedStringMap(o.Tree, "data")
+			h.must(err)
+		}
 		if o.ID().Kind == "RoleBinding" {
 			o.Tree["subjects"] = []any{map[string]any{"kind": "User", "name": limitedUser}}
 		}
@@ -52,6 +57,7 @@ func (h *hostFixture) installDex() {
 	for _, kind := range []string{"Password", "RefreshToken"} {
 		h.eventually(kind, func() error { return h.limited.List(t.Context(), dex.NewList(kind), client.InNamespace(h.namespace)) })
 	}
+	return files
 }
 
 // newDexFixture has a fake bundled provider. Its admin is the user of a connector.
@@ -165,4 +171,29 @@ func TestDex_RenameSparesAnInvitedUsersName(t *testing.T) {
 	h.expectName(h.personToken("1", "other", map[string]any{"iss": dexIssuer}), "other")
 	h.expectProblem(h.do("PATCH", apitype.PathUsers+"/other", `{"name": "Dev"}`), http.StatusConflict, "name-taken")
 	h.expectName(invited, "dev")
+}
+
+// The fake responds as Dex does to a sign-in that it does not know. TestDex_RealPages uses the real one.
+func TestDex_StaleAddressesLeadHome(t *testing.T) {
+	t.Parallel()
+	fake := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.FormValue("state") != "open" {
+			w.WriteHeader(http.StatusBadRequest)
+		}
+		w.Header().Set("Back", r.FormValue("back"))
+	}))
+	defer fake.Close()
+	b := newClusterlessFixture(t)
+	b.serve(b.withDex, func(o *portal.Options) { o.Dex = fake.URL })
+	const home = "https://media.example.org" + apitype.PathHomePage
+	for target, want := range map[string]string{"/": home, "/auth/local/login?state=used": home, "/callback": home, "/auth/local": "", "/token": ""} {
+		if got := b.visit("wiki", "GET", target).header.Get("Location"); got != want {
+			t.Errorf("%s redirects to %q, want %q", target, got, want)
+		}
+	}
+	for back, want := range map[string]string{"/auth?a=b": "/auth?a=b", "https://other.invalid": "", "//other.invalid/auth?": ""} {
+		if got := b.visit("wiki", "GET", "/auth/local/login?state=open&back="+url.QueryEscape(back)).header.Get("Back"); got != want {
+			t.Errorf("for the link %s, Dex got %q, want %q", back, got, want)
+		}
+	}
 }

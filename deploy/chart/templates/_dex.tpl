@@ -24,7 +24,10 @@ web:
 telemetry:
   http: ":5558"
 frontend:
-  issuer: zae
+  dir: /etc/zae/dex
+  issuer: {{ (urlParse (include "zae.url" .)).host | quote }}
+  extra:
+    home: {{ print (include "zae.url" .) "/portal/settings/addons/home" | quote }}
 oauth2:
   skipApprovalScreen: true
   grantTypes: [authorization_code, refresh_token, "urn:ietf:params:oauth:grant-type:device_code"]

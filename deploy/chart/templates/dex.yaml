@@ -1,6 +1,7 @@
 {{- if (.Values.dex).enabled }}
 {{- $ns := toYaml .Release.Namespace }}
 {{- $config := include "zae.dexConfig" . }}
+{{- $pages := .Files.Get "dex/pages.html" }}
 {{- if not .Values.apps.domain }}
 {{- fail "dex.enabled requires apps.domain" }}
 {{- else if eq (.Values.signIn.clientId | default "zae") (.Values.signIn.webClient | default "zaentrum-web") }}
@@ -81,6 +82,8 @@ metadata:
   namespace: {{ $ns }}
 data:
   config.yaml: | {{- nindent 4 $config }}
+  pages.html: | {{- trim $pages | nindent 4 }}
+  robots.txt: "User-agent: *\nDisallow: /\n"
 ---
 apiVersion: v1
 kind: Service
@@ -127,7 +130,7 @@ spec:
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-        checksum/config: {{ print $config .Values.privateCA | sha256sum | quote }}
+        checksum/config: {{ print $config $pages .Values.privateCA | sha256sum | quote }}
     spec:
       serviceAccountName: zae-dex
       {{- include "zae.podSettings" . | nindent 6 }}
@@ -165,7 +168,12 @@ spec:
             {{- end }}
       volumes:
         - name: config
-          configMap: {name: zae-dex}
+          configMap:
+            name: zae-dex
+            items: # the layout that frontend.dir requires
+              - {key: config.yaml, path: config.yaml}
+              - {key: pages.html, path: templates/pages.html}
+              - {key: robots.txt, path: robots.txt}
         {{- if .Values.privateCA }}
         - name: ca
           configMap: {name: zae-api-ca}

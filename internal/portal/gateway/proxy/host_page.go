@@ -38,11 +38,23 @@ type hostPage struct {
 }
 
 func (p *Proxy) writePage(w http.ResponseWriter, status int, page hostPage) {
-	page.Home, page.Nonce = p.Sessions.Portal+apitype.PathHomePage, rand.Text()
+	page.Home = p.Sessions.Portal + apitype.PathHomePage
+	httpx.SetSecurityHeaders(w.Header(), p.Origin)
+	page.write(w, status, p.Apps.URL("*"))
+}
+
+// WriteNotice writes a page with one message and a link to the home page, for a host other than the portal's.
+func WriteNotice(w http.ResponseWriter, status int, title, text, home string) {
+	w.Header().Set("Cache-Control", "no-store")
+	hostPage{Title: title, Text: []string{text}, Home: home}.write(w, status, "")
+}
+
+// write sends the page. Its script may connect to its own origin, and to otherOrigins.
+func (page hostPage) write(w http.ResponseWriter, status int, otherOrigins string) {
+	page.Nonce = rand.Text()
 	h := w.Header()
-	httpx.SetSecurityHeaders(h, p.Origin)
 	const policy = "default-src 'none'; style-src 'nonce-%[1]s'; script-src 'nonce-%[1]s'; img-src data:; connect-src 'self' %s; frame-ancestors 'none'"
-	h.Set("Content-Security-Policy", fmt.Sprintf(policy, page.Nonce, p.Apps.URL("*")))
+	h.Set("Content-Security-Policy", fmt.Sprintf(policy, page.Nonce, otherOrigins))
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	// A repeated request needs its Origin header and its browsing context.
 	h.Set("Referrer-Policy", "same-origin")
