@@ -3094,7 +3094,7 @@ components:
           type: array
         lifetimeSeconds:
           description: How long passwords work after their user's last sign-in to
-            the portal.
+            the portal, or 0 if there is no limit.
           type: integer
         passwords:
           items:
