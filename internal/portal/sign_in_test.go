@@ -80,7 +80,7 @@ func (h *hostFixture) enterPassword() string {
 	h.t.Helper()
 	account, now := h.devAccount(), time.Now().Add(time.Duration(h.skew.Add(int64(2*time.Second))))
 	token := h.personToken(account.Subject(), account.Name, map[string]any{
-		"iss": dexIssuer, "groups": account.Groups, "iat": now.Unix(), "c_hash": now.String(), "at_hash": dexAccessTokenHash,
+		"iss": dexIssuer, "email": account.Email, "groups": account.Groups, "iat": now.Unix(), "c_hash": now.String(), "at_hash": dexAccessTokenHash,
 	})
 	h.onBoth("the account", func(b *fixture) error {
 		return b.do("GET", apitype.PathMe, nil, bearer(token)).wantStatus(http.StatusOK)

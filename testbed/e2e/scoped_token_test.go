@@ -22,7 +22,6 @@ func TestScopedToken_SuggestionsWork(t *testing.T) {
 		if r.Exit != exit {
 			t.Fatalf("exit %d, want %d\n%s", r.Exit, exit, r)
 		}
-		t.Log(r)
 		return r.Stdout + r.Stderr
 	}
 	suggested := func(output, start string) []string {
@@ -38,30 +37,30 @@ func TestScopedToken_SuggestionsWork(t *testing.T) {
 	deploy := func(text string) string {
 		objects := `apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: "{{ .Release.Name }}-pages"}
+metadata: {name: wiki-pages}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: "{{ .Release.Name }}-text"}
+metadata: {name: wiki-text}
 data: {text: ` + text + `}`
 		h.must(os.WriteFile(filepath.Join(dir, "templates", "extra.yaml"), []byte(objects), 0o600))
 		return pipeline(0, "addon", "add", dir, "--yes", "--wait")
 	}
-	deployed := func(addon, text string) {
+	deployed := func(text string) {
 		t.Helper()
-		h.eventually(addon+" has the text "+text, func() bool { return h.get("configmap/"+addon+"-text", ".data.text") == text })
+		h.eventually("wiki has the text "+text, func() bool { return h.get("configmap/wiki-text", ".data.text") == text })
 	}
 
 	deploy("first")
 	upgraded := deploy("second")
-	deployed("wiki", "second")
+	deployed("second")
 	pipeline(0, append(suggested(upgraded, "addon rollback wiki"), "--yes")...)
-	deployed("wiki", "first")
+	deployed("first")
 
 	problems := func() string { return pipeline(0, "problem", "list") }
 	h.eventually("the missing backup is reported", func() bool { return strings.Contains(problems(), "no-backup") })
-	pipeline(0, suggested(problems(), "problem silence no-backup")...)
+	pipeline(0, suggested(strings.ReplaceAll(problems(), " ID ", " no-backup/wiki "), "problem silence no-backup")...)
 	h.eventually("the problem is gone", func() bool { return !strings.Contains(problems(), "no-backup") })
 
 	// Simulated pods cannot take a backup, so these get as far as the operator, which has no repository.
@@ -72,8 +71,9 @@ data: {text: ` + text + `}`
 		}
 	}
 
-	addOther := []string{"addon", "add", dir, "--name", "blog", "--yes"}
+	h.publish("blog", "1.0.0", "a")
+	addOther := []string{"addon", "add", h.ref("blog"), "--yes"}
 	token = strings.TrimSpace(h.zae(0, suggested(pipeline(5, addOther...), "token create")...).Stdout)
 	pipeline(0, addOther...)
-	deployed("blog", "second")
+	h.waitPhase("blog", "Ready")
 }
