@@ -280,7 +280,7 @@ func (r *registrar) register(ctx context.Context, addon *v1alpha1.ZaentrumAddon)
 	place := appmanifest.Place{ProxyURL: "http://" + primary, Workload: primary, PublicOrigin: r.svc.PublicOrigin}
 	if access.Isolated(addon) {
 		if !r.svc.Hosts.Enabled() {
-			return fault.New(fault.Invalid, "the addon is isolated, but the API server has no domain for applications; set the value apps.domain")
+			return fault.New(fault.Invalid, "the addon is isolated, but the API server has no domain for applications; %s", route.DomainHint)
 		}
 		place.Origin = r.svc.Hosts.URL(addon.Name)
 	}
