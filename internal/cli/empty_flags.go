@@ -18,6 +18,8 @@ var (
 	// something else and report success.
 	refusedIfEmpty = strings.Fields(`accept access addon against backup cancel chart delete delete-database digest domain file give-up
 		image origin push-image repo report version`)
+	// refusedIfEmptyInChange select the target or the access of a change, whose default may be another addon or server.
+	refusedIfEmptyInChange = strings.Fields("mode name url")
 	// handledIfEmpty either clear a setting, or have an error of their own.
 	handledIfEmpty = strings.Fields("group helm-release id oidc-callback own-client peer public-path session sign-in-path window")
 )
@@ -34,12 +36,20 @@ func checkEmptyFlags(a *cmdutil.App, cmd *cobra.Command) error {
 		}
 	})
 	for _, name := range empty {
-		if slices.Contains(refusedIfEmpty, name) {
+		if refusesEmpty(cmd, name) {
 			return fault.New(fault.Usage, "--%s is empty", name).WithHint("is a shell variable unset?")
 		}
 		a.Err.Printf("%s --%s has an empty value\n", ui.Style(ui.Changed, "warning:"), name)
 	}
 	return nil
+}
+
+func refusesEmpty(cmd *cobra.Command, flag string) bool {
+	if cmd.CommandPath() == "zae token create" && flag == "role" { // the default is admin
+		return true
+	}
+	makesChange := cmd.Flags().Lookup("yes") != nil
+	return slices.Contains(refusedIfEmpty, flag) || (makesChange && slices.Contains(refusedIfEmptyInChange, flag))
 }
 
 // handlesEmptyFlags reports whether a command defines what each of its empty flags means, such as turning a feature off.

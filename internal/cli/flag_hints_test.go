@@ -52,7 +52,7 @@ func TestFlagHint_EveryMisspelling(t *testing.T) {
 func TestFlagLists_NameExistingFlags(t *testing.T) {
 	t.Parallel()
 	commands := allCommands(t)
-	for _, name := range slices.Concat(riskyFlags, refusedIfEmpty, handledIfEmpty) {
+	for _, name := range slices.Concat(riskyFlags, refusedIfEmpty, refusedIfEmptyInChange, handledIfEmpty) {
 		if !slices.ContainsFunc(commands, func(cmd *cobra.Command) bool { return cmd.Flag(name) != nil }) {
 			t.Errorf("no command has the flag --%s", name)
 		}

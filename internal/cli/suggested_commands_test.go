@@ -22,7 +22,7 @@ const variable = "VALUE"
 var (
 	// mention matches "zae" with the word that introduces a command, if there is one.
 	mention = regexp.MustCompile(`(\b(?:run|see:|it:|check:|again:) |^|[^\w/.-])zae `)
-	// commandEnd matches where a sentence goes on after a command.
+	// commandEnd matches where a sentence continues after a command.
 	commandEnd = regexp.MustCompile("[;\n`)<>|]|[,.:?]( |$)| (and|or|to|--|zae|kubectl|helm) ")
 	plainWord  = regexp.MustCompile(`^[a-z][a-z-]*$`)
 	flagWord   = regexp.MustCompile(`^--?[a-z][a-z0-9-]*`)
