@@ -215,8 +215,9 @@ func TestSignIn_ChosenPassword(t *testing.T) {
 
 func TestSignIn_WrongPasswordsSpareTheOwner(t *testing.T) {
 	t.Parallel()
-	h, now := newDexFixture(t), time.Now()
+	h := newDexFixture(t)
 	h.changeDev(apitype.AccountChange{Action: "add"})
+	now := time.Now().Add(time.Duration(h.skew.Load()))
 	fakeForm := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.Method == http.MethodGet:
@@ -245,6 +246,7 @@ func TestSignIn_WrongPasswordsSpareTheOwner(t *testing.T) {
 	h.must(try(9, "wrong", known+"0").wantStatus(http.StatusTooManyRequests))
 	h.must(try(0, "right", known).wantStatus(http.StatusSeeOther))
 	h.expectAudited("dev sign in  forbidden wrong password", "at least 20 wrong passwords, the last from 192.0.2.3")
+	h.followGuessingStep()
 }
 
 // isPersonal reports whether a path manages the caller's own credentials, which every user may do.

@@ -18,7 +18,7 @@ func (m *Monitor) List(c *httpx.Call, _ httpx.Empty) (apitype.HealthProblems, er
 	m.probing.Do(m.probeSources)
 	_, problems, _ := m.examine(c.Ctx) // the list includes what could not be read
 	if c.Viewer {
-		problems = slices.DeleteFunc(problems, func(p apitype.HealthProblem) bool { return p.Object.Kind == "token" })
+		problems = slices.DeleteFunc(problems, func(p apitype.HealthProblem) bool { return p.Object.Kind == "token" || p.Object.Kind == "user" })
 	}
 	return apitype.HealthProblems{Problems: problems, Groups: problem.Groups(problems)}, nil
 }

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/base/async"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/api/addons"
+	"zaentrum.io/zae/internal/portal/gateway/people"
 	"zaentrum.io/zae/internal/portal/health/problem"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/telemetry"
@@ -61,6 +62,8 @@ type Options struct {
 	Origin string
 	// Provider sends requests to the bundled provider. It is nil without one.
 	Provider http.RoundTripper
+	// Accounts examines the people, given the API tokens of all of them.
+	Accounts func(context.Context, []store.Credential) (people.Concerns, error)
 	// IsLeader reports whether this replica sends the notifications.
 	IsLeader func() bool
 }
@@ -167,7 +170,10 @@ func (m *Monitor) readDatabase(ctx context.Context, in *problem.Input) (err erro
 	if in.Registrations, err = m.o.Addons.Store.Failures(ctx); err != nil {
 		return err
 	}
-	in.Tokens, err = m.o.Addons.Store.APITokens(ctx)
+	if in.Tokens, err = m.o.Addons.Store.APITokens(ctx); err != nil {
+		return err
+	}
+	in.Accounts, err = m.o.Accounts(ctx, in.Tokens)
 	return err
 }
 

@@ -118,13 +118,3 @@ func (s *Service) onlyLive(users []store.User) (live []store.User, _ error) {
 	}
 	return live, nil
 }
-
-// Superseded returns the accounts that still have access although another has taken their name, as releases up to 0.6.0
-// left them.
-func (s *Service) Superseded(ctx context.Context) ([]store.User, error) {
-	users, err := s.Store.UsersWhoLostTheirName(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return s.onlyLive(users)
-}

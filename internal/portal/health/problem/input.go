@@ -9,6 +9,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/portal/gateway/people"
 	"zaentrum.io/zae/internal/portal/store"
 )
 
@@ -51,6 +52,7 @@ type Input struct {
 	// Registrations has the failures by addon.
 	Registrations map[string]store.Failure
 	Tokens        []store.Credential
+	Accounts      people.Concerns
 	// Provider is nil without the bundled provider, and Notifications and Heartbeat unless they are configured.
 	Provider, Notifications, Heartbeat *Endpoint
 	// Address is nil unless zae's public address has been probed, and AddressWorked is true if it has ever answered.

@@ -19,6 +19,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/api/addons"
+	"zaentrum.io/zae/internal/portal/gateway/people"
 	"zaentrum.io/zae/internal/portal/store"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -173,6 +174,9 @@ var faults = []struct {
 	{"network-open/notes", "failed network", func(i *installation) { i.addonFalse(v1alpha1.ConditionNetworkIsolated, "NotEnforced") }},
 	{"certificate-failed/notes", "failed certificates", func(i *installation) { i.addonFalse(v1alpha1.ConditionCertificateReady, "Blocked") }},
 	{"renewal-overdue/example.org", "warning certificates", func(i *installation) { i.Renewals = map[string]time.Time{"example.org": now.Add(-day)} }},
+	{"password-guessing/1", "warning people", func(i *installation) { i.Accounts.Guessed = []people.Concern{{ID: "1"}} }},
+	{"account-superseded/1", "warning people", func(i *installation) { i.Accounts.Superseded = []people.Concern{{ID: "1"}} }},
+	{"tokens-suspending/1", "warning tokens", func(i *installation) { i.Accounts.Suspending = []people.Concern{{ID: "1"}} }},
 	{"token-expiring/1", "warning tokens", func(i *installation) {
 		i.Tokens = []store.Credential{{ID: "1", Created: ago(80 * day).Time, Expires: now.Add(10 * day)}}
 	}},

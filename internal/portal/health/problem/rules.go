@@ -386,6 +386,9 @@ var rules = []rule{
 		impact:   impactCertificate,
 		next:     step("Check that cert-manager is running, and request it again", "zae install -n NAMESPACE", ""),
 	},
+	passwordGuessingRule,
+	accountSupersededRule,
+	tokensSuspendingRule,
 	{
 		kind: "token-expiring", check: "tokens", finder: finder{Database, "token", tokensExpiring},
 		summary:  "API token NAME expires soon, or has just expired",
