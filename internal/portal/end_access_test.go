@@ -81,6 +81,18 @@ func TestEndAccess_NewAddressBeforeTheFirstApplication(t *testing.T) {
 	h.expectText(h.invite("dev@example.org", apitype.AccountChange{Returning: true}).Warnings, "dev is still blocked")
 }
 
+func TestEndAccess_ReplacedAccountDoesNotBlockItsOwner(t *testing.T) {
+	t.Parallel()
+	h := newHostFixture(t)
+	admin := withRoles("zaentrum-admin")
+	h.expectName(h.personToken("old", "dev", admin), "dev")
+	h.expectName(h.personToken("new", "dev", admin), "")
+	h.patchUser("new", `{"name": "dev", "take": true}`)
+	h = h.withNewProvider()
+	h.expectAdminAPI(h.personToken("new", "dev", admin), http.StatusOK)
+	h.expectAdminAPI(h.personToken("old", "dev", admin), http.StatusForbidden)
+}
+
 func TestAccounts_MistypedInvitationReservesNothing(t *testing.T) {
 	t.Parallel()
 	h := newDexFixture(t)

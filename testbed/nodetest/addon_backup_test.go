@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed/node"
+	"zaentrum.io/zae/testbed/stack"
 )
 
 // TestAddonBackup_Drill loses a cluster with three addons, and restores them on a new one.
@@ -177,7 +178,13 @@ func (b *backupHarness) testRollbackWithData() {
 	if got := b.psql("ledger", columns); got != "n" {
 		b.Fatalf("after the failed migration, the columns are %q", got)
 	}
-	b.Log(b.run(0, "addon rollback ledger --with-data --yes"))
+	// A pipeline can follow that suggestion with its token for this addon.
+	token := strings.TrimSpace(b.run(0, "token create ledger-ci --addon ledger").Stdout)
+	r, err := b.Zae(b.ctx, stack.Call{Args: strings.Fields("addon rollback ledger --with-data --yes"), Env: []string{"ZAE_TOKEN=" + token}})
+	b.must(err)
+	if r.Exit != 0 {
+		b.Fatal(r)
+	}
 	if got := b.psql("ledger", "select count(*) from entries where tag = 'kept'"); got != "3" || b.entries() != 3 {
 		b.Errorf("%s rows have their column back, want 3", got)
 	}

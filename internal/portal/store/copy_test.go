@@ -171,3 +171,27 @@ func TestCopy_CoversAllTables(t *testing.T) {
 		t.Errorf("tables %v, and copied are %v", there, want)
 	}
 }
+
+func TestUncopiedTokens(t *testing.T) {
+	for release, want := range map[string]string{"2146646c": "[]", "ed07d9c7": "[all ci]"} {
+		data, err := os.ReadFile("../../test/compat/testdata/" + release + "/people-sqlite.db")
+		if err != nil {
+			t.Fatal(err)
+		}
+		file := filepath.Join(t.TempDir(), "registry.db")
+		if err := os.WriteFile(file, data, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		tokens, err := UncopiedTokens(t.Context(), file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var names []string
+		for _, token := range tokens {
+			names = append(names, token.Name)
+		}
+		if fmt.Sprint(names) != want {
+			t.Errorf("%s: got %v, want %s", release, names, want)
+		}
+	}
+}
