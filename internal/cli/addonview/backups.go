@@ -15,6 +15,9 @@ func LastBackupText(a *cmdutil.App, backups *v1alpha1.AddonBackups) string {
 	text := "none"
 	if backups.Last != nil {
 		text = a.Since(&backups.Last.Time) + " (" + backups.Last.ID + ")"
+		if backups.Last.WasUnhealthy() {
+			text += ", while the addon was not healthy"
+		}
 	}
 	switch {
 	case len(backups.Missing) > 0:
@@ -58,6 +61,9 @@ func (t *statusTable) addBackups() {
 		t.Row("repository", ui.Style(ui.Changed, "cannot be checked: "+repository.Error))
 	case repository.CheckedAt != nil && t.details:
 		t.Row("repository", "checked "+a.Since(repository.CheckedAt))
+	}
+	if cause := backups.Repository.SyncError; cause != "" {
+		t.Row("repository", ui.Style(ui.Changed, "lacks the latest changes: "+cause))
 	}
 	if trial := backups.Trial; trial != nil && trial.Error != "" {
 		t.Row("trial restore", ui.Style(ui.Bad, "failed "+a.Since(&trial.Time)+": "+trial.Error))

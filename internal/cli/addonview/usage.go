@@ -54,7 +54,8 @@ func (t *statusTable) addAllUsage() {
 		if usage.Unknown == "" {
 			text += ", measured " + t.app.Since(&metav1.Time{Time: usage.MeasuredAt})
 		}
-		if usage.Unknown == "" && usage.Resource == "disk" {
+		isClaim := usage.Resource == "disk" && !strings.Contains(usage.Name, "/") // a database is KIND/NAME
+		if usage.Unknown == "" && isClaim {
 			text += " for its whole file system"
 		}
 		t.Row(usage.Resource, text)
@@ -70,6 +71,9 @@ func amountText(usage apitype.Usage) string {
 		return "unknown: " + usage.Unknown
 	case usage.LimitBytes > 0:
 		return fmt.Sprintf("%s of %s (%d%%)", used, limit, percent(usage))
+	}
+	if usage.Resource == "disk" { // the volume of an external database has an unknown size
+		return used
 	}
 	return used + " without a limit"
 }

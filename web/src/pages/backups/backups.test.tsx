@@ -46,6 +46,19 @@ it('shows the route of a restore, and plans again with an option', async () => {
   await waitFor(() => expect(server.writes()).toContainEqual(['POST /addon-backups/restore', { addon: 'example', backup: backup.id, inPlace: true }]))
 })
 
+it('marks a bad backup, and shows what a recovery brings back', async () => {
+  server = new FakeServer()
+  serveTask('list', { action: 'List' }, { phase: 'Succeeded', backups: [{ ...backup, healthy: false, trialFailedAt: backup.time }] })
+  const recovery = { leftOut: ['API tokens'], commands: ['zae install -f values.yaml'] }
+  serveTask('restore', { action: 'Restore', confirmed: true }, { phase: 'Succeeded', plan: { backup, recovery }, restore: { valuesStored: true } })
+  visit(server, { page: 'backups', name: 'example' })
+  await screen.findByText('No')
+  await screen.findByText('Failed')
+  await click('Restore example from 4f2a91c0')
+  await screen.findByText('API tokens')
+  await screen.findByText('zae install -f values.yaml')
+})
+
 it('reports damage, and gives up a blocked restore', async () => {
   serveTask('restore', { action: 'Restore', confirmed: true }, { phase: 'Blocked', message: 'the volume is read-only' })
   server.put('example', { backups: { task: 'restore', repository: { damagedAt: backup.time } } })

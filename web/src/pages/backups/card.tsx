@@ -12,7 +12,13 @@ import { FollowedTask } from './progress'
 /** Shows the age of the last complete backup. */
 export function LastBackup({ backups: { last } }: { backups: AddonBackups }) {
   const now = useNow(15_000)
-  return last ? <Ago at={last.time} now={now} /> : 'None'
+  if (!last) return 'None'
+  return (
+    <>
+      <Ago at={last.time} now={now} />
+      {last.healthy === false ? ', while the addon was not healthy' : null}
+    </>
+  )
 }
 
 /** Shows the state of an addon's backups, and follows the task that is running. */
@@ -51,7 +57,7 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
       <div className="stack">
         <Facts
           facts={{
-            'Last good backup': <LastBackup backups={backups} />,
+            'Last backup': <LastBackup backups={backups} />,
             Overdue: backups.dueAt && isOverdue(backups, now) && (
               <span className="warn-text">
                 Scheduled <Ago at={backups.dueAt} now={now} />
@@ -70,6 +76,7 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
             ),
             'Old databases': backups.retainedDatabases?.map((database) => `${database.name} on ${database.service}`).join(', '),
             'Repository checked': repository.checkedAt && <Ago at={repository.checkedAt} now={now} />,
+            'Unsaved changes': repository.syncError && <span className="warn-text">{sanitize(repository.syncError)}</span>,
             'In progress': !isAdmin && running,
           }}
         />

@@ -37,7 +37,8 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
     Size: (b: Backup) => formatBytes(b.bytes),
     Data: (b: Backup) => sanitize(b.data?.join(', ') ?? '–'),
     'Left out': (b: Backup) => sanitize(b.leftOut?.join(', ') ?? '–'),
-    Verified: (b: Backup) => (b.verifiedAt ? <Ago at={b.verifiedAt} now={now} /> : 'Never'),
+    Healthy: (b: Backup) => <Health backup={b} />,
+    Verified: (b: Backup) => <Trial backup={b} now={now} />,
     Action: (b: Backup) => (
       <div className="row">
         <Button small aria-label={`Verify ${b.id}`} disabledReason={disabledReason} onClick={() => start(api.verifyBackup(b.addon, b.id))}>
@@ -71,4 +72,20 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
       ) : null}
     </>
   )
+}
+
+function Health({ backup }: { backup: Backup }) {
+  if (backup.healthy === undefined) return 'Unknown'
+  return backup.healthy ? 'Yes' : <span className="bad-text">No</span>
+}
+
+function Trial({ backup, now }: { backup: Backup; now: number }) {
+  if (backup.trialFailedAt) {
+    return (
+      <span className="bad-text">
+        Failed <Ago at={backup.trialFailedAt} now={now} />
+      </span>
+    )
+  }
+  return backup.verifiedAt ? <Ago at={backup.verifiedAt} now={now} /> : 'Never'
 }

@@ -1,5 +1,5 @@
 import { useCallback, useState, type ComponentProps } from 'react'
-import type { AddonChart, RestorePlan, RestoreRequest } from '../../api/types'
+import type { AddonChart, Recovery, RestorePlan, RestoreRequest } from '../../api/types'
 import { useAction } from '../../flow/action'
 import { describeOrigin, isFinished, useTask } from '../../flow/backup-task'
 import { routeFacts } from '../../flow/route'
@@ -51,6 +51,7 @@ function RestoreDialog({ request, onChange, onClose }: { request: RestoreRequest
   return (
     <Dialog title={`Restore ${name}`} onClose={onClose} closeText={confirmable ? 'Cancel' : 'Close'} busy={busy} actions={actions}>
       {plan ? <Plan plan={plan} /> : !task && !state.error && <Skeleton label="Planning the restore" />}
+      {plan?.recovery ? <RecoveryPlan recovery={plan.recovery} valuesStored={task?.status.restore?.valuesStored === true} /> : null}
       <TaskProgress state={state} />
       {error ? <ErrorNotice error={error} /> : null}
       {losesData && (confirmable || task?.status.phase === 'Failed') ? <Options request={request} onChange={onChange} /> : null}
@@ -106,6 +107,28 @@ function Plan({ plan }: { plan: RestorePlan }) {
       </ul>
       <Facts facts={{ Origin: sanitize(describeOrigin(backup)), ...(plan.route && routeFacts(plan.route)) }} />
     </>
+  )
+}
+
+/** Lists what returns of the installation that took the backup. */
+function RecoveryPlan({ recovery, valuesStored }: { recovery: Recovery; valuesStored: boolean }) {
+  const list = (items: string[] = []) => sanitize(items.join(', '))
+  const commands = recovery.commands?.map((command) => (
+    <p key={command} className="mono">
+      {sanitize(command)}
+    </p>
+  ))
+  return (
+    <Facts
+      facts={{
+        'Users and blocks': recovery.usersSavedAt && `Saved ${new Date(recovery.usersSavedAt).toLocaleString()}`,
+        'Creates Secrets': list(recovery.secrets),
+        'Values to apply': list(recovery.values),
+        'Values skipped': list(recovery.skippedValues),
+        'Not backed up': list(recovery.leftOut),
+        'To apply the values': valuesStored && commands,
+      }}
+    />
   )
 }
 
