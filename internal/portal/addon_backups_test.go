@@ -115,9 +115,9 @@ func TestAddonBackups_OnlyAuditedRequestsChangeAnAddon(t *testing.T) {
 		got = append(got, strings.Join([]string{e.Action, e.Addon, e.Outcome, e.Summary}, ": "))
 	}
 	want := []string{
-		"restore addon: example: refused: task " + unplanned.Name,
-		"back up addon: example: done: task " + backup.Name,
-		"restore addon: example: done: task " + restore.Name + ", backup 4f2a91c0, replaces pvc/files",
+		"request addon restore: example: refused: task " + unplanned.Name,
+		"request addon backup: example: done: task " + backup.Name,
+		"request addon restore: example: done: task " + restore.Name + ", backup 4f2a91c0, replaces pvc/files",
 		"cancel backup task: example: done: task " + restore.Name + ", backup 4f2a91c0, replaces pvc/files",
 		"cancel backup task: example: refused: task " + backup.Name,
 	}

@@ -275,7 +275,8 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 		if err := json.Unmarshal(e.Changes, &wire.AuditChanges); err != nil {
 			return out, fmt.Errorf("cannot decode the changes of audit entry %d", e.ID)
 		}
-		wire.Action, wire.Summary = SpellOut(e.Verb), summarize(wire.AuditChanges)
+		wire.Action = actionOf(e.Verb)
+		wire.Summary = summarize(wire.AuditChanges)
 		out.Entries = append(out.Entries, wire)
 	}
 	return out, nil

@@ -12,6 +12,17 @@ import (
 	"zaentrum.io/zae/internal/fault"
 )
 
+// taskRequests name the operations that only start a backup task. Their outcome is that of the request, and the task may still fail.
+var taskRequests = map[string]string{
+	"backUpAddon":           "request addon backup",
+	"restoreAddon":          "request addon restore",
+	"verifyAddonBackup":     "request trial restore",
+	"checkBackupRepository": "request repository check",
+	"deleteAddonBackup":     "request backup deletion",
+}
+
+func actionOf(verb string) string { return cmp.Or(taskRequests[verb], SpellOut(verb)) }
+
 // SpellOut turns an operation ID, such as installAddonChart, into words.
 func SpellOut(verb string) string {
 	var words strings.Builder
