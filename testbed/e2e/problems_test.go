@@ -179,7 +179,7 @@ func TestProblems_LastingStates(t *testing.T) {
 	r := h.installUpdated("lasting")
 
 	r.release("1.0.1", "fault: none", "fault: never-ready", "  strategy:", "  progressDeadlineSeconds: 86400\n  strategy:")
-	r.run(0, "upgrade --version 1.0.1 --yes", "undoes no migration of data")
+	r.run(0, "upgrade --version 1.0.1 --yes", "No backup is taken first")
 	h.eventually("the status names the cause", func() bool { return strings.Contains(h.zae(0, "addon", "status", "lasting").Stdout, "0/1") })
 	h.followStep("addon-stuck/lasting", "--yes", "--wait")
 	h.awaitEnd("addon-stuck/lasting")

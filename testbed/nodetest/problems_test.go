@@ -213,7 +213,7 @@ func TestProblems_AreReportedUntilRepaired(t *testing.T) {
 		}
 	}
 	t.Log(d.cli(0, "check --strict", "ok provider", "ok services", "ok notifications").Stdout)
-	t.Log(d.cli(0, "addon status notes", "disk notes: ", "memory notes/app: limit 32.0 MiB, use unknown: the cluster has no metrics-server").Stdout)
+	t.Log(d.cli(0, "addon status notes --details", "disk notes: ", "memory notes/app: limit 32.0 MiB, use unknown: the cluster has no metrics-server").Stdout)
 	receiver.take(d.harness, "")
 
 	t.Log("a backup fails, the addon crashes, and two components stop, while the receiver is down")

@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/cli/planview"
+	"zaentrum.io/zae/internal/cli/problemcmd"
 	"zaentrum.io/zae/internal/cli/ui"
 	"zaentrum.io/zae/internal/cli/watch"
 )
@@ -87,6 +88,7 @@ func (t *statusTable) addProblems() {
 	if t.details || doc.Message != allReady { // the components' own rows show that
 		t.Field("message", doc.Message)
 	}
+	problemcmd.AddStatusRows(&t.Table, doc)
 	unregistered := !doc.Registered && doc.Phase == v1alpha1.PhaseReady
 	if t.details || unregistered || doc.RegistrationError != "" {
 		t.Row("registered", registeredText(doc.Registered, doc.RegistrationError))

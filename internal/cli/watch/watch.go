@@ -127,7 +127,7 @@ func Plan(ctx context.Context, a *cmdutil.App, c *client.Client, name string, ge
 	err := Addon(ctx, a, c, name, timeout, func(update *client.Response[apitype.AddonChart]) (bool, error) {
 		done, err := current(update)
 		if !done && err == nil && !noticeAt.IsZero() && time.Now().After(noticeAt) {
-			a.Err.Printf("waiting for the plan of generation %d …\n", generation)
+			a.Err.Printf("waiting for the plan …\n")
 			noticeAt = time.Time{}
 		}
 		return done, err
