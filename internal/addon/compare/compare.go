@@ -58,7 +58,7 @@ func (f Finding) Harmless() bool { return slices.Contains(Harmless, f.ID) }
 // String returns "Kind/name: path: problem", without the parts that do not apply.
 func (f Finding) String() string {
 	text := f.Problem
-	if f.Path != "" {
+	if f.Path != "" && f.ID != MountChanged { // its problem names the mount
 		text = f.Path + ": " + text
 	}
 	if f.Object != Chart {

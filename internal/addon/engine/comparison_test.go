@@ -132,7 +132,7 @@ func TestComparison(t *testing.T) {
 		},
 		"an emptyDir": {
 			releases: [2]release{1: edit("persistentVolumeClaim: {claimName: notes-data}", "emptyDir: {}")}, held: "mount-changed field-changed",
-			message: "Deployment/notes: spec.template.spec.containers[app].volumeMounts: PVC notes-data is no longer mounted at /data",
+			message: "Deployment/notes: PVC notes-data is no longer mounted at /data",
 		},
 		"a subPath": {
 			releases: [2]release{1: edit(mount, "{name: data, mountPath: /data, subPath: v2}")}, held: "mount-changed field-changed",

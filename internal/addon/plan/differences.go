@@ -61,11 +61,8 @@ func differenceEntry(p *v1alpha1.Plan, d v1alpha1.Difference) Entry {
 		}
 		return Entry{Effect: e, Place: place, ID: d.ID}
 	}
-	withoutPath := strings.Replace(d.Message, d.Path+": ", "", 1)
 	switch d.ID {
-	case v1alpha1.DifferenceMountChanged:
-		return entry(effect.Data, PlaceAlert, withoutPath)
-	case v1alpha1.DifferenceGeneratedDropped:
+	case v1alpha1.DifferenceMountChanged, v1alpha1.DifferenceGeneratedDropped:
 		return entry(effect.Data, PlaceAlert, d.Message)
 	case v1alpha1.DifferenceReplicasChanged:
 		if d.To == "0" {

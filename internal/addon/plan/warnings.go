@@ -15,6 +15,12 @@ const (
 	builtinCharts    = "oci://zae.alt/builtin/"
 )
 
+// AddWarning adds a warning that the stored plan does not have.
+func (s *Summary) AddWarning(text string) {
+	s.Warnings = append(s.Warnings, Notice{Text: text})
+	s.addMessage(effect.Warning, PlaceWarning, text)
+}
+
 // addWarningEntries adds the plan's warnings, with one entry per guardrail and place.
 func (s *Summary) addWarningEntries(p *v1alpha1.Plan, known []v1alpha1.PlanDetail) {
 	byPlace := map[string][]v1alpha1.PlanDetail{}

@@ -84,8 +84,7 @@ func (t *statusTable) addWarning(label, text string) {
 
 func (t *statusTable) addProblems() {
 	doc := t.doc
-	allReady := fmt.Sprintf("%d of %[1]d components are ready", len(doc.Components))
-	if t.details || doc.Message != allReady { // the components' own rows show that
+	if t.details || doc.Message != operation.ReadyMessage(len(doc.Components)) { // the components' own rows show that
 		t.Field("message", doc.Message)
 	}
 	problemcmd.AddStatusRows(&t.Table, doc)

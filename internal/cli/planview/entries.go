@@ -140,7 +140,7 @@ func (v *View) PrintInStatus(p *ui.Printer) {
 		if isGuardrail(e) {
 			return v.Details
 		}
-		return isWarning(e) && !strings.Contains(v.Doc.Message, e.Message)
+		return isWarning(e)
 	}))
 	v.PrintAlerts(p)
 	if !v.Details {

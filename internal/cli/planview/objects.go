@@ -23,8 +23,14 @@ func (v *View) summary() *addonplan.Summary {
 		return v.computed
 	}
 	v.computed = v.Doc.Summary()
-	if len(v.computed.Entries) == 0 && v.Doc.Plan != nil {
-		v.computed = addonplan.Summarize(v.Doc.Plan)
+	if len(v.computed.Entries) > 0 || v.Doc.Plan == nil {
+		return v.computed
+	}
+	sent := v.computed.Warnings
+	forCaller := sent[min(len(sent), len(v.Doc.Plan.Warnings)):] // they follow the plan's own
+	v.computed = addonplan.Summarize(v.Doc.Plan)
+	for _, warning := range forCaller {
+		v.computed.AddWarning(warning.Text)
 	}
 	return v.computed
 }

@@ -7,7 +7,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -40,7 +39,7 @@ func WarnLockout(doc *apitype.AddonChart, roles []string) {
 	}
 	if admits(doc.DeployedRoute) {
 		text := "you will not be able to open " + doc.Name + ": it admits only " + route.DescribeAccess(&doc.Plan.Route.Route)
-		doc.PlanSummary.Warnings = append(doc.PlanSummary.Warnings, plan.Notice{Text: text})
+		doc.PlanSummary.AddWarning(text)
 	}
 }
 
