@@ -2632,6 +2632,10 @@ components:
         size:
           description: Size is the storage that a PVC requests.
           type: string
+        version:
+          description: Version is the removed addon's chart version, if it was recorded
+            together with its plain values.
+          type: string
       required:
       - addon
       - kind
@@ -2649,6 +2653,34 @@ components:
           type: array
       required:
       - objects
+      type: object
+    KeptRevision:
+      description: KeptRevision is what a removed addon had deployed when its data
+        or its values were kept.
+      properties:
+        appImage:
+          description: AppImage is that of the revision's plan.
+          type: string
+        chartName:
+          description: ChartName and Version identify the chart.
+          type: string
+        removedAt:
+          description: RemovedAt is when the addon was removed.
+          format: date-time
+          type: string
+        values:
+          description: Values are the revision's plain values.
+          type: object
+        valuesLeftOut:
+          description: ValuesLeftOut is true if Values omits the values, because they
+            are too large or contain a secret.
+          type: boolean
+        version:
+          type: string
+      required:
+      - chartName
+      - version
+      - removedAt
       type: object
     KeptService:
       description: KeptService is a service that outlives an addon.
@@ -3302,6 +3334,12 @@ components:
           items:
             $ref: '#/components/schemas/PlanInput'
           type: array
+        kept:
+          $ref: '#/components/schemas/KeptRevision'
+          description: Kept is the revision of the same chart that a removed addon
+            of this name left with its data or values. It is set until the addon is
+            installed. The CLI and the settings page start from it; the operator applies
+            only the spec.
         objects:
           description: Objects are all rendered objects, in apply order.
           items:

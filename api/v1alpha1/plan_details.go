@@ -80,6 +80,8 @@ const (
 	DetailTakenBack   = "object-taken-back"
 	DetailOverwritten = "secret-overwritten"
 	DetailGenerated   = "value-generated"
+	DetailKeyReplaced = "key-replaced" // a random field of a Secret gets another value
+	DetailUnreachable = "primary-without-pods"
 
 	DetailAccessWidened  = "access-widened"
 	DetailRouteChanged   = "route-changed" // any other change of the route

@@ -73,6 +73,11 @@ type Plan struct {
 	// +optional
 	SuggestedRoute *Route `json:"suggestedRoute,omitempty"`
 
+	// Kept is the revision of the same chart that a removed addon of this name left with its data or values. It is set
+	// until the addon is installed. The CLI and the settings page start from it; the operator applies only the spec.
+	// +optional
+	Kept *KeptRevision `json:"kept,omitempty"`
+
 	// Replan is the value of the zaentrum.io/replan annotation that this plan was computed with.
 	// +optional
 	Replan string `json:"replan,omitempty"`

@@ -139,6 +139,10 @@ type KeptObject struct {
 	// +optional
 	Access string `json:"access,omitempty"`
 
+	// Version is the removed addon's chart version, if it was recorded together with its plain values.
+	// +optional
+	Version string `json:"version,omitempty"`
+
 	// NeedsAdoption is true for a PVC that was orphaned or restored instead of kept. A new addon takes it back only when
 	// asked to adopt it.
 	// +optional

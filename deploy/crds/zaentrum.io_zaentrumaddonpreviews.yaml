@@ -411,6 +411,10 @@ spec:
                     size:
                       description: Size is the storage that a PVC requests.
                       type: string
+                    version:
+                      description: Version is the removed addon's chart version, if
+                        it was recorded together with its plain values.
+                      type: string
                   required:
                   - addon
                   - createdAt
@@ -798,6 +802,36 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  kept:
+                    description: |-
+                      Kept is the revision of the same chart that a removed addon of this name left with its data or values. It is set
+                      until the addon is installed. The CLI and the settings page start from it; the operator applies only the spec.
+                    properties:
+                      appImage:
+                        description: AppImage is that of the revision's plan.
+                        type: string
+                      chartName:
+                        description: ChartName and Version identify the chart.
+                        type: string
+                      removedAt:
+                        description: RemovedAt is when the addon was removed.
+                        format: date-time
+                        type: string
+                      values:
+                        description: Values are the revision's plain values.
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      valuesLeftOut:
+                        description: ValuesLeftOut is true if Values omits the values,
+                          because they are too large or contain a secret.
+                        type: boolean
+                      version:
+                        type: string
+                    required:
+                    - chartName
+                    - removedAt
+                    - version
+                    type: object
                   objects:
                     description: Objects are all rendered objects, in apply order.
                     items:

@@ -50,6 +50,8 @@ type Request struct {
 	Route     *v1alpha1.Route // spec.route, with what it inherits
 	KeptRoute *v1alpha1.Route // that of the data which a removed addon of this name left, or nil
 	Apps      route.Apps
+	// KeptRevision is what that removed addon had deployed, or nil.
+	KeptRevision *v1alpha1.KeptRevision
 	// Established is set for an addon that is deployed, or restored from a backup. Its chart does not limit its route.
 	Established bool
 	// DeployedName is the name of the deployed chart, or "".
@@ -119,6 +121,7 @@ type Checked struct {
 	Notices  []guard.Finding
 
 	imageRepository string // the value that the user set for that input, if any
+	keptRevision    *v1alpha1.KeptRevision
 
 	// For Version.
 	rendered    manifest.Set // Objects, before a plan adjusts them to the cluster
@@ -276,6 +279,9 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	facts := Facts(r.Name, r.Namespace, c, out.Objects, platform, len(out.ValuesErrors) == 0)
 	facts.Route = routeFacts
 	facts.Route.New = !r.Established
+	if !r.Established { // a restore replaces the kept data
+		out.keptRevision = r.KeptRevision
+	}
 	out.setRoutes(routeFacts, r.KeptRoute)
 	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)

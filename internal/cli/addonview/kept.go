@@ -49,7 +49,12 @@ func printKept(a *cmdutil.App, objects []v1alpha1.KeptObject) {
 		t.Row(k.Addon, ref, ui.OrDash(k.Size), reuse, ui.OrDash(k.Access))
 	}
 	t.Print(a.Out)
-	a.Err.Printf("also pass the removed addon's chart version and plain values, which can determine the names of its PVCs\n")
+	lacksRevision := func(k v1alpha1.KeptObject) bool {
+		return !slices.ContainsFunc(objects, func(o v1alpha1.KeptObject) bool { return o.Addon == k.Addon && o.Version != "" })
+	}
+	if slices.ContainsFunc(objects, lacksRevision) {
+		a.Err.Printf("also pass the removed addon's chart version and plain values, which can determine the names of its PVCs\n")
+	}
 	a.Err.Printf("a new addon inherits the listed access; where none is listed, pass --role to restrict it\n")
 	a.Err.Printf("to delete one permanently: kubectl delete OBJECT in the platform's namespace\n")
 }

@@ -96,6 +96,9 @@ func (r *reconciler) cleanUp(ctx context.Context, a *v1alpha1.ZaentrumAddon) (er
 		}
 	}
 	if keepValues {
+		if err := r.recordRevision(ctx, a); err != nil {
+			return err
+		}
 		if err := r.orphanValuesSecrets(ctx, a, true); err != nil {
 			return err
 		}

@@ -75,8 +75,12 @@ func (r *reconciler) describeKept(ctx context.Context, u *unstructured.Unstructu
 	if recorded, _ := recordedRoute(u); recorded != nil { // the next plan reports an invalid one
 		access = route.DescribeAccess(recorded)
 	}
+	var version string
+	if recorded, _ := recordedRevision(u); recorded != nil && !recorded.ValuesLeftOut {
+		version = recorded.Version
+	}
 	return &v1alpha1.KeptObject{
-		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs, Access: access,
+		Addon: a.Name, Kind: id.Kind, Name: known.Redactor().Line(id.Name), Size: size, Inputs: inputs, Access: access, Version: version,
 		NeedsAdoption: leftData && origin.Restored, CreatedAt: u.GetCreationTimestamp(),
 	}, nil
 }

@@ -7,28 +7,17 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/route"
-	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
 // annotationKeptRoute on a PVC, a values Secret or a connection Secret is the route of the addon that last used it, as JSON.
 const annotationKeptRoute = "zaentrum.io/kept-route"
-
-// routeHolders lists the objects that can outlive an addon: its data, then its values Secrets.
-func (r *reconciler) routeHolders(ctx context.Context, a *v1alpha1.ZaentrumAddon) ([]*metav1.PartialObjectMetadata, error) {
-	objects, err := r.listLive(ctx, a, append(resources.DataKinds(), resources.SecretKind)...)
-	return slices.DeleteFunc(objects, func(m *metav1.PartialObjectMetadata) bool {
-		canOutlive := resources.IDOf(m).IsDataKind() || resources.IsValuesSecret(m, a.Name)
-		return !canOutlive || m.DeletionTimestamp != nil
-	}), err
-}
 
 // recordRoute stores a deleted addon's route on whatever may outlive it. An addon that was never applied leaves the route
 // of its predecessor.
@@ -36,14 +25,11 @@ func (r *reconciler) recordRoute(ctx context.Context, a *v1alpha1.ZaentrumAddon)
 	if a.DeployedRoute() == nil {
 		return nil
 	}
-	holders, err := r.routeHolders(ctx, a)
+	holders, err := r.usedHolders(ctx, a)
 	if err != nil {
 		return err
 	}
-	unusedData := func(m *metav1.PartialObjectMetadata) bool { // it keeps the route that it has
-		return resources.IDOf(m).IsDataKind() && !owner(a).Controls(resources.IDOf(m), m)
-	}
-	return r.annotateRoute(ctx, slices.DeleteFunc(holders, unusedData), a.DeployedRoute())
+	return r.annotateRoute(ctx, holders, a.DeployedRoute())
 }
 
 // recordRouteOnServices stores an applied route on the addon's own datastores. They outlive every removal, and no
@@ -87,42 +73,22 @@ func (r *reconciler) ownConnections(ctx context.Context, a *v1alpha1.ZaentrumAdd
 
 func (r *reconciler) annotateRoute(ctx context.Context, objects []*metav1.PartialObjectMetadata, route *v1alpha1.Route) error {
 	encoded, _ := json.Marshal(route) // cannot fail
-	for _, m := range objects {
-		if m.Annotations[annotationKeptRoute] == string(encoded) {
-			continue
-		}
-		before := operator.OptimisticPatch(m)
-		metav1.SetMetaDataAnnotation(&m.ObjectMeta, annotationKeptRoute, string(encoded))
-		if err := r.client.Patch(ctx, m, before); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("record the route: %w", err)
-		}
-	}
-	return nil
+	return r.annotate(ctx, objects, annotationKeptRoute, string(encoded))
 }
 
 // keptRoute returns the isolated route that a new addon's own datastores, kept data or kept values have, or nil.
-func (r *reconciler) keptRoute(ctx context.Context, a *v1alpha1.ZaentrumAddon) (_ *v1alpha1.Route, err error) {
+func (r *reconciler) keptRoute(ctx context.Context, a *v1alpha1.ZaentrumAddon, holders []*metav1.PartialObjectMetadata) (_ *v1alpha1.Route, err error) {
 	if a.Status.LastAppliedChart != nil {
 		return nil, nil
 	}
-	var connections, holders []*metav1.PartialObjectMetadata
+	var connections []*metav1.PartialObjectMetadata
 	if r.apps.Enabled() { // clients choose the route before they bind a service
 		if connections, err = r.ownConnections(ctx, a, services.Kinds()); err != nil {
 			return nil, err
 		}
 	}
-	found, err := r.mayHaveKeptObjects(ctx, client.ObjectKeyFromObject(a))
-	if err == nil && found {
-		holders, err = r.routeHolders(ctx, a) // the cache may not show the annotation yet
-	}
-	if err != nil {
-		return nil, err
-	}
-	expires := func(m *metav1.PartialObjectMetadata) bool {
-		return !resources.IDOf(m).IsDataKind() && !resources.IsKept(m)
-	}
 	var kept *v1alpha1.Route
-	for _, m := range slices.Concat(slices.DeleteFunc(holders, expires), connections) {
+	for _, m := range slices.Concat(holders, connections) {
 		route, err := recordedRoute(m)
 		if err != nil {
 			return nil, err
@@ -141,14 +107,6 @@ func strictness(route *v1alpha1.Route) int {
 		rank -= 2
 	}
 	return rank
-}
-
-func (r *reconciler) mayHaveKeptObjects(ctx context.Context, key client.ObjectKey) (bool, error) {
-	if data, err := resources.CachedData(ctx, r.client, key); err != nil || len(data) > 0 {
-		return true, err
-	}
-	secrets, err := resources.ListCached(ctx, r.client, key, resources.SecretKind, client.UnsafeDisableDeepCopy)
-	return slices.ContainsFunc(secrets, func(s unstructured.Unstructured) bool { return resources.IsKept(&s) }), err
 }
 
 // recordedRoute returns the route in an object's annotation if it is isolated, or nil.

@@ -40,7 +40,11 @@ func (r *reconciler) ensureIngressPolicy(ctx context.Context, a *v1alpha1.Zaentr
 	route := a.DeployedRoute()
 	deployed := route.Isolated()
 	if !a.Spec.Suspend && a.SpecError == "" && r.apps.Enabled() {
-		kept, err := r.keptRoute(ctx, a)
+		holders, err := r.keptHolders(ctx, a)
+		if err != nil {
+			return err
+		}
+		kept, err := r.keptRoute(ctx, a, holders)
 		if err != nil {
 			return err
 		}

@@ -93,6 +93,7 @@ func planOutcome(a *v1alpha1.ZaentrumAddon, p *engine.Previewed) *outcome {
 	o.plan.Warnings = append(o.plan.Warnings, unknownKeyWarnings(a, o.plan)...)
 	o.plan.Effects = append(o.plan.Effects, policyEffects(a, p)...)
 	o.noteInheritedRoute(a, p.Checked)
+	p.CompareWithKept(o.plan)
 	if history := a.Status.History; !p.Blocked() {
 		plan.AddSpecEffects(o.plan, a, len(history)-len(trimHistory(a, slices.Clone(history), historyLimit(a))))
 	}

@@ -256,7 +256,15 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return engine.Request{}, err
 	}
-	kept, err := r.keptRoute(ctx, a)
+	holders, err := r.keptHolders(ctx, a)
+	if err != nil {
+		return engine.Request{}, err
+	}
+	revision, err := keptRevision(holders)
+	if err != nil {
+		return engine.Request{}, err
+	}
+	kept, err := r.keptRoute(ctx, a, holders)
 	if err != nil {
 		return engine.Request{}, err
 	}
@@ -268,7 +276,7 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
 		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
-		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, Apps: r.apps,
+		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, KeptRevision: revision, Apps: r.apps,
 		Established: a.Status.LastAppliedChart != nil || specManager(a) == v1alpha1.RestoreFieldManager, DeployedName: deployedChartName(a),
 		Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a) || r.backups.Restores(a),
 	}, nil
@@ -363,6 +371,9 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 		return nil, err
 	}
 	r.recordPrune(ctx, a, known, converged)
+	if err := r.clearKeptRevision(ctx, a, converged); err != nil {
+		return nil, err
+	}
 	o := convergeOutcome(a, converged)
 	o.addPin(a, pin)
 	r.recordRouteOnServices(ctx, a, converged, o)

@@ -83,6 +83,7 @@ func addon(doc apitype.AddonChart) apitype.AddonChart {
 			in.ChartValue = ""
 			return in
 		})
+		plan.Kept = plan.Kept.WithoutValues()
 		doc.Plan = &plan
 	}
 	return doc

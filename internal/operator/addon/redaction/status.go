@@ -38,6 +38,7 @@ var safeFields = sets.New(
 var chartFields = sets.New(
 	"PlanChart.Name", "PlanChart.Version", "PlanChart.AppVersion", "PlanChart.Description", "PlanChart.Annotations", "PlanInput.Path",
 	"ChartSignature.Signer", "ChartSignature.Issuer", "ChartSignature.Message", "Installation.ChartName", "Installation.AppVersion",
+	"KeptRevision.ChartName", "KeptRevision.Version",
 )
 
 // RedactStatus removes secrets, control characters and excess length from every string that is not declared safe.
@@ -52,6 +53,9 @@ func (s *Secrets) RedactStatus(status *v1alpha1.ZaentrumAddonStatus) {
 		if s.FoundInValues(status.History[i].Values) {
 			statuslimit.OmitValues(&status.History[i])
 		}
+	}
+	if p.Kept != nil && s.FoundInValues(p.Kept.Values) {
+		p.Kept = p.Kept.WithoutValues()
 	}
 	for i, in := range p.Inputs {
 		if r.Line(in.ChartValue) != display.Visible(in.ChartValue) {
@@ -85,7 +89,7 @@ func visibleLines(notes string) string {
 }
 
 // checkedFields lists the fields that RedactStatus keeps or drops as a whole.
-var checkedFields = sets.New("Installation.Values", "PlanInput.ChartValue")
+var checkedFields = sets.New("Installation.Values", "KeptRevision.Values", "PlanInput.ChartValue")
 
 func exception(name string, value reflect.Value, edit redact.Edit) redact.Edit {
 	switch {

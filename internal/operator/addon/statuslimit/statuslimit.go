@@ -102,6 +102,9 @@ func truncateStatus(s *v1alpha1.ZaentrumAddonStatus, full v1alpha1.ZaentrumAddon
 		p := *full.Plan
 		s.Plan = &p
 		truncatePlan(&p, limit, &omitted)
+		if noSchema {
+			p.Kept = p.Kept.WithoutValues()
+		}
 		if noSchema && p.ValuesSchema != "" {
 			p.ValuesSchema = ""
 			without = append(without, "the schema")

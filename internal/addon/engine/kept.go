@@ -1,0 +1,86 @@
+package engine
+
+import (
+	"fmt"
+	"path"
+	"reflect"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/imageref"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/values"
+)
+
+// CompareWithKept adds to a new addon's plan how it differs from the revision of its kept data.
+func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
+	kept := c.keptRevision
+	if kept == nil {
+		return
+	}
+	if kept.ChartName != "" && kept.ChartName != p.Chart.Name {
+		p.Warnings = append(p.Warnings, fmt.Sprintf("the kept data is from another chart, %s %s", kept.ChartName, kept.Version))
+		return
+	}
+	p.Kept = kept
+	same, unset := compareKeptValues(kept, c.spec)
+	var inherited []string
+	if kept.Version == p.Chart.Version {
+		inherited = append(inherited, "version "+kept.Version)
+	}
+	if len(same) > 0 {
+		inherited = append(inherited, "values: "+fault.JoinFirst(same))
+	}
+	if len(inherited) > 0 {
+		p.Effects = append(p.Effects, "starts from the kept "+strings.Join(inherited, " and "))
+	}
+	if chart.IsNewer(p.Chart.Version, kept.Version) {
+		p.Effects = append(p.Effects, "upgrades the kept data from version "+kept.Version)
+	}
+	if warning := keptDowngrade(p, kept); warning != "" {
+		p.Warnings = append(p.Warnings, warning)
+	}
+	if len(unset) > 0 {
+		p.Warnings = append(p.Warnings, "the removed addon had values that are not set now: "+fault.JoinFirst(unset))
+	}
+	if kept.ValuesLeftOut {
+		p.Warnings = append(p.Warnings, "the removed addon's plain values were not kept, because they were too large or contained a secret")
+	}
+}
+
+// compareKeptValues returns the paths of the kept values that spec has unchanged, and of those that it does not set.
+func compareKeptValues(kept *v1alpha1.KeptRevision, spec map[string]any) (same, unset []string) {
+	if kept.Values == nil {
+		return nil, nil
+	}
+	decoded, _ := values.DecodeJSON(kept.Values.Raw) // the operator has validated the record
+	tree, _ := decoded.(map[string]any)
+	for _, keys := range values.LeafPaths(tree) {
+		before, _ := values.Get(tree, keys)
+		now, isSet := values.Get(spec, keys)
+		if !isSet {
+			unset = append(unset, values.JoinPath(keys))
+		} else if reflect.DeepEqual(before, now) {
+			same = append(same, values.JoinPath(keys))
+		}
+	}
+	slices.Sort(same)
+	slices.Sort(unset)
+	return same, unset
+}
+
+// keptDowngrade returns a warning if the application or the chart is older than the one that wrote the data.
+func keptDowngrade(p *v1alpha1.Plan, kept *v1alpha1.KeptRevision) string {
+	const format = "the %s is downgraded from %s to %s, and may not read the kept data"
+	repository, tag, _ := imageref.Parse(p.AppImage)
+	keptRepository, keptTag, _ := imageref.Parse(kept.AppImage)
+	if path.Base(repository) == path.Base(keptRepository) && imageref.Older(tag, keptTag) {
+		return fmt.Sprintf(format, "application", keptTag, tag)
+	}
+	if chart.IsNewer(kept.Version, p.Chart.Version) {
+		return fmt.Sprintf(format, "chart", kept.Version, p.Chart.Version)
+	}
+	return ""
+}
