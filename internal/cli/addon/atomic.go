@@ -233,6 +233,9 @@ func (f *atomicFollower) failure(err error) error {
 		return failed(ui.EndReverted, "it was rolled back because --atomic is set")
 	case err == nil, errors.Is(err, watch.ErrTimeout) && !undecided && state != v1alpha1.AtomicRemoving:
 		return failed(ui.EndLeft, "--atomic restored the previous spec, but %s is %s: %s", ch.name, f.last.Phase, f.last.Message).WithHint(check, ch.name)
+	case code == fault.Conflict && (state == v1alpha1.AtomicRollingBack || state == v1alpha1.AtomicRolledBack):
+		// A change that waited for this install starts before the restored revision is Ready.
+		return failed(ui.EndReverted, "it was rolled back because --atomic is set, and another change followed")
 	case code == fault.Conflict, code == fault.NotFound:
 		ch.emitEnd(ui.EndLeft, "")
 		return err
