@@ -26,6 +26,8 @@ type addOptions struct {
 	route          routeFlags
 	name, adopt    string
 	createServices bool
+	resetValues    bool
+	anyVersion     bool // the user chose none
 }
 
 func newAdd(a *cmdutil.App) *cobra.Command {
@@ -44,7 +46,8 @@ you confirm. REF is one of:
   http://…      a running Service in the cluster, which zae only registers
 
 If the server has a domain for applications, a new addon gets its own host, with the access that its
-chart suggests. If the addon already exists, its chart and plain values are replaced.`,
+chart suggests. If the addon already exists, its chart and plain values are replaced. If its data was
+kept, it starts from the version and the plain values that it had.`,
 		Example: `  zae addon add example
   zae addon add ./notes
   zae addon add miniflux --create-services --role readers --yes --wait
@@ -70,6 +73,8 @@ chart suggests. If the addon already exists, its chart and plain values are repl
 	o.chart.register(flags)
 	flags.StringVar(&o.name, "name", "", "addon `NAME` (default: the last segment of REF)")
 	o.values.Register(flags, false)
+	o.values.RegisterUnset(flags, "the kept values")
+	flags.BoolVar(&o.resetValues, "reset-values", false, "ignore the plain values that a removal kept")
 	o.route.register(flags)
 	flags.BoolVar(&o.createServices, "create-services", false, "create and bind a service for each required input that asks for one")
 	o.register(flags)
@@ -85,6 +90,7 @@ func runAdd(ctx context.Context, a *cmdutil.App, o *addOptions) error {
 	if o.createServices && o.planOnly {
 		return fault.New(fault.Usage, "--create-services and --plan-only are mutually exclusive").WithHint("pass --dry-run to see the plan")
 	}
+	o.anyVersion = !o.chart.choosesVersion() // before the catalog supplies one
 	src, err := o.resolveChart(ctx, a)
 	if err != nil {
 		return err
@@ -156,7 +162,11 @@ func (o *addOptions) prepare(ctx context.Context, ch *change, src v1alpha1.Chart
 	neverInstalled := ch.before == nil || ch.before.LastAppliedChart == nil
 	if neverInstalled {
 		ch.kind = kindAdd
+		ch.keptStart = &keptStart{request: body, anyVersion: o.anyVersion && o.chart.local == nil, resetValues: o.resetValues}
 		return body, o.completeNew(ctx, ch, body)
+	}
+	if len(ch.values.Unset) > 0 {
+		return nil, fault.New(fault.Usage, "--unset applies only to kept values, and %s is installed", ch.name).WithHint("omit it, because add replaces all plain values")
 	}
 	ch.kind = kindReplace
 	body.Route, err = ch.routeChange(ctx, &o.route)

@@ -60,5 +60,5 @@ func runAdopt(ctx context.Context, a *cmdutil.App, name string, o *upgradeOption
 	case o.chart.ref == "":
 		return fault.New(fault.NotFound, "addon %s not found", name).WithHint("to create it, pass --chart")
 	}
-	return runAdd(ctx, a, &addOptions{changeFlags: o.changeFlags, values: o.values, chart: o.chart, route: o.route, name: name, adopt: o.adopt})
+	return runAdd(ctx, a, &addOptions{changeFlags: o.changeFlags, values: o.values, chart: o.chart, route: o.route, name: name, adopt: o.adopt, resetValues: o.resetValues})
 }

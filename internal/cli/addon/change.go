@@ -33,6 +33,9 @@ type change struct {
 	services         []*ownService
 	confirmedPreview string
 
+	// keptStart is set for a new addon until its first plan.
+	keptStart *keptStart
+
 	// previewArchive is the local chart of a dry run.
 	previewArchive []byte
 

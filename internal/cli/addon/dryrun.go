@@ -55,7 +55,11 @@ func (ch *change) preview(ctx context.Context, req apitype.PreviewRequest) (*cli
 	if err := ch.checkValues(schema, "nothing was changed"); err != nil {
 		return nil, err
 	}
-	if !changed {
+	inherited, err := ch.startFromKept(ctx, got.Doc.Addon.Plan)
+	if err != nil {
+		return nil, err
+	}
+	if !changed && !inherited {
 		return got, nil
 	}
 	return ch.c.Preview(ctx, req)

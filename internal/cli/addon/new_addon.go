@@ -20,7 +20,7 @@ func (o *addOptions) completeNew(ctx context.Context, ch *change, body *apitype.
 	suggestRoute := server != nil && server.AppsDomain != "" && !hasChosenRoute(ch.before)
 	installs := !o.dryRun && !o.planOnly
 	offerServices := server != nil && installs && ch.mayPrompt()
-	needsPreview := suggestRoute || o.createServices // the chart may suggest less access than the default
+	needsPreview := suggestRoute || o.createServices || len(ch.values.Unset) > 0 // the chart may suggest less access than the default
 
 	body.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated}
 	if !suggestRoute {
@@ -106,6 +106,13 @@ func (ch *change) previewChart(ctx context.Context, req apitype.PreviewRequest) 
 		return nil, v.Refusal()
 	}
 	ch.retype(req, v.Schema)
+	inherited, err := ch.startFromKept(ctx, v.Doc.Plan)
+	if err != nil {
+		return nil, err
+	}
+	if inherited {
+		return ch.previewChart(ctx, req)
+	}
 	return v, nil
 }
 

@@ -36,6 +36,13 @@ func (ch *change) reviewPlan(ctx context.Context) error {
 		v.Adding = ch.kind == kindAdd
 		v.LoadKeptSecrets(ctx, ch.c)
 		ch.planned = &got.Doc
+		resent, err := ch.resendFromKept(ctx, got.Doc.Plan)
+		if err != nil {
+			return err
+		}
+		if resent {
+			continue
+		}
 		if changed := ch.values.Retype(v.Schema); len(changed) > 0 {
 			if err := ch.resendRetyped(ctx, &got.Doc, changed); err != nil {
 				return err
