@@ -1,6 +1,7 @@
 package render
 
 import (
+	"maps"
 	"strings"
 
 	helmchart "helm.sh/helm/v3/pkg/chart"
@@ -25,6 +26,22 @@ func Validate(in Input, schema *inputs.Schema) layers.Errors {
 	return append(schema.Validate(values), validateSubcharts(parse, h, values, h.Name()+"/", "")...).Sorted()
 }
 
+// validateSubchart validates one subchart's values. Helm adds an empty global to them, which the chart would not get if it
+// were installed directly. A schema may forbid that key or rely on it, so the result with fewer errors counts.
+func validateSubchart(schema *inputs.Schema, at string, tree map[string]any) layers.Errors {
+	found := schema.ValidateAt(at, tree)
+	global, isObject := tree["global"].(map[string]any)
+	if len(found) == 0 || !isObject || len(global) > 0 {
+		return found
+	}
+	tree = maps.Clone(tree)
+	delete(tree, "global")
+	if without := schema.ValidateAt(at, tree); len(without) < len(found) {
+		return without
+	}
+	return found
+}
+
 // validateSubcharts validates the subcharts of h. at is the path of h's values, ending in a dot.
 func validateSubcharts(parse func([]byte) (*inputs.Schema, error), h *helmchart.Chart, values map[string]any, prefix, at string) layers.Errors {
 	var found layers.Errors
@@ -37,7 +54,7 @@ func validateSubcharts(parse func([]byte) (*inputs.Schema, error), h *helmchart.
 		if err != nil {
 			found = append(found, layers.Error{Message: display.Name(strings.TrimPrefix(sub.ChartFullPath(), prefix)) + "/" + err.Error()})
 		}
-		found = append(found, schema.ValidateAt(at+sub.Name(), tree)...)
+		found = append(found, validateSubchart(schema, at+sub.Name(), tree)...)
 		found = append(found, validateSubcharts(parse, sub, tree, prefix, at+sub.Name()+".")...)
 	}
 	return found
