@@ -38,10 +38,7 @@ func UnpackForHelm(name string, files []chart.File) (root string, remove func(),
 		return fail(err)
 	}
 	// Helm 3 cannot lint templates that call Helm 4's functions.
-	needsHelm4 := slices.ContainsFunc(files, func(f chart.File) bool {
-		_, calls := rewriteCalls(f.Data)
-		return calls
-	})
+	needsHelm4 := slices.ContainsFunc(files, func(f chart.File) bool { return callsHelm4(f.Data) })
 	for _, f := range files {
 		if filepath.Base(f.Name) == "values.schema.json" || (needsHelm4 && strings.Contains("/"+f.Name, "/templates/")) {
 			continue

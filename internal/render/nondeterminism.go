@@ -40,6 +40,11 @@ func (v Variation) String() string {
 	return v.Message + " (" + v.Source + ")"
 }
 
+// IsSecretField reports whether a variation is about a key of a Secret.
+func IsSecretField(v Variation, secret, key string) bool {
+	return v.Object == shown("Secret/"+secret) && (v.Path == fieldPath("data", key) || v.Path == fieldPath("stringData", key))
+}
+
 // Differences compares two renders with the same values and returns a variation for each field that differs. They
 // name the object, field and template, never a value. They omit random names and keys, so they are stable across calls.
 func Differences(a, b manifest.Set) []Variation {

@@ -59,7 +59,7 @@ func executeWithNumbers(in Input) output {
 			continue // same values as an earlier attempt
 		}
 		tried = append(tried, converted)
-		out.files, out.err = execute(out.chart, in.Name, in.Namespace, out.values)
+		out.files, out.err = execute(out.chart, in, out.values)
 		if limit == noneAsFloat {
 			out.warnings = []string{integerWarning}
 		}

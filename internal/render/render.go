@@ -48,6 +48,8 @@ type Input struct {
 	Legacy bool
 	// MaxOutput overrides the default limit on the total output, in bytes.
 	MaxOutput int
+	// Tape, if set, records and replays the random functions.
+	Tape *Tape
 	// Warn, if set, receives the warnings of a successful Render before it returns.
 	Warn func([]string)
 }
@@ -149,13 +151,13 @@ func renderFiles(in Input) (output, layers.Errors) {
 }
 
 // execute runs Helm's engine. It modifies h, and templates can modify values.
-func execute(h *helmchart.Chart, name, namespace string, values map[string]any) (map[string]string, error) {
+func execute(h *helmchart.Chart, in Input, values map[string]any) (map[string]string, error) {
 	top := chartutil.Values{
 		"Chart":        h.Metadata,
 		"Capabilities": capabilities(),
 		"Release": map[string]any{
-			"Name":      name,
-			"Namespace": namespace,
+			"Name":      in.Name,
+			"Namespace": in.Namespace,
 			"Revision":  1,
 			"IsInstall": true,
 			"IsUpgrade": false,
@@ -163,8 +165,11 @@ func execute(h *helmchart.Chart, name, namespace string, values map[string]any) 
 		},
 		"Values": chartutil.Values(values),
 	}
-	if rewriteHelm4Calls(h) {
-		return engine.RenderWithClientProvider(h, top, functionsClient{})
+	if in.Tape != nil {
+		in.Tape.Calls = nil
+	}
+	if rewriteCalls(h, in.Tape) {
+		return engine.RenderWithClientProvider(h, top, functionsClient{tape: in.Tape})
 	}
 	return engine.Engine{}.Render(h, top)
 }

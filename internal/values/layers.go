@@ -22,6 +22,8 @@ type From struct {
 	// Secret marks Text or Document as coming from a Secret. It is then sensitive even if the schema does not mark it
 	// as a secret.
 	Secret bool
+	// Identifier marks a secret Text that only names something, such as a bound database. A chart may render it anywhere.
+	Identifier bool
 }
 
 // Layers are the sources of an addon's values, in increasing precedence.

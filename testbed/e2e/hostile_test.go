@@ -144,7 +144,7 @@ func TestHostileCharts_AreIsolated(t *testing.T) {
 	h.waitPhase("example", "Ready")
 	// The render may have timed out and be waiting for a retry.
 	h.eventually("the plan warns about nondeterministic output", func() bool {
-		return strings.Contains(h.get("zaddon/random", ".status.plan.warnings"), "Secret/random data.key")
+		return strings.Contains(h.get("zaddon/random", ".status.plan.warnings"), "the template calls now")
 	})
 	own, workers := peakMemory(h.Operator.PID()), 0
 	for _, pid := range testbed.Children(h.Operator.PID()) {

@@ -44,7 +44,7 @@ func (e *Engine) Converge(ctx context.Context, r Request, previewed *Previewed, 
 			return out, err
 		}
 	}
-	out.Health = e.Assess(owner, out.Live, health.Recorded{Components: r.Components, Jobs: out.currentRuns(r, owner)})
+	out.Health = e.Assess(owner, out.Live, out.primary(), health.Recorded{Components: r.Components, Jobs: out.currentRuns(r, owner)})
 	out.Health.MarkWaiting(out.Report.Waiting)
 	if out.Changeset != nil && out.Report.Complete() {
 		if err := e.prune(ctx, r, owner, out); err != nil {

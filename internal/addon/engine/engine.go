@@ -28,6 +28,7 @@ import (
 	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -54,8 +55,8 @@ type Request struct {
 	KeptRevision *v1alpha1.KeptRevision
 	// Established is set for an addon that is deployed, or restored from a backup. Its chart does not limit its route.
 	Established bool
-	// DeployedName is the name of the deployed chart, or "".
-	DeployedName string
+	// DeployedName and DeployedDigest identify the deployed chart, or are "".
+	DeployedName, DeployedDigest string
 	// Deployed lists the digests of archives that are used even if the trust policy refuses them.
 	Deployed []string
 
@@ -65,6 +66,10 @@ type Request struct {
 	FromErrors values.Errors
 	// Generated is called for generated inputs that have no value. They are not known before the chart is fetched.
 	Generated Generator
+	// Random is the stored record of the random Secret fields.
+	Random random.Record
+	// LiveSecrets, if set, is called for the random fields that are not in the record, or that lose their key.
+	LiveSecrets SecretReader
 	// Verbatim includes the chart's own message in template errors. It can quote secrets, so the operator never sets
 	// it.
 	Verbatim bool
@@ -104,6 +109,8 @@ type Checked struct {
 	Warnings     []string
 	// Taint describes the parts of the objects that derive from secrets, if any.
 	Taint *worker.Taint
+	// Random describes the random Secret fields. Its record must be stored before the objects are applied.
+	Random random.Outcome
 	// Nondeterministic is set if the chart renders differently each time.
 	Nondeterministic bool
 	// Retryable is set if rendering was aborted for a reason that may be temporary, such as a busy machine.
@@ -122,6 +129,7 @@ type Checked struct {
 
 	imageRepository string // the value that the user set for that input, if any
 	keptRevision    *v1alpha1.KeptRevision
+	unreachable     bool // the primary Service selects no pod
 
 	// For Version.
 	rendered    manifest.Set // Objects, before a plan adjusts them to the cluster
@@ -236,7 +244,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		return nil, err
 	}
 	end := e.step(ctx, StepRender)
-	result, err := e.render(ctx, r, archive, worker.Job{
+	result, err := e.renderWithKeys(ctx, r, archive, worker.Job{
 		Name: r.Name, Namespace: r.Namespace, Spec: r.Spec, From: r.From, Generated: generated, Platform: platform,
 		ValidateOnly: len(r.FromErrors) > 0, // rendering would report the missing values again
 		Verbatim:     r.Verbatim,
@@ -255,12 +263,10 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 		return nil, err
 	}
 	out.Checksum, out.Inputs, out.Taint = result.Checksum, result.Inputs, result.Taint
+	out.Random = result.Random
 	out.Nondeterministic = len(result.Warnings) > 0
 	out.Warnings = signatureWarnings(r.Chart, archive, c.Facts.Version)
-	for _, variation := range result.Warnings {
-		out.Warnings = append(out.Warnings, variation.String())
-	}
-	out.Warnings = slices.Concat(out.Warnings, result.Leaks, result.Notes, c.Notes, versionWarnings, misspellings(c))
+	out.Warnings = slices.Concat(out.Warnings, variationWarnings(result), result.Leaks, result.Notes, c.Notes, versionWarnings, misspellings(c))
 	if out.Taint != nil && out.Taint.Omitted > 0 {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("too many rendered strings derive from secrets; %d of them cannot be redacted", out.Taint.Omitted))
 	}
@@ -285,6 +291,7 @@ func (e *Engine) Check(ctx context.Context, r Request) (*Checked, error) {
 	out.setRoutes(routeFacts, r.KeptRoute)
 	out.Warnings = append(out.Warnings, out.signInWarnings(r)...)
 	out.Findings, out.Notices = e.AllowRules.Apply(guard.Check(facts)), guard.Notices(facts)
+	out.checkPrimary(r.Name)
 	return out, nil
 }
 

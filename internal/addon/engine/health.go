@@ -1,18 +1,46 @@
 package engine
 
 import (
+	"slices"
 	"time"
 
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine/decorate"
+	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// Assess computes the health of an addon's live objects and cached pods.
-func (e *Engine) Assess(owner apply.Owner, live manifest.Set, recorded health.Recorded) health.Status {
+// Assess computes the health of an addon's live objects and cached pods. primary is the name of its primary Service.
+func (e *Engine) Assess(owner apply.Owner, live manifest.Set, primary string, recorded health.Recorded) health.Status {
 	now := time.Now
 	if e.Now != nil {
 		now = e.Now
 	}
-	return health.Assess(live, e.Cluster.Pods(owner), recorded, now())
+	status := health.Assess(live, e.Cluster.Pods(owner), recorded, now())
+	status.CheckPrimary(live, primary)
+	return status
+}
+
+func (c *Checked) primary() string { return c.Chart.Facts.Annotations[v1alpha1.ChartAnnotationPrimary] }
+
+// addUnreachable adds an effect if the primary Service would select no pod.
+func (c *Checked) addUnreachable(p *v1alpha1.Plan) {
+	if c.unreachable {
+		message := "the addon will not be Ready: its primary Service/" + c.primary() + " selects none of its pods"
+		plan.Add(p, message, v1alpha1.PlanDetail{List: v1alpha1.PlanEffects, ID: v1alpha1.DetailUnreachable})
+	}
+}
+
+// checkPrimary notes whether the primary Service selects a pod, once the operator has added its labels.
+func (c *Checked) checkPrimary(addon string) {
+	suspect := slices.ContainsFunc(c.Findings, func(f guard.Finding) bool {
+		return f.Rule == "service-selects-own-pods" && f.Name == c.primary()
+	})
+	if suspect && !c.Blocked() {
+		decorated := decorate.Objects(c.Objects, c.Decoration(apply.Owner{Name: addon}))
+		c.unreachable = health.SelectsNoPods(decorated, c.primary())
+	}
 }

@@ -74,7 +74,7 @@ func (e *Engine) Preview(ctx context.Context, r Request, checked *Checked, owner
 	if err != nil {
 		return nil, err
 	}
-	out.Health = e.Assess(owner, out.Observed.Owned, health.Recorded{Components: r.Components, Jobs: r.Jobs})
+	out.Health = e.Assess(owner, out.Observed.Owned, checked.primary(), health.Recorded{Components: r.Components, Jobs: r.Jobs})
 	return out, nil
 }
 
@@ -184,6 +184,8 @@ func (c *Checked) Plan(owned manifest.Set) *v1alpha1.Plan {
 	p.Inputs, p.ValuesOutline = c.Inputs, c.Chart.ValuesOutline
 	p.Route, p.SuggestedRoute = c.Route, c.SuggestedRoute
 	p.AppImage = plan.AppImage(p, c.imageRepository)
+	c.addReplacedKeys(p)
+	c.addUnreachable(p)
 	setFindings(p, c)
 	return p
 }

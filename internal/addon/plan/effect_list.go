@@ -11,6 +11,8 @@ import (
 // effectKinds classifies the effects that a status stores, by their IDs.
 var effectKinds = map[string]effect.Kind{
 	v1alpha1.DetailDataDeleted:    effect.Data,
+	v1alpha1.DetailKeyReplaced:    effect.Data,
+	v1alpha1.DetailUnreachable:    effect.Downtime,
 	v1alpha1.DetailAccessWidened:  effect.Access,
 	v1alpha1.DetailRouteChanged:   effect.Access,
 	v1alpha1.DetailAddressRemoved: effect.Address,

@@ -26,7 +26,7 @@ func withRepository(h *fixture) {
 }
 
 func (h *fixture) installTagged() {
-	h.pushChart("web", "1.0.0", deployment("app", "app", "{{ .Values.tag | default 1 }}"))
+	h.pushChart("web", "1.0.0", deployment("app", "web", "{{ .Values.tag | default 1 }}"))
 	h.create(h.addon("web", "web", "1.0.0"), v1alpha1.PhaseInstalling)
 }
 

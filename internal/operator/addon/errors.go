@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/health"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addonbackup"
@@ -70,8 +71,17 @@ func (r *reconciler) withDeployedHealth(ctx context.Context, a *v1alpha1.Zaentru
 		return nil, err
 	}
 	o.setOwned(a, observed.Owned)
-	o.health = new(r.engine.Assess(owner(a), observed.Owned, health.Recorded{Components: a.Status.Components, Jobs: a.Status.Jobs}))
+	o.health = new(r.assess(a, observed.Owned))
 	return o, nil
+}
+
+// assess computes the health of the deployed objects without a render.
+func (r *reconciler) assess(a *v1alpha1.ZaentrumAddon, owned manifest.Set) health.Status {
+	var primary string
+	if a.Status.Plan != nil {
+		primary = a.Status.Plan.Chart.Annotations[v1alpha1.ChartAnnotationPrimary]
+	}
+	return r.engine.Assess(owner(a), owned, primary, health.Recorded{Components: a.Status.Components, Jobs: a.Status.Jobs})
 }
 
 func faultOutcome(a *v1alpha1.ZaentrumAddon, message string, f *fault.Fault) *outcome {

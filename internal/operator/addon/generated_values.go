@@ -114,12 +114,17 @@ func (r *reconciler) generatedSecret(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if s == nil {
 		return nil, err
 	}
-	if s.GetDeletionTimestamp() == nil && (resources.IsKept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0) {
+	if mayUseGenerated(a, s) {
 		return s, nil
 	}
 	// It belongs to a deleted addon of the same name. Wait for garbage collection, so that old and new values never
 	// mix.
 	return nil, &engine.Waiting{Reason: fmt.Sprintf("waiting for Secret %s of the removed addon to be deleted", name), After: time.Second}
+}
+
+// mayUseGenerated is false for a Secret that is deleted with an earlier addon of the same name.
+func mayUseGenerated(a *v1alpha1.ZaentrumAddon, s *unstructured.Unstructured) bool {
+	return s.GetDeletionTimestamp() == nil && (resources.IsKept(s) || ownedBy(s, a) || len(s.GetOwnerReferences()) == 0)
 }
 
 func (r *reconciler) createGenerated(ctx context.Context, a *v1alpha1.ZaentrumAddon, data map[string][]byte) error {

@@ -1,18 +1,21 @@
 package addon
 
 import (
+	"maps"
 	"time"
 
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render/random"
 )
 
-// lastRender caches the output of a chart that renders differently each time. Without it, each apply would trigger a
-// reconcile that renders and applies something new, forever.
+// lastRender caches the output of a chart that renders differently each time, apart from the random Secret fields that
+// are kept. Without it, each apply would trigger a reconcile that renders and applies something new, forever.
 type lastRender struct {
 	key     renderKey
 	at      time.Time
 	objects manifest.Set
+	record  random.Record // of the random Secret fields in objects
 }
 
 type renderKey struct {
@@ -28,10 +31,10 @@ func (l *lastRender) stabilize(generation int64, c *engine.Checked, now time.Tim
 	case c.Blocked():
 	case !c.Nondeterministic:
 		*l = lastRender{}
-	case l.key == key && now.Sub(l.at) < resync*3/4: // jitter makes a resync up to 20% early
+	case l.key == key && maps.Equal(l.record, c.Random.Record) && now.Sub(l.at) < resync*3/4: // jitter makes a resync up to 20% early
 		return l.objects
 	default:
-		*l = lastRender{key, now, c.Objects}
+		*l = lastRender{key, now, c.Objects, c.Random.Record}
 	}
 	return c.Objects
 }

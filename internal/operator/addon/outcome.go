@@ -157,6 +157,9 @@ func convergeOutcome(a *v1alpha1.ZaentrumAddon, c *engine.Converged) *outcome {
 		// Clearing the applied changes now saves the next reconcile a status write.
 		o.plan.Changes, o.plan.DeletesData = v1alpha1.Changes{}, nil
 		plan.Clear(o.plan, v1alpha1.PlanEffects)
+		for _, unkept := range c.Random.Unkept { // it happens again at every resync
+			o.plan.Warnings = append(o.plan.Warnings, unkept.String())
+		}
 		o.planned.message = summarizePlan(o.plan)
 		o.applied, o.pendingPrune = deployedChart(a, c.Chart.Facts), dataFirst(c.PendingPrune)
 		o.route = c.AppliedRoute()

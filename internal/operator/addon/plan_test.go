@@ -93,7 +93,7 @@ func TestPlan_ListsUpgradeChanges(t *testing.T) {
 func TestPlan_BlockedByDryRun(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	h.pushChart("picky", "1.0.0", deployment("picky", "a", "1"))
+	h.pushChart("picky", "1.0.0", deployment("picky", "picky", "1"))
 	h.pushChart("picky", "2.0.0", deployment("picky", "b", "2")+"---\n"+configMap("picky-new")+"data: {s: {{ .Values.s | quote }}}\n")
 	a := h.create(h.addon("picky", "picky", "1.0.0"), v1alpha1.PhaseInstalling)
 

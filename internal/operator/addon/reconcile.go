@@ -1,6 +1,7 @@
 package addon
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -268,6 +269,10 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	if err != nil {
 		return engine.Request{}, err
 	}
+	record, err := r.cachedRandom(ctx, a)
+	if err != nil {
+		return engine.Request{}, err
+	}
 	spec, err := plainValues(a)
 	if err != nil {
 		from.refuse("values", "%v", err)
@@ -275,7 +280,9 @@ func (r *reconciler) buildRequest(ctx context.Context, a *v1alpha1.ZaentrumAddon
 	return engine.Request{
 		Name: a.Name, Namespace: a.Namespace, Chart: src, Platform: platform, Jobs: a.Status.Jobs, Components: a.Status.Components,
 		Spec: spec, From: from.from, FromErrors: from.problems, Generated: r.generator(a, known),
-		Adopt: a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
+		Random: record, LiveSecrets: r.engine.SecretsOf(owner(a), a.Annotations[v1alpha1.AnnotationAdopt]),
+		DeployedDigest: cmp.Or(a.Status.LastAppliedChart, &v1alpha1.AppliedChart{}).Digest,
+		Adopt:          a.Annotations[v1alpha1.AnnotationAdopt], UID: a.UID, Workloads: workloads, Annotations: a.Annotations,
 		Route: a.DesiredRoute().Inherit(kept), KeptRoute: kept, KeptRevision: revision, Apps: r.apps,
 		Established: a.Status.LastAppliedChart != nil || specManager(a) == v1alpha1.RestoreFieldManager, DeployedName: deployedChartName(a),
 		Deployed: deployedDigests(a), Legacy: legacyDigests(a), KeptClaims: keptClaims(a), Reverts: reverts(a) || r.backups.Restores(a),
@@ -288,6 +295,7 @@ func (r *reconciler) check(ctx context.Context, a *v1alpha1.ZaentrumAddon, reque
 	if err != nil {
 		return nil, err
 	}
+	known.Add(checked.Random.Record.Secrets()...)
 	derived := &r.state(a).derived
 	r.mu.Lock() // previews read it
 	defer r.mu.Unlock()
@@ -357,6 +365,9 @@ func (r *reconciler) converge(ctx context.Context, a *v1alpha1.ZaentrumAddon, re
 			return nil, err
 		}
 		if _, err := r.syncFinalizers(ctx, a, prepared.Desired); err != nil {
+			return nil, err
+		}
+		if err := r.storeRandom(ctx, a, request.Random, checked.Random.Record); err != nil {
 			return nil, err
 		}
 		if err := ensurePolicy(ctx, prepared.Desired); err != nil {

@@ -43,7 +43,7 @@ func TestRestorePlan_RendersTheChartWithTheBackupsValues(t *testing.T) {
 	h.must(h.Create(t.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "backups"}, StringData: map[string]string{"RESTIC_PASSWORD": "unused"},
 	}))
-	h.pushChart("web", "1.0.0", `{{ if gt (len (.Values.tag | default "")) 4 }}{{ fail (print "long tag " .Values.tag) }}{{ end }}`+"\n"+deployment("app", "app", "1"))
+	h.pushChart("web", "1.0.0", `{{ if gt (len (.Values.tag | default "")) 4 }}{{ fail (print "long tag " .Values.tag) }}{{ end }}`+"\n"+deployment("app", "web", "1"))
 	h.create(h.addon("web", "web", "1.0.0"), v1alpha1.PhaseInstalling)
 	got := h.planRestore(canary)
 	if !strings.Contains(got.Error, "that the operator accepts") || strings.Contains(got.Error, canary) || got.StoppedAt != nil {

@@ -235,9 +235,9 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: {{ . }}}
 spec:
-  selector: {matchLabels: {app: {{ . }}}}
+  selector: {matchLabels: {part: {{ . }}}}
   template:
-    metadata: {labels: {app: {{ . }}}}
+    metadata: {labels: {app: shop, part: {{ . }}}}
     spec: {containers: [{name: main, image: "registry.test/postgresql:1"}]}
 {{- end }}
 `

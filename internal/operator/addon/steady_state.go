@@ -99,7 +99,7 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	}
 	r.telemetry.RenderSkipped(len(last.objects))
 
-	o := last.outcome(a, r.engine.Assess(owner(a), owned, health.Recorded{Components: a.Status.Components, Jobs: a.Status.Jobs}))
+	o := last.outcome(a, r.assess(a, owned))
 	if slow {
 		o.retryAfter = wait.After
 	}

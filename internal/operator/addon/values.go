@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	services "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
@@ -93,7 +94,7 @@ func (r *reconciler) resolveValuesFrom(ctx context.Context, a *v1alpha1.Zaentrum
 				out.secrets = append(out.secrets, u)
 			}
 		}
-		out.add(where, src, u, redaction.IsSecret(a.Name, src))
+		out.add(where, src, u, a.Name)
 	}
 	if known.TooMany() {
 		out.refuse("valuesFrom", "the addon's values Secrets hold more than %d values", redaction.MaxSecrets)
@@ -106,7 +107,8 @@ func (o *resolved) refuse(where, format string, args ...any) {
 }
 
 // add reads one entry from u, which is nil if the object does not exist.
-func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.Unstructured, secret bool) {
+func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.Unstructured, addon string) {
+	secret := redaction.IsSecret(addon, src)
 	id := string(src.Kind) + "/" + src.Name
 	if u == nil {
 		missing := values.Error{Path: where, Message: id + " not found"}
@@ -133,7 +135,9 @@ func (o *resolved) add(where string, src v1alpha1.ValuesSource, u *unstructured.
 		if secret {
 			o.known.Add(text)
 		}
-		o.from = append(o.from, values.From{TargetPath: src.TargetPath, Text: text, Secret: secret})
+		binding, isBound := services.BindingOf(addon, src)
+		identifier := isBound && (binding.Key == services.KeyDatabase || binding.Key == services.KeyUsername)
+		o.from = append(o.from, values.From{TargetPath: src.TargetPath, Text: text, Secret: secret, Identifier: identifier})
 		return
 	}
 	document, err := values.Decode([]byte(text))

@@ -16,6 +16,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
 )
@@ -58,6 +59,8 @@ type Job struct {
 	From      []values.From
 	Generated map[string]string
 	Platform  map[string]any
+	// Random holds the values that random Secret fields keep.
+	Random random.State
 	// ValidateOnly skips rendering.
 	ValidateOnly bool
 	// Verbatim keeps the original message in template errors; see render.Input.
@@ -90,7 +93,9 @@ type Result struct {
 	Texts []render.Text
 	// Warnings report nondeterministic output.
 	Warnings []render.Variation
-	// Leaks report secret inputs rendered outside a Secret's data.
+	// Random describes the random Secret fields. Those that are kept cause no warning.
+	Random random.Outcome
+	// Leaks report secrets rendered outside a Secret's data.
 	Leaks []string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
 	Notes []string
@@ -234,12 +239,11 @@ func (l *loaded) helmLint(root string, j Job) []render.HelmFinding {
 }
 
 // render merges, validates and renders. If twice is set, it also checks for nondeterminism and secret-derived data. It
-// stops trying decoys (see Taint) once the job has used the CPU time given by spend.
-func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Duration) *Result {
+// stops trying decoys (see Taint) once the job has used half of its budget.
+func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Result {
 	if j.Legacy && l.legacy != nil {
 		l = l.legacy
 	}
-	until := cpuTime() + spend
 	layers := l.layers(j)
 	merged := layers.Merged()
 	out := &Result{Checksum: values.Checksum(merged)}
@@ -258,35 +262,37 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, spend time.Durat
 	case j.Texts:
 		out.Texts, out.ValuesErrors = render.Texts(ctx, in)
 	default:
-		l.objects(ctx, in, out, twice)
+		in.Tape = l.objects(ctx, j, in, out, twice, cpu)
 		out.Notes = append(out.Notes, l.nextChangeNotes(j, in)...)
 		if twice && j.Taint && len(out.ValuesErrors) == 0 {
-			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), until)
+			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), cpu.halfway())
 		}
 	}
 	out.ValuesErrors = out.ValuesErrors.Sorted()
 	return out
 }
 
-// objects renders the chart and fills in the objects and warnings.
-func (l *loaded) objects(ctx context.Context, in render.Input, out *Result, twice bool) {
-	first := in
-	first.Warn = func(warnings []string) { out.Notes = display.LimitLines(warnings, maxListed) }
-	out.Objects, out.ValuesErrors = render.Render(ctx, first)
+// objects renders the chart and fills in the objects and warnings. It returns a tape with the kept random results.
+func (l *loaded) objects(ctx context.Context, j Job, in render.Input, out *Result, twice bool, cpu *budget) *render.Tape {
+	keeper := &random.Keeper{Input: in, State: j.Random, Now: time.Now(), OnTrace: cpu.extend}
+	keeper.Input.Warn = func(warnings []string) { out.Notes = display.LimitLines(warnings, maxListed) }
+	out.Objects, out.Random, out.ValuesErrors = keeper.Render(ctx)
 	if problem := checkSize(out.Objects); problem != "" {
 		out.Objects, out.ValuesErrors = nil, values.Errors{{Message: problem}}
 	}
-	out.Leaks = leaks(out.Objects, append(slices.Clip(l.schema.Inputs()), inputs.ClientSecret()), in.Values)
+	out.Leaks = leaks(out.Objects, l.credentials(j, in.Values))
 	if !twice || len(out.ValuesErrors) > 0 {
-		return
+		return keeper.Tape()
 	}
-	again, errs := render.Render(ctx, in)
+	again, errs := keeper.Repeat(ctx)
 	if len(errs) > 0 {
 		out.Warnings = append(out.Warnings, render.Variation{Cause: render.PresenceDiffers, Message: "the second render of the chart failed: " + errs[0].String()})
 	} else {
 		out.Warnings = append(out.Warnings, render.Differences(out.Objects, again)...)
+		out.Random.Unkept = keeper.FindUnkept(ctx, out.Objects, again)
 	}
 	out.Warnings = append(out.Warnings, render.TimeDependent(in)...)
+	return keeper.Tape()
 }
 
 // checkSize returns an error message if set exceeds a limit.
@@ -324,7 +330,7 @@ func (d *Direct) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, 
 	if err != nil {
 		return nil, err
 	}
-	return l.render(ctx, j, false, 0), nil
+	return l.render(ctx, j, false, newBudget(0)), nil
 }
 
 // wireFault is the serializable part of a fault.

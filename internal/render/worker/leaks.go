@@ -6,33 +6,53 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
-	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // minLeak is the shortest secret to search for; shorter ones match by accident.
 const minLeak = 8
 
-// leaks reports the first field of each object that contains a secret input outside a Secret's data.
-func leaks(set manifest.Set, in []inputs.Input, merged map[string]any) []string {
-	var out []string
-	for _, input := range in {
-		if !input.Secret || input.Unaddressable {
-			continue
+// credentials returns the values that belong only in a Secret, by path: those that the schema declares as secret, and
+// those that were read from a Secret.
+func (l *loaded) credentials(j Job, merged map[string]any) map[string]string {
+	found := l.secretsIn(j, merged)
+	for _, in := range l.schema.Inputs() {
+		fromSecret := slices.ContainsFunc(j.From, func(f values.From) bool { return f.Secret && f.TargetPath == in.Path })
+		if !in.Secret && !fromSecret { // a generated identifier
+			delete(found, in.Path)
 		}
-		v, _ := values.Get(merged, strings.Split(input.Path, "."))
-		secret, _ := v.(string)
+	}
+	for _, f := range j.From {
+		if in, _ := l.schema.Input(f.TargetPath); f.Identifier && !in.Secret {
+			delete(found, f.TargetPath)
+		}
+	}
+	byPath := slices.Collect(maps.Values(found))
+	for location, secret := range l.documentSecrets(j) {
+		if !slices.Contains(byPath, secret) {
+			found[location] = secret
+		}
+	}
+	return found
+}
+
+// leaks reports the first field of each object that contains a secret outside a Secret's data.
+func leaks(set manifest.Set, secrets map[string]string) []string {
+	var out []string
+	for _, path := range slices.Sorted(maps.Keys(secrets)) {
+		secret := secrets[path]
 		if len(secret) < minLeak {
 			continue
 		}
 		for _, o := range set {
 			if field, found := findSecret(o.Tree, "", secret, o.ID().Kind == "Secret"); found {
-				out = append(out, fmt.Sprintf("%s: secret input %s is exposed outside a Secret's data (%s)", o.ID(), input.Path, field))
+				out = append(out, fmt.Sprintf("%s: secret input %s is exposed outside a Secret's data (%s)", o.ID(), path, field))
 			}
 		}
 	}
-	return out
+	return display.LimitLines(out, maxListed)
 }
 
 // findSecret returns the first path whose key or value contains secret.

@@ -1,6 +1,9 @@
 package worker
 
-import "time"
+import (
+	"sync/atomic"
+	"time"
+)
 
 // Limits are the resource limits of one job. Zero fields use the defaults.
 type Limits struct {
@@ -34,6 +37,28 @@ func (l Limits) withDefaults() Limits {
 	}
 	return l
 }
+
+// traceFactor multiplies the CPU limit of a chart with random calls and Secrets, which is rendered once for each call.
+const traceFactor = 4
+
+// budget is the CPU time of one job, as measured by cpuTime. The watchdog reads it while the job runs.
+type budget struct {
+	start, limit time.Duration
+	extended     atomic.Bool
+}
+
+func newBudget(limit time.Duration) *budget { return &budget{start: cpuTime(), limit: limit} }
+
+func (b *budget) extend() { b.extended.Store(true) }
+
+func (b *budget) deadline() time.Duration {
+	if b.extended.Load() {
+		return b.start + traceFactor*b.limit
+	}
+	return b.start + b.limit
+}
+
+func (b *budget) halfway() time.Duration { return (b.start + b.deadline()) / 2 }
 
 // Exit codes of a worker that stops itself.
 const (

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values"
 )
 
 func TestRender_RefusesSecretsInPlainValues(t *testing.T) {
@@ -61,6 +62,27 @@ func TestRender_ReportsExposedSecrets(t *testing.T) {
 		}
 		if d := cmp.Diff(want, r.Leaks); d != "" {
 			t.Errorf("%s: %s", dir, d)
+		}
+	}
+}
+
+func TestRender_ReportsExposedSecretsWithoutSchema(t *testing.T) {
+	a := secretChart(t, `{"type":"string"}`, "url: {{ .Values.url }}")
+	for name, tc := range map[string]struct {
+		from values.From
+		want string
+	}{
+		"a key of a Secret":    {values.From{TargetPath: "url", Text: canary, Secret: true}, "input url is exposed"},
+		"a document":           {values.From{Document: map[string]any{"url": canary}, Secret: true}, `["url"] is exposed`},
+		"a database name":      {values.From{TargetPath: "url", Text: canary, Secret: true, Identifier: true}, ""},
+		"a key of a ConfigMap": {values.From{TargetPath: "url", Text: canary}, ""},
+	} {
+		got, err := new(worker.Direct).Render(t.Context(), a, worker.Job{From: []values.From{tc.from, {TargetPath: "s", Text: "x"}}})
+		if err != nil || len(got.Objects) == 0 {
+			t.Fatalf("%s: got %+v, %v", name, got, err)
+		}
+		if text := strings.Join(got.Leaks, "\n"); !strings.Contains(text, tc.want) || (text == "") != (tc.want == "") {
+			t.Errorf("%s: got %q, want %q", name, text, tc.want)
 		}
 	}
 }

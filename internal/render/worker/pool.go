@@ -15,6 +15,7 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/render/random"
 )
 
 // Options configure a Pool. Zero fields use the defaults.
@@ -63,6 +64,7 @@ type Pool struct {
 type analysis struct {
 	warnings   []render.Variation
 	dependence *Taint
+	unkept     []random.Unkept
 }
 
 func (t analysis) size() int {
@@ -169,10 +171,12 @@ func (p *Pool) Render(ctx context.Context, a *chart.Archive, j Job) (*Result, er
 	}
 	if known {
 		r.Result.Warnings, r.Result.Taint = slices.Clone(before.warnings), before.dependence
+		r.Result.Random.Unkept = before.unkept
 	} else {
-		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Taint}
+		first := analysis{slices.Clone(r.Result.Warnings), r.Result.Taint, r.Result.Random.Unkept}
 		p.analyses.put(key, first, first.size(), maxCacheBytes)
 	}
+	r.Result.Taint = r.Result.Taint.including(r.Result.Random.Derived) // never cached, because a new key differs each time
 	return r.Result, nil
 }
 

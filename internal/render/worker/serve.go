@@ -81,9 +81,10 @@ type server struct {
 // handle handles one request and reports whether the response was sent.
 func (s *server) handle(q *request) bool {
 	done := make(chan struct{})
-	go s.watchdog(cpuTime()+s.limits.CPU, done)
+	cpu := newBudget(s.limits.CPU)
+	go s.watchdog(cpu, done)
 	before := allocated()
-	r := s.do(q)
+	r := s.do(q, cpu)
 	if allocated()-before > uint64(s.limits.Memory)/2 && peakMemory() > s.limits.Memory && !raceDetector {
 		os.Exit(exitMemory) // on a busy machine the job can finish before the watchdog runs
 	}
@@ -100,7 +101,7 @@ func (s *server) handle(q *request) bool {
 	return err == nil
 }
 
-func (s *server) do(q *request) *response {
+func (s *server) do(q *request, cpu *budget) *response {
 	if q.Template && q.Digest == "" {
 		return s.renderTemplate(q, nil)
 	}
@@ -127,15 +128,15 @@ func (s *server) do(q *request) *response {
 	if q.Lint != "" {
 		return &response{Lint: &lintResult{l.helmLint(q.Lint, j)}}
 	}
-	return &response{Result: l.render(context.Background(), j, q.Twice, s.limits.CPU/2)}
+	return &response{Result: l.render(context.Background(), j, q.Twice, cpu)}
 }
 
 // watchdogInterval is the watchdog's polling interval.
 const watchdogInterval = 10 * time.Millisecond
 
-// watchdog exits the process if its CPU time passes the deadline (until) or it exceeds the memory limit. Templates
+// watchdog exits the process if it exceeds its CPU budget or the memory limit. Templates
 // cannot be interrupted any other way.
-func (s *server) watchdog(until time.Duration, done <-chan struct{}) {
+func (s *server) watchdog(cpu *budget, done <-chan struct{}) {
 	ticker := time.NewTicker(watchdogInterval)
 	for {
 		select {
@@ -143,7 +144,7 @@ func (s *server) watchdog(until time.Duration, done <-chan struct{}) {
 			return
 		case <-ticker.C:
 		}
-		if cpuTime() > until {
+		if cpuTime() > cpu.deadline() {
 			os.Exit(exitCPU)
 		}
 		if inUse() > s.limits.Memory {

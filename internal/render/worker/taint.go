@@ -46,6 +46,30 @@ const (
 	maxTaintedLen = 4096
 )
 
+// including returns a copy of t, which may be nil, with more derived strings.
+func (t *Taint) including(derived []string) *Taint {
+	if len(derived) == 0 {
+		return t
+	}
+	var out Taint
+	if t != nil {
+		out = *t
+	}
+	out.Strings = slices.Clone(out.Strings)
+	out.Independent = maps.Clone(out.Independent)
+	for _, text := range derived {
+		delete(out.Independent, text)
+		if len(out.Strings) < maxTainted {
+			out.Strings = append(out.Strings, truncateTainted(text))
+		} else {
+			out.Omitted++
+		}
+	}
+	slices.Sort(out.Strings)
+	out.Strings = slices.Compact(out.Strings)
+	return &out
+}
+
 // secretsIn returns the non-empty secret and generated inputs by path.
 func (l *loaded) secretsIn(j Job, merged map[string]any) map[string]string {
 	paths := map[string]bool{values.ClientSecretPath: true}

@@ -70,7 +70,7 @@ func TestPool_IsolatesHostileCharts(t *testing.T) {
 		"memory-slowly":      {render: "memory limit exceeded"},
 		"objects":            {render: "the templates render 50001 objects, the limit is 500"},
 		"output":             {render: "bytes, the limit is"},
-		"random":             {objects: 3, warnings: []string{"Secret/random data.key", "now"}},
+		"random":             {objects: 3, warnings: []string{"now"}},
 		"recursion-include":  {render: "template error at recursion-include/templates/config.yaml:6:11"},
 		"recursion-template": {render: "template error at recursion-template/templates/_helpers.tpl"},
 		"recursion-tpl":      {render: "limit exceeded"},

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/redact"
+	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
 )
@@ -145,6 +146,10 @@ func (s *Secrets) AddValuesSecrets(ctx context.Context, c client.Reader, addon c
 		for key := range keys {
 			text, ok := resources.DataValue(u, key)
 			if !ok || !IsSecret(addon.Name, v1alpha1.ValuesSource{Kind: v1alpha1.ValuesFromSecret, Name: u.GetName(), ValuesKey: key}) {
+				continue
+			}
+			if random.IsRecordKey(key) {
+				s.Add(random.Record{key: text}.Secrets()...)
 				continue
 			}
 			s.Add(text)

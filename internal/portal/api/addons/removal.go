@@ -13,6 +13,7 @@ import (
 	"zaentrum.io/zae/internal/portal/api/services"
 	"zaentrum.io/zae/internal/portal/httpx"
 	"zaentrum.io/zae/internal/portal/store"
+	"zaentrum.io/zae/internal/render/random"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -34,11 +35,27 @@ func (s *Service) Removal(c *httpx.Call, _ httpx.Empty) (apitype.Removal, error)
 		}
 	}
 	out, impact := apitype.RemovalOf(&doc, addon.Status.VolumeClaims, kept)
+	if keys := deletedRandomKeys(addon); len(keys) > 0 {
+		impact.GeneratedValues = append(impact.GeneratedValues, keys...)
+		impact.LosesKeys = true
+	}
 	impact.KeepData = addon.KeepsData()
 	out.ValuesSecrets, out.Impact = deleted, &impact
 	out.Services, out.DeletedServices, _ = s.boundServices(c.Ctx, addon) // the notes report a failure
 	out.Rows, err = s.Store.Rows(c.Ctx, c.Name, store.SourceChart)
 	return out, err
+}
+
+// deletedRandomKeys names the random Secret fields whose record is deleted with the addon.
+func deletedRandomKeys(addon *v1alpha1.ZaentrumAddon) (names []string) {
+	for _, secret := range addon.Status.ValuesSecrets {
+		for _, key := range secret.Keys {
+			if secret.Generated && !secret.Kept && random.IsRecordKey(key) {
+				names = append(names, random.DescribeKey(key))
+			}
+		}
+	}
+	return names
 }
 
 // boundServices divides the services that an addon is bound to by what happens to their data. One that cannot be read is

@@ -1,0 +1,80 @@
+package addon_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
+)
+
+const randomSecret = `{{ $key := .Values.own | default (randAlphaNum 32) }}
+apiVersion: v1
+kind: Secret
+metadata: {name: notes}
+stringData:
+  KEY: {{ quote $key }}
+  URL: db://app:{{ $key }}@{{ .Chart.Version }}
+`
+
+func TestRandomFields_AreKept(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("notes", "1.0.0", randomSecret)
+	h.pushChart("notes", "1.1.0", "# moved\n"+randomSecret)
+	a := h.create(h.addon("notes", "notes", "1.0.0"), v1alpha1.PhaseReady)
+	key := string(h.getSecret("notes").Data["KEY"])
+	if status := fmt.Sprintf("%+v", a.Status.Plan); len(key) != 32 || strings.Contains(status, key) || strings.Contains(status, "differs") {
+		t.Fatalf("the key is %q, and the plan %s", key, status)
+	}
+	want := func(when, key, host string) {
+		t.Helper()
+		h.eventually(func() string {
+			data := h.getSecret("notes").Data
+			if string(data["KEY"]) != key || string(data["URL"]) != "db://app:"+key+"@"+host {
+				return fmt.Sprintf("%s: got %s, want the key %s and the host %s", when, data, key, host)
+			}
+			return ""
+		})
+	}
+
+	// An earlier release stored no record.
+	generated := v1alpha1.GeneratedSecretName("notes")
+	h.stop()
+	h.must(h.Delete(t.Context(), h.getSecret(generated)))
+	h.start()
+	h.waitFor("the record", func() bool { return h.exists(&corev1.Secret{}, generated) })
+	h.waitReconciled("notes")
+	want("without a record", key, "1.0.0")
+
+	// A restore on a new cluster has only the record.
+	h.stop()
+	h.must(h.Delete(t.Context(), h.getSecret("notes")))
+	h.start()
+	h.waitFor("the Secret", func() bool { return h.exists(&corev1.Secret{}, "notes") })
+	want("with only the record", key, "1.0.0")
+
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Chart.Version = "1.1.0" })
+	want("after an upgrade", key, "1.1.0")
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = rawValues(`{"own":"mine"}`) })
+	want("with the chart's own value", "mine", "1.1.0")
+	h.change("notes", func(a *v1alpha1.ZaentrumAddon) { a.Spec.Values = nil })
+	want("without it again", key, "1.1.0")
+
+	for version, tc := range map[string][2]string{
+		"2.0.0": {"sha256sum (randAlphaNum 32)", "replaces the random key in Secret/notes KEY"},
+		"3.0.0": {`tpl "{{ randAlphaNum 32 }}" .`, "Secret/notes KEY cannot be kept"},
+	} {
+		h.pushChart("notes", version, strings.Replace(randomSecret, "randAlphaNum 32", tc[0], 1))
+		h.change("notes", func(a *v1alpha1.ZaentrumAddon) {
+			a.Spec.Chart.Version = version
+			a.Spec.Suspend = true
+		})
+		if loss := plan.DataLoss(h.waitPhase("notes", v1alpha1.PhasePlanned).Status.Plan); !strings.Contains(loss, tc[1]) {
+			t.Errorf("with %s, the data effect is %q, want %q", tc[0], loss, tc[1])
+		}
+	}
+}

@@ -1,0 +1,287 @@
+package random_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/render/random"
+	"zaentrum.io/zae/internal/test/charttest"
+	"zaentrum.io/zae/internal/values"
+)
+
+const (
+	secretHead = "kind: Secret\nmetadata: {name: {{ .Values.name | default `s` }}}\nstringData:\n"
+	checksum   = "kind: ConfigMap\nmetadata: {name: c}\ndata:\n  sum: x{{ include `notes/templates/secret.yaml` . | sha256sum }}\n"
+	helper     = `{{ define "key" }}{{ randAlpha 24 }}{{ end }}`
+)
+
+// addon renders versions of a chart, and stores their records as the operator does.
+type addon struct {
+	testing.TB
+	state   random.State
+	now     time.Time
+	other   string // the second template
+	objects manifest.Set
+	outcome random.Outcome
+}
+
+func newAddon(t testing.TB) *addon {
+	return &addon{TB: t, state: random.State{Record: random.Record{}}, now: time.Now(), other: checksum}
+}
+
+// keeper returns a keeper for a Secret with these lines. Each setting is KEY=VALUE.
+func (a *addon) keeper(lines string, settings ...string) *random.Keeper {
+	a.Helper()
+	dir := a.TempDir()
+	err := os.CopyFS(dir, fstest.MapFS{
+		"Chart.yaml":             {Data: []byte("apiVersion: v2\nname: notes\nversion: 1.0.0\n")},
+		"values.yaml":            {Data: []byte("auth: {secretKey: ''}\n")},
+		"templates/_helpers.tpl": {Data: []byte(helper)},
+		"templates/secret.yaml":  {Data: []byte(secretHead + "  " + strings.ReplaceAll(lines, "\n", "\n  "))},
+		"templates/other.yaml":   {Data: []byte(a.other)},
+	})
+	if err != nil {
+		a.Fatal(err)
+	}
+	loaded, err := chart.Load(&chart.Archive{Bytes: charttest.Package(a, dir, "notes")})
+	if err != nil {
+		a.Fatal(err)
+	}
+	tree := map[string]any{"host": "old.example.org"}
+	for _, setting := range settings {
+		key, value, _ := strings.Cut(setting, "=")
+		tree[key] = value
+	}
+	return &random.Keeper{Input: render.Input{Chart: loaded, Name: "notes", Values: tree}, State: a.state, Now: a.now}
+}
+
+// apply renders, stores the record, and returns the Secret's data.
+func (a *addon) apply(lines string, settings ...string) map[string]string {
+	a.Helper()
+	var errs values.Errors
+	a.objects, a.outcome, errs = a.keeper(lines, settings...).Render(a.Context())
+	if len(errs) > 0 {
+		a.Fatal(errs)
+	}
+	a.state = random.State{Record: maps.Clone(a.state.Record)}
+	maps.Copy(a.state.Record, a.outcome.Record)
+	return dataOf(a.objects)
+}
+
+func dataOf(objects manifest.Set) map[string]string {
+	data := map[string]string{}
+	for field, value := range random.Fields(objects) {
+		data[field.Key] = value
+	}
+	return data
+}
+
+func (a *addon) equal(what string, want, got any) {
+	a.Helper()
+	if d := cmp.Diff(want, got); d != "" {
+		a.Errorf("%s (-want +got):\n%s", what, d)
+	}
+}
+
+var idioms = map[string]string{
+	"lookup":    `a: {{ (lookup "v1" "Secret" "n" "s").data | default (randAlpha 32) }}`,
+	"encodings": "a: {{ randBytes 32 | quote }}\nb: {{ randAscii 32 | b64enc | quote }}\nc: {{ printf `%x` (randAlphaNum 32) | quote }}",
+	"argument":  `a: {{ default uuidv4 .Values.own | quote }}`,
+	"hash":      `a: {{ randAlphaNum 32 | sha256sum | quote }}`,
+	"helper":    "a: {{ include `key` . }}\nb: {{ include `key` . }}",
+	"loop":      `a: "{{ range until 12 }}{{ randInt 0 16 | printf "%x" }}{{ end }}"`,
+	"map order": "{{ range keys (dict `a` 1 `b` 1 `c` 1) }}\n{{ . }}: {{ randAlpha 16 }}{{ end }}",
+	"shuffle":   `a: {{ print (randAlpha 12) (randNumeric 4) | shuffle | quote }}`,
+	"derived":   "{{ $p := randAlpha 20 }}\na: {{ $p }}\nb: db://app:{{ $p }}@{{ .Values.host }}\nc: x{{ sha256sum $p }}",
+	"in a URL":  `a: db://app:{{ randAlpha 20 | sha1sum }}@{{ .Values.host }}`,
+	"file":      "a: |\n  session={{ randAlpha 20 }}:{{ randAlpha 20 }}\n  host={{ .Values.host }}\n  cipher={{ randAlpha 20 }}",
+	"key pair":  `a: {{ genPrivateKey "ecdsa" | quote }}`,
+}
+
+func withNewHost(data map[string]string) map[string]string {
+	out := map[string]string{}
+	for key, value := range data {
+		out[key] = strings.ReplaceAll(value, "old.example.org", "db")
+	}
+	return out
+}
+
+func TestKeeper_KeepsFields(t *testing.T) {
+	for name, lines := range idioms {
+		t.Run(name, func(t *testing.T) {
+			a := newAddon(t)
+			first := a.apply(lines)
+			before := *a
+			a.equal("kept fields", len(first), len(a.outcome.Kept))
+			a.apply(lines)
+			a.equal("objects and checksum after a resync", before.objects, a.objects)
+			a.equal("record after a resync", before.state.Record, a.state.Record)
+
+			upgraded := a.apply("_new: {{ include `key` . }}\n"+lines, "host=db")
+			delete(upgraded, "_new")
+			a.equal("after an upgrade", withNewHost(first), upgraded)
+			a.equal("dropped keys", 0, len(a.outcome.Dropped))
+			a.equal("after a rename", first, a.apply(lines, "name=other"))
+			if first["a"] == first["b"] || first["a"] == newAddon(t).apply(lines)["a"] {
+				t.Errorf("two fields or two addons share the key %q", first["a"])
+			}
+		})
+	}
+}
+
+func TestKeeper_AdoptsDeployedFields(t *testing.T) {
+	for name, lines := range idioms {
+		t.Run(name, func(t *testing.T) {
+			a := newAddon(t)
+			live, errs := render.Render(t.Context(), a.keeper(lines).Input)
+			if len(errs) > 0 {
+				t.Fatal(errs)
+			}
+			a.state.Live = live
+			a.state.SameInputs = true
+			a.equal("first render", dataOf(live), a.apply(lines))
+			before := *a
+			a.apply(lines)
+			a.equal("objects after a resync", before.objects, a.objects)
+			a.equal("record after a resync", before.state.Record, a.state.Record)
+			a.equal("with another host", withNewHost(dataOf(live)), a.apply(lines, "host=db"))
+		})
+	}
+}
+
+func TestKeeper_AdoptsKeysWhileInputsChange(t *testing.T) {
+	lines := "a: db://app:{{ randAlpha 20 }}@{{ .Values.host }}\nb: x{{ randAlpha 9 | sha256sum }}\nc: {{ randAlpha 20 }}"
+	a := newAddon(t)
+	deployed := a.apply(lines)
+	a.state = random.State{Record: random.Record{}, Live: a.objects}
+	a.equal("fields", withNewHost(deployed), a.apply(lines, "host=db"))
+}
+
+func TestKeeper_ChecksumCoversTheKeptKeys(t *testing.T) {
+	a := newAddon(t)
+	data := a.apply(idioms["helper"])
+	text := fmt.Sprintf("kind: Secret\nmetadata: {name: s}\nstringData:\n  a: %s\n  b: %s", data["a"], data["b"])
+	want := fmt.Sprintf("x%x", sha256.Sum256([]byte(text)))
+	a.equal("checksum", map[string]any{"sum": want}, a.objects[0].Tree["data"])
+	a.equal("derived strings", []string{want}, a.outcome.Derived)
+}
+
+func TestKeeper_SharedHelperRevealsNoKey(t *testing.T) {
+	a := newAddon(t)
+	a.other = "kind: ConfigMap\nmetadata: {name: c}\ndata: {roll: abcdef{{ include `key` . }}}"
+	key := a.apply(idioms["helper"])["a"]
+	if strings.Contains(fmt.Sprint(a.objects[0].Tree), key) {
+		t.Error("the ConfigMap has the Secret's key")
+	}
+}
+
+func TestKeeper_OwnValueReplacesOnlyItsKey(t *testing.T) {
+	lines := "a: |\n  key={{ .Values.own | default (randAlpha 20) }}\n  key={{ randAlpha 20 }}"
+	a := newAddon(t)
+	first := a.apply(lines)["a"]
+	_, second, _ := strings.Cut(first, "\n")
+	a.equal("with a value", "key=mine\n"+second, a.apply(lines, "own=mine")["a"])
+	a.equal("dropped keys", 0, len(a.outcome.Dropped))
+	a.equal("without it again", first, a.apply(lines)["a"])
+}
+
+func TestKeeper_KeysInAFileFollowTheirNames(t *testing.T) {
+	a := newAddon(t)
+	before := strings.Fields(a.apply("a: one={{ randAlpha 20 }} two={{ randAlpha 20 }}")["a"])
+	after := strings.Fields(a.apply("a: new={{ randAlpha 20 }} two={{ randAlpha 40 }} one={{ randAlpha 20 }}")["a"])
+	a.equal("keys", before, []string{after[2], after[1]})
+}
+
+func TestKeeper_ReportsReplacedKeys(t *testing.T) {
+	const lines = "a: {{ randAlpha 20 }}"
+	for _, upgraded := range []string{"b: {{ randAlpha 20 }}", "a: x{{ randAlpha 20 | sha256sum }}"} {
+		a := newAddon(t)
+		first := a.apply(lines)
+		a.apply(upgraded)
+		a.equal(upgraded, []random.Dropped{{Field: random.Field{Secret: "s", Key: "a"}, Output: first["a"]}}, a.outcome.Dropped)
+		a.equal("after a rollback", first, a.apply(lines))
+	}
+}
+
+func TestKeeper_ReissuesCertificates(t *testing.T) {
+	lines := "{{ $ca := genCAWithKey `ca` 3650 (genPrivateKey `ecdsa`) }}" +
+		"{{ $c := genSignedCertWithKey .Values.host nil (list `x`) 90 $ca (genPrivateKey `ecdsa`) }}\n" +
+		"ca: {{ quote $ca.Cert }}\ncert: {{ quote $c.Cert }}\nkey: {{ quote $c.Key }}"
+	a := newAddon(t)
+	previous := a.apply(lines)
+	a.equal("after a resync", previous, a.apply(lines))
+	for _, days := range []int{0, 61} { // for another host, and then before it expires
+		a.now = a.now.AddDate(0, 0, days)
+		next := a.apply(lines, "host=db")
+		if next["cert"] == previous["cert"] || next["ca"] != previous["ca"] || next["key"] != previous["key"] {
+			t.Errorf("after %d days, want a new certificate with the same CA and key", days)
+		}
+		previous = next
+	}
+}
+
+func TestKeeper_ReportsUnkeptFields(t *testing.T) {
+	a := newAddon(t)
+	k := a.keeper("kept: {{ randAlpha 9 }}\nday: {{ .Values.own | default (now | date `Jan 2` | print (randAlpha 9)) }}\n" +
+		"SECRET_KEY: {{ tpl `{{ randAlpha 20 }}` . }}")
+	objects, outcome, _ := k.Render(t.Context())
+	again, _ := k.Repeat(t.Context())
+	a.equal("kept", []random.Field{{Secret: "s", Key: "kept"}}, outcome.Kept)
+	a.equal("unkept", []random.Unkept{
+		{Field: random.Field{Secret: "s", Key: "SECRET_KEY"}, Input: "auth.secretKey"},
+		{Field: random.Field{Secret: "s", Key: "day"}, Input: "own"},
+	}, k.FindUnkept(t.Context(), objects, again))
+}
+
+func TestKeeper_ErrorsKeepTheirLocation(t *testing.T) {
+	a := newAddon(t)
+	k := a.keeper("a: {{ randAlpha 9 }}{{ fail `no` }}")
+	_, want := render.Render(t.Context(), k.Input)
+	_, _, got := k.Render(t.Context())
+	a.equal("errors", want, got)
+}
+
+func TestKeeper_LookupReachesNoOtherFunction(t *testing.T) {
+	a := newAddon(t)
+	a.equal("result", "map[]", a.apply("a: {{ randAlpha 9 }}\nb: {{ lookup `env` `RecordedFunctions` `` `x` | quote }}")["b"])
+}
+
+// storedEntry is in the format that addons have in their Secrets and backups.
+const storedEntry = `{"secret":"s","key":"a","results":[{"function":"randAlpha","site":"x:1","value":"c3RvcmVkLWtleQ=="}]}`
+
+func TestKeeper_ReadsStoredEntries(t *testing.T) {
+	a := newAddon(t)
+	a.state.Record[".random.s_a"] = storedEntry
+	a.equal("key", "stored-key", a.apply("a: {{ randAlpha 9 }}")["a"])
+	a.equal("secrets", []string{"stored-key"}, slices.Compact(a.state.Record.Secrets()))
+
+	a.state.Record[".random.s_a"] = storedEntry[:40]
+	if _, _, errs := a.keeper("a: {{ randAlpha 9 }}").Render(t.Context()); len(errs) != 1 {
+		t.Errorf("a damaged entry gave the errors %v, want one", errs)
+	}
+}
+
+func FuzzRecord(f *testing.F) {
+	f.Add(storedEntry)
+	f.Add(`{"results":[{}],"substitutions":[{}]}`)
+	original := newAddon(f).keeper("a: {{ randAlpha 9 }}")
+	f.Fuzz(func(t *testing.T, entry string) {
+		k := *original
+		k.State.Record = random.Record{".random.s_a": entry}
+		if objects, _, errs := k.Render(t.Context()); (len(errs) == 0) == (len(objects) == 0) {
+			t.Errorf("got %d objects and the errors %v", len(objects), errs)
+		}
+	})
+}
