@@ -84,6 +84,7 @@ func TestProblems_Addon(t *testing.T) {
 	r.run(0, "upgrade --version 1.0.1 --yes")
 	h.awaitProblem("addon-degraded/diary")
 	h.checkOutput(h.zae(0, "problem", "list", "-o", "json"), `"reason": "ImagePullBackOff"`)
+	h.checkOutput(h.zae(0, "addon", "status", "diary"), "zae addon rollback diary")
 	h.checkOutput(h.zae(0, "check"), "addon diary is degraded") // a script can go on to repair it
 	h.zae(1, "check", "--strict")
 	h.followStep("addon-degraded/diary", "--yes", "--wait")
@@ -181,7 +182,8 @@ func TestProblems_LastingStates(t *testing.T) {
 	r.release("1.0.1", "fault: none", "fault: never-ready", "  strategy:", "  progressDeadlineSeconds: 86400\n  strategy:")
 	r.run(0, "upgrade --version 1.0.1 --yes", "No backup is taken first")
 	h.eventually("the status names the cause", func() bool { return strings.Contains(h.zae(0, "addon", "status", "lasting").Stdout, "0/1") })
-	h.followStep("addon-stuck/lasting", "--yes", "--wait")
+	h.followStep("addon-stuck/lasting", "--yes")
+	r.waitHealthy()
 	h.awaitEnd("addon-stuck/lasting")
 
 	// Simulated pods cannot copy a database, so the test makes and withdraws the request of the services controller.

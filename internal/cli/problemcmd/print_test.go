@@ -1,0 +1,28 @@
+package problemcmd
+
+import (
+	"slices"
+	"testing"
+
+	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/cli/ui"
+)
+
+func TestAddStatusRows_NamesTheServiceAndDoesNotSuggestItself(t *testing.T) {
+	doc := &apitype.AddonChart{Name: "notes", Problems: []apitype.HealthProblem{
+		{Next: apitype.NextStep{Text: "Read its status", Command: "zae addon status notes"}},
+		{
+			Object: apitype.ProblemObject{Kind: "service", Name: "postgres/main"}, Detail: "Cluster/main is not ready",
+			Next: apitype.NextStep{Text: "Repair it", Command: "zae service status postgres/main"},
+		},
+	}}
+	var table ui.Table
+	AddStatusRows(&table, doc)
+	want := []string{
+		"service  postgres/main: Cluster/main is not ready",
+		"next     Repair it: zae service status postgres/main",
+	}
+	if got := table.Lines(&ui.Printer{Redactor: &ui.Redactor{}}); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
