@@ -57,7 +57,7 @@ func newPeopleHarness(t *testing.T, appsDomain string, addons ...localAddon) *pa
 	front.Start()
 	token := h.control.token("admin", "zae")
 	for _, addon := range addons {
-		h.publish(addon.name, "1.0.0", "one")
+		h.publishWithSignOutPath(addon.name)
 		h.apply(fmt.Sprintf("{apiVersion: zaentrum.io/v1alpha1, kind: ZaentrumAddon, metadata: {name: %s}, "+
 			"spec: {chart: {ref: %q, version: 1.0.0}, route: {mode: Isolated, %s}}}", addon.name, h.ref(addon.name), addon.route))
 	}
@@ -66,6 +66,18 @@ func newPeopleHarness(t *testing.T, appsDomain string, addons ...localAddon) *pa
 		return len(tiles) == len(addons)
 	})
 	return h
+}
+
+// publishWithSignOutPath pushes a chart that has only a Service, and the sign-out path of the catalog's Gitea.
+func (h *harness) publishWithSignOutPath(name string) {
+	const metadata = `{apiVersion: v2, name: %s, version: 1.0.0,
+  annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: %[1]s, zaentrum.io/sign-out-path: /user/logout}}`
+	const service = "apiVersion: v1\nkind: Service\nmetadata: {name: %s}\nspec: {selector: {app: %[1]s}, ports: [{port: 80}]}\n"
+	_, _, err := h.PushArchive(h.ctx, tarball(h.T,
+		tarEntry{name: name + "/Chart.yaml", text: fmt.Sprintf(metadata, name)},
+		tarEntry{name: name + "/templates/service.yaml", text: fmt.Sprintf(service, name)},
+	), name, "1.0.0")
+	h.must(err)
 }
 
 const (
