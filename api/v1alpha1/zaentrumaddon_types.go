@@ -244,6 +244,7 @@ type ZaentrumAddonStatus struct {
 	Reviewed *AppliedChart `json:"reviewed,omitempty"`
 
 	// +optional
+	// +structType=atomic
 	Plan *Plan `json:"plan,omitempty"`
 
 	// Route is the deployed spec.route.
@@ -281,6 +282,7 @@ type ZaentrumAddonStatus struct {
 
 	// Backups is set if the installation has a backup repository.
 	// +optional
+	// +structType=atomic
 	Backups *AddonBackups `json:"backups,omitempty"`
 
 	// History lists the revisions for rollback, newest first. It always includes the last healthy one.

@@ -895,6 +895,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+                x-kubernetes-map-type: atomic
               components:
                 description: Components are the applied Deployments.
                 items:
@@ -2057,6 +2058,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+                x-kubernetes-map-type: atomic
               reviewed:
                 description: |-
                   Reviewed is the chart last planned while the addon was suspended. When set, content republished under the same

@@ -136,7 +136,7 @@ func (c addonController) Setup(ctx context.Context, s *operator.Shard) (wait fun
 			shard: s, live: s.Live, apps: c.Apps, telemetry: c.Telemetry, log: c.Log, now: c.Now,
 			shuttingDown: func() bool { return ctx.Err() != nil },
 		},
-		client: mgr.GetClient(), charts: stored, probes: &probeRunner{prober: c.Prober},
+		client: mgr.GetClient(), charts: stored, probes: &probeRunner{prober: c.Prober}, progress: newProgressLimiter(),
 		resync: c.Resync, maxRetryDelay: c.MaxRetryDelay, format: statuspatch.Format{Platform: c.PlatformCompat},
 		engine: &engine.Engine{
 			Fetch: stored, Worker: c.Worker, Cluster: c.newCluster(mgr, pods), OnStep: c.Telemetry.Step,

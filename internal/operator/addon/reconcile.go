@@ -58,6 +58,7 @@ type reconciler struct {
 	policies  *netpol.Policies
 	probes    *probeRunner
 	format    statuspatch.Format
+	progress  progressLimiter
 	charts    charts.Fetcher
 	engine    *engine.Engine
 

@@ -10,7 +10,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -56,6 +55,8 @@ func computeStatus(a *v1alpha1.ZaentrumAddon, o *outcome, secrets []v1alpha1.Val
 type patchResult struct {
 	truncated   bool
 	deferredFor time.Duration // the patch was rate-limited or rejected, and is due after this long
+	// onlyProgress is true if the stored status lacks nothing but the progress of a rollout.
+	onlyProgress bool
 }
 
 // patchStatus writes the outcome to the status. If the installed CRD rejects that status, patchStatus writes one that
@@ -112,6 +113,7 @@ func (r *reconciler) writeStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon,
 
 	history := status.DeepCopy().History // the installed CRD may not store all of it
 	deferredFor, err := r.sendStatus(ctx, a, o, status)
+	result.onlyProgress = deferredFor > 0 && result.deferredFor == 0
 	result.deferredFor = cmp.Or(deferredFor, result.deferredFor)
 	// With a CRD that drops the history, only the status of an apply names the ConfigMaps that are in use.
 	if err == nil && deferredFor == 0 && o.applied != nil && o.plan != nil {
@@ -127,8 +129,10 @@ func (r *reconciler) sendStatus(ctx context.Context, a *v1alpha1.ZaentrumAddon, 
 		return 0, nil
 	}
 	state := r.state(a)
-	if age := r.now().Sub(state.lastWriteAt); age >= 0 && age < progressInterval && onlyProgressChanged(&a.Status, &status) {
-		return progressInterval - age, nil
+	if onlyProgressChanged(&a.Status, &status) {
+		if delay := r.progress.delay(state.lastWriteAt, r.now()); delay > 0 {
+			return delay, nil
+		}
 	}
 	patched := a.DeepCopy()
 	patched.Status = status
@@ -178,23 +182,4 @@ func summarizeSecrets(list []unstructured.Unstructured, addon string) []v1alpha1
 	}
 	slices.SortFunc(all, func(a, b v1alpha1.ValuesSecret) int { return cmp.Compare(a.Name, b.Name) })
 	return all
-}
-
-// progressInterval rate-limits status writes during a rollout, in which each pod changes the counts several times.
-const progressInterval = 2 * time.Second
-
-func onlyProgressChanged(before, want *v1alpha1.ZaentrumAddonStatus) bool {
-	if before.Phase != v1alpha1.PhaseInstalling || want.Phase != before.Phase {
-		return false
-	}
-	same := *want
-	same.Message, same.Components = before.Message, before.Components
-	same.VolumeClaims = before.VolumeClaims // an older CRD does not store them
-	same.Conditions = slices.Clone(want.Conditions)
-	for i := range same.Conditions {
-		if c := meta.FindStatusCondition(before.Conditions, same.Conditions[i].Type); c != nil {
-			same.Conditions[i].Message = c.Message
-		}
-	}
-	return equality.Semantic.DeepEqual(*before, same)
 }

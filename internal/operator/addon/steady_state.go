@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,8 +31,12 @@ type steadyState struct {
 	objects      apply.Fingerprint
 	since        time.Time
 
-	health        health.Status // as last written to the status
-	messageSuffix string        // the part of the message that is not about health
+	health        *health.Status // as last written to the status; nil if that write was postponed
+	messageSuffix string         // the part of the message that is not about health
+	// A postponed write may have had newer values of these than the status.
+	planned      condition
+	claims       []string
+	pendingPrune []v1alpha1.ObjectRef
 }
 
 // unchanged holds the chart and live objects for which a reconcile had nothing to do.
@@ -103,7 +106,7 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if slow {
 		o.retryAfter = wait.After
 	}
-	if sameHealth(last.health, *o.health) {
+	if last.health != nil && sameHealth(*last.health, *o.health) {
 		return r.nextReconcile(o, patchResult{}), nil
 	}
 	known, err := r.knownSecrets(ctx, a)
@@ -112,16 +115,17 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	}
 	patch, err := r.patchStatus(ctx, a, o, known)
 	if err == nil && patch.deferredFor == 0 {
-		last.addonVersion, last.health = a.ResourceVersion, *o.health
+		last.addonVersion = a.ResourceVersion
+		last.health = o.health
 	}
 	return r.nextReconcile(o, patch), err
 }
 
 // outcome repeats the addon's current status with new health.
 func (s *steadyState) outcome(a *v1alpha1.ZaentrumAddon, h health.Status) *outcome {
-	o := &outcome{phase: a.Status.Phase, message: a.Status.Message, plan: a.Status.Plan}
-	if c := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionPlanned); c != nil {
-		o.planned = condition{c.Status, c.Reason, c.Message}
+	o := &outcome{
+		phase: a.Status.Phase, message: a.Status.Message, plan: a.Status.Plan,
+		planned: s.planned, claims: s.claims, pendingPrune: s.pendingPrune,
 	}
 	o.setHealth(a, h)
 	if !a.Spec.Suspend {
@@ -130,17 +134,23 @@ func (s *steadyState) outcome(a *v1alpha1.ZaentrumAddon, h health.Status) *outco
 	return o
 }
 
-// saveSteadyState records a full reconcile if it had nothing to do and the status reflects it completely.
+// saveSteadyState records a full reconcile if it had nothing to do and the status reflects it, apart from progress.
 func (r *reconciler) saveSteadyState(a *v1alpha1.ZaentrumAddon, o *outcome, versions inputVersions, patch patchResult) {
 	s := r.state(a)
-	shortened := len(o.message) < len(o.ready.message)+len(o.notes)
-	if o.unchanged == nil || versions == nil || patch.truncated || patch.deferredFor > 0 || shortened && !a.Spec.Suspend {
+	shortened := !a.Spec.Suspend && len(o.message) < len(o.ready.message)+len(o.notes)
+	unwritten := patch.deferredFor > 0 && !patch.onlyProgress
+	statusIncomplete := patch.truncated || unwritten || shortened
+	if o.unchanged == nil || versions == nil || statusIncomplete {
 		s.steady = nil
 		return
 	}
 	s.steady = &steadyState{
 		addonVersion: a.ResourceVersion, versions: versions, chart: o.unchanged.chart,
-		objects: r.engine.Cluster.Fingerprint(o.unchanged.owned), since: r.now(), health: *o.health, messageSuffix: o.notes,
+		objects: r.engine.Cluster.Fingerprint(o.unchanged.owned), since: r.now(), messageSuffix: o.notes,
+		planned: o.planned, claims: o.claims, pendingPrune: o.pendingPrune,
+	}
+	if patch.deferredFor == 0 {
+		s.steady.health = o.health
 	}
 }
 

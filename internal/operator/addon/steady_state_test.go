@@ -103,6 +103,25 @@ func (h *fixture) touch(deployment string) {
 	h.must(h.Patch(h.Context(), d, client.MergeFrom(before)))
 }
 
+func TestSteadyState_PostponedProgressNeedsNoRender(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.clock.stop()
+	h.create(h.example(), v1alpha1.PhaseInstalling)
+	h.rollout("example", 1, 1)
+	h.waitReconciled("example")
+	before := h.waitSteady("example")
+	isReported := func() bool { return h.getAddon("example").Status.Components[0].Ready == 1 }
+	if isReported() {
+		t.Error("the progress was written at once")
+	}
+	h.clock.step(3 * time.Second)
+	h.waitFor("the progress is written", isReported)
+	if n := h.counting.renders.Load() - before; n > 0 {
+		t.Errorf("rendered %d times to write it", n)
+	}
+}
+
 func TestSteadyState_RefreshesHealthWithoutRender(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
