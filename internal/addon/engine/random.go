@@ -86,6 +86,6 @@ func (c *Checked) addReplacedKeys(p *v1alpha1.Plan) {
 		add(unkept.String(), unkept.Input)
 	}
 	for _, dropped := range c.Random.Dropped {
-		add("replaces the random key in "+dropped.Field.String()+"; to keep it, pass its value with --set-secret", "")
+		add("replaces the random key in "+dropped.String()+"; to keep it, pass its value with --set-secret", "")
 	}
 }
