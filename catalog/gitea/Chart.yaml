@@ -20,5 +20,5 @@ annotations:
   zaentrum.io/client-help: Open Gitea once, which creates your account. Then clone a repository's HTTPS address, and enter these details when Git asks.
   artifacthub.io/changes: |
     - {kind: security, description: "In Gitea 1.25, any user could run commands on the server"}
-    - {kind: changed, description: "Gitea migrates its database. A rollback cannot undo that, so take a backup first"}
+    - {kind: changed, description: "When it is upgraded from 1.25, Gitea migrates its database. A rollback cannot undo that, so take a backup first"}
     - {kind: changed, description: "Public repositories need a sign-in, unless you set anonymousAccess=true"}

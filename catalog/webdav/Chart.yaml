@@ -18,4 +18,4 @@ annotations:
   zaentrum.io/passwords: "true"
   zaentrum.io/client-help: Connect to a WebDAV server with these details in your file manager, or add a remote of the type webdav in rclone.
   artifacthub.io/changes: |
-    - {kind: fixed, description: "An interrupted upload keeps the old file. Apache replaces rclone, with the same files and passwords"}
+    - {kind: fixed, description: "An interrupted upload keeps the old file. Since chart 2.0.0, Apache replaces rclone, with the same files and passwords"}
