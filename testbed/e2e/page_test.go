@@ -67,7 +67,7 @@ func newPageHarnessWith(t *testing.T, o oidc.Options, opts options) *pageHarness
 	opts.apiArgs = append([]string{
 		"--public-origin", "http://" + listener.Addr().String(),
 		"--resolve", "radio=" + serveRadio(t), "--resolve", "stalling=" + serveStalling(t),
-		"--no-builtin-catalog", // unfolds the form that most tests use
+		"--no-builtin-catalog", // unfolds the forms for a document and an address
 	}, opts.apiArgs...)
 	h.oidcHarness = newOIDCHarnessWith(t, o, opts)
 	h.ingress.serve(h.harness, listener, h.URL)
@@ -290,7 +290,8 @@ func TestPage_Catalog(t *testing.T) {
 
 func TestPage_BuiltinCatalog(t *testing.T) {
 	slow(t)
-	newPageHarness(t, oidc.Options{}, "--no-builtin-catalog=false").browse("builtin-catalog.test.ts")
+	opts := options{apps: true, apiArgs: []string{"--no-builtin-catalog=false"}}
+	newPageHarnessWith(t, oidc.Options{}, opts).browse("builtin-catalog.test.ts")
 }
 
 func TestPage_ServicesAndTemplates(t *testing.T) {

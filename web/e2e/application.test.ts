@@ -20,6 +20,7 @@ test('creates the addon’s database, binds it and installs, in one step', async
   await waitVisible(v.page.getByText('Create postgres/feeds for this addon'))
   await v.page.reload()
   await waitVisible(v.page.getByRole('list', { name: 'Steps for postgres/feeds' }).getByText(/cloudnative-pg/))
+  await v.unfold('Public paths')
   await v.textbox('Public paths').fill('/v1')
   // The secret counts although its field keeps the focus.
   await (await v.input('admin.password')).fill(testbed.canary)
@@ -82,6 +83,7 @@ test('hides its tile once the admin requires a role', async () => {
   await admin.link('Change access').click()
   await admin.page.getByLabel('Access', { exact: true }).selectOption('Roles')
   await admin.textbox('Roles').fill('zaentrum-admin')
+  await admin.unfold('Details')
   await waitVisible(admin.page.getByText('Users with the role zaentrum-admin'))
   await (await admin.enabledButton('Apply changes')).click()
   await waitVisible(admin.page.getByRole('region', { name: 'About' }).getByText('Users with the role zaentrum-admin'))
@@ -96,6 +98,6 @@ test('hides its tile once the admin requires a role', async () => {
   await v.checkPage()
   await v.screenshot('refused')
 
-  await admin.button('Remove').click()
+  await admin.selectAction('feeds', 'Remove')
   await waitVisible(admin.page.getByText(/Kept: postgres\/feeds/))
 })

@@ -87,11 +87,11 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
   await fakeController.accept({ action: 'Skip', addon: 'example' }, { phase: 'Succeeded', message: 'the upgrade proceeds' })
   await text('The upgrade proceeds')
 
-  await v.button('Remove').click()
-  await text('Last good backup: 30 h ago')
+  await v.selectAction('example', 'Remove')
+  await text('Last backup: 30 h ago')
   await v.button('Back').click()
 
-  await v.button('Roll back').click()
+  await v.selectAction('example', 'Roll back')
   await v.button('Roll back with data').click()
   const plan = { backup, deployedVersion: '1.3.0', replaces: ['pvc/files', 'postgres/main'], deletes: ['pvc/thumbnails'] }
   const restore = await fakeController.accept({ action: 'Restore', addon: 'example', revision: 1 }, { phase: 'Planned', plan })

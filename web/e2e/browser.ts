@@ -52,6 +52,23 @@ function encodings(secret: string): string[] {
 /** The screenshots in docs/screenshots. */
 const documented = new Set(['addons', 'builtin-catalog', 'catalog', 'home', 'install-form', 'plan', 'services', 'templates'])
 
+/** Runs in the page, and replaces the testbed's loopback hosts with those of the manual. The result restores them. */
+function showExampleHosts(): () => void {
+  const originals = new Map<Node, string>()
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+  while (texts.nextNode()) {
+    const original = texts.currentNode.nodeValue ?? ''
+    const shown = original
+      .replace(/127\.0\.0\.1:\d+\/charts/g, 'registry.example.org/charts')
+      .replace(/127\.0\.0\.1/g, 'zae.example.org')
+      .replace(/localhost:\d+/g, 'example.org')
+    if (shown === original) continue
+    originals.set(texts.currentNode, original)
+    texts.currentNode.nodeValue = shown.replace('http://', 'https://')
+  }
+  return () => originals.forEach((original, node) => (node.nodeValue = original))
+}
+
 /** An isolated browser context that records its console output and requests. */
 export class Visitor {
   readonly consoleLog: string[] = []
@@ -143,23 +160,50 @@ export class Visitor {
   }
 
   /** Saves a screenshot for the docs if SCREENSHOTS is set. If GALLERY is a directory, saves it there at both widths and in both themes. */
-  async screenshot(name: string): Promise<void> {
+  async screenshot(name: string, height?: number): Promise<void> {
     const size = this.page.viewportSize() ?? { width: 1280, height: 900 }
     const save = async (path: string, width: number, colorScheme: 'light' | 'dark') => {
       await this.page.emulateMedia({ colorScheme })
       await this.page.setViewportSize({ width, height: 480 })
       // Grow the viewport so that the sticky footer does not cover content.
-      await this.page.setViewportSize({ width, height: await this.page.evaluate(() => document.documentElement.scrollHeight) })
+      await this.page.setViewportSize({ width, height: height ?? (await this.page.evaluate(() => document.documentElement.scrollHeight)) })
       await this.page.screenshot({ path, animations: 'disabled' })
       await this.page.setViewportSize(size)
     }
     const gallery = process.env.GALLERY
     if (gallery) {
       for (const theme of ['dark', 'light'] as const) {
-        for (const width of [360, size.width]) await save(join(gallery, `${name}-${width}-${theme}.png`), width, theme)
+        for (const width of [390, size.width]) await save(join(gallery, `${name}-${width}-${theme}.png`), width, theme)
       }
     }
-    if (testbed.screenshots !== '' && documented.has(name)) await save(join(testbed.screenshots, `${name}.png`), size.width, 'light')
+    if (testbed.screenshots !== '' && documented.has(name)) {
+      const restore = await this.page.evaluateHandle(showExampleHosts)
+      await save(join(testbed.screenshots, `${name}.png`), size.width, 'light')
+      await restore.evaluate((undo) => undo())
+    }
+  }
+
+  /** Fails unless each element is wholly inside the window, and not under a sticky bar. It does not scroll. */
+  async expectInView(...elements: Locator[]): Promise<void> {
+    for (const element of elements) {
+      const inView = await element.evaluate((e) =>
+        [...e.getClientRects()].map(({ top, bottom, left, right }) =>
+          [top + 2, bottom - 2].every((y) => e.contains(document.elementFromPoint((left + right) / 2, y))),
+        ),
+      )
+      expect(new Set(inView), `${await element.innerText()} is in view`).toEqual(new Set([true]))
+    }
+  }
+
+  /** Selects an entry in an addon's menu of actions. */
+  async selectAction(addon: string, action: string): Promise<void> {
+    await this.button(`Actions for ${addon}`).click()
+    await this.page.locator('.menu').getByText(action, { exact: true }).click()
+  }
+
+  /** Expands a collapsed section. */
+  async unfold(title: string): Promise<void> {
+    await this.page.locator('details:not([open]) > summary', { hasText: new RegExp(`^${title}`) }).click()
   }
 
   /** Fails if anything overflows the page or its container horizontally. */
@@ -210,7 +254,7 @@ export class Visitor {
     const field = this.page.locator('.form-field').filter({ has: this.page.locator(`[id="input-${path}"]`) })
     await field.waitFor({ state: 'attached' })
     const folded = this.page.locator('details:not([open])').filter({ has: field })
-    if ((await folded.count()) > 0) await folded.locator('summary').first().click()
+    while ((await folded.count()) > 0) await folded.locator('summary').first().click()
     await waitVisible(field)
     return field
   }

@@ -18,8 +18,6 @@ test('goes from an empty list to a Ready addon without typing', async () => {
   await waitVisible(v.page.getByText('Source missing may be incomplete'))
   await v.checkPage()
   await v.screenshot('add')
-  expect(await v.textbox('Chart').isVisible()).toBe(false)
-  await v.page.getByText('Other ways to add an addon').click()
   await waitVisible(v.textbox('Chart'))
   await v.button('Reading').click()
   await expect.poll(async () => v.page.getByRole('list', { name: 'catalog' }).getByRole('link').allTextContents()).toEqual(['Miniflux'])
@@ -31,7 +29,6 @@ test('goes from an empty list to a Ready addon without typing', async () => {
   expect(await readme.locator('img, script').count()).toBe(0)
   expect(v.requestLog.filter((request) => request.includes('logo'))).toEqual([])
   await v.checkPage()
-  await v.screenshot('catalog')
 
   await v.page.getByLabel('Version').selectOption('1.0.0')
   await v.button('Review plan').click()

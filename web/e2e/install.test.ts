@@ -99,6 +99,8 @@ test('saves a secret once without leaking it, then installs', async () => {
   await enterSecret(v)
   await v.enabledButton('Install')
   await v.checkPage()
+  await v.unfold('Workloads')
+  await v.unfold('Objects')
   await waitVisible(v.page.getByRole('region', { name: 'Images and ports table' }).getByText('ghcr.io/example/example-worker:4.1.0'))
   await waitVisible(v.page.getByRole('list', { name: 'Objects that change' }).getByText('Deployment/example-worker'))
   await v.button('Install').click()
@@ -200,10 +202,12 @@ test('upgrades to the latest version and rolls back', async () => {
   await v.checkPage()
   await v.button('Review plan').click()
   await v.enabledButton('Upgrade')
+  await v.expectInView(v.heading('Plan for example 1.2.0 → 1.3.0'))
+  await v.screenshot('upgrade')
+  await v.unfold('Objects')
   await (await v.input('worker.replicas')).fill('3')
   await waitVisible(v.page.getByText('replicas: 1 → 3'))
   await v.checkPage()
-  await v.screenshot('plan')
   // The plan deletes an object, so it needs confirmation.
   await v.button('Upgrade').click()
   const dialog = v.page.getByRole('dialog')
@@ -217,7 +221,8 @@ test('upgrades to the latest version and rolls back', async () => {
   // The obsolete ConfigMap is pruned once the Job has completed, which would change the plan under review.
   await eventually('the obsolete ConfigMap is pruned', async () => ((await addon()).pendingPrune ?? []).length === 0)
 
-  await v.button('Roll back').click()
+  await v.selectAction(name, 'Roll back')
+  await v.unfold('Objects')
   await waitVisible(v.page.getByText('replicas: 3 → 1'))
   await v.button('Roll back').click()
   await dialog.getByRole('button', { name: 'Roll back' }).click()
@@ -228,7 +233,7 @@ test('upgrades to the latest version and rolls back', async () => {
 test('suspends and resumes', async () => {
   const v = await visit()
   await v.signIn('admin', `/addon/${name}`)
-  await v.button('Suspend').click()
+  await v.selectAction(name, 'Suspend')
   await waitVisible(v.page.getByText(`${name} is suspended`))
   expect((await addon()).suspended).toBe(true)
   await v.link('Addons').first().click()

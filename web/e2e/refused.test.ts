@@ -172,7 +172,7 @@ test('supports keyboard-only use', async () => {
   await keyboard.press('Enter')
   await waitVisible(v.heading('Values for example'))
   await waitVisible(v.page.locator('summary', { hasText: 'Worker' }))
-  await v.tabTo('WorkerOptional, not set')
+  await v.tabTo('WorkerReplicas, Log level')
   await keyboard.press('Enter')
   await v.tabTo('input-worker.replicas')
   await keyboard.press('ControlOrMeta+A')

@@ -40,7 +40,7 @@ test('refreshes silently and keeps tokens per tab', async () => {
   // The stream closes when the token expires and reconnects with a new one.
   await eventually('the token is renewed', () => Promise.resolve(tokens(v) > before[0]), 60_000)
   await eventually('the stream reconnects', () => Promise.resolve(v.requests('GET /api/portal/addons/events') > before[1]), 60_000)
-  await waitVisible(v.page.getByText('Live', { exact: true }))
+  await waitVisible(v.page.getByText('Live updates are on'))
   await waitVisible(v.row('tiny'))
   const kept = await v.page.evaluate(() => JSON.stringify([Object.entries(localStorage), document.cookie]))
   expect(kept).not.toMatch(/token|eyJ/)

@@ -246,7 +246,7 @@ function Settings({ api, userName, onSignOut, onDenied }: { api: Api; userName: 
   return (
     <ServicesContext value={services}>
       <Shell
-        userName={userName}
+        userName={me?.username || userName}
         onSignOut={onSignOut}
         flashes={flashes}
         onDismiss={(f) => setFlashes((all) => all.filter((x) => x !== f))}

@@ -1,5 +1,5 @@
 import { deepEqual, getOwn } from '../api/json'
-import type { AddonChart, Change, CreateRequest, Install, PatchRequest, SecretRef, Values } from '../api/types'
+import type { AddonChart, CatalogEntry, Change, CreateRequest, Install, PatchRequest, SecretRef, Values } from '../api/types'
 import { isObject } from '../form/tree'
 import type { Route } from '../router'
 import { boundService } from './binding'
@@ -13,6 +13,10 @@ export interface Draft {
   patch: PatchRequest
   /** Set for a new addon from the catalog. With repo, patch.chart is a name in that Helm repository. */
   catalog?: { source: string; name: string; repo?: string | undefined }
+  /** The user did not choose patch.version, so the version of kept data replaces it. */
+  versionIsDefault?: boolean
+  /** Set once the draft has started from kept data. `replaced` is the version to return to if the kept one cannot be fetched. */
+  kept?: { replaced?: { version: string | undefined } }
   /** The chart's services were preselected, so an input that is empty now was cleared by the user. */
   servicesSuggested?: boolean
   /** Set if the patch restores a revision. The notes list what it cannot restore. */
@@ -22,6 +26,13 @@ export interface Draft {
 /** Returns the page on which the chart of a new addon was chosen. */
 export const originOf = (draft: Draft | undefined): Route =>
   draft?.catalog ? { page: 'catalog', source: draft.catalog.source, name: draft.catalog.name } : { page: 'add' }
+
+export const builtinSource = 'builtin'
+
+/** Starts a new addon from a chart in the catalog, with the default name and version. */
+export function catalogDraft({ source, name, repo, chart, version }: Pick<CatalogEntry, 'source' | 'name' | 'repo' | 'chart' | 'version'>): Draft {
+  return { name, base: undefined, patch: { chart, version }, catalog: { source, name, repo }, versionIsDefault: true }
+}
 
 /** Returns the request that creates a new addon. */
 export function createRequest({ name, patch, catalog }: Draft): CreateRequest {
@@ -92,7 +103,7 @@ export function rebase(draft: Draft, onto: AddonChart): Draft | undefined {
 }
 
 /** A three-way merge in which our side wins where both changed the same value. */
-function mergeValues(base: unknown, ours: unknown, theirs: unknown): unknown {
+export function mergeValues(base: unknown, ours: unknown, theirs: unknown): unknown {
   if (deepEqual(base, ours)) return theirs
   if (deepEqual(base, theirs)) return ours
   const [b = {}, o = {}, t = {}] = [base, ours, theirs]

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Addon, AuditEntry } from '../api/types'
 import { lastWrites, describeTransition } from './last-change'
 import { defaultName, isOlder, parseReference } from './reference'
-import { summarizeKinds, sortObjects } from './plan-rows'
+import { sortObjects } from './plan-rows'
 import { mergeAddons } from './watch'
 
 describe('chart references', () => {
@@ -163,7 +163,6 @@ it('sorts objects by kind and natural name order', () => {
   const o = (kind: string, name: string) => ({ kind, name })
   const list = [o('Secret', 'n-10'), o('Job', 'b'), o('Secret', 'n-2'), o('Job', 'a')]
   expect(sortObjects(list, (x) => x).map((x) => x.name)).toEqual(['n-2', 'n-10', 'a', 'b'])
-  expect(summarizeKinds(list)).toBe('2 Secret, 2 Job')
 })
 
 it('gives disabled buttons no hover style', () => {

@@ -1,4 +1,6 @@
-import type { ObjectRef, Plan } from '../api/types'
+import type { AddonChart, ObjectRef, Plan, PlanEntry } from '../api/types'
+import { sanitize } from '../ui/text'
+import { isOlder } from './reference'
 
 export const nameOf = (o: ObjectRef) => `${o.kind}/${o.name}`
 
@@ -21,9 +23,20 @@ export function sortObjects<T>(list: T[], objectOf: (one: T) => ObjectRef): T[] 
   return [...list].sort((a, b) => kinds.indexOf(objectOf(a).kind) - kinds.indexOf(objectOf(b).kind) || names.compare(objectOf(a).name, objectOf(b).name))
 }
 
-/** Formats counts such as "2 Deployment, 1 Secret". */
-export function summarizeKinds(objects: ObjectRef[]): string {
-  const n = new Map<string, number>()
-  for (const o of objects) n.set(o.kind, (n.get(o.kind) ?? 0) + 1)
-  return [...n].map(([kind, many]) => `${many} ${kind}`).join(', ')
+const places = ['alert', 'row', 'note', 'warning', 'unchanged', 'detail'] as const
+
+/** Returns the entries that the server assigns to a part of the page. An entry with an unknown place is a note. */
+export function entriesAt(doc: AddonChart, place: (typeof places)[number]): PlanEntry[] {
+  const placeOf = (entry: PlanEntry) => places.find((known) => known === entry.place) ?? 'note'
+  // The heading marks a downgrade.
+  const inHeading = (entry: PlanEntry) => entry.id === 'version-not-raised' && versionChange(doc) !== undefined
+  return (doc.planSummary?.entries ?? []).filter((entry) => placeOf(entry) === place && !inHeading(entry))
+}
+
+/** Formats the deployed and the planned version of the chart, if they differ. */
+export function versionChange(doc: AddonChart): string | undefined {
+  const deployed = doc.deployedVersion ?? doc.lastAppliedChart?.version
+  const planned = doc.plan?.chart?.version
+  if (!deployed || !planned || deployed === planned) return undefined
+  return sanitize(`${deployed} → ${planned}${isOlder(planned, deployed) ? ' (downgrade)' : ''}`)
 }

@@ -1,6 +1,6 @@
 import { useCallback, useEffect } from 'react'
 import { signedInAgain } from '../api/auth-events'
-import type { HealthProblem } from '../api/types'
+import type { HealthProblem, ProblemGroup } from '../api/types'
 import type { Route } from '../router'
 import { useServices } from '../services'
 import { useEvent } from '../ui'
@@ -32,23 +32,39 @@ export function useRefreshed<T>(read: ((signal: AbortSignal) => Promise<T>) | un
   return fetched
 }
 
-const none: HealthProblem[] = []
+const none: ProblemGroup[] = []
 
 /** Reads the server's list of problems. A server outside a cluster has none. */
 export function useProblems(changed?: unknown) {
   const { doc, error, reload } = useRefreshed(useServices().api.problems, changed)
-  return { problems: doc?.problems ?? none, error: error?.code === 'unavailable' ? undefined : error, reload }
+  return { problems: doc?.problems ?? none, groups: doc?.groups ?? none, error: error?.code === 'unavailable' ? undefined : error, reload }
 }
 
 export const needsAction = (problem: HealthProblem) => problem.severity !== 'info' && !problem.silencedUntil
 
+export const isOutage = (problem: HealthProblem) => problem.outage === true && needsAction(problem)
+
+/** Whether the problem lies in the installation's settings, although it names an addon. */
+export const isInstallationNotice = (problem: HealthProblem) => problem.reason === 'BackupsOff'
+
+/** An addon's badges and notices already show a pending change. */
+export const isShownElsewhere = (problem: HealthProblem) => problem.kind === 'change-pending'
+
+/** Returns the problems of each addon and of the services that it uses, outages first. */
 export function problemsByAddon(problems: HealthProblem[]): Map<string, HealthProblem[]> {
   const byAddon = new Map<string, HealthProblem[]>()
-  for (const problem of problems) {
-    const { kind, name } = problem.object
-    if (kind === 'addon') byAddon.set(name, [...(byAddon.get(name) ?? []), problem])
+  const sorted = problems.filter((problem) => !isShownElsewhere(problem)).sort((a, b) => Number(isOutage(b)) - Number(isOutage(a)))
+  for (const problem of sorted) {
+    const names = problem.object.kind === 'addon' ? [problem.object.name] : (problem.affects ?? [])
+    for (const name of names) byAddon.set(name, [...(byAddon.get(name) ?? []), problem])
   }
   return byAddon
+}
+
+/** Whether the page can do what the step's command does. A status page replaces only a command that prints the status. */
+export function pageTakesStep({ action, view, command }: HealthProblem['next']): boolean {
+  if (action || command === '') return true
+  return view === 'status' ? /^zae \w+ status /.test(command) : Boolean(view)
 }
 
 /** Returns the page for a problem's next step, if there is one. A viewer can only open the status. */
@@ -59,6 +75,7 @@ export function nextPage({ object: { kind, name }, next: { view } }: HealthProbl
     const [serviceKind = '', serviceName = ''] = name.split('/')
     return { label: 'Status', to: { page: 'service', kind: serviceKind, name: serviceName } }
   }
+  if (view === 'plan') return { label: 'Plan', to: { page: 'plan', name } }
   if (isAdmin && view === 'logs') return { label: 'Logs', to: { page: 'logs', name } }
   if (isAdmin && view === 'values') return { label: 'Values', to: { page: 'values', name } }
   if (isAdmin && view === 'upgrade') return { label: 'Versions', to: { page: 'upgrade', name } }

@@ -1,11 +1,14 @@
 import type { AddonChart, AddonRoute, Service } from '../api/types'
 import { bindingRef } from './binding'
 import { applyChange, draftInputs, type Draft } from './draft'
+import { withKeptData } from './kept-data'
 import type { Review } from './preview'
 
-/** Preselects the route and services that the chart of a new addon suggests. Returns the same draft if there is nothing to add. */
+/** Preselects a new addon's kept values, and the route and services that its chart suggests. Returns the same draft if there is nothing to add. */
 export function withSuggestions(draft: Draft, review: Review, appsDomain: string | undefined, services: Service[] | undefined): Draft {
   if (draft.base) return draft
+  const started = withKeptData(draft, review)
+  if (started !== draft) return started
   const route = appsDomain && !draft.patch.route ? suggestedRoute(review) : undefined
   const routed = route ? { ...draft, patch: { ...draft.patch, route } } : draft
   return review.current && review.doc && services && !draft.servicesSuggested ? withServices(routed, review.doc, services) : routed

@@ -50,9 +50,10 @@ function withoutActualType(read: ParseResult): ParseResult {
   return 'problem' in read ? { problem: read.problem.replace(/, not an? \w+$/, '') } : read
 }
 
-export function emptyText(field: Field): ParseResult {
-  const problem = validate(field.input, '')
-  return problem ? { problem } : { value: '' }
+/** Whether an empty string is known to be valid, and differs from the default. Only the server checks patterns and formats. */
+export function offersEmptyString({ input }: Field): boolean {
+  if (input.pattern || input.format || input.chartValue === '') return false
+  return validate(input, '') === undefined
 }
 
 export interface Option {

@@ -46,7 +46,7 @@ export function ExtraValues({ form, values, edit, error, disabled, onEdit, onEnt
         required=""
         changed={false}
         error={problem ?? refused ?? error}
-        status={keys.length === 0 ? 'None' : `Set: ${keys.map((k) => stringify(k)).join(', ')}`}
+        status={keys.length === 0 ? '' : `Set: ${keys.map((k) => stringify(k)).join(', ')}`}
         help={noFields ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
       >
         {(wiring) => (

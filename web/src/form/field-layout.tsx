@@ -21,7 +21,6 @@ export interface FieldLayoutProps {
   error: string | undefined
   status: string
   help?: string | undefined
-  limits?: string
   actions?: ReactNode
   /** The label describes a group of controls. */
   group?: boolean
@@ -29,14 +28,13 @@ export interface FieldLayoutProps {
 }
 
 /** Renders the label, status, help and actions around a control. */
-export function FieldLayout({ id, label, path, required, changed, missing, error, status, help, limits, actions, group, children }: FieldLayoutProps) {
+export function FieldLayout({ id, label, path, required, changed, missing, error, status, help, actions, group, children }: FieldLayoutProps) {
   const own = useId()
   const labelId = `${own}-label`
   const statusId = `${own}-said`
   const requiredId = `${own}-required`
   const helpId = `${own}-help`
-  const about = [help, limits].filter((t) => t).join(help?.endsWith('.') ? ' ' : '. ')
-  const described = [statusId, required ? requiredId : '', about ? helpId : ''].filter((one) => one !== '').join(' ')
+  const described = [statusId, required ? requiredId : '', help ? helpId : ''].filter((one) => one !== '').join(' ')
   const wiring: ControlAttributes = { id, 'aria-describedby': described, 'aria-invalid': error ? true : undefined }
   const marks = (
     <>
@@ -70,17 +68,17 @@ export function FieldLayout({ id, label, path, required, changed, missing, error
         )}
         {marks}
       </div>
+      {help ? (
+        <p className="field-help" id={helpId}>
+          {help}
+        </p>
+      ) : null}
       <div className="form-control">{children(wiring)}</div>
       <p className={error ? 'form-status field-error' : 'form-status field-help'} id={statusId}>
         {error ? <Icon name="bad" /> : null}
         <span>{error ? formatError(error) : status}</span>
       </p>
       {actions ? <div className="form-actions">{actions}</div> : null}
-      {about ? (
-        <p className="field-help" id={helpId}>
-          {about}
-        </p>
-      ) : null}
     </div>
   )
 }

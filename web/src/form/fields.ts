@@ -22,7 +22,6 @@ export interface Section {
   id: string
   title: string
   description?: string
-  required: boolean
   /** The schema allows additional properties. */
   open: boolean
   parts: Part[]
@@ -44,7 +43,7 @@ export function buildForm(inputs: Input[], groups: Group[]): Form {
     ids.add(one)
     return one
   }
-  const root: Section = { keys: [], id: 'inputs', title: '', required: true, open: false, parts: [] }
+  const root: Section = { keys: [], id: 'inputs', title: '', open: false, parts: [] }
   const sections = new Map<string, Section>([[name([]), root]])
   const described = new Map(groups.map((g) => [name(groupKeys(g)), g]))
   const sectionOf = (keys: Keys): Section => {
@@ -55,7 +54,6 @@ export function buildForm(inputs: Input[], groups: Group[]): Form {
       keys,
       id: id(`group-${keys.join('.')}`),
       title: titleOf(g?.title) ?? keyText(keys.at(-1) ?? ''),
-      required: g?.required ?? false,
       open: g?.open ?? false,
       parts: [],
       ...(g?.description ? { description: sanitize(g.description) } : {}),
@@ -136,3 +134,10 @@ export function fieldAt(form: Form, path: string): Field | undefined {
   }
   return best
 }
+
+export function fieldsIn(parts: Part[]): Field[] {
+  return parts.flatMap((part) => ('field' in part ? [part.field] : fieldsIn(part.section.parts)))
+}
+
+/** Whether the part has an input that the chart requires and zae does not generate. */
+export const isRequired = (part: Part) => fieldsIn([part]).some(({ input }) => input.required && !input.generate)

@@ -338,9 +338,9 @@ it('shows chart defaults without sending them', async () => {
   expect(control('on').checked).toBe(true)
   expect(field('on')).toBe('Default (on)')
   expect([control('n').placeholder, control('n').value]).toEqual(['Default: 1', ''])
-  expect(field('n')).toBe('Default (1) · Schema default: 7')
+  expect(field('n')).toBe('Schema default: 7')
   expect(level.selectedOptions[0]?.text).toBe('Default (info)')
-  expect(field('level')).toBe('Default (info)')
+  expect(field('level')).toBe('')
   expect(field('l')).toBe('Default (["a"])')
   expect(control('empty').placeholder).toBe('Default: ""')
   expect([control('gone').checked, control('gone').indeterminate]).toEqual([false, true])
@@ -392,7 +392,7 @@ it('does not invent unknown chart defaults', async () => {
   expect(box.selectedOptions[0]?.text).toBe('Default')
   expect(field('off')).toContain('Default · Schema default: off')
   expect(control('n').placeholder).toBe('Default')
-  expect(field('n')).toContain('Default · Schema default: 7')
+  expect(field('n')).toContain('Schema default: 7')
   expect(container.querySelector('input[type=checkbox]')).toBeNull()
   await user.selectOptions(control('on'), 'Off')
   debounce()
@@ -487,4 +487,23 @@ it('marks invalid rows', async () => {
   expect(message('ports')).toBe('Item 1 must be an integer')
   expect(message('ratio')).toBe('Value must be a number')
   expect(invalid()).toEqual(['item 1', 'name of entry 2', 'entry 2'])
+})
+
+it('lists required inputs first, and shows a pattern only as a last resort', () => {
+  const base = { type: 'string' as const, required: false, requiredInGroup: false, secret: false, state: 'chart' as const, pattern: '^[0-9]+Gi$' }
+  const inputs = [
+    { ...base, path: 'memory', order: 0, description: 'The limit', examples: ['1Gi', '2Gi'] },
+    { ...base, path: 'disk', order: 1, required: true },
+  ]
+  const { container } = renderForm(addonOf('flat', { inputs, groups: [], values: {} }))
+  expect(container.querySelector('input')).toBe(control('disk'))
+  expect(control('disk').closest('details')).toBeNull()
+  expect(screen.getByText('The limit. Example: 1Gi or 2Gi').closest('details')?.open).toBe(false)
+  expect(
+    screen
+      .getByText(/Matching/)
+      .closest('.form-field')
+      ?.contains(control('disk')),
+  ).toBe(true)
+  expect(screen.queryByText('Set to empty string')).toBeNull()
 })

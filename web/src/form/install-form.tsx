@@ -1,10 +1,10 @@
-import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react'
 import { getOwn, deepEqual } from '../api/json'
 import type { AddonChart, Change, Group, Input, SecretRef, Values, ValuesSecret, PlanValuesError } from '../api/types'
 import { Badge, Card, count, Icon, useAnnounce } from '../ui'
 import { fieldId } from '../ui/text'
 import { EditBuffer, applyEdits, extraValuesId, extraValues, type Edits } from './edit-buffer'
-import { fieldAt, buildForm, type Field, type Form, type ControlKind, type Section } from './fields'
+import { fieldAt, fieldsIn, isRequired, buildForm, type Field, type Form, type ControlKind, type Part, type Section } from './fields'
 import { Action, FieldLayout, Warning } from './field-layout'
 import type { ParseResult } from './validate'
 import { PlainField } from './plain-field'
@@ -110,13 +110,13 @@ export function InstallForm(props: InstallFormProps) {
   const others = Object.keys(extraValues(form, values)).length > 0 || undeclared.length > 0
   return (
     <Card title="Inputs" aside={<span className="small faint">{changed > 0 ? `${count(changed, 'input')} changed` : ''}</span>}>
-      <div className="form stack">
+      <div className="form">
         <SectionContents section={form.root} {...parts} />
         <details className="form-group" open={others || form.fields.length === 0}>
           <summary>
             <span className="form-group-title">{form.fields.length === 0 ? 'Values' : 'Extra values'}</span>
           </summary>
-          <div className="form-group-body stack">
+          <div className="form-group-body stack tight">
             {undeclared.map((path) => (
               <UnsupportedField
                 key={path}
@@ -229,16 +229,31 @@ interface FormProps {
   onDone: () => boolean
 }
 
-function SectionContents({ section, ...parts }: FormProps & { section: Section }) {
+/** Lists the required parts first. Optional fields beside them, or at the root, are collected in a group of their own. */
+function SectionContents({ section, ...props }: FormProps & { section: Section }) {
+  const render = (part: Part) =>
+    'field' in part ? (
+      <FormField key={part.field.id} field={part.field} group={section.title} {...props} />
+    ) : (
+      <FieldGroup key={part.section.id} section={part.section} {...props}>
+        <SectionContents section={part.section} {...props} />
+      </FieldGroup>
+    )
+  const isRoot = section.keys.length === 0
+  const required = section.parts.filter(isRequired)
+  if (required.length === 0 && !isRoot) return section.parts.map(render)
+  const optional = section.parts.filter((part) => !isRequired(part))
+  const ungrouped = optional.filter((part) => 'field' in part)
   return (
     <>
-      {section.parts.map((part) =>
-        'field' in part ? (
-          <FormField key={part.field.id} field={part.field} group={section.title} {...parts} />
-        ) : (
-          <FieldGroup key={part.section.id} section={part.section} {...parts} />
-        ),
-      )}
+      {required.map(render)}
+      {isRoot && optional.length > 0 ? <h3 className="form-optional">Optional</h3> : null}
+      {ungrouped.length > 0 ? (
+        <FieldGroup section={{ id: section.id, keys: [], title: isRoot ? 'General' : 'Optional', open: false, parts: ungrouped }} {...props}>
+          {ungrouped.map(render)}
+        </FieldGroup>
+      ) : null}
+      {optional.filter((part) => 'section' in part).map(render)}
     </>
   )
 }
@@ -315,6 +330,7 @@ function FormField({
       value={getIn(values, field.keys)}
       before={before ? getIn(before.values, field.keys) : undefined}
       fresh={fresh}
+      stale={stale && edits.has(field.id)}
       edit={edits.get(field.id)}
       onEdit={onEdit}
       onEnter={onEnter}
@@ -363,19 +379,19 @@ function undeclaredSecrets(form: Form, doc: AddonChart): string[] {
 /** Deeper groups are not indented, or they would run out of width. */
 const maxIndent = 4
 
-/** A collapsible group. Optional empty groups start collapsed and expand when they contain an error. */
-function FieldGroup({ section, ...parts }: FormProps & { section: Section }) {
+/** A collapsible group. Optional empty groups start collapsed and expand when they get a value or an error. */
+function FieldGroup({ section, children, ...parts }: FormProps & { section: Section; children: ReactNode }) {
   const { doc, values, now, before, byField, needed } = parts
-  const fields = fieldsIn(section)
+  const fields = fieldsIn(section.parts)
   const errorCount = fields.filter((f) => byField.has(f.id)).length
   const unresolved = errorCount + fields.filter((f) => needed.has(f.id)).length
   const given = fields.some((f) => getIn(values, f.keys) !== undefined || (f.input.secret && Object.hasOwn(doc.secretRefs, f.input.path)))
-  const [open] = useState(section.required || given || unresolved > 0)
+  const [open] = useState(isRequired({ section }) || given || unresolved > 0)
   const changed = before ? fields.some((f) => isChanged(f, now, doc, before)) : false
   const box = useRef<HTMLDetailsElement>(null)
   useEffect(() => {
-    if (unresolved > 0 && box.current) box.current.open = true
-  }, [unresolved])
+    if ((given || unresolved > 0) && box.current) box.current.open = true
+  }, [given, unresolved])
   const there = getIn(values, section.keys)
   return (
     <details className={section.keys.length > maxIndent ? 'form-group deep' : 'form-group'} ref={box} open={open}>
@@ -387,17 +403,13 @@ function FieldGroup({ section, ...parts }: FormProps & { section: Section }) {
           </Badge>
         ) : null}
         {errorCount > 0 ? <Badge tone="bad">{count(errorCount, 'problem')}</Badge> : null}
-        {!section.required && !given && unresolved === 0 ? <span className="field-mark">Optional, not set</span> : null}
+        <span className="form-group-fields">{fields.map((f) => f.label).join(', ')}</span>
       </summary>
-      <div className="form-group-body stack" role="group" aria-label={section.title}>
+      <div className="form-group-body stack tight" role="group" aria-label={section.title}>
         {section.description ? <p className="field-help">{section.description}</p> : null}
         {there !== undefined && !isObject(there) ? <Warning>The current value is not an object. Setting a field in this group replaces it.</Warning> : null}
-        <SectionContents section={section} {...parts} />
+        {children}
       </div>
     </details>
   )
-}
-
-function fieldsIn(section: Section): Field[] {
-  return section.parts.flatMap((part) => ('field' in part ? [part.field] : fieldsIn(part.section)))
 }

@@ -1,12 +1,15 @@
 import { deepEqual } from '../api/json'
-import type { InputState } from '../api/types'
+import type { Input, InputState } from '../api/types'
 import { capitalize } from '../ui/text'
 import type { Field } from './fields'
 import { formatValue } from './validate'
 
-/** Turns a validation error into a sentence, without the JSON Schema keyword. */
+/** Removes the JSON Schema keyword from a validation error. */
+export const withoutKeyword = (problem: string) => problem.replace(/ \([A-Za-z]+\)(?=$|;)/g, '')
+
+/** Turns a validation error into a sentence. */
 export function formatError(problem: string): string {
-  const text = problem.replace(/ \([A-Za-z]+\)(?=$|;)/g, '')
+  const text = withoutKeyword(problem)
   return capitalize(/^(?:item|entry) /.test(text) ? text : `value ${text}`)
 }
 
@@ -15,8 +18,8 @@ export function formatSubpath(inside: string): string {
   return (inside.match(/\[\d+\]|[^.[\]]+/g) ?? [inside]).map((step) => (step.startsWith('[') ? `item ${Number(step.slice(1, -1)) + 1}` : step)).join(', ')
 }
 
-/** Summarizes an input's type and constraints. */
-export function limitsText({ input: i }: Field): string {
+/** Summarizes an input's type and constraints. A pattern is hard to read, so it appears only if nothing else explains the input. */
+function limitsText(i: Input): string {
   const out: string[] = []
   const of = i.listOf ?? i.mapOf
   if (i.listOf) out.push(`a list of ${plural(i.listOf)}`)
@@ -33,9 +36,19 @@ export function limitsText({ input: i }: Field): string {
     if (i.minLength !== undefined && i.minLength > 1) out.push(`at least ${i.minLength} characters`)
     if (i.maxLength !== undefined) out.push(`at most ${i.maxLength} characters`)
     if (i.format) out.push(`in the format ${formatValue(i.format)}`)
-    if (i.pattern) out.push(`matching ${formatValue(i.pattern)}`)
+    const explained = i.description !== undefined || i.examples !== undefined || i.format !== undefined
+    if (i.pattern && !explained) out.push(`matching ${formatValue(i.pattern)}`)
   }
   return capitalize(out.join(', '))
+}
+
+const maxExamples = 3
+
+/** Explains an input with its description, constraints and examples. */
+export function helpText({ input }: Field): string {
+  const examples = input.examples?.slice(0, maxExamples).map(formatValue).join(' or ')
+  const parts = [input.description ?? '', limitsText(input), examples ? `Example: ${examples}` : ''].filter(Boolean)
+  return parts.map((part, i) => (i === parts.length - 1 || /[.!?]$/.test(part) ? part : `${part}.`)).join(' ')
 }
 
 function plural(type: string): string {
@@ -53,6 +66,7 @@ function plural(type: string): string {
 
 /** Describes when an input is required, or returns '' if it is optional. */
 export function requiredText({ input: i }: Field, groupTitle: string): string {
+  if (i.generate) return ''
   if (i.required) return 'Required'
   if (i.requiredWhen) return `Required ${i.requiredWhen}`
   if (i.requiredInGroup && !i.conditional) return groupTitle ? `Required with ${groupTitle}` : 'Required'
@@ -86,6 +100,13 @@ function displayValue({ kind }: Field, v: unknown): string {
 /** The schema's default may differ from the one in values.yaml. */
 export const schemaDefaultLabel = 'Schema default'
 
+function unsetText(field: Field, state: InputState | undefined): string {
+  if (state === 'generated') return 'Generated automatically'
+  if (state !== 'chart') return 'Not set'
+  const controlShowsDefault = ['text', 'number', 'select'].includes(field.kind)
+  return controlShowsDefault ? '' : defaultLabel(field)
+}
+
 /** Builds the status line: current value, new value and defaults. */
 export function statusText(field: Field, { value, before, changed, fresh, state }: FieldStatus): string {
   const i = field.input
@@ -97,7 +118,7 @@ export function statusText(field: Field, { value, before, changed, fresh, state 
   const parts: string[] = []
   const given = value !== undefined
   if (changed) parts.push(`Current: ${display(before)}`, `New: ${!given && state === 'chart' ? defaultLabel(field) : display(value)}`)
-  else if (!given) parts.push(state === 'chart' ? defaultLabel(field) : state === 'generated' ? 'Generated automatically' : 'Not set')
+  else if (!given) parts.push(unsetText(field, state))
   else if (value === '') parts.push('Set to an empty string')
   else if (value === null) parts.push('Set to null, which removes the chart default')
   else if (fresh) parts.push(`New: ${display(value)}`)
@@ -107,5 +128,5 @@ export function statusText(field: Field, { value, before, changed, fresh, state 
   // Omit the schema default if it equals the chart default.
   if (i.default !== undefined && (chart === undefined || !deepEqual(i.default, chart)) && state !== 'generated')
     parts.push(`${schemaDefaultLabel}: ${display(i.default)}`)
-  return parts.map(capitalize).join(' · ')
+  return parts.filter(Boolean).map(capitalize).join(' · ')
 }

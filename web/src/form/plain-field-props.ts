@@ -19,6 +19,8 @@ export interface PlainProps {
   /** The plan's error for this field. */
   error: string | undefined
   state: InputState | undefined
+  /** The plan predates this field's edit. */
+  stale: boolean
   disabled: boolean
   onEdit: (field: Field, control: ControlKind, draft: unknown, result: ParseResult) => void
   onEnter: (id: string) => void

@@ -1,13 +1,13 @@
 import { memo, useState, type KeyboardEvent } from 'react'
 import { deepEqual, stringify } from '../api/json'
-import { controlOf, emptyText, fromText, optionsOf, textOf, type Option } from './control'
+import { controlOf, fromText, offersEmptyString, optionsOf, textOf, type Option } from './control'
 import { RowEditor } from './row-editor'
 import type { ControlKind } from './fields'
 import { Action, FieldLayout, type ControlAttributes, Warning, DocumentArea } from './field-layout'
 import { validate, formatValue, type ParseResult } from './validate'
 import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
-import { defaultLabel, schemaDefaultLabel, defaultHint, limitsText, requiredText, statusText } from './messages'
+import { defaultLabel, schemaDefaultLabel, defaultHint, helpText, requiredText, statusText } from './messages'
 
 /** A field for a non-secret input. */
 export const PlainField = memo(function PlainField(props: PlainProps) {
@@ -17,14 +17,14 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
   const value = edit ? ('value' in edit.result ? edit.result.value : 'cleared' in edit.result ? undefined : props.value) : props.value
   const isSet = value !== undefined || (edit !== undefined && 'problem' in edit.result)
   const changed = compared && !deepEqual(value, before)
-  const error = edit ? (edit.flushed && 'problem' in edit.result ? edit.result.problem : undefined) : props.error
+  const error = errorOf(props)
   const applyAndFocus = (result: ParseResult, draft: unknown, as: ControlKind = field.kind) => {
     onEdit(field, as, draft, result)
     // Wait for the render, which may replace the control.
     requestAnimationFrame(() => document.getElementById(id)?.focus())
   }
   const suggests = !isSet && input.default !== undefined && (state === 'default' || state === 'missing') && validate(input, input.default) === undefined
-  const mayBeEmpty = control === 'text' && !isSet && (state === 'chart' || state === 'default' || state === 'missing') && 'value' in emptyText(field)
+  const mayBeEmpty = control === 'text' && !isSet && (state === 'chart' || state === 'default' || state === 'missing') && offersEmptyString(field)
   const actions = (
     <>
       {mayBeEmpty ? <Action text="Set to empty string" label={field.label} disabled={disabled} onPress={() => applyAndFocus({ value: '' }, '')} /> : null}
@@ -57,8 +57,7 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
         missing={state === 'missing' && !isSet}
         error={error}
         status={statusText(field, { value, before, changed, fresh, state })}
-        help={input.description}
-        limits={limitsText(field)}
+        help={helpText(field)}
         actions={actions}
         group={composite}
       >
@@ -73,6 +72,14 @@ export const PlainField = memo(function PlainField(props: PlainProps) {
     </div>
   )
 })
+
+/** Returns the error of the text in the control. The plan's error applies only once the plan includes that text. */
+function errorOf({ edit, error, stale }: PlainProps): string | undefined {
+  if (!edit) return error
+  if (!edit.flushed) return undefined
+  if ('problem' in edit.result) return edit.result.problem
+  return stale ? undefined : error
+}
 
 type ControlProps = PlainProps & { control: ControlKind; wiring: ControlAttributes }
 

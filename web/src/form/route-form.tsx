@@ -144,28 +144,28 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
             {fields.access === 'Roles' ? (
               <TextArea label="Roles" help="One per line. A user needs any one of them." rows={2} error={errors.roles} {...text('roles')} />
             ) : null}
-            <TextInput
-              label="Public paths"
-              help="Prefixes that need no sign-in, for the application’s own API clients. Separate them with commas."
-              error={errors.publicPaths}
-              {...text('publicPaths')}
-            />
-            <Checkbox
-              label="Let users create passwords for clients such as Git"
-              checked={fields.passwords}
-              disabled={disabled}
-              onChange={(e) => finish({ ...fields, passwords: e.target.checked })}
-            />
-            <Checkbox
-              label="Let all requests through"
-              help="Exposes the application, which must then check its own clients. The access rule decides only who gets an identity."
-              checked={fields.passThrough}
-              disabled={disabled}
-              onChange={(e) => finish({ ...fields, passThrough: e.target.checked })}
-            />
             <details>
-              <summary>Sign-in settings</summary>
+              <summary>Public paths and sign-in</summary>
               <div className="stack">
+                <TextInput
+                  label="Public paths"
+                  help="Prefixes that need no sign-in, for the application’s own API clients. Separate them with commas."
+                  error={errors.publicPaths}
+                  {...text('publicPaths')}
+                />
+                <Checkbox
+                  label="Let users create passwords for clients such as Git"
+                  checked={fields.passwords}
+                  disabled={disabled}
+                  onChange={(e) => finish({ ...fields, passwords: e.target.checked })}
+                />
+                <Checkbox
+                  label="Let all requests through"
+                  help="Exposes the application, which must then check its own clients. The access rule decides only who gets an identity."
+                  checked={fields.passThrough}
+                  disabled={disabled}
+                  onChange={(e) => finish({ ...fields, passThrough: e.target.checked })}
+                />
                 <TextInput
                   label="OpenID Connect callbacks"
                   help="The application’s redirect paths. Separate them with commas."

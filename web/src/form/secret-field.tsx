@@ -8,7 +8,7 @@ import { Action, FieldLayout } from './field-layout'
 import { Bindable, canBind, ServicePicker, Picker, useOwnService, type PickerProps } from './service-picker'
 import { parseInput } from './validate'
 import type { UnsavedTracker } from './unsaved'
-import { limitsText, requiredText } from './messages'
+import { helpText, requiredText } from './messages'
 
 export interface SecretProps {
   field: Field
@@ -184,8 +184,7 @@ export const SecretField = memo(function SecretField(props: SecretProps) {
         status={
           creates ? 'Nothing is created until you confirm the plan' : filled ? 'Hidden when you leave the field' : statusOf({ set, state, changed, before })
         }
-        help={input.description}
-        limits={limitsText(field)}
+        help={helpText(field)}
         actions={actions}
         group={!typing}
       >
@@ -365,7 +364,7 @@ function SecretPicker({ label, path, choices, disabled, onChoose, onCancel }: Pi
 }
 
 function statusOf({ set, state, changed, before }: { set: boolean; state: InputState | undefined; changed: boolean; before: SecretRef | undefined }): string {
-  const now = set ? 'Set; the value is never shown' : state === 'generated' ? 'Generated once and then kept' : 'Not set; hidden when you leave the field'
+  const now = set ? 'The value is never shown' : state === 'generated' ? 'Generated once and then kept' : 'Hidden when you leave the field'
   if (!changed) return now
   return set ? (before === undefined ? 'Current: not set · New: set' : 'Current: set · New: replaced') : 'Current: set · New: not set'
 }

@@ -59,7 +59,7 @@ describe('adding a chart', () => {
     await screen.findByText('2.0.0')
     instance.plan = { effects: ['an unexpected effect'] }
     await click('Install')
-    await screen.findByText('an unexpected effect')
+    await screen.findByText('An unexpected effect')
     expect(screen.getByText(/The plan has changed/)).toBeTruthy()
     expect(instance.get('example').suspended).toBe(true)
   })
@@ -82,7 +82,7 @@ describe('adding a chart', () => {
     await click('Save and plan')
     await screen.findByRole('button', { name: (text, el) => text === 'Install' && !el.hasAttribute('aria-disabled') })
     instance.setPlan('example', { effects: ['a later effect'] })
-    await screen.findByText('a later effect')
+    await screen.findByText('A later effect')
   })
 
   it.each([
@@ -121,7 +121,7 @@ describe('adding a chart', () => {
     plan()
     const alert = await screen.findByRole('alert')
     expect(alert.textContent).toContain('registered by hand')
-    expect(alert.textContent).toContain('give it another name')
+    expect(alert.textContent).toContain('Give it another name')
     fireEvent.click(screen.getByRole('link', { name: 'Change chart or version' }))
     await waitForPage('Add an addon')
     expect([field('Chart').value, field('Version').value]).toEqual([created.chart, '1.2.0'])
@@ -131,7 +131,7 @@ describe('adding a chart', () => {
     instance.availability = { available: false, note: 'it runs outside of a cluster' }
     await open()
     expect((await screen.findAllByText('This server cannot install charts')).length).toBe(2)
-    expect(screen.getByText('it runs outside of a cluster')).toBeTruthy()
+    expect(screen.getByText('It runs outside of a cluster')).toBeTruthy()
     type('Chart', 'oci://registry.example.org/charts/example:1.2.0')
     plan()
     expect(instance.writes()).toEqual([])

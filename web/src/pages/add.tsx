@@ -5,6 +5,7 @@ import { useDraft } from '../flow/draft-context'
 import { defaultName, validateDigest, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
 import { Button, Card, Checkbox, Notice, TextInput } from '../ui'
+import { sentence } from '../ui/text'
 import { AddressForm } from './address'
 import { CatalogSearch } from './catalog/search'
 import { PageHeader, backToList } from './common'
@@ -25,7 +26,7 @@ export default function AddPage({ availability }: { availability: Availability |
   const [invalid, setInvalid] = useState<FieldErrors>({})
   const [pasted, setPasted] = useState<Pasted>()
   const [plain, setPlain] = useState(false)
-  const [unfolded, setUnfolded] = useState(ref !== '')
+  const [unfolded, setUnfolded] = useState(false)
   const unfold = useCallback(() => setUnfolded(true), [])
   const form = useRef<HTMLFormElement>(null)
   const proposed = defaultName(ref)
@@ -64,6 +65,7 @@ export default function AddPage({ availability }: { availability: Availability |
     const start = {
       name: addonName,
       base: undefined,
+      versionIsDefault: source.ref.startsWith('oci://') && !source.version && !digest.trim(),
       patch: { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined },
     }
     review(applyChange(start, pasted ?? {}) ?? start)
@@ -74,13 +76,12 @@ export default function AddPage({ availability }: { availability: Availability |
       <PageHeader title="Add an addon" pageKey="add" back={backToList} sub="You will review a plan before anything is installed." />
       {unavailable ? (
         <Notice kind="warn" title="This server cannot install charts">
-          <p>{availability.note}</p>
+          <p>{sentence(availability.note ?? '')}</p>
         </Notice>
       ) : null}
-      {unavailable ? null : <CatalogSearch onUnavailable={unfold} />}
-      <details className="other-ways" open={unfolded || unavailable} onToggle={(e) => setUnfolded(e.currentTarget.open)}>
-        <summary>Other ways to add an addon</summary>
-        <div className="narrow stack wide">
+      <div className="columns">
+        {unavailable ? null : <CatalogSearch onUnavailable={unfold} />}
+        <div className="stack">
           <form ref={form} onSubmit={submit} noValidate>
             <Card
               title="Install by reference"
@@ -121,7 +122,7 @@ export default function AddPage({ availability }: { availability: Availability |
                 <TextInput
                   id="add-name"
                   label="Name"
-                  help="Must match the service name in the addon’s manifest. Defaults to the last part of the reference."
+                  help="Defaults to the last part of the reference"
                   placeholder={proposed}
                   value={name}
                   onChange={(e) => setName(e.target.value)}
@@ -143,10 +144,15 @@ export default function AddPage({ availability }: { availability: Availability |
               </div>
             </Card>
           </form>
-          <Paste onImport={importDocument} />
-          <AddressForm />
+          <details className="other-ways" open={unfolded || unavailable} onToggle={(e) => setUnfolded(e.currentTarget.open)}>
+            <summary>Other ways to add an addon</summary>
+            <div className="stack">
+              <Paste onImport={importDocument} />
+              <AddressForm />
+            </div>
+          </details>
         </div>
-      </details>
+      </div>
     </>
   )
 }

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import type { Install, RemovalImpact } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, pending, problem } from '../testing/fake-server'
-import { click, waitForPage, visit } from '../testing/visit'
+import { click, waitForPage, visit, selectAction } from '../testing/visit'
 import { safeLink } from '../ui/link'
 
 let instance: FakeServer
@@ -88,14 +88,14 @@ describe('install progress', () => {
   it('shows no green badge for a failing addon', async () => {
     instance.put('example', { phase: 'Degraded' })
     visit(instance, { page: 'addon', name: 'example' })
-    await screen.findByText('Live')
+    await screen.findByText('Live updates are on')
     expect(document.querySelector('.badge.good')).toBeNull()
   })
 
   it('suspends an addon', async () => {
     instance.put('example')
     visit(instance, { page: 'addon', name: 'example' })
-    await click('Suspend')
+    await selectAction('example', 'Suspend')
     await screen.findByText('example is suspended')
     expect(instance.writes()).toEqual([['POST /addon-charts/example/suspend', { generation: 1 }]])
   })
@@ -151,7 +151,7 @@ describe('previous revisions', () => {
     visit(instance, { page: 'addon', name: 'example' })
     await screen.findByText('never became Ready')
     await click('Roll back to 0.9.0 (revision 7)')
-    await screen.findByText('a note for ?revision=7')
+    await screen.findByText('A note for ?revision=7')
     expect(instance.writes()).toEqual([])
     await click('Roll back')
     await waitForPage('example')
@@ -183,10 +183,10 @@ it.each(['addon', 'plan', 'values'] as const)('clears the status on the %s page 
   instance.put('example', { phase: 'Planned', suspended: true, pending })
   visit(instance, { page, name: 'example' })
   expect((await screen.findAllByText('Change planned')).length).toBeGreaterThan(0)
-  await screen.findByText('Live')
+  await screen.findByText('Live updates are on')
   act(() => instance.drop('example'))
   await screen.findByText('Addon example not found')
-  for (const badge of ['Change planned', 'Ready', 'Live', 'Connecting', 'Live updates interrupted']) expect(screen.queryByText(badge)).toBeNull()
+  for (const badge of ['Change planned', 'Ready', 'Live updates are on', 'Live updates interrupted']) expect(screen.queryByText(badge)).toBeNull()
 })
 
 it('watches a recreated addon', async () => {
@@ -197,7 +197,7 @@ it('watches a recreated addon', async () => {
   instance.put('example', { phase: 'Installing', registered: false })
   document.dispatchEvent(new Event('visibilitychange'))
   expect((await screen.findAllByText('Installing')).length).toBeGreaterThan(0)
-  await screen.findByText('Live')
+  await screen.findByText('Live updates are on')
   act(() => instance.put('example', { phase: 'Ready', registered: true }))
   expect((await screen.findAllByText('Ready and registered')).length).toBeGreaterThan(0)
 })
@@ -238,7 +238,7 @@ describe('address addons', () => {
     expect((await screen.findByRole('link', { name: 'Open' })).getAttribute('href')).toBe('/apps/far/')
     expect(screen.getByRole('link', { name: 'Setup' })).toBeTruthy()
     expect(screen.queryByText(/not found/)).toBeNull()
-    fireEvent.click(screen.getByRole('button', { name: 'Remove' }))
+    await selectAction('far', 'Remove')
     await waitForPage('Remove far')
   })
 
@@ -352,7 +352,7 @@ describe('removal', () => {
     const remove = await screen.findByRole('button', { name: 'Remove example' })
     instance.once('DELETE /addon-charts/example', () => problem(502, 'cluster-failed', 'the cluster did not answer'))
     fireEvent.click(remove)
-    expect((await screen.findByRole('alert')).textContent).toContain('the cluster did not answer')
+    expect((await screen.findByRole('alert')).textContent).toContain('The cluster did not answer')
     fireEvent.click(remove)
     await waitForPage('Addons')
   })

@@ -2,24 +2,25 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { getOwn } from '../api/json'
 import type { Addon, AddonChart } from '../api/types'
 import { boundService } from '../flow/binding'
-import { countMissingInputs, countBlockers } from '../flow/plan-errors'
+import { countMissingInputs } from '../flow/plan-errors'
+import { isOutage, problemsByAddon, useProblems } from '../flow/problems'
 import { describeReference } from '../flow/reference'
 import { routeFacts } from '../flow/route'
 import { useAddon, useAddons, useFetch, useDebounced } from '../flow/watch'
-import { Link, useRouter } from '../router'
+import { Link } from '../router'
 import { useServices } from '../services'
 import { Ago, Badge, Skeleton, Button, Card, count, Icon, Notice, useAnnounce, useNow, Facts } from '../ui'
-import { capitalize, sanitize } from '../ui/text'
+import { capitalize, sanitize, sentence } from '../ui/text'
+import { ActionMenu } from './action-menu'
+import { AddonActions } from './addon-actions'
 import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
 import { BackupsCard } from './backups/card'
 import { Deployed, signerOf } from './chart-facts'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice, backToList } from './common'
-import { actionsOf, useLifecycle } from './lifecycle'
 import { OpenLink } from './open-link'
-import { PendingNotice, SuspendedNotice } from './pending'
-import { PendingPruneNotice } from './plan'
-import { AddonProblems } from './problems'
+import { PendingNotice, PendingPruneNotice, SuspendedNotice } from './pending'
+import { ProblemList, ProblemsUnknown } from './problems'
 import { RestartButton, WorkloadActions } from './restart'
 import { AtomicNotice, Revisions } from './revisions'
 import { Consumers } from './services/common'
@@ -29,9 +30,11 @@ import { UsageCard } from './usage'
 export default function AddonPage({ name }: { name: string }) {
   const { doc, stream, error, gone, refresh } = useAddon(name)
   const announce = useAnnounce()
+  const health = useProblems(doc)
+  const problems = problemsByAddon(health.problems).get(name) ?? []
   const announced = useRef('')
 
-  const text = doc ? (summaryOf(doc) ?? (doc.message || doc.phase)) : ''
+  const text = doc ? (summaryOf(doc) ?? sentence(doc.message || doc.phase, name)) : ''
   useEffect(() => {
     if (text && announced.current && announced.current !== text) announce(`${name}: ${text}`)
     announced.current = text
@@ -51,19 +54,19 @@ export default function AddonPage({ name }: { name: string }) {
             <StreamStatus stream={stream} onRefresh={refresh} />
           </>
         }
-        sub={doc ? text : undefined}
+        sub={problems.some(isOutage) ? undefined : text}
       >
-        {doc && !doc.deleting ? <OpenLink url={doc.url} className={doc.pending ? 'plain' : 'primary'} /> : null}
-        {doc && !doc.deleting ? <Actions doc={doc} /> : null}
+        {doc && !doc.deleting ? <AddonActions doc={doc} problems={problems} /> : null}
       </PageHeader>
       {error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc ? (
         <>
           <OperatorLagNotice doc={doc} />
-          <AddonProblems doc={doc} />
+          <ProblemsUnknown error={health.error} />
+          <ProblemList label="Problems" problems={problems} onChanged={health.reload} />
           {doc.certificate?.reason === 'Pending' ? (
             <Notice kind="warn" title={doc.certificate.ready ? 'The certificate is not renewed yet' : `${name} has no certificate yet`}>
-              <p>{doc.certificate.message}</p>
+              <p>{sentence(doc.certificate.message)}</p>
             </Notice>
           ) : null}
           <OperationNotices doc={doc} />
@@ -99,38 +102,11 @@ export default function AddonPage({ name }: { name: string }) {
   )
 }
 
-function Actions({ doc }: { doc: AddonChart }) {
-  const { name } = doc
-  const { isAdmin } = useServices()
-  const { go } = useRouter()
-  const lifecycle = useLifecycle(name, doc.generation)
-  if (!isAdmin) return doc.plan ? <Button onClick={() => go({ page: 'plan', name })}>View plan</Button> : null
-  const buttons = actionsOf({ ...doc, deployed: doc.lastAppliedChart !== undefined }, lifecycle).map((action) => {
-    const opensPlan = 'to' in action && action.to.page === 'plan'
-    const press = 'to' in action ? { onClick: () => go(action.to) } : { onClick: action.run, disabledReason: lifecycle.disabledReason }
-    // Suspend and Resume are one button, which keeps the focus.
-    return (
-      <Button key={action.text.replace('Resume', 'Suspend')} variant={opensPlan ? 'primary' : 'plain'} {...press}>
-        {opensPlan && countBlockers(doc.plan) > 0 ? 'View plan' : action.text}
-      </Button>
-    )
-  })
-  return (
-    <>
-      {buttons.slice(0, -1)}
-      {doc.components.length > 1 ? <RestartButton doc={doc} /> : null}
-      {buttons.at(-1)}
-      {lifecycle.dialog}
-    </>
-  )
-}
-
 /** Shown when no chart addon has this name: it is either registered by address or does not exist. */
 function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void }) {
   const { doc, stream, error, refresh } = useAddons()
   const addon = doc?.addons.find((a) => a.name === name && a.address !== undefined)
   const [refreshing, setRefreshing] = useState(false)
-  const { go } = useRouter()
   const { isAdmin } = useServices()
   return (
     <>
@@ -150,7 +126,7 @@ function AddressAddonPage({ name, onRetry }: { name: string; onRetry: () => void
       >
         <OpenLink url={addon?.url} className="primary" />
         {addon && isAdmin ? <Button onClick={() => setRefreshing(true)}>Refresh manifest</Button> : null}
-        {addon && isAdmin ? <Button onClick={() => go({ page: 'remove', name })}>Remove</Button> : null}
+        {addon && isAdmin ? <ActionMenu name={name} entries={[{ id: 'remove', text: 'Remove', to: { page: 'remove', name } }]} /> : null}
       </PageHeader>
       {refreshing && addon?.address ? <RegisterDialog proxyUrl={addon.address} onClose={() => setRefreshing(false)} /> : null}
       {addon ? (
@@ -238,13 +214,15 @@ function summaryOf(doc: AddonChart): string | undefined {
   }
 }
 
-/** Shows a row for each component and Job, and one for the registration. */
+/** Shows a row for each component and Job, and one for a registration that is not complete. */
 function Progress({ doc }: { doc: AddonChart }) {
+  const { isAdmin } = useServices()
+  const restartAll = isAdmin && doc.components.length > 1 ? <RestartButton doc={doc} /> : null
   const done = doc.phase === 'Ready' && doc.registered
   if (doc.components.length === 0 && doc.jobs.length === 0 && !doc.lastAppliedChart && doc.suspended) return null
   const observed = doc.observedGeneration >= doc.generation
   return (
-    <Card title={done ? 'Components' : 'Progress'} aside={observed ? null : <Badge tone="busy">Accepted</Badge>}>
+    <Card title={done ? 'Components' : 'Progress'} aside={observed ? restartAll : <Badge tone="busy">Accepted</Badge>}>
       <ul className="progress">
         {doc.components.map((c) => {
           const ready = c.ready >= c.desired && !c.reason
@@ -291,18 +269,16 @@ function Progress({ doc }: { doc: AddonChart }) {
             <span className="small faint">{j.state}</span>
           </li>
         ))}
-        {doc.suspended && !doc.lastAppliedChart ? null : (
+        {(doc.registered && !doc.registrationError) || (doc.suspended && !doc.lastAppliedChart) ? null : (
           <li>
-            <span className={doc.registered ? 'good-text' : doc.registrationError ? 'bad-text' : 'faint'}>
-              <Icon name={doc.registered ? 'good' : doc.registrationError ? 'bad' : 'clock'} />
+            <span className={doc.registrationError ? 'bad-text' : 'faint'}>
+              <Icon name={doc.registrationError ? 'bad' : 'clock'} />
             </span>
             <div className="stack tight">
               <span>Registration</span>
               {doc.registrationError ? <span className="small bad-text">{doc.registrationError}</span> : null}
             </div>
-            <span className="small faint">
-              {doc.registered ? 'Registered' : doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}
-            </span>
+            <span className="small faint">{doc.registrationError ? 'Refused' : doc.phase === 'Ready' ? 'In progress' : 'Waiting for Ready'}</span>
           </li>
         )}
       </ul>
@@ -321,6 +297,7 @@ function Details({ doc }: { doc: AddonChart }) {
     ) : undefined
   const services = [...new Set(Object.values(doc.secretRefs).flatMap((ref) => boundService(ref) ?? []))]
   const secrets = doc.secretKeys.filter((path) => !boundService(getOwn(doc.secretRefs, path)))
+  const desired = doc.desiredVersion || doc.chart.version
   const facts = {
     Name: doc.name,
     Address: doc.url && <code>{doc.url}</code>,
@@ -328,11 +305,11 @@ function Details({ doc }: { doc: AddonChart }) {
     Services: services.length > 0 && <Consumers ids={services} />,
     Chart: <code>{describeReference(doc.chart.ref)}</code>,
     Deployed: <Deployed doc={doc} />,
-    Desired: doc.desiredVersion || doc.chart.version || 'Archive URL',
+    Desired: desired !== (doc.deployedVersion || doc.lastAppliedChart?.version) && desired,
     'Signed by': !doc.pending && signerOf(doc.plan?.chart?.signature),
     'Managed by': doc.managedBy,
-    'Secret inputs': secrets.length > 0 ? `${secrets.join(', ')} set` : services.length === 0 && 'None set',
-    Message: summaryOf(doc) !== undefined && doc.message,
+    'Secret inputs': secrets.length > 0 && `${secrets.join(', ')} set`,
+    Message: doc.phase !== 'Ready' && summaryOf(doc) !== undefined && sentence(doc.message ?? '', doc.name),
   }
   return (
     <Card

@@ -21,7 +21,7 @@ export function AddressForm() {
     <>
       <form onSubmit={submit} noValidate>
         <Card
-          title="Or register a running addon"
+          title="Register a running addon"
           actions={
             <Button type="submit" showReason disabledReason={address.trim() ? undefined : 'Enter an address'}>
               Review

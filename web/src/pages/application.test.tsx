@@ -137,7 +137,7 @@ describe('the route of an installed addon', () => {
     const about = within(screen.getByRole('region', { name: 'About' }))
     for (const text of [url, 'Users with the role readers', 'monitoring']) expect(about.getByText(text)).toBeTruthy()
     expect(about.getByRole('link', { name: 'postgres/feeds' }).getAttribute('href')).toMatch(/\/services\/postgres\/feeds$/)
-    expect(await screen.findByText('the cluster does not enforce NetworkPolicies')).toBeTruthy()
+    expect(await screen.findByText('The cluster does not enforce NetworkPolicies')).toBeTruthy()
     expect(screen.queryByRole('link', { name: 'Setup' })).toBeNull()
   })
 })
@@ -195,7 +195,7 @@ describe('a service of its own', () => {
     await screen.findByText('postgres/feeds is not ready yet')
     services = [ready()]
     await click('Install')
-    await screen.findByText('try later')
+    await screen.findByText('Try later')
     expect(screen.getByText('postgres/feeds was created')).toBeTruthy()
     await install()
     expect(changes().filter((what) => what === create).length).toBe(1)
@@ -228,7 +228,7 @@ describe('a service of its own', () => {
       await screen.findByText('operator/cloudnative-pg')
       services = [ready()]
       await click('Install')
-      await screen.findByText('service postgres/feeds already exists')
+      await screen.findByText('Service postgres/feeds already exists')
     }
     const offer = await screen.findByRole('button', { name: 'Use existing postgres/feeds: url' })
     expect(server.previews().at(-1)?.create?.secretRefs).toBeUndefined()

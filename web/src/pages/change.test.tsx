@@ -55,7 +55,7 @@ const cleanSummary = {
       effects: ['rolls its pods'],
     },
   ],
-  warnings: [{ text: 'Deployment/example: spec.template.spec.containers[main] has no limits', rule: 'resource-limits' }],
+  entries: [{ kind: 'warning', place: 'warning', id: 'guardrail', subject: 'resource-limits', message: 'resource-limits: no limits (Deployment/example)' }],
 }
 
 let instance: FakeServer
@@ -93,40 +93,44 @@ describe('plan', () => {
   it('shows workloads, changes, effects and warnings', async () => {
     planned()
     visit(instance, { page: 'plan', name: 'example' })
-    await waitForPage('Plan for example')
+    await waitForPage(/^Plan for example/)
     await ready()
     const workloads = screen.getByRole('region', { name: 'Images and ports table' })
     expect(within(workloads).getByText('ghcr.io/example/example:4.2.0')).toBeTruthy()
     expect(within(workloads).getByText('8080')).toBeTruthy()
     const changes = within(screen.getByRole('list', { name: 'Objects that change' }))
-    expect(changes.getByText('image 4.1.0 → 4.2.0, replicas; rolls its pods; waits for rollout')).toBeTruthy()
-    expect(screen.getByText('Plan: 1 update, 1 keep')).toBeTruthy()
+    expect(changes.getByText('image 4.1.0 → 4.2.0, replicas; rolls its pods')).toBeTruthy()
+    expect(screen.getByText('1 update, 1 keep')).toBeTruthy()
     const warning = within(screen.getByRole('list', { name: 'warnings' })).getByRole('link')
     expect(warning.getAttribute('href')).toBe('/portal/settings/addons/rules/resource-limits')
   })
 
-  it('starts with data loss and warnings, and names each change once', async () => {
-    const data = [{ kind: 'PersistentVolumeClaim', name: 'data' }]
-    const effects = [
-      ...(clean.effects ?? []),
-      'PersistentVolumeClaim/data is deleted; its data may be lost, depending on the storage class',
-      'generates config.key',
-    ]
-    instance.plan = { ...clean, changes: { ...clean.changes, removed: data }, deletesData: data, effects }
-    const deleted = data.map((object) => ({ op: 'delete', object, change: 'no longer in the chart; its data may be lost', deletesData: true }))
-    instance.summary = { ...cleanSummary, rows: [...deleted, ...cleanSummary.rows], effects: ['generates config.key'] }
-    instance.diff = [{ kind: 'Deployment', name: 'example', action: 'update', fields: [{ path: 'spec.replicas', old: '1', new: '3' }] }]
-    await editReplicas()
-    await ready()
-    const plan = screen.getByRole('group', { name: 'plan' })
-    expect([...plan.querySelectorAll('.notice-title, h2')].map((e) => e.textContent)).toEqual([
-      'This plan deletes data once the new revision is healthy',
-      'Warnings',
-      'example',
-      'Changes',
+  it('starts with the versions and alerts, folds the objects, and shows each entry once', async () => {
+    instance.summary = {
+      ...cleanSummary,
+      entries: [
+        { kind: 'data', place: 'alert', message: 'PVC data moves to <b>/srv</b>' },
+        { kind: 'access', place: 'alert', message: 'anyone can open it' },
+        { kind: 'downtime', place: 'alert', message: 'example stops first' },
+        { kind: 'other', place: 'row', message: 'rolls its pods' },
+        { kind: 'other', place: 'from-a-newer-server', message: 'generates config.key' },
+        { kind: 'warning', place: 'unchanged', message: 'no probe' },
+      ],
+    }
+    planned()
+    visit(instance, { page: 'plan', name: 'example' })
+    await waitForPage('Plan for example 1.0.0 → 1.3.0')
+    expect([...document.querySelectorAll('.plan-alerts :is(.notice-title, li)')].map((e) => e.textContent.trim())).toEqual([
+      'Data loss',
+      'PVC data moves to <b>/srv</b>',
+      'Wider access',
+      'Anyone can open it',
+      'Downtime',
+      'example stops first',
+      'example has a pending change',
     ])
-    for (const text of ['PersistentVolumeClaim/data', 'replicas', 'rolls its pods', 'generates config.key'])
-      expect(plan.textContent.split(text).length - 1, text).toBe(1)
+    expect(screen.getByText('Generates config.key').closest('details')).toBeNull()
+    for (const text of [/rolls its pods/i, 'No probe', /^sha256:/]) expect(screen.getByText(text).closest('details')?.open).toBe(false)
   })
 
   it.each([
@@ -149,38 +153,14 @@ describe('plan', () => {
     expect(screen.getByRole('list', { name: 'release notes' }).textContent).toBe('Fixed A crash at startup')
   })
 
-  it('shows one warning per rule with its objects', async () => {
-    const warning = (rule: string, object: string, problem: string) => ({ text: `${object}: ${problem} (spec)`, rule, object, problem })
-    const warnings = ['output is not deterministic', 'Job/a: no limits (spec)', 'Job/a: no probe (spec)', 'Job/b: no limits (spec)']
-    instance.summary = {
-      warnings: [
-        { text: 'output is not deterministic' },
-        warning('limits', 'Job/a', 'no limits'),
-        warning('probes', 'Job/a', 'no probe'),
-        warning('limits', 'Job/b', 'no limits'),
-      ],
-    }
-    planned({ ...clean, warnings })
-    visit(instance, { page: 'plan', name: 'example' })
-    const list = await screen.findByRole('list', { name: 'warnings' })
-    expect([...list.children].map((li) => [li.firstChild?.textContent, li.querySelector('a')?.textContent])).toEqual([
-      ['output is not deterministic', undefined],
-      ['Job/a, Job/b: no limits', 'limits'],
-      ['Job/a: no probe (spec)', 'probes'],
-    ])
-    expect([...list.querySelectorAll('details p')].map((p) => p.textContent)).toEqual([warnings[1], warnings[3]])
-  })
-
-  it('collapses long tables but not deletions', async () => {
+  it('lists deletions first, and the other objects in natural order', async () => {
     const many = Array.from({ length: 13 }, (_, i) => ({ kind: 'Secret', name: `number-${13 - i}` }))
     instance.summary = { rows: [...many.map((object) => ({ op: 'add', object })), { op: 'delete', object: { kind: 'Service', name: 'old' } }] }
     planned({ ...clean, objects: [...many, { kind: 'Deployment', name: 'example' }], changes: { added: many, removed: [{ kind: 'Service', name: 'old' }] } })
     visit(instance, { page: 'plan', name: 'example' })
-    const summary = await screen.findByText('13 other objects that change: 13 Secret')
-    expect((summary.parentElement as HTMLDetailsElement).open).toBe(false)
-    expect(screen.getByRole('list', { name: 'Objects that change' }).textContent).toContain('Service/old')
-    const names = [...(summary.parentElement?.querySelectorAll('.change-object') ?? [])].map((e) => e.textContent)
-    expect(names.slice(0, 3)).toEqual(['Secret/number-1', 'Secret/number-2', 'Secret/number-3'])
+    const objects = await screen.findByRole('list', { name: 'Objects that change' })
+    const names = [...objects.querySelectorAll('.change-object')].map((e) => e.textContent)
+    expect(names.slice(0, 3)).toEqual(['Service/old', 'Secret/number-1', 'Secret/number-2'])
     expect(names.at(-1)).toBe('Secret/number-13')
   })
 
@@ -227,7 +207,7 @@ describe('plan', () => {
     await waitForPage('no-host-network')
     expect(document.querySelector('.back')?.textContent).toBe('Plan for example')
     fireEvent.click(document.querySelector('.back') as HTMLElement)
-    await waitForPage('Plan for example')
+    await waitForPage(/^Plan for example/)
     expect(instance.writes()).toEqual([])
   })
 
@@ -273,20 +253,8 @@ describe('plan', () => {
     instance.once('POST /addon-charts/example/install', () => problem(409, 'plan-blocked', 'the plan of example is refused', { hint: 'look at it again' }))
     fireEvent.click(install())
     const alert = await screen.findByRole('alert')
-    expect(alert.textContent).toContain('the plan of example is refused')
-    expect(alert.textContent).toContain('look at it again')
-  })
-
-  it('lists only the differences that need review', async () => {
-    const object = { kind: 'Deployment', name: 'example' }
-    const differences = [
-      { id: 'mount-changed', object, message: 'PVC data moves from /data to <b>/srv</b>' },
-      { id: 'image-tag', harmless: true, object, message: 'the tag changes' },
-    ]
-    planned({ ...clean, comparison: { harmless: false, differences, omitted: 3 } })
-    visit(instance, { page: 'plan', name: 'example' })
-    const list = await screen.findByRole('list', { name: 'changes to review' })
-    expect(list.textContent).toBe('PVC data moves from /data to <b>/srv</b> mount-changed')
+    expect(alert.textContent).toContain('The plan of example is refused')
+    expect(alert.textContent).toContain('Look at it again')
   })
 
   it('confirms deletions, defaulting to Cancel', async () => {
@@ -412,8 +380,9 @@ describe('editing', () => {
     await editReplicas()
     await ready()
     instance.plan = { ...clean, effects: ['an unexpected effect'] }
+    instance.summary = {}
     fireEvent.click(install())
-    await screen.findByText('an unexpected effect')
+    await screen.findByText('An unexpected effect')
     expect(screen.getByText(/The plan has changed/)).toBeTruthy()
     expect(instance.get('example').suspended).toBe(true)
     await confirm()
@@ -441,11 +410,11 @@ describe('editing', () => {
     instance.once('POST /addon-previews', () => problem(429, 'rate-limited', 'too many previews'))
     instance.once('PATCH', () => problem(422, 'cluster-refused', 'quota exceeded'))
     await editReplicas()
-    await screen.findByText('too many previews')
+    await screen.findByText('Too many previews')
     expect(installBlocker()).toBe('No plan available')
     await click('Try again')
     await apply()
-    await screen.findByText('quota exceeded')
+    await screen.findByText('Quota exceeded')
     await confirm()
     expect(instance.get('example').values).toEqual(three)
   })
@@ -453,7 +422,7 @@ describe('editing', () => {
   it('saves only on request if the cluster has no previews', async () => {
     instance.always('POST /addon-previews', () => problem(503, 'unavailable', 'the CRD is not installed'))
     await editReplicas()
-    await screen.findByText('the CRD is not installed')
+    await screen.findByText('The CRD is not installed')
     expect(instance.writes()).toEqual([])
     await click('Save and plan')
     await ready()
@@ -597,7 +566,7 @@ describe('upgrade', () => {
     expect(screen.getByText(/This is a downgrade: 0.9.0 is older than the deployed version, 1.0.0/)).toBeTruthy()
     instance.plan = { chart: { version: '0.9.0' } }
     await click('Review plan')
-    expect(await screen.findByText('(downgrade)')).toBeTruthy()
+    expect(await screen.findByText('1.0.0 → 0.9.0 (downgrade)')).toBeTruthy()
   })
 
   it('rejects an invalid digest', async () => {
@@ -654,7 +623,7 @@ describe('missing chart', () => {
     mistyped()
     visit(instance, { page: 'plan', name: 'example' })
     expect((await screen.findByRole('link', { name: 'Change chart or version' })).getAttribute('href')).toBe('/portal/settings/addons/addon/example/upgrade')
-    expect(screen.getAllByText(message).length).toBe(1)
+    expect(screen.getAllByText(/9.9.9 not found/).length).toBe(1)
     expect(installBlocker()).toBe('No plan available')
   })
 
@@ -667,7 +636,7 @@ describe('missing chart', () => {
     act(() => window.history.back())
     await waitForPage('example')
     await screen.findByRole('button', { name: 'Change chart or version' })
-    expect(screen.getAllByText(message).length).toBe(1)
+    expect(screen.getAllByText(/9.9.9 not found/).length).toBe(1)
   })
 })
 

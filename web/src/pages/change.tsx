@@ -4,10 +4,11 @@ import type { AddonChart, Change } from '../api/types'
 import { boundService } from '../flow/binding'
 import { applyChange, canRebase, originOf, rebase } from '../flow/draft'
 import { useDraft, useReloadableDraft, useUnloadWarning } from '../flow/draft-context'
+import { useFocusInView } from '../flow/focus-in-view'
 import { installReviewed, installVerb, saveDraft } from '../flow/install'
-import { useOwnServices, type OwnServices } from '../flow/own-services'
+import { useOwnServices } from '../flow/own-services'
 import { valuesErrors, countBlockers } from '../flow/plan-errors'
-import { deletesData, nameOf } from '../flow/plan-rows'
+import { deletesData, nameOf, versionChange } from '../flow/plan-rows'
 import { usePreview, type Review } from '../flow/preview'
 import { withSuggestions } from '../flow/suggestions'
 import { useAddon, useDelayedFlag } from '../flow/watch'
@@ -15,12 +16,14 @@ import { UnsavedTracker } from '../form'
 import { useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
 import { Skeleton, Button, Checkbox, count, Dialog, Notice, useAnnounce } from '../ui'
+import { sentence } from '../ui/text'
 import { RollbackWithData } from './backups/restore'
 import { StreamStatus, PageHeader, OperatorLagNotice, PhaseBadge, ErrorNotice, ManagedNotice } from './common'
 import { Inputs } from './inputs'
 import { ServicePlans, ServiceProgress } from './own-services'
 import { PendingNotice } from './pending'
-import { revealAndFocus, ChangeChart, PlanView } from './plan'
+import { PlanView } from './plan'
+import { revealAndFocus, ChangeChart, PlanAlerts } from './plan-alerts'
 
 type Mode = 'plan' | 'values'
 
@@ -29,23 +32,25 @@ export default function ChangePage({ name, mode }: { name: string; mode: Mode })
   const { doc, stream, error, gone, refresh, reload } = useAddon(name)
   const [draft] = useDraft()
   useReloadableDraft(name, gone)
+  const [versions, setVersions] = useState<string>()
   const isNew = draft !== undefined && !draft.base
   return (
     <>
       <PageHeader
         title={mode === 'values' ? `Values for ${name}` : `Plan for ${name}`}
+        versions={versions}
         pageKey={`${mode}/${name}`}
         back={isNew ? { to: originOf(draft), text: draft.catalog?.name ?? 'Add an addon' } : { to: { page: 'addon', name }, text: name }}
         badge={
           <>
-            {doc ? <PhaseBadge addon={doc} /> : null}
+            {doc?.suspended ? <PhaseBadge addon={doc} /> : null}
             <StreamStatus stream={stream} onRefresh={refresh} />
           </>
         }
       />
       {error && !gone ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc || isNew ? (
-        <Editor name={name} mode={mode} live={doc} reload={reload} />
+        <Editor name={name} mode={mode} live={doc} reload={reload} onVersions={setVersions} />
       ) : gone ? (
         <Notice kind="warn" live title={`Addon ${name} not found`}>
           <p className="soft">It was removed, or it was previewed but never installed.</p>
@@ -67,7 +72,16 @@ function Loading() {
   )
 }
 
-function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: AddonChart | undefined; reload: () => Promise<void> }) {
+interface EditorProps {
+  name: string
+  mode: Mode
+  live: AddonChart | undefined
+  reload: () => Promise<void>
+  /** Receives the plan's change of version, for the heading. */
+  onVersions: (versions: string | undefined) => void
+}
+
+function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   const { api, flash, appsDomain } = useServices()
   const { go } = useRouter()
   const isCurrentPage = useIsCurrentPage()
@@ -103,6 +117,14 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
   const reviewBlocker = planBlocker(review) ?? own.blocker
   const installBlocker = writeBlocker ?? reviewBlocker
   const verb = installVerb(stored, draft, doc)
+
+  const waiting = draft ? doc === stored : !doc?.plan && !current
+  const shown = hasPlan && !waiting ? doc : undefined
+  const versions = shown && versionChange(shown)
+  useLayoutEffect(() => onVersions(versions), [onVersions, versions])
+  // The last plan is dimmed if its replacement is slow.
+  const dimmed = useDelayedFlag(hasPlan && !current, 1) ? 'stale' : ''
+  const form = useFocusInView()
 
   const status = hasPlan && current ? (reviewBlocker ?? 'The plan is ready to install') : ''
   useEffect(() => {
@@ -182,7 +204,6 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
 
   return (
     <>
-      {stored ? <ManagedNotice addon={stored} /> : null}
       {conflict ? (
         <Notice kind="warn" live title={`${name} was changed by another user`}>
           <p>Nothing was overwritten. Loading the latest changes {canRebase(draft) ? 'keeps your edits on top of them' : 'discards your edits'}.</p>
@@ -195,36 +216,9 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
       ) : null}
       {mismatch || superseded ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
       {error && !conflict ? <ErrorNotice error={error} /> : null}
-      {stored?.pending ? (
-        <PendingNotice doc={stored} onDiscarded={() => (draft || mode === 'values' ? void loadLatest() : go({ page: 'addon', name }))}>
-          {replacesPending ? (
-            <p>The rollback replaces it.</p>
-          ) : (
-            <Checkbox label="Include the pending change" checked={!undecided} onChange={(e) => setAccepted(e.target.checked ? stored.generation : undefined)} />
-          )}
-        </PendingNotice>
-      ) : stored?.suspended && stored.lastAppliedChart ? (
-        <Notice kind="warn" title={`${name} is suspended. Applying a plan resumes it.`} />
-      ) : null}
-      {stored?.pending && stored.keepSuspended ? <Notice kind="warn" title={`An admin suspended ${name}. Applying a plan resumes it.`} /> : null}
-      {draft && !draft.rollback && stored?.atomic?.state === 'Pending' ? (
-        <Notice kind="warn" title={`An atomic install of ${name} is in progress`}>
-          <p>Applying a change now ends its automatic rollback, even if the new version fails. Wait for its outcome first.</p>
-        </Notice>
-      ) : null}
-      {draft?.rollback && draft.base && (draft.base.backups || draft.rollback.target?.chart.digest !== draft.base.lastAppliedChart?.digest) ? (
-        <Notice title="This plan does not roll back the data">
-          <RollbackWithData doc={draft.base} revision={draft.rollback.target?.revision} />
-        </Notice>
-      ) : null}
-      {draft?.rollback?.notes.length ? (
-        <Notice kind="warn" title="This revision cannot be fully restored">
-          <p>{draft.rollback.notes.join('; ')}</p>
-        </Notice>
-      ) : null}
       {review.error?.code === 'unavailable' ? (
         <Notice kind="warn" title="This change cannot be previewed">
-          <p>{[review.error.message, review.error.hint].filter(Boolean).join('; ')}</p>
+          <p>{sentence([review.error.message, review.error.hint].filter(Boolean).join('; '))}</p>
           <p>Save it to see its plan. That suspends {name} until you install or discard the change.</p>
           <div className="row">
             <Button small showReason disabledReason={writeBlocker} onClick={() => submit()}>
@@ -236,15 +230,43 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
         <ErrorNotice error={review.error} title="The preview failed" onRetry={review.retry} />
       ) : null}
       {stored ? <OperatorLagNotice doc={stored} /> : null}
-      <div className="columns">
-        {hasPlan ? (
-          <PlanColumn name={name} review={review} own={own} waiting={draft ? doc === stored : !doc?.plan && !current} />
-        ) : (
-          <Notice title="No changes yet">
-            <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
-          </Notice>
-        )}
-        <div className="stack wide">
+      <div className="columns plan-layout">
+        <div className={`plan-alerts stack tight ${dimmed}`}>
+          {shown ? <PlanAlerts doc={shown} /> : null}
+          {stored ? <ManagedNotice addon={stored} /> : null}
+          {stored?.pending ? (
+            <PendingNotice doc={stored} onDiscarded={() => (draft || mode === 'values' ? void loadLatest() : go({ page: 'addon', name }))}>
+              {replacesPending ? (
+                <p>The rollback replaces it.</p>
+              ) : (
+                <Checkbox
+                  label="Include the pending change"
+                  checked={!undecided}
+                  onChange={(e) => setAccepted(e.target.checked ? stored.generation : undefined)}
+                />
+              )}
+            </PendingNotice>
+          ) : stored?.suspended && stored.lastAppliedChart ? (
+            <Notice kind="warn" title={`${name} is suspended. Applying a plan resumes it.`} />
+          ) : null}
+          {stored?.pending && stored.keepSuspended ? <Notice kind="warn" title={`An admin suspended ${name}. Applying a plan resumes it.`} /> : null}
+          {draft && !draft.rollback && stored?.atomic?.state === 'Pending' ? (
+            <Notice kind="warn" title={`An atomic install of ${name} is in progress`}>
+              <p>Applying a change now ends its automatic rollback, even if the new version fails. Wait for its outcome first.</p>
+            </Notice>
+          ) : null}
+          {draft?.rollback && draft.base && (draft.base.backups || draft.rollback.target?.chart.digest !== draft.base.lastAppliedChart?.digest) ? (
+            <Notice title="This plan does not roll back the data">
+              <RollbackWithData doc={draft.base} revision={draft.rollback.target?.revision} />
+            </Notice>
+          ) : null}
+          {draft?.rollback?.notes.length ? (
+            <Notice kind="warn" title="This revision cannot be fully restored">
+              <p>{sentence(draft.rollback.notes.join('; '), name)}</p>
+            </Notice>
+          ) : null}
+        </div>
+        <div className="plan-form stack" ref={form}>
           {doc ? (
             <Inputs
               doc={doc}
@@ -259,6 +281,23 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
             />
           ) : null}
         </div>
+        {hasPlan ? (
+          <div className={`stack tight ${dimmed}`} aria-busy={!current && !review.error} role="group" aria-label="plan">
+            {shown ? (
+              <PlanView doc={shown} diff={review.diff}>
+                <ServicePlans own={own} />
+              </PlanView>
+            ) : review.error ? (
+              <ChangeChart name={name} isNew={!doc} />
+            ) : (
+              <Loading />
+            )}
+          </div>
+        ) : (
+          <Notice title="No changes yet">
+            <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
+          </Notice>
+        )}
       </div>
       {hasPlan ? (
         <div className="bar" role="group" aria-label="plan actions">
@@ -281,8 +320,7 @@ function Editor({ name, mode, live, reload }: { name: string; mode: Mode; live: 
           <p className="bar-status small soft" aria-live="polite">
             {own.waitingFor
               ? 'Keep this tab open. The installation continues when the service is ready.'
-              : (installBlocker ??
-                (own.created.length > 0 ? `Select ${verb} to continue.` : `${draft ? 'This is a preview. ' : ''}Nothing changes until you select ${verb}.`))}
+              : (installBlocker ?? (own.created.length > 0 ? `Select ${verb} to continue.` : `Nothing changes until you select ${verb}.`))}
           </p>
           <ServiceProgress own={own} />
         </div>
@@ -303,24 +341,6 @@ const focusOnRelease = {
 function focusInvalidInput() {
   const invalid = document.querySelector<HTMLElement>('.form [aria-invalid="true"]')
   if (invalid) revealAndFocus(invalid)
-}
-
-/** Shows the latest plan, dimmed if its replacement is slow. */
-function PlanColumn({ name, review: { doc, diff, current, error }, own, waiting }: { name: string; review: Review; own: OwnServices; waiting: boolean }) {
-  const slow = useDelayedFlag(!current, 1)
-  return (
-    <div className={slow ? 'stack wide stale' : 'stack wide'} aria-busy={!current && !error} role="group" aria-label="plan">
-      {doc && !waiting ? (
-        <PlanView doc={doc} diff={diff}>
-          <ServicePlans own={own} />
-        </PlanView>
-      ) : error ? (
-        <ChangeChart name={name} isNew={!doc} />
-      ) : (
-        <Loading />
-      )}
-    </div>
-  )
 }
 
 function DeletionDialog({ doc, verb, onConfirm, onClose }: { doc: AddonChart; verb: string; onConfirm: () => void; onClose: () => void }) {

@@ -17,7 +17,7 @@ export function Deployed({ doc: { lastAppliedChart, deployedVersion, appVersion 
   return (
     <>
       {deployedVersion || lastAppliedChart.version || 'Archive URL'}
-      <AppVersion version={appVersion} /> <code className="small faint">{shortDigest(lastAppliedChart.digest)}</code>
+      <AppVersion version={appVersion} />
     </>
   )
 }

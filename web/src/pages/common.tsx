@@ -7,12 +7,14 @@ import { countMissingInputs } from '../flow/plan-errors'
 import { deployedHealth } from '../flow/last-change'
 import { useDelayedFlag } from '../flow/watch'
 import { Badge, Button, Icon, Notice, useAnnounce, type Tone } from '../ui'
+import { sentence } from '../ui/text'
 
 export const backToList = { to: { page: 'list' }, text: 'Addons' } as const
 
 /** Page title with a back link and actions. It receives focus on navigation. */
 export function PageHeader({
   title,
+  versions,
   back,
   badge,
   children,
@@ -20,6 +22,8 @@ export function PageHeader({
   pageKey,
 }: {
   title: string
+  /** A change of version, which follows the title. */
+  versions?: string | undefined
   back?: { to: Route; text: string }
   badge?: ReactNode
   children?: ReactNode
@@ -40,6 +44,12 @@ export function PageHeader({
         <div className="row">
           <h1 ref={heading} tabIndex={-1}>
             {title}
+            {versions ? (
+              <>
+                {' '}
+                <span className="head-versions">{versions}</span>
+              </>
+            ) : null}
           </h1>
           {badge}
         </div>
@@ -53,10 +63,10 @@ export function PageHeader({
 /** Shows an API error and its hint. The trace ID is omitted for invalid requests and conflicts. */
 export function ErrorNotice({ error, title, onRetry }: { error: ApiError; title?: string; onRetry?: (() => void) | undefined }) {
   return (
-    <Notice kind="bad" live title={title ?? error.message}>
-      {title ? <p>{error.message}</p> : null}
-      {error.hint ? <p className="soft">{error.hint}</p> : null}
-      {error.note ? <p className="soft">{error.note}</p> : null}
+    <Notice kind="bad" live title={title ?? sentence(error.message)}>
+      {title ? <p>{sentence(error.message)}</p> : null}
+      {error.hint ? <p className="soft">{sentence(error.hint)}</p> : null}
+      {error.note ? <p className="soft">{sentence(error.note)}</p> : null}
       {error.trace && error.status !== 400 && error.status !== 409 ? <p className="small faint">Trace ID: {error.trace}</p> : null}
       {onRetry ? (
         <div className="row">
@@ -99,7 +109,7 @@ export function PhaseBadge({ addon }: { addon: Addon | AddonChart }) {
   return <Badge tone={tones[phase]}>{phase || 'Waiting for the operator'}</Badge>
 }
 
-/** Shows whether the page is receiving live updates. It is never green, which would read as the addon's health. */
+/** Warns if the page is not receiving live updates. The normal state is not shown, because it would read as the addon's health. */
 export function StreamStatus({ stream, onRefresh }: { stream: StreamState; onRefresh: () => void }) {
   const long = useDelayedFlag(stream === 'lost' || stream === 'connecting', 3)
   const announce = useAnnounce()
@@ -113,19 +123,18 @@ export function StreamStatus({ stream, onRefresh }: { stream: StreamState; onRef
       announce('Live updates resumed')
     }
   }, [long, stream, announce])
-  if (stream === 'over') return null // the addon was deleted
-  if (stream === 'live') return <span className="stream-status small faint">Live</span>
+  if (stream === 'live') return <span className="sr-only">Live updates are on</span>
   if (stream === 'absent' || stream === 'refused' || stream === 'ended' || long) {
     return (
       <span className="stream-status row tight">
-        <Badge tone="warn">{stream === 'absent' ? 'Not live' : 'Live updates interrupted'}</Badge>
+        <Badge tone="warn">{stream === 'absent' ? 'No live updates' : 'Live updates interrupted'}</Badge>
         <Button small variant="quiet" icon="again" onClick={onRefresh}>
           Refresh
         </Button>
       </span>
     )
   }
-  return <span className="stream-status small faint">{stream === 'paused' ? 'Paused' : 'Connecting'}</span>
+  return null
 }
 
 /** Warns that another tool applies the resource. */

@@ -74,7 +74,7 @@ describe('the home page', () => {
     await click('Create a password')
     fireEvent.change(screen.getByLabelText('Client'), { target: { value: 'phone' } })
     await click('Create')
-    await screen.findByText('try later')
+    await screen.findByText('Try later')
     await click('Create')
     await screen.findByDisplayValue('zaepw_new')
     expect(screen.getByText('Clone <b>it</b>.')).toBeTruthy()

@@ -10,6 +10,7 @@ import { Loaded } from './loaded'
 const columns = {
   Addon: (k: KeptObject) => k.addon,
   Object: (k: KeptObject) => <span className="mono">{nameOf(k)}</span>,
+  Version: (k: KeptObject) => k.version ?? '–',
   Size: (k: KeptObject) => k.size ?? '–',
   Access: (k: KeptObject) => sanitize(k.access ?? '–'),
   'To reuse it': (k: KeptObject) => (k.needsAdoption ? <code>{`zae addon adopt ${k.addon} --chart REF`}</code> : `Add an addon named ${k.addon}`),
@@ -31,8 +32,8 @@ export default function KeptPage() {
             <Card
               foot={
                 <p className="small soft">
-                  Use the removed addon’s chart version and plain values, which can determine the names of its PVCs. The new addon inherits the listed access.
-                  To delete an object permanently, run <code>kubectl delete</code> in the platform’s namespace.
+                  The new addon inherits the listed access. It starts from the listed version and its values; without one, enter the removed addon’s version and
+                  values. To delete an object permanently, run <code>kubectl delete</code> in the platform’s namespace.
                 </p>
               }
             >

@@ -61,13 +61,13 @@ export function useLifecycle(name: string, generation?: number) {
   }
 }
 
-type Action = { text: string; to: Route } | { text: string; run: () => void }
+export type Action = { id: string; text: string } & ({ to: Route } | { run: () => void })
 
 type Subject = Pick<Addon, 'name' | 'suspended' | 'pending'> & { deployed: boolean; external?: boolean; setup?: boolean }
 
 /** Returns the actions that an addon's page and its row in the list offer. The last one removes it. */
 export function actionsOf({ name, suspended, pending, deployed, external, setup }: Subject, lifecycle: ReturnType<typeof useLifecycle>): Action[] {
-  const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Action => ({ text, to: { page, name } })
+  const link = (text: string, page: 'plan' | 'upgrade' | 'values' | 'logs' | 'setup' | 'remove'): Action => ({ id: page, text, to: { page, name } })
   const setupLink = setup ? [link('Setup', 'setup')] : []
   if (external) return [...setupLink, link('Remove', 'remove')]
   if (suspended && !deployed)
@@ -78,8 +78,8 @@ export function actionsOf({ name, suspended, pending, deployed, external, setup 
     link('Edit values', 'values'),
     link('Logs', 'logs'),
     ...setupLink,
-    ...(deployed ? [{ text: 'Roll back', run: () => lifecycle.rollBack() }] : []),
-    ...(pending ? [] : [{ text: suspended ? 'Resume' : 'Suspend', run: () => lifecycle.setSuspended(!suspended) }]),
+    ...(deployed ? [{ id: 'rollback', text: 'Roll back', run: () => lifecycle.rollBack() }] : []),
+    ...(pending ? [] : [{ id: suspended ? 'resume' : 'suspend', text: suspended ? 'Resume' : 'Suspend', run: () => lifecycle.setSuspended(!suspended) }]),
     link('Remove', 'remove'),
   ]
 }

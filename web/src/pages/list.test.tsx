@@ -52,12 +52,12 @@ describe('addon list', () => {
     expect(row('alpha').textContent).toContain('Ready')
     expect(row('alpha').textContent).toContain('1/1 ready')
     expect(row('alpha').textContent).toContain('1.0.0')
-    await waitFor(() => expect(row('alpha').textContent).toContain('installed by ada'))
+    await waitFor(() => expect(row('alpha').textContent).toContain('Installed by ada'))
     expect(row('alpha').textContent).toContain('2 min ago')
     expect(row('beta').textContent).toContain('1/2 ready')
     expect(row('beta').textContent).toContain('1.0.0 deployed, 1.1.0 desired')
     expect(row('beta').textContent).toContain('beta-worker: ImagePullBackOff: not found')
-    expect(row('gamma').textContent).toContain('the manifest names another service')
+    expect(row('gamma').textContent).toContain('The manifest names another service')
     expect(screen.getByText('By address')).toBeTruthy()
     expect(row('delta').textContent).toContain('Access: anyone (shared)')
     // The addons are not polled.
@@ -87,9 +87,9 @@ describe('addon list', () => {
     instance.audit = { entries: [{ id: 1, time, subject: 's', client: 'c', user: 'ada', verb: 'installAddonChart', addon: 'alpha', outcome: 'done' }] }
     visit(instance, { page: 'list' })
     await screen.findByRole('link', { name: 'alpha' })
-    await waitFor(() => expect(row('alpha').textContent).toContain('installed by ada3 d ago'))
-    expect(row('beta').textContent).toContain('installed3 d ago')
-    expect(row('delta').textContent).toContain('registered3 d ago')
+    await waitFor(() => expect(row('alpha').textContent).toContain('Installed by ada3 d ago'))
+    expect(row('beta').textContent).toContain('Installed3 d ago')
+    expect(row('delta').textContent).toContain('Registered3 d ago')
   })
 
   it('updates live and announces changes', async () => {
@@ -138,7 +138,7 @@ describe('addon list', () => {
     })
     instance.problems = [healthProblem('addon', 'beta', { detail: message }), healthProblem('addon', 'gamma', { detail: 'ImagePullBackOff' })]
     visit(instance, { page: 'list' })
-    expect((await screen.findByText(message)).closest('li')).toBe(row('beta'))
+    expect((await screen.findByText(/^Chart oci.* 9.9.9 not found/)).closest('li')).toBe(row('beta'))
     expect(within(row('gamma')).getAllByText(/ImagePullBackOff/).length).toBe(1)
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: 'not found' } })
     await waitFor(() => expect(screen.queryByRole('link', { name: 'alpha' })).toBeNull())
@@ -162,7 +162,7 @@ describe('addon list', () => {
     expect([...touched]).toEqual([one('addon-250')])
   })
 
-  it('puts the server’s problems under Needs attention', async () => {
+  it('puts other objects’ problems above the list, and addons with problems at its top', async () => {
     instance.updates.set('held', { version: '2.0.0', latest: '2.0.0', state: 'NeedsReview', message: 'it deletes data' })
     for (const name of ['healthy', 'held', 'draft']) instance.put(name)
     instance.problems = [
@@ -174,7 +174,7 @@ describe('addon list', () => {
     visit(instance, { page: 'list' })
     const section = await screen.findByRole('region', { name: 'Needs attention' })
     fireEvent.click(screen.getByRole('button', { name: 'Show 1 more problem' }))
-    const links = ['services/postgres/main', ...['a', 'b', 'c', 'd', 'e'].map((name) => `templates/${name}`), 'addon/held', 'addon/held/upgrade']
+    const links = ['services/postgres/main', ...['a', 'b', 'c', 'd', 'e'].map((name) => `templates/${name}`)]
     await waitFor(() =>
       expect(
         within(section)
@@ -182,6 +182,8 @@ describe('addon list', () => {
           .map((a) => a.getAttribute('href')?.replace('/portal/settings/addons/', '')),
       ).toEqual(links),
     )
+    expect(document.querySelector('.list-row')).toBe(row('held'))
+    expect(within(row('held')).getByRole('link', { name: 'Versions of held' })).toBeTruthy()
     expect(row('held').textContent).toContain('2.0.0 is waiting for reviewit deletes data')
   })
 
@@ -189,7 +191,7 @@ describe('addon list', () => {
     instance.always('GET /addon-kept-objects', () => json({ objects: [{ addon: 'notes', kind: 'PersistentVolumeClaim', name: 'notes-data', size: '1Gi' }] }))
     visit(instance, { page: 'list' })
     fireEvent.click(await screen.findByRole('link', { name: 'Data kept by removed addons' }))
-    await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data 1Gi – Add an addon named notes' })
+    await screen.findByRole('row', { name: 'notes PersistentVolumeClaim/notes-data – 1Gi – Add an addon named notes' })
   })
 
   it('shows an empty state', async () => {
@@ -205,11 +207,11 @@ describe('addon list', () => {
     instance.put('alpha')
     visit(instance, { page: 'list' })
     const alert = await screen.findByRole('alert')
-    expect(alert.textContent).toContain('the cluster did not answer')
+    expect(alert.textContent).toContain('The cluster did not answer')
     expect(alert.textContent).toContain('abc')
     fireEvent.click(within(alert).getByRole('button', { name: 'Try again' }))
     await screen.findByRole('link', { name: 'alpha' })
-    await screen.findByText('Not live')
+    await screen.findByText('No live updates')
   })
 
   it('reconnects automatically', async () => {
@@ -224,7 +226,7 @@ describe('addon list', () => {
   it('reports that charts cannot be installed', async () => {
     instance.availability = { available: false, note: 'it runs outside of a cluster' }
     visit(instance, { page: 'list' })
-    expect(await screen.findByText('it runs outside of a cluster')).toBeTruthy()
+    expect(await screen.findByText('It runs outside of a cluster')).toBeTruthy()
   })
 })
 

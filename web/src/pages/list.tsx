@@ -1,6 +1,6 @@
 import { memo, useCallback, useDeferredValue, useEffect, useId, useMemo, useState } from 'react'
-import type { Addon, Availability, HealthProblem } from '../api/types'
-import { needsAction, problemsByAddon, useProblems } from '../flow/problems'
+import type { Addon, Availability, HealthProblem, ProblemGroup } from '../api/types'
+import { isInstallationNotice, isOutage, isShownElsewhere, needsAction, problemsByAddon, useProblems } from '../flow/problems'
 import { describeReference } from '../flow/reference'
 import { lastWrites, readyCount, deployedHealth, changeFromStatus, type LastChange } from '../flow/last-change'
 import { initialSearch, useScrollRestoration } from '../flow/scroll-restoration'
@@ -11,10 +11,11 @@ import { ago, Skeleton, Button, count, Icon, Notice, Select, useAnnounce, useNow
 import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice } from './common'
 import { AppVersion } from './chart-facts'
 import { OpenLink } from './open-link'
-import { ProblemItem, ProblemsUnknown } from './problems'
-import { RowActions } from './row-actions'
+import { ProblemItem, ProblemList, ProblemsUnknown } from './problems'
+import { ActionMenu } from './action-menu'
+import { actionsOf, useLifecycle } from './lifecycle'
 import { CheckUpdatesButton, UpdateStatus } from './update-status'
-import { sanitize } from '../ui/text'
+import { sanitize, sentence } from '../ui/text'
 import './list.css'
 
 type Filter = 'all' | 'attention' | 'planned' | 'ready'
@@ -30,10 +31,10 @@ export function ListPage({ availability }: { availability: Availability | undefi
   const [query, setQuery] = useState(() => new URLSearchParams(initialSearch()).get('q') ?? '')
   const [show, setShow] = useState<Filter>(() => parseFilter(new URLSearchParams(initialSearch()).get('show')))
   const audit = useFetch(useCallback((signal: AbortSignal) => api.audit({ limit: String(auditEntries) }, signal), [api]))
-  const { problems, error: problemsError, reload: reloadProblems } = useProblems(doc)
+  const { problems, groups, error: problemsError, reload: reloadProblems } = useProblems(doc)
   const byAddon = useMemo(() => problemsByAddon(problems), [problems])
+  const inRows = useMemo(() => problemsByAddon(groups.filter(belongsInRow)), [groups])
   const search = useId()
-  const attention = useId()
   const press = useScrollRestoration(doc !== undefined)
   const announce = useAnnounce()
 
@@ -64,28 +65,25 @@ export function ListPage({ availability }: { availability: Availability | undefi
     if (found) announce(found)
   }, [found, announce])
 
-  const failing = shown.filter((a) => byAddon.get(a.name)?.some(needsAction))
-  const others = shown.filter((a) => !byAddon.get(a.name)?.some(needsAction))
-  const showsOtherProblems = query === '' && (show === 'all' || show === 'attention')
-  const otherProblems = showsOtherProblems ? problems.filter((p) => p.object.kind !== 'addon') : []
-  const urgent = otherProblems.filter(needsAction)
-  const rows = (label: string, addons: Addon[]) => (
+  const ranked = [...shown].sort((a, b) => rank(byAddon.get(a.name)) - rank(byAddon.get(b.name)))
+  const outsideRows = groups.filter((group) => !belongsInRow(group) && !isShownElsewhere(group))
+  const rows = (
     <>
       <div className="list-head small faint" aria-hidden="true">
         <span>Addon</span>
         <span>State</span>
-        <span>Components</span>
-        <span>Update</span>
+        <span>Version</span>
         <span>Last change</span>
         <span />
       </div>
-      <ul className="list" aria-label={label} onClickCapture={press}>
-        {addons.map((a) => (
+      <ul className="list" aria-label="addons" onClickCapture={press}>
+        {ranked.map((a) => (
           <AddonRow
             key={a.name}
             addon={a}
             last={latest(writes.get(a.name), doc?.seen.get(a.name))}
-            problems={byAddon.get(a.name)}
+            problems={inRows.get(a.name)}
+            outage={byAddon.get(a.name)?.some(isOutage) ?? false}
             onSilenced={reloadProblems}
           />
         ))}
@@ -105,11 +103,12 @@ export function ListPage({ availability }: { availability: Availability | undefi
       </PageHeader>
       {availability && !availability.available ? (
         <Notice kind="warn" title="This server cannot install charts">
-          <p>{availability.note}</p>
+          <p>{sentence(availability.note ?? '')}</p>
         </Notice>
       ) : null}
       {error && stream !== 'live' ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {error ? null : <ProblemsUnknown error={problemsError} />}
+      <ProblemList label="Needs attention" problems={outsideRows.filter(needsAction)} onChanged={reloadProblems} />
       <div className="list-bar">
         <div className="search">
           <label htmlFor={search} className="sr-only">
@@ -120,7 +119,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
             id={search}
             type="search"
             className="control"
-            placeholder="Search by name, chart, address or reason"
+            placeholder="Search by name, chart or problem"
             value={query}
             onChange={(e) => setQuery(e.target.value)}
             autoComplete="off"
@@ -137,15 +136,6 @@ export function ListPage({ availability }: { availability: Availability | undefi
         </div>
         <span className="small faint result-count">{doc ? found || count(all, 'addon') : ''}</span>
       </div>
-      {failing.length + urgent.length > 0 ? (
-        <section className="card list-card attention" aria-labelledby={attention}>
-          <h2 id={attention} className="list-title">
-            Needs attention
-          </h2>
-          <OtherProblems problems={urgent} onChanged={reloadProblems} />
-          {failing.length > 0 ? rows('addons that need attention', failing) : null}
-        </section>
-      ) : null}
       {doc === undefined ? (
         error ? null : (
           <div className="card list-card">
@@ -183,10 +173,10 @@ export function ListPage({ availability }: { availability: Availability | undefi
             </Button>
           </div>
         </div>
-      ) : others.length > 0 ? (
-        <div className="card list-card">{rows('addons', others)}</div>
-      ) : null}
-      <OtherProblems problems={otherProblems.filter((p) => !needsAction(p))} onChanged={reloadProblems} />
+      ) : (
+        <div className="card list-card">{rows}</div>
+      )}
+      <ProblemList label="Other notices" problems={outsideRows.filter((group) => !needsAction(group))} onChanged={reloadProblems} />
       {isAdmin ? (
         <p className="small row">
           <Link to={{ page: 'kept' }}>Data kept by removed addons</Link>
@@ -197,25 +187,17 @@ export function ListPage({ availability }: { availability: Availability | undefi
   )
 }
 
-const firstProblems = 5
+/** Outages, and problems of the installation or of several addons, are shown once, outside the list. */
+function belongsInRow(group: ProblemGroup): boolean {
+  const ofOneAddon = group.object.kind === 'addon' && group.ids.length === 1
+  return ofOneAddon && !isOutage(group) && !isInstallationNotice(group)
+}
 
-/** Shows problems that belong to no addon. There can be one for each of a thousand template instances. */
-function OtherProblems({ problems, onChanged }: { problems: HealthProblem[]; onChanged: () => void }) {
-  const [expanded, setExpanded] = useState(false)
-  if (problems.length === 0) return null
-  const shown = expanded ? problems : problems.slice(0, firstProblems)
-  return (
-    <div className="other-problems">
-      {shown.map((problem) => (
-        <ProblemItem key={problem.id} problem={problem} onChanged={onChanged} />
-      ))}
-      {shown.length < problems.length ? (
-        <Button small onClick={() => setExpanded(true)}>
-          Show {count(problems.length - shown.length, 'more problem')}
-        </Button>
-      ) : null}
-    </div>
-  )
+const needsAttention = (problems: HealthProblem[]) => problems.some((problem) => needsAction(problem) && !isInstallationNotice(problem))
+
+function rank(problems: HealthProblem[] = []): number {
+  if (problems.some(isOutage)) return 0
+  return needsAttention(problems) ? 1 : 2
 }
 
 function parseFilter(text: string | null): Filter {
@@ -233,7 +215,7 @@ function matches(a: Addon, query: string, problems: HealthProblem[] = []): boole
 function matchesFilter(a: Addon, show: Filter, problems: HealthProblem[] = []): boolean {
   switch (show) {
     case 'attention':
-      return problems.some(needsAction)
+      return needsAttention(problems)
     case 'planned':
       return a.suspended
     case 'ready':
@@ -252,11 +234,12 @@ interface RowProps {
   addon: Addon
   last: LastChange | undefined
   problems: HealthProblem[] | undefined
+  outage: boolean
   onSilenced: () => void
 }
 
 /** Memoized so that an update re-renders only the affected row. */
-const AddonRow = memo(function AddonRow({ addon, last, problems, onSilenced }: RowProps) {
+const AddonRow = memo(function AddonRow({ addon, last, problems, outage, onSilenced }: RowProps) {
   const to: Route = { page: 'addon', name: addon.name }
   const title = sanitize(addon.title || addon.name)
   const where = addon.chart ? describeReference(addon.chart.ref) : addon.address
@@ -264,7 +247,7 @@ const AddonRow = memo(function AddonRow({ addon, last, problems, onSilenced }: R
   const progress = addon.phase === 'Installing' ? addon.components.find((c) => c.reason && !c.failing) : undefined
   const change = last ?? changeFromStatus(addon)
   return (
-    <li className="list-row" data-name={addon.name}>
+    <li className={outage ? 'list-row list-outage' : 'list-row'} data-name={addon.name}>
       <div className="cell-name">
         <Link to={to}>{title}</Link>
         <span className="small faint mono truncate" title={where}>
@@ -279,27 +262,18 @@ const AddonRow = memo(function AddonRow({ addon, last, problems, onSilenced }: R
       </div>
       <div className="cell-state">
         <PhaseBadge addon={addon} />
-        <Version addon={addon} />
-      </div>
-      <div className="cell-components small">
-        {addon.components.length > 0 ? (
-          <span>
-            <span className="phone-only faint">Components </span>
-            {readyCount(addon)} ready
-          </span>
-        ) : (
-          <span className="faint wide-only">–</span>
-        )}
+        {addon.components.length > 0 ? <span className="small soft">{readyCount(addon)} ready</span> : null}
         {progress ? (
-          <span className="soft truncate-2" title={progress.reason}>
+          <span className="small soft truncate-2" title={progress.reason}>
             {progress.name}: {progress.reason}
           </span>
         ) : null}
       </div>
       <div className="cell-update small">
-        {addon.update ? <UpdateStatus name={addon.name} update={addon.update} /> : <span className="faint wide-only">–</span>}
+        <Version addon={addon} />
+        {addon.update ? <UpdateStatus name={addon.name} update={addon.update} /> : null}
       </div>
-      <div className="cell-last small">{change ? <LastChangeCell change={change} /> : <span className="faint wide-only">–</span>}</div>
+      <div className="cell-last small">{change ? <LastChangeCell change={change} /> : null}</div>
       <div className="cell-actions">
         <OpenLink url={addon.url} className="quiet small" />
         {isAdmin ? <RowActions addon={addon} /> : null}
@@ -310,6 +284,17 @@ const AddonRow = memo(function AddonRow({ addon, last, problems, onSilenced }: R
     </li>
   )
 })
+
+function RowActions({ addon }: { addon: Addon }) {
+  const lifecycle = useLifecycle(addon.name)
+  const entries = actionsOf({ ...addon, external: !addon.chart, deployed: addon.chart?.lastApplied !== undefined, setup: addon.hasSetup }, lifecycle)
+  return (
+    <>
+      <ActionMenu name={addon.name} entries={entries} inRow />
+      {lifecycle.dialog}
+    </>
+  )
+}
 
 function Version({ addon }: { addon: Addon }) {
   if (!addon.chart) return <span className="small faint">By address</span>
@@ -334,7 +319,7 @@ function LastChangeCell({ change }: { change: LastChange }) {
   const now = useNow(30_000)
   return (
     <>
-      <span className="truncate-2">{change.text}</span>
+      <span className="truncate-2">{sentence(change.text)}</span>
       <time className="faint" dateTime={new Date(change.at).toISOString()}>
         {ago(change.at, now)}
       </time>

@@ -28,7 +28,7 @@ export function Paste({ onImport }: { onImport: (pasted: Pasted) => void }) {
   }
 
   return (
-    <Card title="Or paste a document" foot={<Button onClick={read}>Import</Button>}>
+    <Card title="Paste a document" foot={<Button onClick={read}>Import</Button>}>
       <TextArea
         id={areaId}
         label="Document"

@@ -5,6 +5,7 @@ import { useServices } from '../services'
 import { Button, Dialog, Notice } from '../ui'
 import { sanitize } from '../ui/text'
 import { ErrorNotice } from './common'
+import { ObjectList } from './plan-changes'
 
 /** Describes a change that is stored but not installed, and offers to discard it. */
 export function PendingNotice({ doc, onDiscarded, children }: { doc: AddonChart; onDiscarded?: () => void; children?: ReactNode }) {
@@ -56,6 +57,17 @@ export function SuspendedNotice({ name }: { name: string }) {
   return (
     <Notice kind="warn" title={`${name} is suspended`}>
       <p className="soft">It keeps running, but until it is resumed, drift is not corrected and updates are not installed.</p>
+    </Notice>
+  )
+}
+
+/** Lists the objects that an installed plan has not deleted yet. */
+export function PendingPruneNotice({ doc }: { doc: AddonChart }) {
+  if (!doc.pendingPrune?.length) return null
+  return (
+    <Notice kind="warn" title="Pending deletion">
+      <p>The chart no longer renders these objects. They are deleted once this revision is healthy; until then, a rollback finds them intact.</p>
+      <ObjectList label="objects pending deletion" objects={doc.pendingPrune} />
     </Notice>
   )
 }

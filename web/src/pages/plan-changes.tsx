@@ -1,71 +1,44 @@
 import type { ObjectDiff, ObjectRef, Plan, PlanRow, PlanSummary } from '../api/types'
 import { countBlockers } from '../flow/plan-errors'
-import { checksumField, deletesData, nameOf, shortField, sortObjects, summarizeKinds } from '../flow/plan-rows'
-import { Card, count } from '../ui'
+import { checksumField, nameOf, shortField, sortObjects } from '../flow/plan-rows'
+import { count, Fold } from '../ui'
 import { sanitize } from '../ui/text'
 import { FieldDiffs } from './diff'
 
 const ops = ['add', 'adopt', 'update', 're-run', 'delete', 'keep', 'refused']
 
-/** Longer lists are collapsed into a summary. */
-const maxExpandedRows = 12
-
 /** An object with more changed fields than this starts collapsed. */
 const maxExpandedFields = 6
 
-/** Lists each changed object once, with its effects and fields. Deleted data and wider access have their own notices above. */
-export function ChangesCard({ plan, summary, diff }: { plan: Plan; summary: PlanSummary; diff: ObjectDiff[] }) {
-  const rows = summary.rows ?? []
-  const effects = (summary.effects ?? []).filter((effect) => !summary.serious?.includes(effect))
+/** Lists each changed object once, with its effects and fields. Deletions and rejections come first. */
+export function ObjectChanges({ plan, summary, diff, open }: { plan: Plan; summary: PlanSummary; diff: ObjectDiff[]; open: boolean }) {
+  const rows = sortObjects(summary.rows ?? [], (r) => r.object)
   const changed = new Set(rows.map((r) => nameOf(r.object)))
   const kept = sortObjects(plan.objects ?? [], (o) => o).filter((o) => !changed.has(nameOf(o)))
-  const hasObjects = rows.length + kept.length > 0
-  if (!hasObjects && effects.length === 0) return null
-  const shown = sortObjects(rows, (r) => r.object).filter((r) => !deletesData(plan, r.object))
+  if (rows.length + kept.length === 0) return null
   const totals: Record<string, number> = { keep: kept.length, refused: countBlockers(plan) }
   const counts = ops.flatMap((op) => {
     const many = totals[op] ?? rows.filter((r) => r.op === op).length
     return many > 0 ? [`${many} ${op}`] : []
   })
-  // Deletions and rejections come first and are never collapsed.
-  const critical = shown.filter((r) => r.op === 'delete' || r.op === 'refused')
-  const others = shown.filter((r) => !critical.includes(r))
-  const folded = shown.length > maxExpandedRows ? others : []
-  const expanded = folded.length > 0 ? critical : [...critical, ...others]
+  const critical = rows.filter((r) => r.op === 'delete' || r.op === 'refused')
+  const others = rows.filter((r) => !critical.includes(r))
   return (
-    <Card title="Changes" aside={hasObjects ? <span className="counts small">Plan: {counts.join(', ')}</span> : null}>
-      <div className="stack tight">
-        {hasObjects && rows.length === 0 ? <p className="soft">No object changes</p> : null}
-        {expanded.length > 0 ? <Objects label="Objects that change" rows={expanded} plan={plan} diff={diff} /> : null}
-        {folded.length > 0 ? (
-          <details>
-            <summary>
-              {folded.length} {critical.length > 0 ? 'other objects' : 'objects'} that change: {summarizeKinds(folded.map((r) => r.object))}
-            </summary>
-            <Objects label={critical.length > 0 ? 'Other objects that change' : 'Objects that change'} rows={folded} plan={plan} diff={diff} />
-          </details>
-        ) : null}
-        {effects.length > 0 ? (
-          <ul className="list-plain small" aria-label="other effects">
-            {effects.map((effect) => (
-              <li key={effect}>{sanitize(effect)}</li>
-            ))}
-          </ul>
-        ) : null}
-        {kept.length > 0 ? (
-          <details>
-            <summary>{count(kept.length, 'object')} unchanged</summary>
-            <ObjectList label="unchanged objects" objects={kept} />
-          </details>
-        ) : null}
-      </div>
-    </Card>
+    <Fold title="Objects" summary={counts.join(', ')} open={open}>
+      {rows.length === 0 ? <p className="soft">No object changes</p> : <Objects rows={[...critical, ...others]} plan={plan} diff={diff} />}
+      {kept.length > 0 ? (
+        <details className="small">
+          <summary>{count(kept.length, 'object')} unchanged</summary>
+          <ObjectList label="unchanged objects" objects={kept} />
+        </details>
+      ) : null}
+    </Fold>
   )
 }
 
-function Objects({ label, rows, plan, diff }: { label: string; rows: PlanRow[]; plan: Plan; diff: ObjectDiff[] }) {
+function Objects({ rows, plan, diff }: { rows: PlanRow[]; plan: Plan; diff: ObjectDiff[] }) {
   return (
-    <ul className="changes" aria-label={label}>
+    <ul className="changes" aria-label="Objects that change">
       {rows.map((row) => (
         <Change
           key={`${row.op} ${nameOf(row.object)}`}
@@ -86,7 +59,7 @@ function Change({ row, plan, diff }: { row: PlanRow; plan: Plan; diff: ObjectDif
   const total = fields.length + (diff?.omitted ?? 0)
   // The reason summarizes the same fields.
   const reason = fields.length > 0 || row.op === 'add' ? '' : (row.change ?? (row.op === 'adopt' ? 'existing object' : ''))
-  const notes = [reason, ...(row.effects ?? []), row.waitsFor && `waits for ${row.waitsFor}`].filter(Boolean)
+  const notes = [reason, ...(row.effects ?? [])].filter(Boolean)
   const list = <FieldDiffs label={`Fields of ${nameOf(row.object)}`} fields={fields} />
   return (
     <li>

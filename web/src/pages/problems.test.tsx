@@ -3,7 +3,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, problem } from '../testing/fake-server'
 import { healthProblem } from '../testing/problems'
-import { visit } from '../testing/visit'
+import { click, visit } from '../testing/visit'
 
 let instance: FakeServer
 
@@ -29,9 +29,9 @@ it('finds a problem that changes no addon, and copies its command', async () => 
 })
 
 it('keeps a silenced problem visible, outside Needs attention', async () => {
-  instance.problems = [healthProblem('addon', 'notes')]
+  instance.problems = [healthProblem('addon', 'notes', { outage: true })]
   instance.once('POST /problems/silence', () => {
-    instance.problems = [healthProblem('addon', 'notes', { silencedUntil: '2030-01-01T00:00:00Z' })]
+    instance.problems = [healthProblem('addon', 'notes', { outage: true, silencedUntil: '2030-01-01T00:00:00Z' })]
     return json({})
   })
   visit(instance, { page: 'list' })
@@ -66,7 +66,54 @@ it('shows an addon’s own problems and its usage', async () => {
   visit(instance, { page: 'addon', name: 'notes' })
   await screen.findByRole('group', { name: 'addon-failed/notes' })
   expect(screen.queryByRole('group', { name: 'addon-failed/other' })).toBeNull()
-  const usage = screen.getByRole('region', { name: 'Usage' })
+  const usage = await screen.findByRole('region', { name: 'Usage' })
   await waitFor(() => expect(usage.textContent).toContain('512.0 MiB of 1.0 GiB, measured 2 min ago'))
   expect(within(usage).getByText('Limit 256.0 MiB, use unknown: the cluster has no metrics-server')).toBeTruthy()
+})
+
+const rollback = { text: 'Roll it back', command: 'zae addon rollback wiki', action: 'rollback' }
+
+it('shows an outage first, and a notice about several addons once', async () => {
+  instance.put('wiki', { phase: 'Degraded' })
+  const outage = healthProblem('addon', 'wiki', { outage: true, next: rollback })
+  const noBackup = (name: string) => healthProblem('addon', name, { id: `no-backup/${name}`, reason: 'BackupsOff' })
+  instance.problems = [noBackup('notes'), noBackup('wiki'), outage]
+  const ids = ['no-backup/notes', 'no-backup/wiki']
+  instance.groups = [
+    { ...outage, ids: [outage.id] },
+    { ...noBackup('notes'), ids },
+  ]
+  instance.always('POST /problems/silence', () => json({}))
+  visit(instance, { page: 'list' })
+  await screen.findByRole('button', { name: 'Roll back wiki' })
+  await screen.findByRole('link', { name: 'wiki' })
+  const order = () => [...document.querySelectorAll<HTMLElement>('.problem, .list-row')].map((e) => e.dataset.name ?? e.getAttribute('aria-label'))
+  expect(order()).toEqual([outage.id, 'no-backup/notes', 'wiki', 'notes'])
+  expect(screen.queryByText(rollback.command)).toBeNull()
+  fireEvent.change(screen.getByRole('combobox'), { target: { value: 'attention' } })
+  await waitFor(() => expect(order()).not.toContain('notes'))
+  fireEvent.click(within(screen.getByRole('group', { name: 'no-backup/notes' })).getByRole('button', { name: 'Silence for a week' }))
+  await waitFor(() => expect(instance.writes().map(([, body]) => body)).toMatchObject(ids.map((id) => ({ id }))))
+})
+
+it.each([
+  ['Open', {}, []],
+  ['Resume', { suspended: true }, []],
+  ['Logs', {}, [healthProblem('addon', 'wiki', { outage: true })]],
+  ['Roll back', {}, [healthProblem('addon', 'wiki', { outage: true, next: rollback })]],
+])('has %s as the only primary action', async (text, state, problems) => {
+  instance.put('wiki', { url: '/portal/app/wiki', ...state })
+  instance.problems = problems
+  visit(instance, { page: 'addon', name: 'wiki' })
+  await waitFor(() => expect([...document.querySelectorAll('.primary')].map((e) => e.textContent)).toEqual([text]))
+  expect(screen.queryByText('Remove')).toBeNull()
+})
+
+it('starts the backup that a problem asks for', async () => {
+  instance.problems = [healthProblem('addon', 'notes', { next: { text: 'Back it up', command: 'zae addon backup notes', action: 'backup' } })]
+  instance.once('POST', () => json({ name: 'task' }))
+  visit(instance, { page: 'list' })
+  await click('Back up notes')
+  await screen.findByRole('heading', { level: 1, name: 'notes' })
+  expect(instance.writes()).toEqual([['POST /addon-backups/backup', { addon: 'notes' }]])
 })

@@ -1,68 +1,165 @@
 import { useState } from 'react'
 import type { ApiError } from '../api/problem'
-import type { AddonChart, HealthProblem } from '../api/types'
+import type { HealthProblem } from '../api/types'
 import { useAction } from '../flow/action'
-import { needsAction, nextPage, problemsByAddon, useProblems } from '../flow/problems'
+import { isInstallationNotice, isOutage, needsAction, nextPage, pageTakesStep } from '../flow/problems'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
-import { Ago, Button, Icon, Notice, useNow } from '../ui'
-import { capitalize, sanitize } from '../ui/text'
+import { Ago, Badge, Button, count, Icon, Notice, useNow } from '../ui'
+import { sanitize, sentence } from '../ui/text'
+import { useLifecycle } from './lifecycle'
 import './problems.css'
 
 const weekSeconds = 7 * 24 * 60 * 60
+const firstProblems = 5
+
+/** A problem, or a group of problems with one cause. */
+type Shown = HealthProblem & { ids?: string[] }
 
 interface Props {
-  problem: HealthProblem
+  problem: Shown
   /** Called after the problem was silenced or unsilenced. */
   onChanged: () => void
 }
 
-/** Shows a problem in full, with its next step. */
+/** Shows the first problems, and the rest on request. There can be one for each of a thousand template instances. */
+export function ProblemList({ label, problems, onChanged }: { label: string; problems: Shown[]; onChanged: () => void }) {
+  const [expanded, setExpanded] = useState(false)
+  if (problems.length === 0) return null
+  const shown = expanded ? problems : problems.slice(0, firstProblems)
+  return (
+    <section className="stack tight" aria-label={label}>
+      {shown.map((problem) => (
+        <ProblemItem key={problem.id} problem={problem} onChanged={onChanged} />
+      ))}
+      {shown.length < problems.length ? (
+        <Button small onClick={() => setExpanded(true)}>
+          Show {count(problems.length - shown.length, 'more problem')}
+        </Button>
+      ) : null}
+    </section>
+  )
+}
+
+/** Shows a problem with its next step: a button if the page can take that step, and otherwise a command. */
 export function ProblemItem({ problem, onChanged }: Props) {
   const { isAdmin } = useServices()
   const now = useNow(30_000)
-  const { summary, detail, since, next, silencedUntil } = problem
-  const urgency = problem.severity === 'failure' ? 'bad' : 'warn'
+  const { object, summary, impact, detail, since, next, silencedUntil } = problem
+  const outage = isOutage(problem)
+  const urgency = outage || problem.severity === 'failure' ? 'bad' : 'warn'
   const look = needsAction(problem) ? urgency : 'info'
+  const needsCommand = !pageTakesStep(next)
+  if (isInstallationNotice(problem)) return <BackupsOff problem={problem} onChanged={onChanged} />
   return (
-    <div className={`problem problem-${look} small`} role="group" aria-label={problem.id}>
+    <div className={`problem problem-${look} ${outage ? 'problem-outage' : 'small'}`} role="group" aria-label={problem.id}>
       <Icon name={look} />
       <div className="problem-text">
         <p>
-          <strong>{sanitize(summary.startsWith('zae') ? summary : capitalize(summary))}</strong>{' '}
-          <span className="soft">
-            · <Ago at={since} now={now} />
+          {outage ? <Badge plain>Outage</Badge> : null} <strong>{sentence(summary, object.name)}</strong>{' '}
+          <span className="small soft problem-time">
+            <Ago at={since} now={now} />
             {silencedUntil ? ` · silenced until ${new Date(silencedUntil).toLocaleString()}` : ''}
           </span>
         </p>
-        {detail ? <p>{sanitize(detail)}</p> : null}
-        <p className="soft">
-          {next.text}: <code>{sanitize(next.command)}</code>
-        </p>
+        {impact ? <p className="small">{sentence(impact, object.name)}</p> : null}
+        {detail ? <p className="small soft">{sentence(detail, object.name)}</p> : null}
+        {needsCommand ? (
+          <p className="small soft">
+            {next.text}: <code>{sanitize(next.command)}</code>
+          </p>
+        ) : null}
+        {!next.action && (next.view === 'values' || next.view === 'upgrade') ? <p className="small soft">{next.text}</p> : null}
       </div>
       <div className="row tight problem-actions">
-        <NextStepButton problem={problem} />
+        {needsCommand && !next.view ? <CopyButton command={next.command} /> : <NextStep problem={problem} />}
         {isAdmin ? <SilenceButton problem={problem} onChanged={onChanged} /> : null}
       </div>
     </div>
   )
 }
 
-function NextStepButton({ problem }: { problem: HealthProblem }) {
+/** Every new installation has this notice, so it takes one line until it is expanded. */
+function BackupsOff({ problem, onChanged }: Props) {
+  const { isAdmin } = useServices()
+  const { summary, next } = problem
+  const look = needsAction(problem) ? 'warn' : 'info'
+  return (
+    <div className={`problem problem-${look} small`} role="group" aria-label={problem.id}>
+      <Icon name={look} />
+      <details>
+        <summary>Backups are off, so lost data cannot be restored</summary>
+        <div className="problem-text">
+          <p>{sentence(summary)}</p>
+          <p className="soft">
+            {next.text}: <code>{sanitize(next.command)}</code>
+          </p>
+          <div className="row tight">
+            <CopyButton command={next.command} />
+            {isAdmin ? <SilenceButton problem={problem} onChanged={onChanged} offerForever /> : null}
+          </div>
+        </div>
+      </details>
+    </div>
+  )
+}
+
+function NextStep({ problem }: { problem: HealthProblem }) {
   const { isAdmin } = useServices()
   const { route } = useRouter()
-  const [label, setLabel] = useState('Copy command')
-  const page = nextPage(problem, isAdmin)
-  if (page && page.to.page !== route.page) {
-    return (
-      <Link className="button small" to={page.to} aria-label={`${page.label} of ${problem.object.name}`}>
-        {page.label}
-      </Link>
-    )
+  const { object, next } = problem
+  const onAddonPage = route.page === 'addon'
+  // An addon's own page has buttons for both actions.
+  if (isAdmin && !onAddonPage) {
+    if (next.action === 'rollback') return <RollbackButton name={object.name} />
+    if (next.action === 'backup') return <BackupButton name={object.name} />
   }
+  const page = nextPage(problem, isAdmin)
+  if (!page || page.to.page === route.page) return null
+  return (
+    <Link className="button small" to={page.to} aria-label={`${page.label} of ${object.name}`}>
+      {page.label}
+    </Link>
+  )
+}
+
+function RollbackButton({ name }: { name: string }) {
+  const { rollBack, dialog, disabledReason } = useLifecycle(name)
+  return (
+    <>
+      <Button variant="primary" aria-label={`Roll back ${name}`} disabledReason={disabledReason} onClick={() => rollBack()}>
+        Roll back
+      </Button>
+      {dialog}
+    </>
+  )
+}
+
+/** Starts a backup, and opens the addon's page, which shows its progress. */
+function BackupButton({ name }: { name: string }) {
+  const { api } = useServices()
+  const { go } = useRouter()
+  const { run, error, disabledReason } = useAction(`${name} was not backed up`)
+  return (
+    <>
+      <Button
+        small
+        aria-label={`Back up ${name}`}
+        disabledReason={disabledReason}
+        onClick={() => run(api.backUpAddon(name), () => go({ page: 'addon', name }))}
+      >
+        Back up
+      </Button>
+      {error ? <span role="alert">{sentence(error.message, name)}</span> : null}
+    </>
+  )
+}
+
+function CopyButton({ command }: { command: string }) {
+  const [label, setLabel] = useState('Copy command')
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(problem.next.command)
+      await navigator.clipboard.writeText(command)
       setLabel('Copied')
     } catch {
       setLabel('Cannot copy')
@@ -75,41 +172,34 @@ function NextStepButton({ problem }: { problem: HealthProblem }) {
   )
 }
 
-function SilenceButton({ problem, onChanged }: Props) {
+function SilenceButton({ problem, onChanged, offerForever }: Props & { offerForever?: boolean }) {
   const { api } = useServices()
-  const { id } = problem
-  const { run, error, disabledReason } = useAction(id)
-  const button = (text: string, send: () => Promise<unknown>) => (
+  const { ids = [problem.id] } = problem
+  const { run, error, disabledReason } = useAction(problem.id)
+  // One at a time, because all silences are stored in one object.
+  const sendEach = async (send: (id: string) => Promise<unknown>) => {
+    for (const id of ids) await send(id)
+  }
+  const button = (text: string, send: (id: string) => Promise<unknown>) => (
+    <Button small variant="quiet" disabledReason={disabledReason} onClick={() => run(sendEach(send), onChanged)}>
+      {text}
+    </Button>
+  )
+  if (!problem.silencedUntil && !needsAction(problem)) return null
+  return (
     <>
-      <Button small disabledReason={disabledReason} onClick={() => run(send(), onChanged)}>
-        {text}
-      </Button>
-      {error ? <span role="alert">{error.message}</span> : null}
+      {problem.silencedUntil ? button('Unsilence', (id) => api.unsilence(id)) : button('Silence for a week', (id) => api.silence({ id, seconds: weekSeconds }))}
+      {offerForever && !problem.silencedUntil ? button('Silence permanently', (id) => api.silence({ id, forever: true })) : null}
+      {error ? <span role="alert">{sentence(error.message)}</span> : null}
     </>
   )
-  if (problem.silencedUntil) return button('Unsilence', () => api.unsilence(id))
-  return needsAction(problem) ? button('Silence for a week', () => api.silence({ id, seconds: weekSeconds })) : null
 }
 
 /** Keeps a list that could not be read from looking like an empty one. */
 export function ProblemsUnknown({ error }: { error: ApiError | undefined }) {
   return error ? (
     <Notice kind="warn" title="Cannot check for problems">
-      <p>{error.message}</p>
+      <p>{sentence(error.message)}</p>
     </Notice>
   ) : null
-}
-
-/** Shows the problems on an addon's page. */
-export function AddonProblems({ doc }: { doc: AddonChart }) {
-  const { problems, error, reload } = useProblems(doc)
-  const own = problemsByAddon(problems).get(doc.name) ?? []
-  return (
-    <>
-      <ProblemsUnknown error={error} />
-      {own.map((problem) => (
-        <ProblemItem key={problem.id} problem={problem} onChanged={reload} />
-      ))}
-    </>
-  )
 }

@@ -158,14 +158,14 @@ function RemoveChart({
             <Deletions removal={removal} impact={impact} keepData={keepData} keepValues={keepValues} />
             {doc.backups ? (
               <p className={doc.backups.last ? undefined : 'warn-text'}>
-                Last good backup: <LastBackup backups={doc.backups} />
+                Last backup: <LastBackup backups={doc.backups} />
               </p>
             ) : null}
             {impact.losesVolumes || impact.keepData ? (
               <Checkbox
                 id="remove-keep-data"
                 label="Keep data"
-                help="Keep the PVCs and values. A later install with the same name takes them back"
+                help="Keep the volumes, secrets, values and chart version. A new addon with the same name starts from them"
                 checked={keepData}
                 onChange={(e) => setDataChecked(e.target.checked)}
               />
@@ -174,7 +174,7 @@ function RemoveChart({
               <Checkbox
                 id="remove-keep"
                 label="Keep values"
-                help="Keep secrets and generated values for a later install with the same name"
+                help="Keep the secrets, values and chart version for a new addon with the same name"
                 checked={keepValues}
                 disabled={keepData}
                 onChange={(e) => setValuesChecked(e.target.checked)}
@@ -217,7 +217,6 @@ function Deletions({ removal, impact, keepData, keepValues }: { removal: Removal
             {nameOf(o)}
           </li>
         ))}
-        <li>Portal registration: app, tiles and slots</li>
       </ul>
       {keepData && pvcs.length > 0 ? (
         <p className="good-text">
@@ -261,7 +260,7 @@ function RemoveAddress({ addon }: { addon: Addon }) {
         }
       >
         <ul className="list-plain">
-          <li>Portal registration: app, tiles and slots</li>
+          <li>Its tiles and links in the portal</li>
           <li className="soft">The service at {addon.address} is not affected</li>
         </ul>
       </Card>

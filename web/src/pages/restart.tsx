@@ -18,8 +18,8 @@ export function WorkloadActions(props: Props) {
   const workload = props.job?.name ?? props.component ?? ''
   if (!useServices().isAdmin) return null
   return (
-    <div className="row tight">
-      <Link className="button small" aria-label={`Logs of ${workload}`} to={{ page: 'logs', name: props.doc.name, workload }}>
+    <div className="row tight workload-actions">
+      <Link className="button quiet small" aria-label={`Logs of ${workload}`} to={{ page: 'logs', name: props.doc.name, workload }}>
         Logs
       </Link>
       <RestartButton {...props} />
@@ -53,13 +53,14 @@ export function RestartButton(props: Props) {
   return (
     <>
       <Button
-        small={workload !== undefined}
+        small
+        variant="quiet"
         aria-label={`${verb} ${target}`}
         disabledReason={blockedReason(props)}
         showReason={workload !== undefined}
         onClick={() => setConfirming(true)}
       >
-        {verb}
+        {workload ? verb : 'Restart all'}
       </Button>
       {confirming ? (
         <Dialog

@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest'
 import type { Install } from '../api/types'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, pending, problem } from '../testing/fake-server'
-import { click, visit, waitForPage } from '../testing/visit'
+import { click, visit, waitForPage, selectAction } from '../testing/visit'
 
 let instance: FakeServer
 
@@ -41,10 +41,10 @@ it('lets the server choose the revision to roll back to', async () => {
   instance.once('GET /addon-charts/example/rollback', () => problem(400, 'invalid', 'addon example has no previous healthy revision'))
   instance.once('GET /addon-charts/example/rollback', () => Response.json({ patch: { version: '0.9.0' }, notes: [], target: revision(1) }))
   visit(instance, { page: 'addon', name: 'example' })
-  await click('Roll back')
-  await screen.findByText('addon example has no previous healthy revision')
+  await selectAction('example', 'Roll back')
+  await screen.findByText('Addon example has no previous healthy revision')
   await click('Close')
-  await click('Roll back')
+  await selectAction('example', 'Roll back')
   await waitForPage('Plan for example')
   await click('Roll back')
   await waitForPage('example')

@@ -1,8 +1,10 @@
+import { versionChange } from '../flow/plan-rows'
 import { useAddon } from '../flow/watch'
 import { Notice, Skeleton } from '../ui'
 import { ErrorNotice, PageHeader, PhaseBadge } from './common'
 import { PendingNotice } from './pending'
 import { PlanView } from './plan'
+import { PlanAlerts } from './plan-alerts'
 
 /** Shows an addon's plan to a viewer, without inputs or actions. */
 export default function StoredPlanPage({ name }: { name: string }) {
@@ -11,13 +13,21 @@ export default function StoredPlanPage({ name }: { name: string }) {
     <>
       <PageHeader
         title={`Plan for ${name}`}
+        versions={doc && versionChange(doc)}
         pageKey={`plan/${name}`}
         back={{ to: { page: 'addon', name }, text: name }}
         badge={doc && <PhaseBadge addon={doc} />}
       />
       {gone ? <Notice kind="warn" live title={`Addon ${name} not found`} /> : error ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc?.pending ? <PendingNotice doc={doc} /> : null}
-      {doc ? <PlanView doc={doc} diff={[]} /> : gone || error ? null : <Skeleton label="Loading the plan" />}
+      {doc ? (
+        <div className="stack">
+          <PlanAlerts doc={doc} />
+          <PlanView doc={doc} diff={[]} />
+        </div>
+      ) : gone || error ? null : (
+        <Skeleton label="Loading the plan" />
+      )}
     </>
   )
 }

@@ -2,20 +2,21 @@ import { useCallback } from 'react'
 import type { AddonChart, Usage } from '../api/types'
 import { useRefreshed } from '../flow/problems'
 import { useServices } from '../services'
-import { Ago, Card, Skeleton, useNow } from '../ui'
+import { Ago, Card, useNow } from '../ui'
 import { formatBytes } from '../ui/bytes'
 import { capitalize } from '../ui/text'
 
-/** Shows what an installed addon's volumes and containers use. */
+/** Shows what an installed addon's volumes and containers use, if anything is measured. */
 export function UsageCard({ doc: { name, phase } }: { doc: AddonChart }) {
   const { api } = useServices()
   const read = useCallback((signal: AbortSignal) => api.addonWithUsage(name, signal), [api, name])
   const { doc, error } = useRefreshed(read, phase)
+  const measured = doc?.usage?.some((usage) => usage.measuredAt) ?? false
+  if (!measured && !error) return null
   return (
     <Card title="Usage">
       <div className="stack">
         {error ? <p className="soft small">Cannot read the usage: {error.message}</p> : null}
-        {doc || error ? null : <Skeleton label="Loading the usage" lines={2} />}
         {doc?.usage?.map((usage) => (
           <UsageRow key={`${usage.resource} ${usage.name ?? ''}`} usage={usage} />
         ))}

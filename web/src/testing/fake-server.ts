@@ -13,6 +13,7 @@ import type {
   Plan,
   PlanSummary,
   PreviewRequest,
+  ProblemGroup,
   SecretRef,
   Tile,
   Update,
@@ -40,6 +41,8 @@ export class FakeServer {
   addresses: Addon[] = []
   audit: Audit = { entries: [] }
   problems: HealthProblem[] = []
+  /** By default, each problem is a group of its own. */
+  groups: ProblemGroup[] | undefined
   isViewer = false
   tiles: Tile[] = []
   readonly updates = new Map<string, Update>()
@@ -209,7 +212,7 @@ export class FakeServer {
       case 'GET /addon-catalog':
         return json(this.catalog)
       case 'GET /problems':
-        return json({ problems: this.problems })
+        return json({ problems: this.problems, groups: this.groups ?? this.problems.map((p) => ({ ...p, ids: [p.id] })) })
       case 'GET /audit':
         return json(this.audit)
       case 'POST /addon-charts':
@@ -370,9 +373,11 @@ function withPlan(doc: AddonChart, plan: Plan, summary: PlanSummary): AddonChart
       const [path = '', message = ''] = text.split(': ')
       return { path, message, missing: message === 'is required' }
     }),
-    effects: plan.effects?.filter((effect) => !effect.includes('/')),
     violations: plan.violations?.map((text) => ({ text })),
-    warnings: plan.warnings?.map((text) => ({ text })),
+    entries: [
+      ...(plan.effects ?? []).map((message) => ({ kind: 'other', place: message.includes('/') ? 'row' : 'note', message })),
+      ...(plan.warnings ?? []).map((message) => ({ kind: 'warning', place: 'warning', message })),
+    ],
     ...summary,
   }
   if (doc.route) plan = { ...plan, route: doc.route }

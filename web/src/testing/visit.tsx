@@ -45,6 +45,12 @@ export async function click(name: string) {
   fireEvent.click(await waitFor(enabled))
 }
 
+/** Selects an entry in an addon's menu of actions. */
+export async function selectAction(addon: string, action: string) {
+  await click(`Actions for ${addon}`)
+  fireEvent.click(screen.getByText(action, { selector: '.menu a, .menu button' }))
+}
+
 /** Returns all text in the DOM, inputs, URL and storage, for leak checks. */
 export function allPageText(): string {
   const typed = [...document.querySelectorAll<HTMLInputElement>('input, textarea')].map((e) => e.value)

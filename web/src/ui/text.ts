@@ -5,6 +5,13 @@ export function count(n: number, noun: string): string {
 
 export const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
+/** Formats a server's message for the page. It is capitalized unless it starts with a path, zae, or the object that `name` names. */
+export function sentence(text: string, name?: string): string {
+  const word = /^[a-z]+(?:-in)?(?=[ ,;]|$)/.exec(text)?.[0]
+  const startsWithName = word === undefined || ['zae', 'kubectl', name].includes(word)
+  return sanitize(startsWithName ? text : capitalize(text))
+}
+
 /** The DOM ID of an input's control, which errors link to. */
 export function fieldId(path: string): string {
   return `input-${path}`

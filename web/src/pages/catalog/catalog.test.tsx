@@ -1,5 +1,5 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react'
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { CatalogEntry } from '../../api/types'
 import { fakeClock } from '../../testing/clock'
 import { FakeServer, json, problem } from '../../testing/fake-server'
@@ -27,20 +27,64 @@ beforeEach(() => {
 
 it('installs the chosen version from a repository while another source is down', async () => {
   visit(server, { page: 'add' })
-  await screen.findByText('connection refused')
+  await screen.findByText('Connection refused')
   await fill('Search the catalog', 'not')
   await waitFor(() => expect(server.requests.at(-1)?.query).toBe('?q=not&limit=12'))
   fireEvent.click(screen.getByRole('link', { name: 'notes' }))
   await screen.findByText('Not verified, so it cannot be installed: no signature')
-  await fill('Version', '1.0.0')
+  await fill('Chart version', '1.0.0')
   await click('Review plan')
   // The choice survives a step back.
   fireEvent.click(await screen.findByRole('link', { name: 'Change chart or version' }))
-  expect((await screen.findByLabelText<HTMLSelectElement>('Version')).value).toBe('1.0.0')
+  expect((await screen.findByLabelText<HTMLSelectElement>('Chart version')).value).toBe('1.0.0')
   await click('Review plan')
   await click('Install')
   await waitForPage('notes')
   expect(server.writes()[0]).toEqual(['POST /addon-charts', { name: 'notes', chart: 'notes', repo: notes.repo, version: '1.0.0', generation: 0 }])
+})
+
+it('says once why charts cannot be installed', async () => {
+  server.catalog.charts = ['notes', 'wiki'].map((name) => ({ ...notes, id: name, name, unavailable: 'a domain is missing' }))
+  visit(server, { page: 'add' })
+  await screen.findByText('A domain is missing', { selector: '.notice p' })
+  expect(screen.getByRole('button', { name: 'Review plan for wiki' }).getAttribute('aria-disabled')).toBe('true')
+})
+
+describe('with kept data', () => {
+  const values = { memory: '2Gi' }
+  beforeEach(() => {
+    server.plan = { kept: { chartName: 'notes', version: '1.5.0', values, removedAt: '2026-01-02T03:04:05Z' } }
+  })
+
+  async function install() {
+    await click('Install')
+    await waitForPage('notes')
+    return server.writes()[0]?.[1]
+  }
+
+  it('starts from its version and values', async () => {
+    visit(server, { page: 'add' })
+    await click('Review plan for notes')
+    expect(await install()).toMatchObject({ version: '1.5.0', values })
+  })
+
+  it('keeps a version that the user chose', async () => {
+    visit(server, { page: 'catalog', source: 'main', name: 'notes' })
+    await fill('Chart version', '1.0.0')
+    await click('Review plan')
+    expect(await install()).toMatchObject({ version: '1.0.0', values })
+  })
+
+  it('returns to the default version if the kept one is gone', async () => {
+    const answer = server.fetch
+    vi.spyOn(server, 'fetch').mockImplementation((url, init) => {
+      const asksForKept = typeof init?.body === 'string' && init.body.includes('1.5.0')
+      return asksForKept ? Promise.resolve(problem(404, 'not-found', 'version not found')) : answer(url, init)
+    })
+    visit(server, { page: 'add' })
+    await click('Review plan for notes')
+    expect(await install()).toMatchObject({ version: '2.0.0', values })
+  })
 })
 
 const otherWays = () => screen.getByText('Other ways to add an addon').closest('details')
@@ -50,6 +94,7 @@ it('marks installed charts, filters by category and folds the other forms', asyn
   visit(server, { page: 'add' })
   await screen.findByText('Installed')
   expect(otherWays()?.open).toBe(false)
+  expect(screen.getByLabelText('Chart').closest('details')).toBeNull()
   await click('Office')
   await waitFor(() => expect(server.requests.at(-1)?.query).toContain('category=Office'))
 })
@@ -78,7 +123,7 @@ it('edits automatic updates and keeps the timeout', async () => {
   await click('Edit automatic updates')
   await fill('Time window', 'soon')
   await click('Save')
-  await screen.findByText('invalid window')
+  await screen.findByText('Invalid window')
   await fill('Time window', 'Sat 02:00-05:00')
   await click('Save')
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())

@@ -1,12 +1,12 @@
 import { lazy, Suspense, useCallback, useState, type SyntheticEvent } from 'react'
 import type { CatalogChart, Input } from '../../api/types'
-import { carriedOver } from '../../flow/draft'
+import { builtinSource, carriedOver, catalogDraft } from '../../flow/draft'
 import { useDraft } from '../../flow/draft-context'
 import { validateName } from '../../flow/reference'
 import { useFetch } from '../../flow/watch'
 import { useServices } from '../../services'
-import { Badge, Button, Card, Select, Skeleton, Table, TextInput, Facts } from '../../ui'
-import { sanitize } from '../../ui/text'
+import { Badge, Button, Card, Select, Skeleton, TextInput, Facts } from '../../ui'
+import { sanitize, sentence } from '../../ui/text'
 import { ReleaseNotes, signerOf } from '../chart-facts'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
@@ -38,7 +38,7 @@ export default function CatalogChartPage({ source, name }: { source: string; nam
       <Loaded from={chart}>
         {(doc) => (
           <div className="columns">
-            <InstallForm chart={doc} version={version || doc.version} onVersion={setVersion} />
+            <InstallForm chart={doc} chosen={version} onVersion={setVersion} />
             <Description chart={doc} />
           </div>
         )}
@@ -47,58 +47,77 @@ export default function CatalogChartPage({ source, name }: { source: string; nam
   )
 }
 
-function InstallForm({ chart, version, onVersion }: { chart: CatalogChart; version: string; onVersion: (version: string) => void }) {
+function InstallForm({ chart, chosen, onVersion }: { chart: CatalogChart; chosen: string; onVersion: (version: string) => void }) {
   const [draft] = useDraft()
   const [name, setName] = useState(draft?.name ?? chart.name)
   const [invalid, setInvalid] = useState('')
   const { review, notices, disabledReason } = useNewAddon()
+  const version = chosen || chart.version
+  const versions = [...new Set([...chart.versions, version])]
+  const isBuiltin = chart.source === builtinSource
+  const blocker = chart.unavailable ? sentence(chart.unavailable) : disabledReason
   const location = sanitize(chart.repo ? `${chart.chart} in ${chart.repo}` : chart.chart)
+  const facts = {
+    Version: sanitize(chart.appVersion || chart.version),
+    Source: isBuiltin ? 'Built into zae' : chart.source,
+    Chart: !isBuiltin && <code>{location}</code>,
+    'Signed by': chart.version === version && signerOf(chart.signature, true),
+  }
   const submit = (e: SyntheticEvent) => {
     e.preventDefault()
     const problem = validateName(name.trim())
     setInvalid(problem)
-    if (problem || disabledReason) return
+    if (problem || blocker) return
     const patch = { ...carriedOver(draft, name.trim()), chart: chart.chart, version }
-    review({ name: name.trim(), base: undefined, patch, catalog: { source: chart.source, name: chart.name, repo: chart.repo } })
+    review({ ...catalogDraft(chart), name: name.trim(), patch, versionIsDefault: chosen === '' })
   }
   return (
     <form onSubmit={submit} noValidate className="catalog-install">
       <Card
         title="Install"
-        foot={
-          <Button type="submit" variant="primary" disabledReason={disabledReason}>
+        actions={
+          <Button type="submit" variant="primary" showReason disabledReason={blocker}>
             Review plan
           </Button>
         }
       >
         <div className="stack">
           {notices}
-          <Select label="Version" value={version} onChange={(e) => onVersion(e.target.value)}>
-            {[...new Set([...chart.versions, version])].map((v) => (
-              <option key={v}>{v}</option>
-            ))}
-          </Select>
+          {versions.length > 1 ? (
+            <Select label="Chart version" value={version} onChange={(e) => onVersion(e.target.value)}>
+              {versions.map((v) => (
+                <option key={v}>{v}</option>
+              ))}
+            </Select>
+          ) : null}
           <TextInput
             label="Name"
-            help="Must match the service name in the addon’s manifest"
+            help={isBuiltin ? 'The first part of the application’s address' : 'Keep the default unless the chart supports other names'}
             value={name}
             onChange={(e) => setName(e.target.value)}
             error={invalid}
           />
-          <Facts facts={{ Source: chart.source, Chart: <code>{location}</code>, 'Signed by': chart.version === version && signerOf(chart.signature, true) }} />
+          <Facts facts={facts} />
         </div>
       </Card>
     </form>
   )
 }
 
-const inputColumns = {
-  Input: (i: Input) => <code>{sanitize(i.path)}</code>,
-  Type: (i: Input) => [i.secret ? 'secret' : i.type, i.required && 'required'].filter(Boolean).join(', '),
-  Description: (i: Input) => sanitize(i.description ?? i.title ?? '–'),
+function InputSummary({ input: { path, title, description, required, generate } }: { input: Input }) {
+  return (
+    <li>
+      <div className="field-label">
+        {sanitize(title ?? path)}
+        {title ? <code className="field-mark">{sanitize(path)}</code> : null}
+        {required && !generate ? <span className="field-mark">Required</span> : null}
+      </div>
+      {description ? <p className="field-help">{sanitize(description)}</p> : null}
+    </li>
+  )
 }
 
-function Description({ chart: { version, readme, releaseNotes, inputs, notes } }: { chart: CatalogChart }) {
+function Description({ chart: { readme, releaseNotes, inputs, notes } }: { chart: CatalogChart }) {
   return (
     <div className="stack wide">
       {notes?.map((note) => (
@@ -112,13 +131,17 @@ function Description({ chart: { version, readme, releaseNotes, inputs, notes } }
         </Suspense>
       </Card>
       {releaseNotes?.length ? (
-        <Card title={`Changes in ${version}`}>
+        <Card title="Release notes">
           <ReleaseNotes notes={releaseNotes} />
         </Card>
       ) : null}
       {inputs.length > 0 ? (
         <Card title="Inputs">
-          <Table label="Inputs" rows={inputs} rowKey={(i) => `${i.order} ${i.path}`} columns={inputColumns} />
+          <ul className="list-plain">
+            {inputs.map((input) => (
+              <InputSummary key={input.order} input={input} />
+            ))}
+          </ul>
         </Card>
       ) : null}
     </div>

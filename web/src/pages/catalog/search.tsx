@@ -1,12 +1,14 @@
 import { useCallback, useEffect, useState } from 'react'
 import type { CatalogEntry } from '../../api/types'
+import { builtinSource, catalogDraft } from '../../flow/draft'
 import { useDebounced, useFetch } from '../../flow/watch'
 import { Link } from '../../router'
 import { useServices } from '../../services'
 import { Badge, Button, Card, count, Notice, TextInput } from '../../ui'
 import { AppIcon } from '../../ui/app-icon'
-import { sanitize } from '../../ui/text'
+import { sanitize, sentence } from '../../ui/text'
 import { Loaded } from '../loaded'
+import { useNewAddon } from '../new-addon'
 import './catalog.css'
 
 const pageSize = 12
@@ -14,6 +16,7 @@ const pageSize = 12
 /** Searches the addon charts of the installation's sources. It calls onUnavailable if there are none, or the search fails. */
 export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) {
   const { api } = useServices()
+  const { review, notices, disabledReason } = useNewAddon()
   const [typed, setTyped] = useState('')
   const [category, setCategory] = useState('')
   const q = useDebounced(typed.trim())
@@ -36,7 +39,13 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
             </p>
           ) : (
             <div className="stack">
-              <TextInput type="search" label="Search the catalog" value={typed} onChange={(e) => setTyped(e.target.value)} />
+              <TextInput
+                type="search"
+                label={<span className="sr-only">Search the catalog</span>}
+                placeholder="Search the catalog"
+                value={typed}
+                onChange={(e) => setTyped(e.target.value)}
+              />
               {categories.length > 1 || category ? (
                 <div className="row tight" role="group" aria-label="Categories">
                   {['', ...categories].map((name) => (
@@ -55,17 +64,19 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
               {sources.map(({ name, error }) =>
                 error ? (
                   <Notice key={name} kind="warn" title={`Source ${name} may be incomplete`}>
-                    <p className="soft">{sanitize(error)}</p>
+                    <p className="soft">{sentence(error)}</p>
                   </Notice>
                 ) : null,
               )}
+              <UnavailableNotices charts={charts} />
+              {notices}
               <ul className="catalog" aria-label="catalog">
                 {charts.map((entry) => (
-                  <Tile key={entry.id} entry={entry} />
+                  <Tile key={entry.id} entry={entry} disabledReason={disabledReason} onReview={() => review(catalogDraft(entry))} />
                 ))}
               </ul>
               <div className="row">
-                <p role="status" className="small soft">
+                <p role="status" className={matched > 0 && charts.length === matched ? 'sr-only' : 'small soft'}>
                   {matched === 0 ? 'No charts found' : `Showing ${charts.length} of ${count(matched, 'chart')}`}
                 </p>
                 {charts.length < matched ? (
@@ -82,21 +93,40 @@ export function CatalogSearch({ onUnavailable }: { onUnavailable: () => void }) 
   )
 }
 
-function Tile({ entry }: { entry: CatalogEntry }) {
-  const { source, name, version, appVersion, description, category, installedAs } = entry
+function Tile({ entry, disabledReason, onReview }: { entry: CatalogEntry; disabledReason: string | undefined; onReview: () => void }) {
+  const { source, name, description, installedAs, unavailable } = entry
   const title = sanitize(entry.title || name)
+  const version = entry.appVersion || entry.version
   return (
     <li>
       <AppIcon name={entry.icon} title={title} />
-      <div className="stack tight">
+      <div>
         <div className="row tight">
           <Link to={{ page: 'catalog', source, name }}>{title}</Link>
-          {installedAs ? <Badge plain>Installed</Badge> : null}
           {entry.deprecated ? <Badge tone="warn">Deprecated</Badge> : null}
         </div>
         {description ? <p className="small soft truncate-2">{sanitize(description)}</p> : null}
-        <p className="small faint">{sanitize([category, appVersion && `Version ${appVersion}`, `${source}/${name} ${version}`].filter(Boolean).join(' · '))}</p>
+      </div>
+      <div className="row spread catalog-foot">
+        <span className="small faint">{sanitize(source === builtinSource ? version : `${version} from ${source}`)}</span>
+        {installedAs ? (
+          <Badge plain>Installed</Badge>
+        ) : (
+          <Button small aria-label={`Review plan for ${title}`} disabledReason={unavailable ? sentence(unavailable) : disabledReason} onClick={onReview}>
+            Review plan
+          </Button>
+        )}
       </div>
     </li>
   )
+}
+
+/** States each reason once, however many charts it concerns. */
+function UnavailableNotices({ charts }: { charts: CatalogEntry[] }) {
+  const reasons = charts.flatMap((chart) => chart.unavailable ?? [])
+  return [...new Set(reasons)].map((reason) => (
+    <Notice key={reason} kind="warn" title={`${count(reasons.filter((other) => other === reason).length, 'chart')} cannot be installed yet`}>
+      <p className="soft">{sentence(reason)}</p>
+    </Notice>
+  ))
 }

@@ -89,7 +89,7 @@ it('shows why a change cannot work, and keeps the edit', async () => {
   refusal = problem(400, 'invalid', 'volumes cannot shrink')
   await fill('Storage', '1Gi')
   await click('Review plan')
-  await screen.findByText('volumes cannot shrink')
+  await screen.findByText('Volumes cannot shrink')
   expect(screen.queryByText('Apply changes')).toBeNull()
   await click('Cancel')
   expect(screen.getByLabelText<HTMLInputElement>('Storage').value).toBe('1Gi')

@@ -87,7 +87,7 @@ describe('services', () => {
     expect(sent()).toEqual([])
     await screen.findByText('Deletes data: Cluster/main')
     await press('Delete service')
-    await screen.findByText('the service changed')
+    await screen.findByText('The service changed')
     await press('Delete service')
     await fill(/permanently deletes data/, 'postgres/main')
     await press('Delete service')

@@ -1,16 +1,14 @@
 import { useId, useRef, useState } from 'react'
-import type { Addon } from '../api/types'
 import { Link } from '../router'
 import { Icon, useEvent } from '../ui'
-import { actionsOf, useLifecycle } from './lifecycle'
+import type { Action } from './lifecycle'
 
 /** Approximate height of a menu item, in pixels. */
 const entryHeight = 44
 
 /** The menu renders only while open, because 500 rows would otherwise need 3,000 links. */
-export function RowActions({ addon }: { addon: Addon }) {
+export function ActionMenu({ name, entries, inRow }: { name: string; entries: Action[]; inRow?: boolean }) {
   const [open, setOpen] = useState<'up' | 'down' | undefined>()
-  const lifecycle = useLifecycle(addon.name)
   const box = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const list = useId()
@@ -27,8 +25,6 @@ export function RowActions({ addon }: { addon: Addon }) {
   useEvent(whileOpen, 'keydown', (e) => {
     if (e instanceof KeyboardEvent && e.key === 'Escape') close()
   })
-  const { name } = addon
-  const entries = actionsOf({ ...addon, external: !addon.chart, deployed: addon.chart?.lastApplied !== undefined, setup: addon.hasSetup }, lifecycle)
   // Open upwards if there is no room below.
   const press = () => {
     const at = button.current?.getBoundingClientRect()
@@ -40,7 +36,7 @@ export function RowActions({ addon }: { addon: Addon }) {
       <button
         ref={button}
         type="button"
-        className="button quiet small"
+        className={inRow ? 'button quiet small' : 'button'}
         aria-expanded={open !== undefined}
         aria-controls={open ? list : undefined}
         onClick={press}
@@ -54,7 +50,9 @@ export function RowActions({ addon }: { addon: Addon }) {
           {entries.map((e) => (
             <li key={e.text}>
               {'to' in e ? (
-                <Link to={e.to}>{e.text}</Link>
+                <Link to={e.to} className={e.to.page === 'remove' ? 'menu-danger' : undefined}>
+                  {e.text}
+                </Link>
               ) : (
                 <button
                   type="button"
@@ -70,7 +68,6 @@ export function RowActions({ addon }: { addon: Addon }) {
           ))}
         </ul>
       ) : null}
-      {lifecycle.dialog}
     </div>
   )
 }

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest'
+import { browserFixture, waitVisible } from './browser'
+import { api, testbed } from './testbed'
+
+// What is visible without scrolling. There are 20 addons with data and no backups, and an upgrade has stopped wiki.
+
+const visit = browserFixture()
+
+const laptop = { width: 1280, height: 800 }
+const phone = { width: 390, height: 664 }
+
+test.each([laptop, phone])('shows the outage and its button at $width pixels', async (viewport) => {
+  const v = await visit({ viewport })
+  await v.signIn()
+  await waitVisible(v.page.getByText('20 addons', { exact: true }))
+  await waitVisible(v.button('Roll back wiki'))
+  await v.expectInView(v.page.locator('.problem-outage'), v.button('Roll back wiki'))
+  expect(await v.page.getByRole('group', { name: /^no-backup/ }).count()).toBe(1)
+  expect(await v.page.locator('.list-row').first().getAttribute('data-name')).toBe('wiki')
+  await v.checkPage()
+  if (viewport === laptop) await v.screenshot('addons', laptop.height)
+  await v.page.getByLabel('Show').selectOption('attention')
+  await waitVisible(v.page.getByText('1 of 20 addons'))
+})
+
+test.each([laptop, phone])('shows a plan’s versions, lost data and button at $width pixels', async (viewport) => {
+  const v = await visit({ viewport })
+  await v.signIn('admin', '/addon/photos/upgrade')
+  await v.button('Review plan').click()
+  const upgrade = await v.enabledButton('Upgrade')
+  await v.expectInView(v.heading('Plan for photos 1.0.0 → 2.0.0'), v.page.getByRole('list', { name: 'Data loss' }), upgrade)
+  await v.checkPage()
+  if (viewport === laptop) await v.screenshot('plan')
+})
+
+test('keeps the focused field in view on a phone while the plan grows', async () => {
+  const v = await visit({ viewport: phone })
+  await v.signIn('admin', '/addon/photos/values')
+  const values = v.textbox('YAML or JSON')
+  await values.fill('volume: other')
+  await waitVisible(v.page.getByRole('list', { name: 'Data loss' }))
+  await v.expectInView(values)
+
+  await v.go('/add')
+  await v.textbox('Chart').fill(`${testbed.registry}example:1.2.0`)
+  await v.button('Review plan').click()
+  const secret = await v.input('database.url')
+  await secret.fill(testbed.canary)
+  await v.enabledButton('Install')
+  await v.expectInView(secret)
+  await secret.press('Enter')
+})
+
+test('ends the outage with the offered rollback', async () => {
+  const v = await visit({ viewport: laptop })
+  await v.signIn('admin', '/addon/wiki')
+  await expect.poll(() => v.page.locator('.button.primary').allInnerTexts()).toEqual(['Roll back'])
+  await v.checkPage()
+  await v.screenshot('outage')
+  await v.go('')
+  await v.button('Roll back wiki').click()
+  await waitVisible(v.heading(/^Plan for wiki 1.1.0 → 1.0.0/))
+  await (await v.enabledButton('Roll back')).click()
+  await expect.poll(async () => (await api('GET', '/addon-charts/wiki')).body).toMatchObject({ phase: 'Ready', deployedVersion: '1.0.0' })
+})
