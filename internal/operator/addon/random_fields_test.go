@@ -78,3 +78,19 @@ func TestRandomFields_AreKept(t *testing.T) {
 		}
 	}
 }
+
+func TestRandomFields_SurviveTheAdoptionOfAHelmRelease(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.pushChart("notes", "1.0.0", randomSecret)
+	s := h.secret("notes", "", map[string]string{"KEY": canary})
+	s.Labels = map[string]string{v1alpha1.LabelManagedBy: "Helm"}
+	s.Annotations = map[string]string{"meta.helm.sh/release-name": "notes", "meta.helm.sh/release-namespace": h.namespace}
+	h.must(h.Update(t.Context(), s))
+	a := h.addon("notes", "notes", "1.0.0")
+	a.Annotations = map[string]string{v1alpha1.AnnotationAdopt: v1alpha1.AdoptHelmPrefix + "notes"}
+	h.create(a, v1alpha1.PhaseReady)
+	if data := h.getSecret("notes").Data; string(data["KEY"]) != canary || string(data["URL"]) != "db://app:"+canary+"@1.0.0" {
+		t.Errorf("got %s, want the release's key in both fields", data)
+	}
+}
