@@ -17,7 +17,7 @@ const tapeKind = "RecordedFunctions"
 
 const (
 	// maxCalls limits the calls that a Tape records. Later ones stay random.
-	maxCalls = 128
+	maxCalls = 512
 	// maxRedraws limits the attempts to get another result, because a function may have only one.
 	maxRedraws = 64
 )

@@ -178,6 +178,15 @@ func TestKeeper_ChecksumCoversTheKeptKeys(t *testing.T) {
 	a.equal("derived strings", []string{want}, a.outcome.Derived)
 }
 
+func TestKeeper_KeepsKeysThatAreDrawnByCharacter(t *testing.T) {
+	lines := "{{ range list `a` `b` }}\n{{ . }}: x{{ range until 64 }}{{ randInt 0 16 | printf `%x` }}{{ end }}{{ end }}"
+	a := newAddon(t)
+	a.apply(lines)
+	before := a.objects
+	a.apply(lines)
+	a.equal("objects and checksum after a resync", before, a.objects)
+}
+
 func TestKeeper_SharedHelperRevealsNoKey(t *testing.T) {
 	a := newAddon(t)
 	a.other = "kind: ConfigMap\nmetadata: {name: c}\ndata: {roll: abcdef{{ include `key` . }}}"

@@ -22,6 +22,10 @@ var (
 // minLabel is the length of the shortest label. A shorter word can be in two random strings by chance.
 const minLabel = 3
 
+// batchSize is the number of calls that one render can rule out. Some charts draw each character of a key in a loop, and
+// repeat that for a checksum.
+const batchSize = 16
+
 // trace is what each random call affects.
 type trace struct {
 	// uses holds the calls that each field depends on, in order.
@@ -62,31 +66,48 @@ func (k *Keeper) trace(ctx context.Context, first *rendering) (*trace, values.Er
 	}
 	// What differs although every call is replayed has another cause, such as the clock, and cannot be kept.
 	repeatable := publicStrings(first.objects).Intersection(publicStrings(same.objects))
-	for _, call := range first.calls {
-		changed, errs := k.vary(ctx, first, other, call.ID)
+	pending := slices.Collect(slices.Chunk(first.calls, batchSize))
+	for len(pending) > 0 {
+		batch := pending[0]
+		pending = pending[1:]
+		changed, errs := k.vary(ctx, first, other, batch)
 		if len(errs) > 0 {
 			return nil, errs
 		}
-		anchored := false
-		for field, value := range first.fields {
-			otherValue, hasFixedName := other.fields[field]
-			if hasFixedName && same.fields[field] == value && changed.fields[field] != value {
-				label := labelOf(value, changed.fields[field], otherValue)
-				found.uses[field] = append(found.uses[field], use{Call: call, label: label, slot: -1})
-				anchored = true
-			}
+		fields := slices.DeleteFunc(sortedFields(first.fields), func(f Field) bool {
+			_, hasFixedName := other.fields[f]
+			return !hasFixedName || same.fields[f] != first.fields[f] || changed.fields[f] == first.fields[f]
+		})
+		if len(batch) > 1 && (len(fields) > 0 || !isLoop(batch)) {
+			pending = append(slices.Collect(slices.Chunk(batch, 1)), pending...)
+			continue
 		}
-		found.classify(call, anchored, repeatable.Difference(publicStrings(changed.objects)))
+		for _, field := range fields {
+			label := labelOf(first.fields[field], changed.fields[field], other.fields[field])
+			found.uses[field] = append(found.uses[field], use{Call: batch[0], label: label, slot: -1})
+		}
+		affected := repeatable.Difference(publicStrings(changed.objects))
+		for _, call := range batch {
+			found.classify(call, len(fields) > 0, affected)
+		}
 	}
 	return found, nil
 }
 
-// vary repeats first with the result that one call has in other. Reusing that saves the generation of an RSA key.
-func (k *Keeper) vary(ctx context.Context, first, other *rendering, id render.CallID) (*rendering, values.Errors) {
+// isLoop reports whether a full batch of calls comes from one site.
+func isLoop(batch []render.Call) bool {
+	return len(batch) == batchSize && !slices.ContainsFunc(batch, func(c render.Call) bool { return c.ID.Site != batch[0].ID.Site })
+}
+
+// vary repeats first with the results that some calls have in other. Reusing them saves the generation of RSA keys.
+func (k *Keeper) vary(ctx context.Context, first, other *rendering, calls []render.Call) (*rendering, values.Errors) {
 	draws := first.draws()
-	delete(draws, id)
-	if draw, found := other.draws()[id]; found {
-		draws[id] = render.Draw{Result: draw.Result}
+	otherDraws := other.draws()
+	for _, call := range calls {
+		delete(draws, call.ID)
+		if draw, found := otherDraws[call.ID]; found {
+			draws[call.ID] = render.Draw{Result: draw.Result}
+		}
 	}
 	return k.run(ctx, &render.Tape{Replay: draws, Avoid: first.draws(), Now: k.Now})
 }
