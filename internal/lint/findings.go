@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/rules"
 	"zaentrum.io/zae/internal/lint/source"
+	"zaentrum.io/zae/internal/values"
 )
 
 // collector deduplicates findings across renders.
@@ -47,6 +48,8 @@ type entry struct {
 	values    *explore.ValueSet // values that reproduce a probe's finding
 	located   bool              // the position was found by rendering with markers
 	ignored   bool
+	failure   values.Error // the render error that the finding reports, if any
+	preamble  string       // the part of the message before that error
 }
 
 var digitRuns = lazy.Regexp(`[0-9]+`)

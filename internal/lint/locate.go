@@ -5,14 +5,13 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"strings"
 
-	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/lint/explore"
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values"
 )
 
 // maxLocateRenders limits the renders spent on locating findings.
@@ -68,7 +67,8 @@ func (l *linter) unlocated() []*locateBatch {
 	var out []*locateBatch
 	byKey := map[string]*locateBatch{}
 	for _, e := range l.findings.list {
-		if e.located || e.Object == "" && !isOutputError(e.Message) || !source.IsTemplate(e.template) {
+		isInOutput := e.Object != "" || e.failure.Output != values.OutputError{}
+		if e.located || !isInOutput || !source.IsTemplate(e.template) {
 			continue
 		}
 		index, platform := e.scenarios[0], l.platform
@@ -95,54 +95,41 @@ func (l *linter) unlocated() []*locateBatch {
 	return out
 }
 
-// notAnObject ends the renderer's error for a document that is not a mapping.
-const notAnObject = ": a rendered YAML document is not an object"
-
-// invalidYAML ends the renderer's error for output that does not parse.
-const invalidYAML = ": not valid YAML"
-
-// isOutputError reports whether a message is about a template's rendered text.
-func isOutputError(message string) bool {
-	return outputLine().MatchString(message) || strings.HasSuffix(message, notAnObject) || strings.HasSuffix(message, invalidYAML)
+// locateEntry sets a finding's position from the markers in its template's output.
+func (l *linter) locateEntry(e *entry, output *source.Output) {
+	origin, found := l.originOf(e, output)
+	if !found {
+		return
+	}
+	e.located = true
+	e.File = origin.File
+	e.Finding = e.At(origin.At)
+	if problem := e.failure.Output; problem.Syntax || problem.Line > 0 {
+		cause := problem.Cause + firstSet(output, problem.FirstLine, origin.File)
+		e.Message = report.Sanitize(e.preamble + e.failure.Path + ": rendered output: " + cause)
+	}
 }
 
-var (
-	outputLine = lazy.Regexp(`: line ([0-9]+) of its output: `)
-	firstSet   = lazy.Regexp(`, first set on line ([0-9]+)`)
-)
+func (l *linter) originOf(e *entry, output *source.Output) (source.Origin, bool) {
+	switch problem := e.failure.Output; {
+	case problem.Syntax: // the parser reports the start of the enclosing block
+		return output.Above(cmp.Or(source.BrokenLine(output.Text), problem.Line))
+	case problem.NotObject:
+		return output.Above(source.FirstNonObject(output.Text))
+	case problem.Line > 0:
+		return output.Above(problem.Line)
+	}
+	origin, found := l.FieldOrigin(output, e.Path, func(id string) bool { return report.Sanitize(id) == e.Object })
+	return origin, found && (origin.Field || e.Line == 0)
+}
 
-// firstSetIn translates the line in a duplicate-key error from the output to the template.
-func firstSetIn(t *source.Output, text, file string) string {
-	n, _ := strconv.Atoi(firstSet().FindStringSubmatch(text)[1])
-	if o, ok := t.Above(n); ok && o.File == file {
-		return ", first set on line " + strconv.Itoa(o.At.Line)
+// firstSet translates the first line of a duplicate key from the output to the template. It returns "" for line 0.
+func firstSet(output *source.Output, line int, file string) string {
+	if line == 0 {
+		return ""
+	}
+	if origin, ok := output.Above(line); ok && origin.File == file {
+		return ", first set on line " + strconv.Itoa(origin.At.Line)
 	}
 	return ", first set above"
-}
-
-// locateEntry sets a finding's position from the markers in its template's output.
-func (l *linter) locateEntry(f *entry, t *source.Output) {
-	var o source.Origin
-	var found bool
-	if line := outputLine().FindStringSubmatch(f.Message); line != nil || strings.HasSuffix(f.Message, invalidYAML) {
-		if line == nil { // the parser reported no line
-			line = []string{": ", ""}
-		}
-		n, _ := strconv.Atoi(line[1])
-		if strings.HasSuffix(f.Message, invalidYAML) { // the parser reports the start of the enclosing block
-			n = cmp.Or(source.BrokenLine(t.Text), n)
-		}
-		if o, found = t.Above(n); found {
-			f.Message = strings.Replace(f.Message, line[0], ": rendered output: ", 1)
-			f.Message = firstSet().ReplaceAllStringFunc(f.Message, func(text string) string { return firstSetIn(t, text, o.File) })
-		}
-	} else if strings.HasSuffix(f.Message, notAnObject) {
-		o, found = t.Above(source.FirstNonObject(t.Text))
-	} else {
-		o, found = l.FieldOrigin(t, f.Path, func(id string) bool { return report.Sanitize(id) == f.Object })
-		found = found && (o.Field || f.Line == 0)
-	}
-	if found {
-		f.located, f.File, f.Line, f.Column = true, o.File, o.At.Line, o.At.Column
-	}
 }

@@ -163,10 +163,16 @@ func (l *linter) addProbeFailure(rule, path, cause string, problem values.Error,
 	}) {
 		return
 	}
-	one.Rule, one.Path, one.Message = rule, path, path+": "+cause+", but rendering then fails: "+problem.String()
+	preamble := path + ": " + cause + ", but rendering then fails: "
+	one.Rule = rule
+	one.Path = path
+	one.Message = preamble + problem.String()
 	if one.File == "" {
 		at := l.LocateInput(path)
 		one.File, one.Line, one.Column = source.SchemaFile, at.Line, at.Column
 	}
-	l.findings.add(one, explore.Always).values = &g
+	added := l.findings.add(one, explore.Always)
+	added.values = &g
+	added.failure = problem
+	added.preamble = preamble
 }

@@ -236,7 +236,7 @@ func (l *linter) renderValues(ctx context.Context, a *chart.Archive, vals explor
 		return nil, nil
 	}
 	for _, problem := range result.ValuesErrors {
-		l.findings.add(l.renderFailure(problem), index)
+		l.findings.add(l.renderFailure(problem), index).failure = problem
 	}
 	return nil, nil
 }

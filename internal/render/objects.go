@@ -33,12 +33,12 @@ func decodeObjects(ctx context.Context, in Input, files map[string]string) (mani
 		source := strings.TrimPrefix(name, in.Chart.Helm().Name()+"/")
 		docs, err := manifest.DecodeRendered(files[name])
 		if err != nil {
-			errs = append(errs, layers.Error{Path: display.Name(source), Message: describeYAMLError(err, in)})
+			errs = append(errs, outputError(source, err, in))
 			continue
 		}
 		for _, doc := range docs {
 			if set, err = appendObjects(set, source, doc); err != nil {
-				errs = append(errs, layers.Error{Path: display.Name(source), Message: err.Error()})
+				errs = append(errs, outputError(source, err, in))
 				break
 			}
 		}
@@ -49,18 +49,36 @@ func decodeObjects(ctx context.Context, in Input, files map[string]string) (mani
 	return set, nil
 }
 
-// describeYAMLError makes clear that the line number refers to the output, not the template. It names a duplicate key
-// only if the key is written in the templates or plain values, because any other key may derive from a secret.
-func describeYAMLError(err error, in Input) string {
-	var d *manifest.DecodeError
-	if !errors.As(err, &d) || d.Line == 0 {
-		return err.Error()
+var errNotObject = errors.New("a rendered YAML document is not an object")
+
+// outputError describes invalid output. It makes clear that a line number refers to the output, not the template.
+func outputError(source string, err error, in Input) layers.Error {
+	e := layers.Error{Path: display.Name(source), Message: err.Error()}
+	if errors.Is(err, errNotObject) {
+		e.Output = layers.OutputError{Cause: e.Message, NotObject: true}
 	}
-	message := d.Message
-	if d.Key != "" && (in.Verbatim || isTemplateKey(in, d.Key) || hasKey(in.Chart.Defaults, d.Key) || hasKey(in.PlainValues, d.Key)) {
-		message = strings.Replace(message, "key", fmt.Sprintf("key %q", display.TruncateRunes(d.Key, maxShown)), 1)
+	d, ok := errors.AsType[*manifest.DecodeError](err)
+	if !ok {
+		return e
 	}
-	return fmt.Sprintf("line %d of its output: %s", d.Line, message)
+	e.Output = layers.OutputError{Cause: d.Message, Line: d.Line, FirstLine: d.FirstLine, Syntax: d.Syntax}
+	if d.FirstLine > 0 {
+		e.Output.Cause = describeDuplicate(d.Key, in)
+		e.Message = fmt.Sprintf("line %d of its output: %s, first set on line %d", d.Line, e.Output.Cause, d.FirstLine)
+	} else if d.Line > 0 {
+		e.Message = fmt.Sprintf("line %d of its output: %s", d.Line, d.Message)
+	}
+	return e
+}
+
+// describeDuplicate names a key only if it is written in the templates or plain values, because any other key may
+// derive from a secret.
+func describeDuplicate(key string, in Input) string {
+	isPublic := in.Verbatim || isTemplateKey(in, key) || hasKey(in.Chart.Defaults, key) || hasKey(in.PlainValues, key)
+	if key == "" || !isPublic {
+		return "duplicate key"
+	}
+	return fmt.Sprintf("duplicate key %q", display.TruncateRunes(key, maxShown))
 }
 
 func isTemplateKey(in Input, key string) bool {
@@ -82,7 +100,7 @@ func hasKey(v any, key string) bool {
 func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, error) {
 	tree, ok := doc.(map[string]any)
 	if !ok {
-		return set, errors.New("a rendered YAML document is not an object")
+		return set, errNotObject
 	}
 	if isTestHook(tree) {
 		return set, nil

@@ -16,6 +16,18 @@ type Error struct {
 	Location string
 	// Secret names the Secret that was not found.
 	Secret string
+	// Output is zero unless the error is in the text that a template rendered.
+	Output OutputError
+}
+
+// OutputError locates an error in a template's output.
+type OutputError struct {
+	// Cause describes the error without line numbers.
+	Cause string
+	// Line is 0 if it is unknown. FirstLine is where a duplicate key was first set.
+	Line, FirstLine int
+	// Syntax means that the output does not parse, and NotObject that a document is not a mapping.
+	Syntax, NotObject bool
 }
 
 // String returns "path: message", or only the message.

@@ -21,6 +21,10 @@ type DecodeError struct {
 	Line    int // 1-based line in the decoded text; 0 when unknown
 	Message string
 	Key     string // the duplicate key, if any; it may derive from a secret
+	// FirstLine is where a duplicate key was first set.
+	FirstLine int
+	// Syntax is set if the text does not parse. Line is then the start of the enclosing block.
+	Syntax bool
 }
 
 // Error implements error.
@@ -93,7 +97,7 @@ func syntaxError(err error) *DecodeError {
 	_, rest, _ := strings.Cut(err.Error(), "line ")
 	digits, _, _ := strings.Cut(rest, ":")
 	line, _ := strconv.Atoi(digits)
-	return &DecodeError{Line: line, Message: "not valid YAML"}
+	return &DecodeError{Line: line, Message: "not valid YAML", Syntax: true}
 }
 
 func convert(n *yaml.Node, depth int, budget *int) (any, error) {
@@ -147,7 +151,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 		}
 		if key.Tag == "!!merge" {
 			if first, dup := lines[mergeKey]; dup {
-				return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first)}
+				return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first), FirstLine: first}
 			}
 			lines[mergeKey] = key.Line
 			merges = append(merges, value)
@@ -160,7 +164,7 @@ func convertMapping(n *yaml.Node, depth int, budget *int) (any, error) {
 		if first, dup := lines[key.Value]; !dup {
 			lines[key.Value], out[key.Value] = key.Line, v
 		} else if !reflect.DeepEqual(out[key.Value], v) {
-			return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first), Key: key.Value}
+			return nil, &DecodeError{Line: key.Line, Message: fmt.Sprintf("duplicate key, first set on line %d", first), FirstLine: first, Key: key.Value}
 		}
 	}
 	for _, m := range merges {
