@@ -128,6 +128,7 @@ func (l *linter) finish() *report.Report {
 	for _, e := range l.findings.list {
 		file, packed := l.Resolve(e.File)
 		if packed {
+			e.Severity = severityInDependency(e.Finding)
 			e.Message += " (in " + e.Location() + ")"
 			e.Line, e.Column = 0, 0
 		}

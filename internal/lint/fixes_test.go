@@ -186,6 +186,11 @@ func fixes() map[string][]step {
 				"properties": {"password": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-base64-32"}}}`},
 			{secret, "randAlphaNum 24", ".Values.password"},
 		}},
+		"unkept-random": {{
+			{schema, "", schemaOf(`"password": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}`)},
+			{secret, `tpl "{{ randAlphaNum 24 }}" .`, ".Values.password"},
+			{settings, "uuidv4", ".Release.Name"},
+		}},
 		"generator-refused": {
 			one(schema, `, "pattern": "^[A-F0-9]{64}$"`, ""),
 			one(schema, `"^[A-Za-z0-9=]+$"`, `"^[A-Za-z0-9+/=]+$"`),

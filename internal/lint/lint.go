@@ -160,10 +160,12 @@ func (l *linter) run(ctx context.Context) error {
 	}
 	return l.locateFindings(ctx)
 }
+
 func (l *linter) newSpace(ctx context.Context, schema *inputs.Schema, c *chart.Chart, usage *static.Usage) *explore.Space {
 	return explore.NewSpace(schema, c, render.Defaults(c), explore.Options{
 		Base: l.opts.Values, Unsupported: l.config.unsupported, Exhaustive: l.opts.Exhaustive,
-		Parsers: usage.Parsers(), Reads: usage.Reads, Stopped: func() bool { return ctx.Err() != nil },
+		Parsers: usage.Parsers(), Stopped: func() bool { return ctx.Err() != nil },
+		Reads: usage.Reads, Foreign: l.isDependencyValue,
 	})
 }
 

@@ -119,7 +119,7 @@ func (l *linter) checkScenario(ctx context.Context, index int) (*worker.Result, 
 	}
 	l.scenarios[index].Rendered = true
 	l.checkTemplates(result, index)
-	l.addRenderWarnings(result.Warnings, index)
+	l.addRenderWarnings(result, index)
 	l.checkObjects(result.Objects, vals, index)
 	l.checkGuardrails(result.Objects, false, index, l.platform)
 	l.checkFormatting(result.Objects, l.largeIntegers(vals), index)
@@ -135,7 +135,9 @@ func (l *linter) checkTemplates(result *worker.Result, index int) {
 	for _, o := range result.Objects {
 		templates[o.ID().String()] = o.Source
 		for _, f := range l.checker.Calls(o.Source) {
-			l.findings.add(f, index)
+			if l.reportsCall(f) {
+				l.findings.add(f, index)
+			}
 		}
 	}
 	for _, note := range result.Notes {

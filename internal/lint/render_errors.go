@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/lint/report"
 	"zaentrum.io/zae/internal/lint/source"
 	"zaentrum.io/zae/internal/render"
+	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -162,8 +163,19 @@ func (l *linter) addNotRendered() {
 }
 
 // addRenderWarnings reports output that differs between identical renders.
-func (l *linter) addRenderWarnings(all []render.Variation, index int) {
-	for _, v := range all {
+func (l *linter) addRenderWarnings(result *worker.Result, index int) {
+	variations := slices.Clone(result.Warnings)
+	for _, key := range result.Random.Unkept {
+		isKey := func(v render.Variation) bool { return render.IsSecretField(v, key.Secret, key.Key) }
+		f := report.Finding{Rule: "key-replaced", Message: key.String()}
+		if i := slices.IndexFunc(variations, isKey); i >= 0 {
+			f.File = variations[i].Source
+			f = f.At(l.LocateField(f.File, variations[i].Path))
+		}
+		l.findings.add(f, index)
+		variations = slices.DeleteFunc(variations, isKey)
+	}
+	for _, v := range variations {
 		if v.Cause == render.ReadsClock || v.Cause == render.ContentDiffers && l.orderOnly() {
 			continue // the static check reports it with a column
 		}

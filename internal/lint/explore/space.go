@@ -36,6 +36,7 @@ type Options struct {
 	Exhaustive  bool                     // also combine the booleans of a chart without a schema
 	Parsers     map[string]string        // by path, the template function that parses the value
 	Reads       func(path []string) bool // reports whether any template reads a value
+	Foreign     func(path []string) bool // reports whether a value is varied only if the schema declares it
 	Stopped     func() bool              // reports cancellation
 }
 
@@ -204,6 +205,9 @@ func (s *Space) param(in inputs.Input) param {
 // usually enable whole features, so they come first in case the budget runs out.
 func (s *Space) addSwitches() {
 	switches := slices.DeleteFunc(Flatten(nil, values.Merge(values.CloneTree(s.Defaults), s.Base)), func(a Assignment) bool {
+		if s.Foreign != nil && s.Foreign(a.Path) {
+			return true
+		}
 		_, isBool := a.Value.(bool)
 		return !isBool || a.Path[0] == v1alpha1.PlatformKey || s.isUnsupported(a.Path) || s.Reads != nil && !s.Reads(a.Path)
 	})

@@ -27,7 +27,7 @@ func Rules() []Rule {
 			Fix: "Correct the annotation in Chart.yaml, or remove it.",
 		},
 		{
-			ID: "unknown-key", Title: "annotations and schema keywords are spelled correctly", Severity: Warning,
+			ID: "unknown-key", Title: "annotations, schema keywords and subchart values are spelled correctly", Severity: Warning,
 			Why: "An unknown key has no effect, so a role may be dropped, a secret stored as a plain value, or a generated key left empty.",
 			Fix: "Correct the key, or remove it.",
 		},
@@ -161,13 +161,18 @@ func Rules() []Rule {
 			Fix: "Use generated inputs (x-zaentrum-generate) for random values, and remove timestamps.",
 		},
 		{
+			ID: "key-replaced", Title: "Secret fields keep their values", Severity: Error,
+			Why: "zae cannot keep a field that depends on the clock or on a random call inside tpl. What the old value encrypted or signed becomes unusable.",
+			Fix: "Take the field from a generated input (x-zaentrum-generate).",
+		},
+		{
 			ID: "output-adjusted", Title: "the chart renders without adjustments", Severity: Warning,
 			Why: "zae keeps only the last env entry with a given name. If a template fails because Helm parses numbers as floats, zae retries with integers.",
 			Fix: "Remove the repeated entry, or pipe the number through int.",
 		},
 		{
 			ID: "random-function", Title: "no random functions", Severity: Warning,
-			Why: "Functions such as rand*, uuidv4, gen* and htpasswd return a different value on every render.",
+			Why: "Functions such as rand*, uuidv4, gen* and htpasswd return a different value on every render. zae keeps only those in Secrets.",
 			Fix: "Declare a generated input: \"x-zaentrum-generate\": \"random-base64-32\".",
 		},
 		{
@@ -284,7 +289,7 @@ func Rules() []Rule {
 		},
 		{
 			ID: "service-without-pods", Title: "Services select pods", Severity: Error,
-			Why: "An addon whose primary Service is unreachable is never registered.",
+			Why: "Requests to a Service that selects no pod fail.",
 			Fix: "Match the selector to the pod template's labels, or remove the Service.",
 		},
 		{

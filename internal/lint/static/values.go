@@ -36,16 +36,16 @@ func (s *Checker) Declares(path []string) bool {
 
 // checkUndeclaredDefaults reports keys of values.yaml that the schema does not declare.
 func (s *Checker) checkUndeclaredDefaults() {
+	reported := s.checkSubchartValues()
 	if s.facts.Schema == nil {
 		return
 	}
-	reported := map[string]bool{}
 	s.yaml.WalkKeys(func(key *yaml.Node, path []string) {
 		if s.isExternal(path) || slices.Contains(path, "[]") || reported[strings.Join(path[:len(path)-1], ".")] {
 			reported[strings.Join(path, ".")] = true
 			return
 		}
-		if !s.Declares(path) {
+		if !s.Declares(path) && !reported[strings.Join(path, ".")] {
 			reported[strings.Join(path, ".")] = true
 			s.Add(report.Finding{
 				Rule: "undeclared-default", File: source.ValuesFile, Path: strings.Join(path, "."),
