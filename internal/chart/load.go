@@ -241,7 +241,7 @@ func checkDependencies(h *helmchart.Chart, at string) error {
 		return nil
 	}
 	return invalidChart(at, "missing from charts/: %s", strings.Join(names, ", ")).
-		WithHint("dependencies are not downloaded; run helm dependency build before packaging")
+		WithHint("dependencies are not downloaded; run helm dependency build, or for a wrapper zae addon init NAME --chart REF --update")
 }
 
 // invalidChart returns an error for the subchart at the path at, or for the top-level chart if at is empty.

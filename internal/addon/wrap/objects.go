@@ -1,72 +1,80 @@
 package wrap
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
+	"strings"
 
-	"k8s.io/apimachinery/pkg/util/validation"
-
+	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/guard"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
-// primary is where the wrapper's own Service sends requests.
-type primary struct {
-	service    string
-	selector   map[string]any
-	targetPort any
+// outcome is one render.
+type outcome struct{ *engine.Checked }
+
+// refusals returns those of the objects. The wrapper itself satisfies the rules for the chart.
+func (o outcome) refusals() []guard.Finding {
+	return slices.DeleteFunc(guard.Refused(o.Findings), func(f guard.Finding) bool { return f.Kind == guard.ChartKind })
 }
 
-func podSpec(o manifest.Object) map[string]any {
-	return at[map[string]any](o.Tree, "spec", "template", "spec")
-}
+// workload is an object with a pod template. Its name identifies it across renders, because a value can change its kind.
+type workload struct{ manifest.Object }
 
-func countWorkloads(objects manifest.Set) (n int) {
-	for _, o := range objects {
-		if podSpec(o) != nil {
-			n++
+func (o outcome) workloads() (all []workload) {
+	for _, object := range o.Objects {
+		if w := (workload{object}); w.pod() != nil {
+			all = append(all, w)
 		}
 	}
-	return n
+	return all
 }
 
-func hasStorage(objects manifest.Set) bool {
-	return slices.ContainsFunc(objects, func(o manifest.Object) bool {
-		return o.ID().IsDataKind() || len(at[[]any](o.Tree, "spec", "volumeClaimTemplates")) > 0
-	})
+// servers returns the workloads that keep running.
+func (o outcome) servers() []workload {
+	return slices.DeleteFunc(o.workloads(), func(w workload) bool { return w.ID().Kind == "Job" })
 }
 
-// findPrimary chooses among the ports of the Services that select a workload. It prefers one that is named for HTTP, and
-// then the Service with the shortest name, because charts add suffixes for metrics and for their dependencies.
-func findPrimary(objects manifest.Set) (best *primary) {
-	bestRank := 0
-	for _, o := range objects {
-		selector := at[map[string]any](o.Tree, "spec", "selector")
-		if o.ID().Kind != "Service" || !slices.ContainsFunc(objects, func(workload manifest.Object) bool { return selects(selector, workload) }) {
-			continue
-		}
-		for _, port := range at[[]any](o.Tree, "spec", "ports") {
-			rank := len(o.ID().Name)
-			if !servesHTTP(port) {
-				rank += validation.DNS1123LabelMaxLength
-			}
-			if best == nil || rank < bestRank {
-				best, bestRank = &primary{o.ID().Name, selector, cmp.Or(at[any](port, "targetPort"), at[any](port, "port"))}, rank
-			}
+func (o outcome) server(name string) (workload, bool) {
+	for _, w := range o.servers() {
+		if w.name() == name {
+			return w, true
 		}
 	}
-	return best
+	return workload{}, false
 }
 
-func servesHTTP(port any) bool {
-	return slices.Contains([]string{"http", "web", "http-web", "ui"}, at[string](port, "name")) || fmt.Sprint(at[any](port, "port")) == "80"
+func (w workload) name() string { return w.ID().Name }
+
+func (w workload) pod() map[string]any { return at[map[string]any](w.Tree, "spec", "template", "spec") }
+
+func (w workload) containers() []any { return at[[]any](w.pod(), "containers") }
+
+var databaseImage = lazy.Regexp(`(?:^|/)(postgres|postgresql|postgis|pgvector|mysql|mariadb|mongo|mongodb|redis|valkey|clickhouse|clickhouse-server)(?:[:@][^/]*)?$`)
+
+// database returns the database server that the workload's first container runs, or "".
+func (w workload) database() string {
+	if len(w.containers()) == 0 {
+		return ""
+	}
+	match := databaseImage().FindStringSubmatch(at[string](w.containers()[0], "image"))
+	if match == nil {
+		return ""
+	}
+	return match[1]
 }
 
-func selects(selector map[string]any, workload manifest.Object) bool {
+func (w workload) isSelectedBy(selector map[string]any) bool {
 	for key, value := range selector {
-		if label := at[string](workload.Tree, "spec", "template", "metadata", "labels", key); label != value {
+		if label := at[string](w.Tree, "spec", "template", "metadata", "labels", key); label != value {
 			return false
 		}
 	}
 	return len(selector) > 0
+}
+
+// chartDepth is 0 for an object of the wrapper, 1 for one of the dependency, and more for one of its subcharts.
+func chartDepth(o manifest.Object) int {
+	dir, _, _ := strings.Cut("/"+o.Source, "/templates/")
+	return strings.Count(dir, "/") / 2
 }

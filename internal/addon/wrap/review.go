@@ -1,103 +1,112 @@
 package wrap
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/base/lazy"
-	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/render"
-	"zaentrum.io/zae/internal/values"
 )
 
-// Review lists what remains to be done about a wrapper.
+// Review lists what was derived, and what remains to be done.
 type Review struct {
-	// Settings are the values that avoid refusals.
+	// Settings are the derived values that were added, and Dropped those that an update removed.
 	Settings []string `json:"settings,omitempty"`
-	// Decisions need a person, although the plan may pass.
-	Decisions []string `json:"decisions"`
-	// Refusals block the plan.
-	Refusals []string `json:"refusals"`
+	Dropped  []string `json:"dropped,omitempty"`
+	// Warnings do not block the plan, unlike Refusals.
+	Warnings  []string `json:"warnings,omitempty"`
+	Refusals  []string `json:"refusals"`
+	Checklist []Item   `json:"checklist"`
 }
 
-// Review examines the result of checking the wrapper's files, which are loaded.
-func (w *Wrapper) Review(loaded *chart.Chart, checked *engine.Checked) Review {
-	r := Review{Refusals: refusals(checked)}
-	for _, s := range w.Settings {
-		assignment := fmt.Sprintf("%s.%s=%v", w.Upstream.Name, values.JoinPath(s.Path), s.Value)
-		if s.Reason != "" {
-			r.Settings = append(r.Settings, assignment+" avoids "+s.Reason)
+// Decisions returns the warnings and the open items of the checklist.
+func (r Review) Decisions() []string {
+	all := append([]string{}, r.Warnings...)
+	for _, item := range r.Checklist {
+		if !item.Done {
+			all = append(all, item.Text)
 		}
-		if len(s.dropped) > 0 {
-			r.decide("%s removes %s: if the application needs that, bind a service instead", assignment, strings.Join(s.dropped, ", "))
-		}
-	}
-	for _, o := range checked.Objects {
-		r.reviewPod(o)
-	}
-	if checked.Objects != nil && !hasStorage(checked.Objects) {
-		r.decide("no PVC is rendered, so files are lost at each restart: turn on the chart's persistence if the application keeps any")
-	}
-	for _, warning := range checked.Warnings {
-		r.decide("%s", warning)
-	}
-	if paths := passwordDefaults(render.Defaults(loaded)); len(paths) > 0 {
-		r.decide("anyone who has the chart knows %s: declare each as a secret or generated input", strings.Join(paths, ", "))
-	}
-	if w.primary != nil {
-		r.decide("requests go to port %v of the pods behind Service/%s: if that is not the web interface, edit templates/service.yaml", w.primary.targetPort, w.primary.service)
-	}
-	r.decide("the application keeps its own login, if it has one: let it read the header Remote-User, or use OpenID Connect")
-	r.decide("the application does not know its public URL: if it needs that, pass .Values.zaentrum.url in a ConfigMap")
-	return r
-}
-
-func (r *Review) decide(format string, args ...any) {
-	r.Decisions = append(r.Decisions, fmt.Sprintf(format, args...))
-}
-
-func refusals(checked *engine.Checked) []string {
-	all := []string{}
-	for _, e := range checked.ValuesErrors {
-		all = append(all, e.String())
-	}
-	for _, f := range guard.Refused(checked.Findings) {
-		text := f.Rule + ": " + f.String()
-		if f.Rule == "allowed-kind" || f.Rule == "no-crds" {
-			text += "; an addon can never contain it"
-		}
-		all = append(all, text)
 	}
 	return all
 }
 
-func (r *Review) reviewPod(o manifest.Object) {
-	pod := podSpec(o)
-	lacks := func(field string) func(any) bool {
-		return func(owner any) bool { return at[any](owner, "securityContext", field) == nil }
-	}
-	containers := slices.Concat(at[[]any](pod, "initContainers"), at[[]any](pod, "containers"))
-	if lacks("runAsUser")(pod) && slices.ContainsFunc(containers, lacks("runAsUser")) {
-		r.decide("%s does not start if its image's user is root or a name: set runAsUser", o.ID())
-	}
-	mountsClaim := slices.ContainsFunc(at[[]any](pod, "volumes"), func(volume any) bool { return at[any](volume, "persistentVolumeClaim") != nil })
-	if mountsClaim && lacks("fsGroup")(pod) {
-		r.decide("%s may be unable to write to its PVC: set fsGroup", o.ID())
-	}
+// Item is a line of the checklist.
+type Item struct {
+	Topic string `json:"topic"`
+	Done  bool   `json:"done"`
+	Text  string `json:"text"`
 }
 
-var passwordPath = lazy.Regexp(`(?i)(password|token)(\.value)?$`)
+const (
+	topicUser     = "user"
+	topicFiles    = "files"
+	topicKeys     = "keys"
+	topicDatabase = "database"
+	topicAddress  = "address"
+)
 
-// passwordDefaults returns the paths of the passwords that have a value, in the parts of a chart that are turned on.
-func passwordDefaults(defaults map[string]any) (paths []string) {
-	for _, path := range values.LeafPaths(defaults) {
-		if passwordPath().MatchString(values.JoinPath(path)) && at[string](defaults, path...) != "" && !isDisabled(defaults, path) {
-			paths = append(paths, values.JoinPath(path))
+func done(topic, format string, args ...any) Item {
+	return Item{Topic: topic, Done: true, Text: fmt.Sprintf(format, args...)}
+}
+
+func todo(topic, format string, args ...any) Item {
+	return Item{Topic: topic, Text: fmt.Sprintf(format, args...)}
+}
+
+// review examines the render of the finished wrapper.
+func (w *wrapper) review(ctx context.Context, s *search, final outcome) (Review, error) {
+	checklist, err := w.checklist(ctx, s, final)
+	if err != nil {
+		return Review{}, err
+	}
+	r := Review{Warnings: slices.Concat(w.notes, s.warnings(final)), Refusals: s.describeRefusals(final), Checklist: checklist}
+	for _, added := range except(s.settings, w.previous.Values) {
+		r.Settings = append(r.Settings, fmt.Sprintf("%s # %s", added, added.reason))
+	}
+	for _, dropped := range except(w.previous.Values, s.settings) {
+		r.Dropped = append(r.Dropped, dropped.String())
+	}
+	return r, nil
+}
+
+func (w *wrapper) checklist(ctx context.Context, s *search, final outcome) ([]Item, error) {
+	user, err := s.checkUser(ctx, w.User)
+	if err != nil {
+		return nil, err
+	}
+	storage, err := s.checkFiles(ctx)
+	if err != nil {
+		return nil, err
+	}
+	database, bound, err := s.checkDatabase(ctx, w.Name)
+	if err != nil {
+		return nil, err
+	}
+	address, err := s.checkAddress(ctx, final, w.Name)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(user, storage, s.checkKeys(final, bound), database, address), nil
+}
+
+// warnings lists the workloads that the settings remove, and the plan's warnings that affect the application.
+func (s *search) warnings(final outcome) []string {
+	var all []string
+	for _, w := range s.initial.workloads() {
+		remains := slices.ContainsFunc(s.current.workloads(), func(other workload) bool { return other.name() == w.name() })
+		if !remains && w.database() == "" {
+			all = append(all, w.ID().String()+" is turned off to avoid a refusal: check that the application works without it")
 		}
 	}
-	return paths
+	for _, f := range final.Findings {
+		if f.Level == guard.Warn && slices.Contains([]string{"delete-hook", "pull-secret-in-pod"}, f.Rule) {
+			all = append(all, f.Rule+": "+f.String())
+		}
+	}
+	return append(all, final.Warnings...)
+}
+
+func joinSorted(texts []string) string {
+	return strings.Join(slices.Compact(slices.Sorted(slices.Values(texts))), ", ")
 }

@@ -5,160 +5,181 @@ import (
 	"slices"
 	"strings"
 
-	"zaentrum.io/zae/internal/addon/engine"
-	"zaentrum.io/zae/internal/fault"
-	"zaentrum.io/zae/internal/guard"
-	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/chart"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 )
 
-// search changes one value at a time, for as long as that leaves fewer refusals.
+// search finds the derived values by rendering the chart with one change at a time. It never changes a value of the
+// author, and never accepts a change that harms the application.
 type search struct {
-	check    func(context.Context, map[string]any) (*engine.Checked, error)
-	defaults map[string]any
-	settings []Setting
-	current  outcome
+	check    Checker
+	archive  *chart.Archive
+	chart    *chart.Chart
+	key      string
+	defaults map[string]any // with the author's values
+	paths    [][]string     // the dependency's values, with or without a default
+	samples  map[string]any // stand in for the required inputs
+
+	application string  // the workload that serves requests, or ""
+	initial     outcome // without any setting
+	settings    []setting
+	current     outcome
+	rejected    []attempt // the changes that would avoid a remaining refusal, but do harm
 }
 
-// outcome is one render.
-type outcome struct {
-	objects  manifest.Set
-	errors   values.Errors
-	refusals []guard.Finding // of objects; the wrapper itself satisfies the rules for the chart
-}
+// change is a group of settings that work only together.
+type change []setting
 
-func (s *search) try(ctx context.Context, more ...Setting) (outcome, error) {
-	checked, err := s.check(ctx, treeOf(slices.Concat(s.settings, more)))
+func (w *wrapper) newSearch(ctx context.Context, contents files) (*search, error) {
+	archive, err := chart.Repack(w.Name, contents.list())
 	if err != nil {
-		return outcome{}, err
+		return nil, err
 	}
-	refusals := slices.DeleteFunc(guard.Refused(checked.Findings), func(f guard.Finding) bool { return f.Kind == guard.ChartKind })
-	return outcome{checked.Objects, checked.ValuesErrors, refusals}, nil
+	loaded, err := chart.Load(archive)
+	if err != nil {
+		return nil, err
+	}
+	s := &search{check: w.Try, archive: archive, chart: loaded, key: w.key, defaults: render.Defaults(loaded)}
+	for _, path := range shallowFirst(slices.Concat(values.LeafPaths(s.defaults), mentionedPaths(loaded))) {
+		if len(path) > 1 && path[0] == w.key {
+			s.paths = append(s.paths, path)
+		}
+	}
+	s.samples = s.sampleInputs(w.Sample)
+	s.current, err = s.render(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
 }
 
-func (s *search) run(ctx context.Context) (err error) {
-	if s.current, err = s.try(ctx); err != nil {
+func (s *search) render(ctx context.Context, settings []setting) (outcome, error) {
+	checked, err := s.check(ctx, s.archive, withSettings(nil, settings), []values.From{{Document: s.samples}})
+	return outcome{checked}, err
+}
+
+func (s *search) try(ctx context.Context, c change) (outcome, error) {
+	return s.render(ctx, slices.Concat(s.settings, c))
+}
+
+func (s *search) adopt(c change, got outcome, reason string) {
+	for _, one := range c {
+		one.reason = reason
+		s.settings = append(s.settings, one)
+	}
+	s.current = got
+}
+
+// effective returns the values that the chart is currently rendered with.
+func (s *search) effective() map[string]any { return withSettings(s.defaults, s.settings) }
+
+// activePaths returns the values of the parts that are turned on.
+func (s *search) activePaths() [][]string {
+	current := s.effective()
+	return slices.DeleteFunc(slices.Clone(s.paths), func(path []string) bool { return isDisabled(current, path) })
+}
+
+// mayApply reports whether neither the author nor the search has set a value of the change.
+func (s *search) mayApply(c change) bool {
+	taken := withSettings(s.chart.Defaults, s.settings)
+	return !slices.ContainsFunc(c, func(one setting) bool { return isSet(taken, one.Path) })
+}
+
+func (s *search) run(ctx context.Context, user int64) error {
+	s.initial = s.current
+	if all := s.current.endpoints(); len(all) > 0 {
+		s.application = all[0].workload
+	}
+	// One change can make another possible: without its bundled database, a chart may offer a volume for SQLite.
+	for round := 0; ; round++ {
+		before := len(s.settings)
+		if err := s.enableStorage(ctx); err != nil {
+			return err
+		}
+		if err := s.setUser(ctx, user); err != nil {
+			return err
+		}
+		if round > 0 && len(s.settings) == before {
+			break
+		}
+		if err := s.avoidRefusals(ctx); err != nil {
+			return err
+		}
+	}
+	if err := s.reduce(ctx, s.strategyChanges(), countRollingWithPVC, "one pod at a time uses the PVC"); err != nil {
 		return err
 	}
-	if len(s.current.errors) > 0 {
-		return fault.New(fault.Chart, "the chart does not render: %s", s.current.errors[0]).
-			WithHint("pass the values that it requires with --set or --values, as you would to Helm; they are written to values.yaml")
+	return s.dropUnneeded(ctx)
+}
+
+// isHarmless reports whether an outcome still has the application, and the storage of every workload. Only a bundled
+// database may be removed with its storage, because a service replaces it.
+func (s *search) isHarmless(got outcome) bool {
+	if len(got.ValuesErrors) > 0 {
+		return false
 	}
-	for len(s.current.refusals) > 0 {
-		helpful, err := s.findHelpful(ctx)
+	if before, found := s.current.endpointOf(s.application); found {
+		after, found := got.endpointOf(s.application)
+		if !found || slices.Compare(after.rank, before.rank) > 0 {
+			return false
+		}
+	}
+	for _, before := range s.current.servers() {
+		after, remains := got.server(before.name())
+		if !remains && s.application == "" && before.database() == "" { // any of them may be the application
+			return false
+		}
+		if (remains || before.database() == "") && len(before.storageMissingFrom(after)) > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// reduce adopts each change that lowers a count of problems and causes no refusal.
+func (s *search) reduce(ctx context.Context, changes []change, count func(outcome) int, reason string) error {
+	for _, c := range changes {
+		if count(s.current) == 0 {
+			break
+		}
+		if !s.mayApply(c) {
+			continue
+		}
+		got, err := s.try(ctx, c)
 		if err != nil {
 			return err
 		}
-		before := len(s.settings)
-		for _, setting := range helpful {
-			if err := s.adopt(ctx, setting); err != nil {
-				return err
-			}
-		}
-		if len(s.settings) == before {
-			break
+		addsRefusals := len(got.refusals()) > len(s.current.refusals())
+		if s.isHarmless(got) && !addsRefusals && count(got) < count(s.current) {
+			s.adopt(c, got, reason)
 		}
 	}
 	return nil
 }
 
-// findHelpful returns the settings that improve the current outcome, starting with those that remove the least.
-func (s *search) findHelpful(ctx context.Context) (helpful []Setting, _ error) {
-	sizes := map[string]int{}
-	for _, setting := range candidates(s.defaults, treeOf(s.settings)) {
-		got, err := s.try(ctx, setting)
-		if err != nil {
-			return nil, err
-		}
-		if got.improves(s.current) {
-			helpful, sizes[values.JoinPath(setting.Path)] = append(helpful, setting), got.size()
-		}
+// dropUnneeded removes the settings of the parts that a later setting turned off.
+func (s *search) dropUnneeded(ctx context.Context) error {
+	current := s.effective()
+	needed := slices.DeleteFunc(slices.Clone(s.settings), func(one setting) bool { return isDisabled(current, one.Path) })
+	if len(needed) == len(s.settings) {
+		return nil
 	}
-	slices.SortStableFunc(helpful, func(a, b Setting) int { return sizes[values.JoinPath(b.Path)] - sizes[values.JoinPath(a.Path)] })
-	return helpful, nil
-}
-
-// adopt keeps a setting if it still helps.
-func (s *search) adopt(ctx context.Context, setting Setting) error {
-	got, err := s.try(ctx, setting)
-	if err != nil || !got.improves(s.current) {
+	got, err := s.render(ctx, needed)
+	if err != nil {
 		return err
 	}
-	var avoided []string
-	for _, f := range s.current.refusals {
-		if !slices.Contains(got.refusals, f) {
-			avoided = append(avoided, f.Kind+" ("+f.Rule+")")
-		}
-	}
-	setting.Reason = strings.Join(slices.Compact(slices.Sorted(slices.Values(avoided))), ", ")
-	for _, o := range s.current.objects {
-		replaced := slices.ContainsFunc(got.objects, func(other manifest.Object) bool {
-			return other.ID().Name == o.ID().Name && (other.ID() == o.ID() || podSpec(other) != nil && podSpec(o) != nil)
-		})
-		if !replaced && (podSpec(o) != nil || o.ID().IsDataKind()) {
-			setting.dropped = append(setting.dropped, o.ID().String())
-		}
-	}
-	s.settings, s.current = append(s.settings, setting), got
-	return nil
-}
-
-// improves reports whether an outcome has fewer refusals than another, and still has the application and its storage.
-func (o outcome) improves(before outcome) bool {
-	losesApplication := findPrimary(o.objects) == nil && findPrimary(before.objects) != nil
-	losesStorage := !hasStorage(o.objects) && hasStorage(before.objects) && countWorkloads(o.objects) == countWorkloads(before.objects)
-	return len(o.errors) == 0 && len(o.refusals) < len(before.refusals) && !losesApplication && !losesStorage
-}
-
-// size counts the fields of the objects whose kinds are allowed.
-func (o outcome) size() (fields int) {
-	for _, object := range o.objects {
-		if !slices.ContainsFunc(o.refusals, func(f guard.Finding) bool { return f.Rule == "allowed-kind" && f.Kind == object.ID().Kind }) {
-			for range values.All(object.Tree) {
-				fields++
-			}
-		}
-	}
-	return fields
-}
-
-// candidates returns the changes to try. It skips the values that are set already, or belong to a part that is turned off.
-func candidates(defaults, set map[string]any) (all []Setting) {
-	current := values.Merge(values.CloneTree(defaults), values.CloneTree(set))
-	for _, path := range values.LeafPaths(current) {
-		value, _ := values.Get(current, path)
-		_, isSet := values.Get(set, path)
-		if other := alternative(path[len(path)-1], value); other != nil && !isSet && !isDisabled(current, path) {
-			all = append(all, Setting{Path: path, Value: other})
-		}
-	}
-	return all
-}
-
-func isDisabled(tree map[string]any, path []string) bool {
-	for i := 1; i < len(path); i++ {
-		if enabled, _ := values.Get(tree, append(path[:i:i], "enabled")); enabled == false {
-			return true
-		}
-	}
-	return false
-}
-
-// alternative returns the value that may avoid a refusal, or nil.
-func alternative(key string, value any) any {
-	switch value {
-	case true:
-		return false
-	case "LoadBalancer", "NodePort":
-		return "ClusterIP"
-	case "StatefulSet":
-		return "Deployment"
-	case "statefulset":
-		return "deployment"
-	}
-	namesKind := slices.Contains([]string{"kind", "resourceType", "workloadType"}, key)
-	if namesKind && value == "" {
-		return "Deployment"
+	if s.isHarmless(got) && len(got.refusals()) <= len(s.current.refusals()) {
+		s.settings = needed
+		s.current = got
 	}
 	return nil
+}
+
+func (c change) String() string {
+	var all []string
+	for _, one := range c {
+		all = append(all, one.String())
+	}
+	return strings.Join(all, ", ")
 }

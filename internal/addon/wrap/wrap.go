@@ -1,18 +1,36 @@
-// Package wrap turns a public Helm chart into an addon. The wrapper has the unchanged chart as its dependency, and adds the
-// annotations, the primary Service, and values that turn off what the guardrails refuse.
+// Package wrap turns a public Helm chart into an addon. The wrapper has the unchanged chart as its dependency. It adds the
+// annotations, the primary Service, and values that turn on the chart's storage and turn off what the guardrails refuse.
+//
+// A wrapper consists of the author's part and a derived part, which derived.yaml records. New and Update derive it in
+// the same way, from the dependency and the author's part alone.
 package wrap
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
+)
+
+// The files of a wrapper.
+const (
+	chartFile   = "Chart.yaml"
+	valuesFile  = "values.yaml"
+	schemaFile  = "values.schema.json"
+	recordFile  = "derived.yaml"
+	primaryFile = "templates/derived/primary.yaml"
 )
 
 // Checker runs the operator's checks on a chart with the given values.
-type Checker func(ctx context.Context, archive *chart.Archive, spec map[string]any) (*engine.Checked, error)
+type Checker func(ctx context.Context, archive *chart.Archive, spec map[string]any, from []values.From) (*engine.Checked, error)
+
+// Sampler returns a valid value for an input: the preferred one, if the schema accepts it.
+type Sampler func(schema *inputs.Schema, in inputs.Input, preferred string) any
 
 // Upstream is the public chart.
 type Upstream struct {
@@ -22,56 +40,123 @@ type Upstream struct {
 	Repository string
 }
 
-// Wrapper describes the chart to write.
-type Wrapper struct {
+// Options describe the wrapper to write.
+type Options struct {
 	Name     string
 	Upstream Upstream
-	// Settings are the values that differ from the upstream chart's defaults.
-	Settings []Setting
-	primary  *primary // nil if the upstream chart has no suitable Service
+	// User runs the application. With 0, the chart decides, or the user that the wrapper was created with.
+	User int64
+	// Check reviews the finished wrapper. Try is called for each trial of the search, and may omit warnings.
+	Check, Try Checker
+	Sample     Sampler
 }
 
-// Setting is one value of the upstream chart.
-type Setting struct {
-	Path  []string
-	Value any
-	// Reason names the refusals that the value avoids. It is empty for a value that the author passed.
-	Reason string
-	// dropped lists the workloads and PVCs that are not rendered with it.
-	dropped []string
+// Result is a wrapper that has not been written yet.
+type Result struct {
+	// Writes must be performed in order. A file without data is deleted.
+	Writes []chart.File
+	// Archive is the wrapper after those writes.
+	Archive *chart.Archive
+	// Obsolete lists the author's values that only the previous version of the chart has.
+	Obsolete []string
+	Review   Review
 }
 
-// New finds the wrapper of a chart. given holds values for the upstream chart, which are never changed.
-func New(ctx context.Context, name string, upstream Upstream, given map[string]any, check Checker) (*Wrapper, error) {
-	w := &Wrapper{Name: name, Upstream: upstream}
-	for _, path := range values.LeafPaths(given) {
-		value, _ := values.Get(given, path)
-		w.Settings = append(w.Settings, Setting{Path: path, Value: value})
-	}
-	files, err := w.Files()
+// New derives the wrapper of a chart. own holds the author's values for that chart, which are never changed.
+func New(ctx context.Context, o Options, own map[string]any) (*Result, error) {
+	defaults, err := encode(map[string]any{o.Upstream.Name: o.Upstream.withoutPrefix(own)})
 	if err != nil {
 		return nil, err
 	}
-	archive, err := chart.Repack(name, files)
-	if err != nil {
-		return nil, err
-	}
-	s := search{defaults: render.Defaults(upstream.Chart), settings: w.Settings, check: func(ctx context.Context, spec map[string]any) (*engine.Checked, error) {
-		return check(ctx, archive, map[string]any{upstream.Name: spec})
+	w := &wrapper{Options: o, key: o.Upstream.Name, files: files{
+		chartFile:         newMetadata(o.Name, o.Upstream),
+		valuesFile:        defaults,
+		".helmignore":     []byte(".git/\n/*.tgz\n"),
+		o.Upstream.file(): o.Upstream.Archive.Bytes,
 	}}
-	if err := s.run(ctx); err != nil {
+	result, err := w.derive(ctx)
+	if err != nil {
 		return nil, err
 	}
-	w.Settings, w.primary = s.settings, findPrimary(s.current.objects)
-	return w, nil
+	result.Writes = w.files.list()
+	return result, nil
 }
 
-func treeOf(settings []Setting) map[string]any {
-	tree := map[string]any{}
-	for _, s := range settings {
-		values.Set(tree, s.Path, s.Value)
+// withoutPrefix also accepts values under the chart's name, as the checklist prints them, unless it has such a key.
+func (u Upstream) withoutPrefix(own map[string]any) map[string]any {
+	own = values.CloneTree(own)
+	prefixed := at[map[string]any](own, u.Name)
+	known := slices.Concat(values.LeafPaths(render.Defaults(u.Chart)), mentionedPaths(u.Chart))
+	if prefixed == nil || slices.ContainsFunc(known, func(path []string) bool { return path[0] == u.Name }) {
+		return own
 	}
-	return tree
+	delete(own, u.Name)
+	return values.Overlay(own, prefixed)
+}
+
+// wrapper is a wrapper in memory.
+type wrapper struct {
+	Options
+	key      string // of the dependency's values: its alias or name
+	files    files
+	previous record // zero for a new wrapper
+	record   record
+	notes    []string
+}
+
+// derive replaces the derived part of the files, and reviews the result.
+func (w *wrapper) derive(ctx context.Context) (*Result, error) {
+	if err := w.declareImage(); err != nil {
+		return nil, err
+	}
+	s, err := w.startSearch(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.run(ctx, w.User); err != nil {
+		return nil, err
+	}
+	if err := w.editValues(w.previous.Values, s.settings); err != nil {
+		return nil, err
+	}
+	final, err := w.addPrimary(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	w.record = record{Version: w.Upstream.Version, User: w.User, Primary: digest(w.files[primaryFile]), Values: s.settings}
+	w.files[recordFile], err = w.record.encode()
+	if err != nil {
+		return nil, err
+	}
+	archive, err := chart.Repack(w.Name, w.files.list())
+	if err != nil {
+		return nil, err
+	}
+	review, err := w.review(ctx, s, final)
+	if err != nil {
+		return nil, err
+	}
+	return &Result{Archive: archive, Review: review}, nil
+}
+
+// render checks the files as they are, with samples for the required inputs.
+func (w *wrapper) render(ctx context.Context, samples map[string]any) (outcome, error) {
+	archive, err := chart.Repack(w.Name, w.files.list())
+	if err != nil {
+		return outcome{}, err
+	}
+	checked, err := w.Check(ctx, archive, nil, []values.From{{Document: samples}})
+	return outcome{checked}, err
+}
+
+// files holds the contents of a chart by file name.
+type files map[string][]byte
+
+func (f files) list() (all []chart.File) {
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		all = append(all, chart.File{Name: name, Data: f[name]})
+	}
+	return all
 }
 
 // at returns the value at a path in a tree, or the zero value.

@@ -32,14 +32,14 @@ func NewInit(a *cmdutil.App) *cobra.Command {
 		SuggestFor: []string{"new"},
 		Short:      "create a new addon chart",
 		Long: `Create an addon chart for an ordinary web application, which needs to know nothing about zae. NAME is
-the addon name. Existing files are never overwritten.
+the addon name. Only --update changes existing files.
 
 With --image, the chart runs that image's default command on its own host. The image must work as
 a non-root user.
 
-With --chart, it wraps a public chart: zae copies that into charts/, tries its switches to find the
-values that avoid refusals, and lists what is left to decide. If the plan is still refused, the
-status is 1. Later, --update replaces the copy with another version and edits Chart.yaml.
+With --chart, it wraps a public chart: zae copies that into charts/, turns on its storage, turns off
+what the guardrails refuse, and prints a checklist. If the plan is still refused, the status is 1.
+Later, --update does the same for another version, and keeps your edits.
 
 With neither, the chart is a sample with one input of each kind.`,
 		Example: `  zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 3000 --data /data
@@ -56,6 +56,9 @@ With neither, the chart is a sample with one input of each kind.`,
 			if err := checkEmpty(dir); err != nil && !wrapper.update {
 				return err
 			}
+			if cmd.Flags().Changed("user") {
+				wrapper.user = int64(app.User)
+			}
 			if wrapper.ref != "" {
 				return runWrap(cmd.Context(), a, app.Name, dir, &wrapper, out)
 			}
@@ -65,7 +68,7 @@ With neither, the chart is a sample with one input of each kind.`,
 	cmd.Flags().StringVar(&dir, "dir", "", "create the chart in `DIR` (default: NAME)")
 	cmd.Flags().StringVar(&app.Image, "image", "", "run the container `IMAGE`")
 	cmd.Flags().IntVar(&app.Port, "port", 8080, "`NUMBER` of the port on which the image serves HTTP")
-	cmd.Flags().IntVar(&app.User, "user", 1000, "`NUMBER` of the user that runs the image")
+	cmd.Flags().IntVar(&app.User, "user", 1000, "`NUMBER` of the user that runs the image; a wrapped chart keeps its own unless this is passed")
 	cmd.Flags().StringVar(&app.Data, "data", "", "keep the container's directory `PATH` on a PVC")
 	cmd.Flags().BoolVar(&app.Postgres, "postgres", false, "ask for a PostgreSQL database, and pass it in DATABASE_URL")
 	cmd.Flags().StringVar(&app.Callback, "oidc-callback", "",
@@ -78,8 +81,14 @@ With neither, the chart is a sample with one input of each kind.`,
 var imageReference = lazy.Regexp(`^[A-Za-z0-9][\w.:-]*(/\w[\w.:-]*)*(@sha256:[a-f0-9]{64})?$`)
 
 func checkApplication(cmd *cobra.Command, app scaffold.Application) error {
+	if app.User < 1 || app.User > math.MaxInt32 {
+		return fault.New(fault.Usage, "--user must be between 1 and %d, because addons cannot run as root", math.MaxInt32)
+	}
 	if !cmd.Flags().Changed("image") {
-		for _, flag := range []string{"port", "user", "data", "postgres", "oidc-callback"} {
+		if cmd.Flags().Changed("user") && !cmd.Flags().Changed("chart") {
+			return fault.New(fault.Usage, "--user requires --image or --chart")
+		}
+		for _, flag := range []string{"port", "data", "postgres", "oidc-callback"} {
 			if cmd.Flags().Changed(flag) {
 				return fault.New(fault.Usage, "--%s requires --image", flag)
 			}
@@ -92,8 +101,6 @@ func checkApplication(cmd *cobra.Command, app scaffold.Application) error {
 		return fault.New(fault.Usage, "invalid --image: expected a reference such as ghcr.io/example/wiki:1.0.0")
 	case app.Port < 1 || app.Port > math.MaxUint16:
 		return fault.New(fault.Usage, "--port must be between 1 and %d", math.MaxUint16)
-	case app.User < 1 || app.User > math.MaxInt32:
-		return fault.New(fault.Usage, "--user must be between 1 and %d, because addons cannot run as root", math.MaxInt32)
 	case cmd.Flags().Changed("oidc-callback") && (!path.IsAbs(app.Callback) || !route.ValidCallback(app.Callback)):
 		return fault.New(fault.Usage, "invalid --oidc-callback: expected a path on the addon's host, such as /oauth/callback")
 	case cmd.Flags().Changed("data") && !mountable:

@@ -2,8 +2,6 @@ package authoring
 
 import (
 	"context"
-	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,6 +14,10 @@ import (
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/cmdutil"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/lint/explore"
+	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/values"
+	"zaentrum.io/zae/internal/values/inputs"
 )
 
 // wrapOptions are the flags of zae addon init --chart.
@@ -23,6 +25,7 @@ type wrapOptions struct {
 	offlineFlags
 	ref, repo string
 	update    bool
+	user      int64 // 0 unless --user is passed
 	needChart *pflag.FlagSet
 }
 
@@ -30,7 +33,7 @@ func (o *wrapOptions) register(flags *pflag.FlagSet) {
 	flags.StringVar(&o.ref, "chart", "", "wrap the public chart `REF`: oci://…, the URL of an archive, a local path or, with --repo, a name")
 	o.needChart = pflag.NewFlagSet("", pflag.ContinueOnError)
 	o.needChart.StringVar(&o.repo, "repo", "", "look the chart up by name in the repository at `URL`")
-	o.needChart.BoolVar(&o.update, "update", false, "move an existing wrapper to this version of the chart, and keep its values")
+	o.needChart.BoolVar(&o.update, "update", false, "move an existing wrapper to this version of the chart, and keep your edits")
 	o.chart.register(o.needChart)
 	o.needChart.Lookup("version").Usage = "`VERSION` of the public chart, or a range such as ^1.2 (default: the latest)"
 	o.values.RegisterPlain(o.needChart)
@@ -65,33 +68,21 @@ func runWrap(ctx context.Context, a *cmdutil.App, name, dir string, o *wrapOptio
 	if err != nil {
 		return err
 	}
-	w := &wrap.Wrapper{Name: name, Upstream: upstream}
+	options := wrap.Options{
+		Name: name, Upstream: upstream, User: o.user, Sample: sampleInput,
+		Check: env.checker(name, env.pool), Try: env.checker(name, trialWorker{env.pool}),
+	}
+	var result *wrap.Result
 	if o.update {
-		err = updateWrapper(dir, upstream)
-	} else if w, err = wrap.New(ctx, name, upstream, env.values.Merged, env.checker(name)); err == nil {
-		err = writeWrapper(dir, w)
+		result, err = updateWrapper(ctx, dir, options)
+	} else {
+		result, err = createWrapper(ctx, dir, options, env.values.Merged)
 	}
-	if err != nil {
-		return err
-	}
-	review, err := env.review(ctx, dir, w)
 	if err != nil {
 		return err
 	}
 	a.Err.Printf("%s wraps %s %s\n", dir, upstream.Name, upstream.Version)
-	a.Err.Section("Set in values.yaml", review.Settings)
-	a.Err.Section("Left to decide", review.Decisions)
-	a.Err.Section("Still refused", review.Refusals)
-	printNextSteps(a, dir, len(review.Refusals) == 0 && !o.update)
-	doc := struct {
-		Name      string `json:"name"`
-		Directory string `json:"directory"`
-		wrap.Review
-	}{name, dir, review}
-	if err := a.Print(out, doc, []string{dir}, func() { a.Out.Printf("%s\n", dir) }); err != nil || len(review.Refusals) == 0 {
-		return err
-	}
-	return fault.New(fault.PlanBlocked, "the wrapper was written, but its plan is refused (%d)", len(review.Refusals))
+	return reportWrapper(a, name, dir, result, o.update, out)
 }
 
 func (o *wrapOptions) loadUpstream(ctx context.Context, env *offlineEnv) (u wrap.Upstream, err error) {
@@ -123,68 +114,82 @@ func (o *wrapOptions) loadUpstream(ctx context.Context, env *offlineEnv) (u wrap
 }
 
 // checker returns a function that checks a chart as zae addon plan would.
-func (env *offlineEnv) checker(name string) wrap.Checker {
-	return func(ctx context.Context, archive *chart.Archive, spec map[string]any) (*engine.Checked, error) {
+func (env *offlineEnv) checker(name string, renderer engine.Worker) wrap.Checker {
+	return func(ctx context.Context, archive *chart.Archive, spec map[string]any, from []values.From) (*engine.Checked, error) {
 		facts, err := env.pool.Inspect(ctx, archive)
 		if err != nil {
 			return nil, err
 		}
-		c := &offlineChart{offlineEnv: env, facts: facts, engine: &engine.Engine{Fetch: staticFetcher{archive}, Worker: env.pool}}
-		c.request = engine.Request{Name: name, Namespace: env.platform.Namespace, Platform: env.platform, Spec: spec, Generated: c.placeholder, Verbatim: true}
+		c := &offlineChart{offlineEnv: env, facts: facts, engine: &engine.Engine{Fetch: staticFetcher{archive}, Worker: renderer}}
+		c.request = engine.Request{Name: name, Namespace: env.platform.Namespace, Platform: env.platform, Spec: spec, From: from, Generated: c.placeholder, Verbatim: true}
 		c.setRoute()
 		return c.check(ctx)
 	}
 }
 
-// review checks the files as they were written.
-func (env *offlineEnv) review(ctx context.Context, dir string, w *wrap.Wrapper) (none wrap.Review, _ error) {
-	archive, err := chart.Pack(dir)
-	if err != nil {
-		return none, err
-	}
-	checked, err := env.checker(w.Name)(ctx, archive, nil)
-	if err != nil {
-		return none, err
-	}
-	loaded, err := chart.Load(archive)
-	if err != nil {
-		return none, err
-	}
-	return w.Review(loaded, checked), nil
+// trialWorker renders each job as a trial.
+type trialWorker struct{ engine.Worker }
+
+func (t trialWorker) Render(ctx context.Context, archive *chart.Archive, job worker.Job) (*worker.Result, error) {
+	job.Trial = true
+	return t.Worker.Render(ctx, archive, job)
 }
 
-func writeWrapper(dir string, w *wrap.Wrapper) error {
-	files, err := w.Files()
-	if err != nil {
-		return err
+func sampleInput(schema *inputs.Schema, in inputs.Input, preferred string) any {
+	sampler := explore.Sampler{Schema: schema}
+	if sampler.Accepts(in, preferred) {
+		return preferred
 	}
-	for _, f := range files {
+	value, _ := sampler.Value(in) // without one, the render reports the missing input
+	return value
+}
+
+func createWrapper(ctx context.Context, dir string, o wrap.Options, own map[string]any) (*wrap.Result, error) {
+	result, err := wrap.New(ctx, o, own)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range result.Writes {
 		if err := writeChartFile(dir, f.Name, string(f.Data)); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return nil
+	return result, nil
 }
 
-// updateWrapper writes Chart.yaml last, so that repeating an interrupted update completes it.
-func updateWrapper(dir string, upstream wrap.Upstream) error {
-	metadata, dependency := filepath.Join(dir, "Chart.yaml"), upstream.File()
-	text, err := os.ReadFile(metadata)
+func updateWrapper(ctx context.Context, dir string, o wrap.Options) (*wrap.Result, error) {
+	metadata := filepath.Join(dir, "Chart.yaml")
+	if _, err := os.Stat(metadata); err != nil {
+		return nil, fault.New(fault.Usage, "%s %s", metadata, cmdutil.ReadFailure(err)).WithHint("pass the wrapper's directory with --dir, or omit --update")
+	}
+	archive, err := chart.Pack(dir)
 	if err != nil {
-		return fault.New(fault.Usage, "%s %s", metadata, cmdutil.ReadFailure(err)).WithHint("pass the wrapper's directory with --dir, or omit --update")
+		return nil, err
 	}
-	text, replaced, err := wrap.Update(text, upstream)
+	existing, err := chart.Files(archive)
 	if err != nil {
+		return nil, err
+	}
+	result, err := wrap.Update(ctx, o, existing)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range result.Writes {
+		name := filepath.Join(dir, filepath.FromSlash(f.Name))
+		if err := replaceFile(name, f.Data); err != nil {
+			return nil, fault.New(fault.Usage, "cannot write %s; the update is incomplete", name).WithHint("correct that, and run the command again").WithCause(err)
+		}
+	}
+	return result, nil
+}
+
+// replaceFile writes a file, or deletes it if data is nil.
+func replaceFile(name string, data []byte) error {
+	if data == nil {
+		return os.Remove(name)
+	}
+	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil { //nolint:gosec // charts are not secret
 		return err
 	}
-	if err := os.MkdirAll(filepath.Join(dir, "charts"), 0o755); err != nil { //nolint:gosec // charts are not secret
-		return err
-	}
-	if err := writeAtomic(filepath.Join(dir, dependency.Name), dependency.Data, 0o644); err != nil || replaced == dependency.Name {
-		return err
-	}
-	if err := os.Remove(filepath.Join(dir, replaced)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return writeAtomic(metadata, text, 0o644)
+	return writeAtomic(name, data, 0o644)
 }

@@ -69,6 +69,9 @@ type Job struct {
 	Taint bool
 	// Texts requests the raw template output instead of objects.
 	Texts bool
+	// Trial renders once, without the further renders that keep random fields and find warnings. Its objects must
+	// never be applied.
+	Trial bool
 	// SkipSchema renders without validating the values against the schema.
 	SkipSchema bool
 	// Legacy applies the rules of earlier releases, and notes where the current ones differ: every schema is draft-07,
@@ -261,6 +264,9 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 	case len(out.ValuesErrors) > 0 || j.ValidateOnly:
 	case j.Texts:
 		out.Texts, out.ValuesErrors = render.Texts(ctx, in)
+	case j.Trial:
+		out.Objects, out.ValuesErrors = render.Render(ctx, in)
+		out.limitSize()
 	default:
 		in.Tape = l.objects(ctx, j, in, out, twice, cpu)
 		out.Notes = append(out.Notes, l.nextChangeNotes(j, in)...)
@@ -277,9 +283,7 @@ func (l *loaded) objects(ctx context.Context, j Job, in render.Input, out *Resul
 	keeper := &random.Keeper{Input: in, State: j.Random, Now: time.Now(), OnTrace: cpu.extend}
 	keeper.Input.Warn = func(warnings []string) { out.Notes = display.LimitLines(warnings, maxListed) }
 	out.Objects, out.Random, out.ValuesErrors = keeper.Render(ctx)
-	if problem := checkSize(out.Objects); problem != "" {
-		out.Objects, out.ValuesErrors = nil, values.Errors{{Message: problem}}
-	}
+	out.limitSize()
 	out.Leaks = leaks(out.Objects, l.credentials(j, in.Values))
 	if !twice || len(out.ValuesErrors) > 0 {
 		return keeper.Tape()
@@ -293,6 +297,14 @@ func (l *loaded) objects(ctx context.Context, j Job, in render.Input, out *Resul
 	}
 	out.Warnings = append(out.Warnings, render.TimeDependent(in)...)
 	return keeper.Tape()
+}
+
+// limitSize replaces objects that exceed a limit with an error.
+func (r *Result) limitSize() {
+	if problem := checkSize(r.Objects); problem != "" {
+		r.Objects = nil
+		r.ValuesErrors = values.Errors{{Message: problem}}
+	}
 }
 
 // checkSize returns an error message if set exceeds a limit.

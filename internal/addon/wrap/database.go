@@ -1,0 +1,176 @@
+package wrap
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/values"
+)
+
+var (
+	databaseURL   = lazy.Regexp(`(?i)(^|[._])(external)?(database|db|postgres|postgresql|redis)[._]?(connection)?[._]?(url|uri|dsn|string|uriOverride)$`)
+	databaseGroup = lazy.Regexp(`(?i)^((?:\w+\.)??(?:external)?(?:database|db|postgres|postgresql|redis))\.(?:auth\.)?(\w+)$`)
+)
+
+// connectionKeys maps the names of a chart's values to the keys of a service's connection.
+var connectionKeys = map[string]string{
+	"host": "host", "hostname": "host", "port": "port", "user": "username", "username": "username", "password": "password",
+	"database": "database", "dbname": "database", "name": "database",
+}
+
+func isDatabaseURL(path []string) bool { return databaseURL().MatchString(withinChart(path)) }
+
+// connectionKey returns the part of a database connection that a value holds, or "".
+func connectionKey(path []string) string {
+	if groupOf(path) == "" {
+		return ""
+	}
+	return connectionKeys[strings.ToLower(last(path))]
+}
+
+// groupOf returns the path of the database settings that a value belongs to, or "".
+func groupOf(path []string) string {
+	match := databaseGroup().FindStringSubmatch(withinChart(path))
+	if match == nil {
+		return ""
+	}
+	return match[1]
+}
+
+// serviceKind returns the kind of service for the name of a value or of a database server.
+func serviceKind(name string) string {
+	if name = strings.ToLower(name); strings.Contains(name, "redis") || name == "valkey" {
+		return "redis"
+	}
+	return "postgres"
+}
+
+// checkDatabase reports the databases that the chart runs, and how to bind those that it needs. It also returns the
+// values that it advises to bind.
+func (s *search) checkDatabase(ctx context.Context, addon string) (items []Item, bound []string, _ error) {
+	for _, kind := range []string{"postgres", "redis"} {
+		if server := s.current.databaseServer(kind); server != "" {
+			items = append(items, done(topicDatabase, "the chart runs %s", server))
+			continue
+		}
+		paths, err := s.connectionPaths(ctx, kind)
+		if err != nil {
+			return nil, nil, err
+		}
+		item, relevant := s.describeConnection(kind, addon, paths)
+		if !relevant {
+			continue
+		}
+		items = append(items, item)
+		for _, path := range paths {
+			if !item.Done && isEmpty(at[any](s.chart.Defaults, path...)) {
+				bound = append(bound, values.JoinPath(path))
+			}
+		}
+	}
+	if len(items) == 0 {
+		return []Item{s.describeUnknownServers()}, nil, nil
+	}
+	return items, bound, nil
+}
+
+var serverVariable = lazy.Regexp(`(^|_)(DB|DATABASE|POSTGRES|MYSQL|REDIS)_HOST(NAME)?$`)
+
+// describeUnknownServers is for a chart that neither runs a database nor has a value for one.
+func (s *search) describeUnknownServers() Item {
+	application, _ := s.current.server(s.application)
+	for _, container := range application.containers() {
+		for _, variable := range at[[]any](container, "env") {
+			if name := at[string](variable, "name"); serverVariable().MatchString(name) {
+				return todo(topicDatabase, "the chart sets %s, but runs no server: pass each server that the application needs%s", name, s.variableHint())
+			}
+		}
+	}
+	return done(topicDatabase, "no server found in the chart's values")
+}
+
+// databaseServer returns the Kind/name of the workload that a service of the kind would replace, or "".
+func (o outcome) databaseServer(kind string) string {
+	for _, w := range o.servers() {
+		if w.database() != "" && serviceKind(w.database()) == kind {
+			return w.ID().String()
+		}
+	}
+	return ""
+}
+
+func (s *search) describeConnection(kind, addon string, paths [][]string) (_ Item, relevant bool) {
+	removed := s.initial.databaseServer(kind)
+	if paths == nil {
+		where := s.variableHint()
+		return todo(topicDatabase, "%s is turned off: pass the address of another server%s", removed, where), removed != ""
+	}
+	service := kind + "/" + addon
+	steps := fmt.Sprintf("run zae service create %s, and install with %s", service, bindFlags(paths, service))
+	switch {
+	case !isEmpty(at[any](s.chart.Defaults, paths[0]...)):
+		return done(topicDatabase, "set in %s", values.JoinPath(paths[0])), true
+	case removed != "":
+		return todo(topicDatabase, "%s is turned off: %s", removed, steps), true
+	case slices.ContainsFunc(paths, func(path []string) bool { return isSet(s.samples, path) }):
+		return todo(topicDatabase, "%s", steps), true
+	}
+	return todo(topicDatabase, "if the application needs PostgreSQL, %s", steps), kind == "postgres"
+}
+
+// connectionPaths returns the value for a service's URL, or else those for its host and the other parts.
+func (s *search) connectionPaths(ctx context.Context, kind string) ([][]string, error) {
+	paths := matching(s.activePaths(), func(path []string) bool { return serviceKind(withinChart(path)) == kind })
+	urls := append(matching(paths, isDatabaseURL), s.bundledURLVariables(kind)...)
+	url, err := s.findEffective(ctx, urls, kind+"://"+probeHost)
+	if err != nil {
+		return nil, err
+	}
+	if url != nil {
+		return [][]string{url}, nil
+	}
+	host, err := s.findEffective(ctx, matching(paths, func(path []string) bool { return connectionKey(path) == "host" }), probeHost)
+	if err != nil || host == nil {
+		return nil, err
+	}
+	found := [][]string{host}
+	for _, path := range paths {
+		key := connectionKey(path)
+		// Bound values are strings, so a numeric default stays. Services use the standard ports.
+		_, isNumber := at[any](s.defaults, path...).(int64)
+		isPart := key != "" && key != "host" && groupOf(path) == groupOf(host)
+		hasKey := kind == "postgres" || key == "password" || key == "port"
+		if isPart && hasKey && !isNumber {
+			found = append(found, path)
+		}
+	}
+	return found, nil
+}
+
+// bundledURLVariables returns the values that may set a variable in which the chart passed its own server's URL.
+func (s *search) bundledURLVariables(kind string) (paths [][]string) {
+	application, _ := s.initial.server(s.application)
+	for _, container := range application.containers() {
+		for _, variable := range at[[]any](container, "env") {
+			if scheme, _, isURL := strings.Cut(at[string](variable, "value"), "://"); isURL && strings.HasPrefix(scheme, kind) {
+				paths = append(paths, []string{s.key, "env", at[string](variable, "name")})
+			}
+		}
+	}
+	return paths
+}
+
+func bindFlags(paths [][]string, service string) string {
+	var flags []string
+	for _, path := range paths {
+		flag := "--bind " + values.JoinPath(path) + "=" + service
+		if key := connectionKey(path); key != "" {
+			flag += ":" + key
+		}
+		flags = append(flags, flag)
+	}
+	return strings.Join(flags, " ")
+}

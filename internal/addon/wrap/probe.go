@@ -1,0 +1,45 @@
+package wrap
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/values"
+)
+
+// probeHost marks a value in a render.
+const probeHost = "probe.invalid"
+
+// findEffective returns the first value that reaches a container when it is set, or nil.
+func (s *search) findEffective(ctx context.Context, paths [][]string, probe string) ([]string, error) {
+	for _, path := range paths {
+		trial := *s
+		trial.samples = withSettings(s.samples, change{{Path: path, Value: probe}})
+		got, err := trial.try(ctx, nil)
+		if err != nil {
+			return nil, err
+		}
+		if strings.Contains(got.configuration(), probeHost) {
+			return path, nil
+		}
+	}
+	return nil, nil
+}
+
+var environmentKey = lazy.Regexp(`(?i)^(extra|pod|container)?env(s|vars)?$`)
+
+func (s *search) variableHint() string {
+	return s.hintAt(" in a variable under ", environmentKey().MatchString)
+}
+
+// hintAt returns the text followed by the outermost value whose key matches, or "" if there is none.
+func (s *search) hintAt(text string, matches func(key string) bool) string {
+	for _, path := range s.activePaths() {
+		if i := slices.IndexFunc(path, matches); i > 0 && !s.isInLibrary(path) {
+			return text + values.JoinPath(path[:i+1])
+		}
+	}
+	return ""
+}

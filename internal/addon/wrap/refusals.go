@@ -1,0 +1,175 @@
+package wrap
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zaentrum.io/zae/internal/guard"
+	"zaentrum.io/zae/internal/values"
+)
+
+// attempt is a change and its render.
+type attempt struct {
+	change change
+	got    outcome
+}
+
+// avoidRefusals changes one value at a time, for as long as that leaves fewer refusals.
+func (s *search) avoidRefusals(ctx context.Context) error {
+	for len(s.current.refusals()) > 0 {
+		helpful, err := s.findHelpful(ctx)
+		if err != nil {
+			return err
+		}
+		before := len(s.settings)
+		for _, a := range helpful {
+			got, err := s.try(ctx, a.change) // again, because an earlier change may have made it unnecessary
+			if err != nil {
+				return err
+			}
+			if s.hasFewerRefusals(got) && s.isHarmless(got) {
+				s.adopt(a.change, got, "otherwise refused: "+s.avoidedBy(got))
+			}
+		}
+		if len(s.settings) == before {
+			break
+		}
+	}
+	return nil
+}
+
+// findHelpful returns the harmless changes that avoid a refusal, starting with those that remove the least.
+func (s *search) findHelpful(ctx context.Context) (helpful []attempt, _ error) {
+	s.rejected = nil
+	current := s.effective()
+	for _, path := range s.activePaths() {
+		other := alternative(last(path), at[any](current, path...))
+		c := change{{Path: path, Value: other}}
+		if other == nil || isSet(s.chart.Defaults, path) {
+			continue
+		}
+		got, err := s.try(ctx, c)
+		if err != nil {
+			return nil, err
+		}
+		if !s.hasFewerRefusals(got) {
+			continue
+		}
+		if s.isHarmless(got) && s.mayApply(c) {
+			helpful = append(helpful, attempt{c, got})
+		} else {
+			s.rejected = append(s.rejected, attempt{c, got})
+		}
+	}
+	slices.SortStableFunc(helpful, func(a, b attempt) int { return b.got.size() - a.got.size() })
+	return helpful, nil
+}
+
+func (s *search) hasFewerRefusals(got outcome) bool {
+	return len(got.ValuesErrors) == 0 && len(got.refusals()) < len(s.current.refusals())
+}
+
+func (s *search) avoidedBy(got outcome) string {
+	var avoided []string
+	for _, f := range s.current.refusals() {
+		if !slices.Contains(got.Findings, f) {
+			avoided = append(avoided, f.Kind+" ("+f.Rule+")")
+		}
+	}
+	return joinSorted(avoided)
+}
+
+// size counts the fields of the objects whose kinds are allowed.
+func (o outcome) size() (fields int) {
+	for _, object := range o.Objects {
+		if !slices.ContainsFunc(o.Findings, func(f guard.Finding) bool { return f.Rule == "allowed-kind" && f.Kind == object.ID().Kind }) {
+			for range values.All(object.Tree) {
+				fields++
+			}
+		}
+	}
+	return fields
+}
+
+// alternative returns the value that may avoid a refusal, or nil.
+func alternative(key string, value any) any {
+	switch value {
+	case true:
+		return false
+	case "LoadBalancer", "NodePort":
+		return "ClusterIP"
+	case "StatefulSet":
+		return "Deployment"
+	case "statefulset":
+		return "deployment"
+	}
+	namesKind := slices.Contains([]string{"kind", "resourceType", "workloadType"}, key)
+	if namesKind && value == "" {
+		return "Deployment"
+	}
+	return nil
+}
+
+// describeRefusals lists what blocks the plan, each with its remedy.
+func (s *search) describeRefusals(final outcome) []string {
+	all := append([]string{}, final.ValuesErrors.Strings()...)
+	for _, f := range guard.Refused(final.Findings) {
+		all = append(all, f.Rule+": "+f.String()+s.remedy(f)+s.harmfulRemedy(f))
+	}
+	return all
+}
+
+const claimYAML = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %q}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}}`
+
+func (s *search) remedy(f guard.Finding) string {
+	switch f.Rule {
+	case "allowed-kind", "no-crds":
+		if f.Name == s.application {
+			return "; an addon can never contain it. Use a version of the chart that renders a Deployment, or run its image with --image and --data"
+		}
+		return "; an addon can never contain it"
+	case "own-claims":
+		if claim := s.refusedClaim(f); claim != "" {
+			return fmt.Sprintf("; add the PVC to the wrapper, as templates/%s.yaml: "+claimYAML, claim, claim)
+		}
+	case "own-secrets", "own-config-maps", "own-service-account":
+		return "; add that object to the wrapper's templates"
+	case "primary-service":
+		return "; turn on the chart's Service and pass --update, or add one with port 80 to the wrapper's templates"
+	}
+	return "; see zae addon explain " + f.Rule
+}
+
+func (s *search) refusedClaim(f guard.Finding) string {
+	w, _ := s.current.server(f.Name)
+	for i, volume := range at[[]any](w.pod(), "volumes") {
+		if strings.Contains(f.Path, fmt.Sprintf(".volumes[%d].", i)) {
+			return at[string](volume, "persistentVolumeClaim", "claimName")
+		}
+	}
+	return ""
+}
+
+// harmfulRemedy names a change that avoids a refusal at the cost of storage, which only the author may accept.
+func (s *search) harmfulRemedy(f guard.Finding) string {
+	if f.Rule == "own-claims" {
+		return ""
+	}
+	before, _ := s.current.server(f.Name)
+	for _, a := range s.rejected {
+		if _, serves := a.got.endpointOf(s.application); !serves || slices.Contains(a.got.Findings, f) {
+			continue
+		}
+		after, remains := a.got.server(f.Name)
+		lost := before.storageMissingFrom(after)
+		switch {
+		case len(lost) > 0 && remains:
+			return fmt.Sprintf(". With %s it passes, but loses %s at each restart", a.change, joinSorted(lost))
+		case len(lost) > 0:
+			return fmt.Sprintf(". If the application works without it, set %s", a.change)
+		}
+	}
+	return ""
+}

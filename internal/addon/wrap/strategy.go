@@ -1,0 +1,32 @@
+package wrap
+
+import "zaentrum.io/zae/internal/base/lazy"
+
+// countRollingWithPVC counts the Deployments whose new pod would wait for a PVC that the only old pod holds.
+func countRollingWithPVC(o outcome) (n int) {
+	for _, w := range o.servers() {
+		isRolling := w.ID().Kind == "Deployment" && at[string](w.Tree, "spec", "strategy", "type") != "Recreate"
+		if isRolling && at[int64](w.Tree, "spec", "replicas") <= 1 && len(w.persistentVolumes()) > 0 {
+			n++
+		}
+	}
+	return n
+}
+
+var strategyKey = lazy.Regexp(`(?i)strategy(\.?type)?$`)
+
+func (s *search) strategyChanges() (all []change) {
+	for _, path := range s.activePaths() {
+		if !strategyKey().MatchString(withinChart(path)) {
+			continue
+		}
+		for _, typePath := range [][]string{child(path, "type"), path} {
+			c := change{{Path: typePath, Value: "Recreate"}}
+			if rolling := child(parent(typePath), "rollingUpdate"); at[any](s.defaults, rolling...) != nil {
+				c = append(c, setting{Path: rolling})
+			}
+			all = append(all, c)
+		}
+	}
+	return all
+}

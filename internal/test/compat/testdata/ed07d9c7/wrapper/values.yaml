@@ -1,0 +1,5 @@
+notes:
+  rbac:
+    create: false # otherwise refused: Role (allowed-kind)
+  serviceType: ClusterIP # otherwise refused: Service (service-type)
+  title: Minutes
