@@ -17,9 +17,11 @@ type codeBlock struct {
 	language, text string
 	// notRun is the reason in a comment "<!-- not run: REASON -->" on the line before the block.
 	notRun string
+	// recorded is true if that line is "<!-- recorded -->".
+	recorded bool
 }
 
-var fencedBlock = regexp.MustCompile("(?ms)^(?: *<!-- not run: ([^\n]+) -->\n)?( *)```(\\w*)\n(.*?)^ *```$")
+var fencedBlock = regexp.MustCompile("(?ms)^(?: *<!-- not run: ([^\n]+) -->\n|<!-- recorded -->\n)?( *)```(\\w*)\n(.*?)^ *```$")
 
 func readPage(t *testing.T, page string) string {
 	t.Helper()
@@ -36,7 +38,8 @@ func codeBlocks(markdown string) (blocks []codeBlock) {
 		for line := range strings.Lines(match[4]) {
 			text.WriteString(strings.TrimPrefix(line, match[2]))
 		}
-		blocks = append(blocks, codeBlock{language: match[3], text: text.String(), notRun: match[1]})
+		recorded := strings.HasPrefix(match[0], "<!-- recorded")
+		blocks = append(blocks, codeBlock{language: match[3], text: text.String(), notRun: match[1], recorded: recorded})
 	}
 	return blocks
 }
@@ -45,6 +48,8 @@ func codeBlocks(markdown string) (blocks []codeBlock) {
 type guideCommand struct {
 	text   string
 	output []string
+	// recorded is true if package transcript maintains the output.
+	recorded bool
 }
 
 // guideCommands returns the commands of the sh and console blocks that are not marked as not run.
@@ -64,7 +69,7 @@ func guideCommands(markdown string) (commands []guideCommand) {
 				commands[last].output = append(commands[last].output, line)
 				continue
 			default:
-				commands = append(commands, guideCommand{text: text})
+				commands = append(commands, guideCommand{text: text, recorded: block.recorded})
 			}
 			incomplete = !isComplete(commands[len(commands)-1].text)
 		}

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"golang.org/x/sys/unix"
 	"k8s.io/client-go/tools/clientcmd"
 )
 
@@ -50,6 +51,7 @@ func newShell(h *harness) *shell {
 var (
 	// contactsRegistry matches the commands that push or pull a chart without the server.
 	contactsRegistry = regexp.MustCompile(`^zae (addon push|addon lint|extension push) `)
+	localApplication = regexp.MustCompile(`http://([\w-]+)\.apps\.localhost:\d+`)
 	address          = regexp.MustCompile(`(?:oci|https?)://([\w.-]+)|([\w.-]*example\.org)`)
 )
 
@@ -77,14 +79,39 @@ func (s *shell) localize(text string) string {
 	return text
 }
 
-// run runs a command, answers its prompts and returns what the terminal showed. It fails unless the command succeeds.
+// withExampleNames replaces the testbed's addresses and namespace with those of the manual.
+func (s *shell) withExampleNames(output string) string {
+	output = localApplication.ReplaceAllString(output, "https://$1.apps.example.org")
+	return strings.NewReplacer(
+		s.Bed.Registry, "registry.example.org",
+		s.Bed.Issuer, "https://id.example.org",
+		s.URL, "https://zae.example.org",
+		strings.TrimPrefix(s.URL, "http://"), "zae.example.org",
+		s.Namespace, "zaentrum",
+	).Replace(output)
+}
+
+// Recorded output must fit the manual's pages. Other output is searched, so its lines must not wrap.
+const (
+	recordedColumns = 100
+	wideColumns     = 200
+)
+
+// run runs a command that must succeed.
 func (s *shell) run(command string) string {
+	s.Helper()
+	return s.runOnTerminal(command, wideColumns, 0)
+}
+
+// runOnTerminal runs a command, answers its prompts, checks its exit status and returns what the terminal showed.
+func (s *shell) runOnTerminal(command string, columns uint16, exit int) string {
 	s.Helper()
 	ctx, cancel := context.WithTimeout(s.ctx, 5*time.Minute)
 	defer cancel()
 	master, slave, err := openPTY()
 	s.must(err)
 	defer master.Close()
+	s.must(unix.IoctlSetWinsize(int(slave.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 40, Col: columns}))
 
 	script := fmt.Sprintf(". %q\nset -aeo pipefail\n%s\nexport -p > %[1]q", s.state, s.localize(command))
 	cmd := exec.CommandContext(ctx, "bash", "-c", script)
@@ -98,8 +125,9 @@ func (s *shell) run(command string) string {
 
 	screen := strings.ReplaceAll(s.converse(master), "\r\n", "\n")
 	s.record(screen)
-	if err := cmd.Wait(); err != nil {
-		s.Fatalf("$ %s\n%s%v", command, screen, err)
+	_ = cmd.Wait() // ProcessState has the result
+	if cmd.ProcessState.ExitCode() != exit {
+		s.Fatalf("$ %s\n%s%v, want %d", command, screen, cmd.ProcessState, exit)
 	}
 	s.Logf("$ %s\n%s", command, screen)
 	if s.settle != nil && strings.HasPrefix(command, "zae install") {
@@ -111,11 +139,11 @@ func (s *shell) run(command string) string {
 var (
 	confirmPrompt = regexp.MustCompile(`\[(y/N|Y/n)\] $`)
 	namePrompt    = regexp.MustCompile(`Type "([^"]+)" to confirm: $`)
-	secretPrompt  = regexp.MustCompile(`(?i)database[ .]url[^\n]*: $`)
+	secretPrompt  = regexp.MustCompile(`(?i)(database[ .]url|SMTP ?password)[^\n]*: $`)
 	deviceCode    = regexp.MustCompile(`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`)
 )
 
-// converse reads a terminal until the command exits. It agrees to every prompt, enters the canary as the database URL,
+// converse reads a terminal until the command exits. It agrees to every prompt, enters the canary as each secret input,
 // and approves a device code as the admin.
 func (s *shell) converse(terminal io.ReadWriter) string {
 	var screen []byte

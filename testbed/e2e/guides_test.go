@@ -12,14 +12,19 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/transcript"
 )
 
-// guide is a page of the manual whose shell blocks run in order. Every command must succeed, and print what a console
-// block shows.
+// guide is a page of the manual whose shell blocks run in order. Every command must print what a console block
+// shows: exactly that if the block is recorded, and otherwise at least those lines.
 type guide struct {
 	page string
 	// from and until limit the run to the text between two headings.
 	from, until string
+	// fails is a part of the one command that must exit with 1. All others must succeed.
+	fails string
+	// apps sets a domain for isolated addons.
+	apps bool
 	// setup creates what the page assumes.
 	setup func(*shell)
 	// after runs once the first command that contains the key has succeeded. It checks what the page says about the
@@ -49,10 +54,7 @@ func (g guide) run(s *shell) {
 	}
 	pending := maps.Clone(g.after)
 	for _, command := range commands {
-		output := s.run(strings.TrimSpace(command.text))
-		if line, missing := missingLine(output, command.output); missing {
-			s.Errorf("%s shows a line that the command did not print: %s", g.page, line)
-		}
+		output := g.runCommand(s, command)
 		for _, key := range slices.Sorted(maps.Keys(pending)) {
 			if strings.Contains(command.text, key) {
 				pending[key](s, output)
@@ -63,6 +65,28 @@ func (g guide) run(s *shell) {
 	for key := range pending {
 		s.Errorf("%s has no command that contains %q", g.page, key)
 	}
+}
+
+// runCommand runs a command, and compares its output with the page.
+func (g guide) runCommand(s *shell, command guideCommand) string {
+	s.Helper()
+	text := strings.TrimSpace(command.text)
+	exit := 0
+	if g.fails != "" && strings.Contains(text, g.fails) {
+		exit = 1
+	}
+	if command.recorded {
+		output := s.runOnTerminal(text, recordedColumns, exit)
+		if err := transcript.Check(filepath.Join(testbed.Root(), g.page), text, s.withExampleNames(output), *update); err != nil {
+			s.Error(err)
+		}
+		return output
+	}
+	output := s.runOnTerminal(text, wideColumns, exit)
+	if line, missing := missingLine(output, command.output); missing {
+		s.Errorf("%s shows a line that the command did not print: %s", g.page, line)
+	}
+	return output
 }
 
 // prints checks that the command's output contains each text.
@@ -121,10 +145,14 @@ var gettingStarted = guide{page: "docs/start/try-locally.md", until: tryTheInsta
 
 // addonGuides each start with an operator, an API server and a signed-in admin.
 var addonGuides = []guide{
-	{page: "README.md", setup: func(s *shell) {
-		s.must(os.Symlink(filepath.Join(testbed.Root(), "examples"), s.path("examples")))
-	}},
-	{page: "docs/addons/install.md", after: steps{
+	{page: "README.md", apps: true, setup: func(s *shell) {
+		s.zae(0, "logout")
+		s.run("zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 8080")
+		s.write("notes/values.schema.json", `{"type": "object", "required": ["smtpPassword"], "properties": {
+  "smtpPassword": {"type": "string", "title": "SMTP password", "minLength": 1, "writeOnly": true}}}`)
+		s.write("notes/templates/smtp.yaml", `{apiVersion: v1, kind: Secret, metadata: {name: notes}, stringData: {password: {{ quote .Values.smtpPassword }} }}`)
+	}, after: steps{"addon add": leaves("zaddon/notes", ".status.phase", "Ready")}},
+	{page: "docs/addons/install.md", apps: true, fails: "worker.replica=", after: steps{
 		"addon add":     workers("2"),
 		"--plan-only":   workers("2"),
 		"addon install": workers("3"),
@@ -139,11 +167,18 @@ var addonGuides = []guide{
 	}},
 	{page: "docs/addons/upgrade.md", setup: installExample, after: steps{
 		"addon outdated":          prints("1.3.0"),
-		"upgrade --all":           deploys("1.3.0"),
+		"upgrade example":         deploys("1.3.0"),
 		"addon diff":              prints("ConfigMap/example-legacy"),
 		"rollback example --wait": deploys("1.2.0"),
 		"--revision 2":            deploys("1.3.0"),
 		"auto-update":             prints("^1.2"),
+	}},
+	{page: "docs/addons/access.md", apps: true, setup: func(s *shell) {
+		s.zae(0, "addon", "add", s.initChart("notes", "--image", "registry.invalid/notes:1"), "--yes", "--wait")
+	}, after: steps{
+		"--role":          leaves("zaddon/notes", ".status.route.roles[*]", "readers"),
+		"--public-path /": leaves("zaddon/notes", ".status.route.publicPaths[*]", "/v1"),
+		"--access public": leaves("zaddon/notes", ".status.route.access} {.status.route.signInPaths[*]", "Public /admin"),
 	}},
 	{page: "docs/addons/previews.md", setup: installExample, after: steps{"addon diff": workers("1")}},
 	{page: "docs/addons/catalog.md", after: steps{"addon add": deploys("1.2.0")}},
@@ -199,12 +234,24 @@ func TestGuides_GettingStarted(t *testing.T) {
 	gettingStarted.run(newShell(h))
 }
 
+// The guides with recorded output run in the fast tier, so that a change of wording cannot leave them out of date.
+func TestGuides_Recorded(t *testing.T) { runAddonGuides(t, true) }
+
 func TestGuides_Addons(t *testing.T) {
 	slow(t)
+	runAddonGuides(t, false)
+}
+
+// runAddonGuides runs the guides that have recorded output, or the others.
+func runAddonGuides(t *testing.T, recorded bool) {
+	t.Helper()
 	t.Parallel()
 	for _, g := range addonGuides {
+		if slices.ContainsFunc(codeBlocks(readPage(t, g.page)), func(b codeBlock) bool { return b.recorded }) != recorded {
+			continue
+		}
 		t.Run(g.name(), func(t *testing.T) {
-			h := newHarnessWith(t, options{apiArgs: []string{"--catalog-source=example=oci://" + bed.Registry + "/charts/example"}})
+			h := newHarnessWith(t, options{apps: g.apps, apiArgs: []string{"--catalog-source=example=oci://" + bed.Registry + "/charts/example"}})
 			h.login()
 			g.run(newShell(h))
 		})

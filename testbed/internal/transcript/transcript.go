@@ -1,0 +1,80 @@
+// Package transcript keeps the terminal sessions in the manual equal to what the commands print. A session is a console
+// block after the comment "<!-- recorded -->".
+package transcript
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+)
+
+var (
+	session = regexp.MustCompile("(?ms)^<!-- recorded -->\n```console\n(.*?)^```$")
+	prompt  = regexp.MustCompile(`(?m)^\$ `)
+	// progressLine matches a line that starts with a timestamp. How many of them a command prints depends on timing.
+	progressLine = regexp.MustCompile(`^(\d{4}-\d\d-\d\dT)?\d\d:\d\d:\d\dZ? `)
+	// volatile matches the text that differs between two runs.
+	volatile = regexp.MustCompile(strings.Join([]string{
+		`sha256:[0-9a-f…]+`,           // an archive's digest, which depends on Go's compressor
+		`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`, // a device code
+		`\b(\d+[hms])+ ago\b`,
+	}, "|"))
+)
+
+// Check compares output with what the Markdown file shows for command. With update, it records a different output instead
+// of returning an error. The file keeps the volatile text and the line breaks of one run, which are not compared.
+func Check(file, command, output string, update bool) error {
+	content, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	page := string(content)
+	spans := findOutput(page, command)
+	if len(spans) != 1 {
+		return fmt.Errorf("%s records %q %d times, want once", file, command, len(spans))
+	}
+	at := spans[0]
+	recorded := page[at.start:at.end]
+	output = withoutProgress(output)
+	if normalize(recorded) == normalize(output) {
+		return nil
+	}
+	if !update {
+		return fmt.Errorf("%s is out of date; run the test with -update\n$ %s\nrecorded:\n%s\nprinted:\n%s", file, command, recorded, output)
+	}
+	return os.WriteFile(file, []byte(page[:at.start]+output+page[at.end:]), 0o600)
+}
+
+type span struct{ start, end int }
+
+// findOutput returns the position of the command's output in each session that has the command.
+func findOutput(page, command string) (spans []span) {
+	for _, match := range session.FindAllStringSubmatchIndex(page, -1) {
+		block := span{match[2], match[3]}
+		_, rest, found := strings.Cut(page[block.start:block.end], "$ "+command+"\n")
+		if !found {
+			continue
+		}
+		output := span{block.end - len(rest), block.end}
+		if next := prompt.FindStringIndex(rest); next != nil {
+			output.end = output.start + next[0]
+		}
+		spans = append(spans, output)
+	}
+	return spans
+}
+
+func withoutProgress(output string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(output) {
+		if !progressLine.MatchString(line) {
+			kept.WriteString(strings.TrimRight(line, " \n") + "\n")
+		}
+	}
+	return kept.String()
+}
+
+func normalize(output string) string {
+	return volatile.ReplaceAllString(strings.Join(strings.Fields(output), " "), "*")
+}
