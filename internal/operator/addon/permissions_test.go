@@ -1,8 +1,6 @@
 package addon
 
 import (
-	"flag"
-	"fmt"
 	"maps"
 	"os"
 	"slices"
@@ -17,57 +15,7 @@ import (
 
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
-	"zaentrum.io/zae/internal/operator/addonbackup"
 )
-
-var update = flag.Bool("update", false, "regenerate the permissions table in docs/reference/permissions.md")
-
-func TestPermissions_Documented(t *testing.T) {
-	type row struct{ verb, purpose string }
-	var order []row
-	resources := map[row][]string{}
-	for _, n := range operator.RequiredPermissions(addonController{Options{Certificates: CertificatesAddons, Backups: addonbackup.Options{Repository: "s3:example"}}}, true) {
-		r := row{n.Verb, n.Purpose}
-		if resources[r] == nil {
-			order = append(order, r)
-		}
-		resources[r] = append(resources[r], "`"+apply.ResourceName(n.Group, n.Resource)+"`")
-	}
-	type line struct{ resources, purpose string }
-	var lines []line
-	verbs := map[line][]string{}
-	for _, r := range order {
-		l := line{strings.Join(resources[r], " "), r.purpose}
-		if verbs[l] == nil {
-			lines = append(lines, l)
-		}
-		verbs[l] = append(verbs[l], r.verb)
-	}
-	var b strings.Builder
-	b.WriteString("| Resource | Verbs | Purpose |\n|---|---|---|\n")
-	for _, l := range lines {
-		fmt.Fprintf(&b, "| %s | %s | %s |\n", l.resources, strings.Join(verbs[l], ", "), l.purpose)
-	}
-
-	const file, begin, end = "../../../docs/reference/permissions.md", "<!-- permissions: begin -->\n", "<!-- permissions: end -->\n"
-	text, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	head, rest, ok := strings.Cut(string(text), begin)
-	is, tail, ok2 := strings.Cut(rest, end)
-	switch {
-	case !ok || !ok2:
-		t.Fatal("table markers not found")
-	case is == b.String():
-	case *update:
-		if err := os.WriteFile(file, []byte(head+begin+b.String()+end+tail), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	default:
-		t.Errorf("%s is out of date; run go test ./internal/operator/addon -run Permissions_Documented -update", file)
-	}
-}
 
 // deployed returns the documents of a file in deploy/ by kind.
 func deployed(t *testing.T, file string) map[string][]byte {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -206,14 +205,13 @@ func TestLog_PanicOmitsValue(t *testing.T) {
 	}
 }
 
-func TestLog_UsesDocumentedKeys(t *testing.T) {
+// stableLogKeys are the keys that users' log queries may rely on. Add to them, but rename none.
+var stableLogKeys = strings.Fields(`time level msg reason error trace namespace addon generation shard from phase
+	objects unchanged rerun secret since right for without controller reconcileID logger route status bytes ms code
+	chart version rows verb subject client user outcome before after changed address development lease identity type stack`)
+
+func TestLog_UsesStableKeys(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("../../../docs/operate/monitoring.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, table, _ := strings.Cut(string(text), "\n## Logs\n")
-	table, _, _ = strings.Cut(table, "\n## ")
 	h := newFixture(t)
 	h.ready(h.example())
 	h.edit(&appsv1.Deployment{}, "example-worker", `{"spec":{"replicas":4}}`)
@@ -235,8 +233,8 @@ func TestLog_UsesDocumentedKeys(t *testing.T) {
 		}
 		seen++
 		for key := range line {
-			if !strings.Contains(table, "`"+key+"`") {
-				t.Errorf("%s is not in docs/operate/monitoring.md: %s", key, text)
+			if !slices.Contains(stableLogKeys, key) {
+				t.Errorf("%s is not in stableLogKeys: %s", key, text)
 			}
 		}
 	}

@@ -15,6 +15,8 @@ import (
 	"zaentrum.io/zae/internal/values"
 )
 
+// A new ClickHouse keeps five log files of 10 MB, and seven days in its system log tables.
+
 // clickHouseVersion is the long-term release that new services run. The operator's default is latest, with which any
 // restart, such as one caused by an operator upgrade, could change the engine.
 const clickHouseVersion = "26.3"

@@ -18,6 +18,13 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
+// A service's NetworkPolicy admits the bound addons, its own instances, zae's backup, restore and copy Jobs, and the
+// namespaces of its operator and of the services controller. If a gateway uses it, the namespace's gateways are admitted
+// too.
+//
+// The cluster must enforce NetworkPolicies, and may refuse a new pod's connections for about a second. zae deletes the
+// policy when it hands the datastore over.
+
 var restrictableKinds = []string{serviceplan.KindCluster, serviceplan.KindRedis, serviceplan.KindRedisReplication}
 
 func (p *pass) policyOf(datastore services.ObjectReference) services.ObjectReference {

@@ -14,6 +14,14 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
+// Each kind has its own proof that the new datastore is another server:
+//
+//   - PostgreSQL: An advisory lock on the old server must not be visible, which detects aliases and poolers. A standby is
+//     refused.
+//   - Redis: run_id and master_replid must differ, so a replica is refused.
+//   - ClickHouse: serverUUID() must differ, and the old server must reject the new credentials.
+//   - Meilisearch: The old server must reject the new key. A proxy that replaces the key is not detected.
+
 // checkReplacement returns nil if next is known to work and to be independent of the datastores that the migration
 // deletes. It runs before consumers are switched, so that a mistake costs no outage, and again before the deletion.
 func (p *pass) checkReplacement(ctx context.Context, next connection.Connection) error {

@@ -13,6 +13,12 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// An instance holds its deletions once they add up, within ten minutes, to more than 10 objects and more than half of its
+// objects, counting those of children and each object that loses fields, but not those in terminating namespaces. The count
+// survives restarts, and creates and updates continue. Held data stays held until it is rendered again or approved. zae
+// template approve deletes exactly the held set. If a restart or an error interrupts that, the rest can be held again and
+// needs a new approval.
+
 func (p *pass) brake() template.Brake { return template.Brake(p.status.Brake) }
 
 // baseline returns the size of the instance when the outstanding deletions began. It is remembered, so that objects

@@ -16,6 +16,10 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// Changed objects are dry-run first, unless they need a Namespace, role or CRD from the same render. If a write fails,
+// earlier writes remain and nothing is pruned. While a desired object is still terminating, objects of its kind are not
+// pruned, except for grants.
+
 // converge applies the desired objects and prunes the rest. Every check precedes the first apply.
 func (p *pass) converge(ctx context.Context, scopes inventory) error {
 	if p.template.Spec.Sync == v1alpha1.SyncStrict {

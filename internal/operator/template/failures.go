@@ -15,6 +15,15 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// An object that failed may replace an obsolete one, so a failure postpones pruning as follows:
+//
+//   - A grant. By default: Pruned, unless a grant in its namespace is waiting to be applied. With isolateFailures: Pruned.
+//     The brake still holds a mass removal.
+//   - Data, or a cluster-scoped object. By default: Kept. With isolateFailures: Kept.
+//   - A child instance, with all of its objects. By default: Kept. With isolateFailures: Kept if the failed object is
+//     another child, is cluster-scoped, or is in a namespace where this child has data.
+//   - Any other. By default: Kept. With isolateFailures: Kept if the failed object is in its namespace.
+
 const (
 	reasonConflict    = "OwnershipConflict"
 	reasonApplyFailed = "ApplyFailed"

@@ -11,6 +11,8 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// A child instance that waits for the grace period keeps all of its objects, including role bindings.
+
 // graceTimers delay the deletion of data until the set of obsolete data has not changed for a grace period, so that the
 // brake sees all of a slow bulk removal. They are not stored: a restart only delays a deletion.
 type graceTimers struct {

@@ -17,6 +17,12 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// Obsolete data that another instance renders is orphaned at once. A root instance and its descendants form a family, whose
+// members adopt each other's orphaned data. For example, a Namespace that moves from one tenant's child instance to
+// another's is not deleted. Plans list that data as orphaned, and a child that loses no other data is pruned without a grace
+// period. While an instance cannot render, its family deletes no data, since that may have moved to it. A pruned child then
+// loses its other objects, and stays Deleting.
+
 // renderedIDs are the objects that an instance rendered last, and the generation that it has reconciled.
 type renderedIDs struct {
 	generation int64

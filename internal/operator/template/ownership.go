@@ -17,6 +17,9 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// A restored instance inherits all that its predecessor still owned, of the kinds that it renders or has recorded, and
+// treats it as adopted.
+
 const (
 	markPrefix = "templates.zaentrum.io/"
 

@@ -25,6 +25,17 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// These rules apply to an object of which an instance owns only fields:
+//
+//   - Changes to rendered fields are reverted, but not denied under strict. If kubectl replace removes zae's record while
+//     the controller is down, the fields count as new. A value that another instance renders is never overwritten.
+//   - A list of scalars, such as args, is one value. Other lists keep their entries, and the rendered ones stay in the
+//     rendered order. Items are matched by the keys in Kubernetes' or the CRD's schema, or by value in a list without keys,
+//     such as subjects. An item is refused if its key is missing or repeated, or if it has the name of another writer's item
+//     in a custom resource's list without keys.
+//   - An instance's label selectors do not see the labels that it added, so it can add a label to the objects that lack it.
+//   - If the cluster refuses to remove fields, a teardown leaves them and records the event ReleaseRefused.
+
 // partialObjects are the existing objects of which an instance owns only fields.
 type partialObjects struct {
 	desired  manifest.Set

@@ -16,6 +16,9 @@ import (
 	"zaentrum.io/zae/internal/template"
 )
 
+// Garbage collection never deletes data or children: zae drops the ownerReferences that a template renders on them, unless
+// their policy is Delete. kubectl delete --cascade=orphan keeps them and deletes the other objects.
+
 // errFinalized ends a pass that has no status to write, because the teardown is complete.
 var errFinalized = errors.New("the instance is finalized")
 

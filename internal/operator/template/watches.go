@@ -22,6 +22,9 @@ import (
 	"zaentrum.io/zae/internal/kube/apply"
 )
 
+// Instances share one watch per source kind and one per rendered kind. Each Secret parameter has its own, and rendered
+// Secrets need one per namespace.
+
 // watches runs one informer per scope for as long as the scope has a subscriber.
 type watches struct {
 	base      context.Context

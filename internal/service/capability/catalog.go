@@ -54,7 +54,7 @@ type Catalog struct {
 	Workloads    []WorkloadChart `json:"workloads"`
 }
 
-// Descriptor describes how to detect and install a capability. docs/services/operators.md documents the fields.
+// Descriptor describes how to detect and install a capability. catalog.yaml documents the fields.
 type Descriptor struct {
 	ID            string               `json:"id"`
 	Release       types.NamespacedName `json:"release"`

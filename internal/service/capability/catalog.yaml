@@ -1,4 +1,22 @@
-# The built-in catalog. docs/services/operators.md describes the fields and how to override them.
+# The built-in catalog. docs/services/operators.md shows how to override it.
+#
+# The fields of an entry:
+#
+#   - release.name, .namespace: The Helm release. If you change it later, the old release becomes adopted.
+#   - chart.ref or chart.repo: An oci:// chart or https:// archive; or an index.yaml repository or oci:// prefix.
+#   - chart.name, .version, .digest: The name in Chart.yaml (default: id), an exact version, and an optional SHA-256.
+#   - chart.formerRefs: By version, the oci:// charts that existing releases run, if the chart has moved. Changing the
+#     location drops them.
+#   - upgradeFrom: The earliest installed version that zae upgrades.
+#   - initialValues: Helm values that only a new release gets, and then keeps. values take precedence. If you move
+#     cert-manager to another namespace, also set global.leaderElection.namespace.
+#   - values, prerequisites, timeout: Helm values, other IDs, and the time limit per hook (5m).
+#   - crds, crdsRequired: The operator's CRDs, and those that must be established.
+#   - identity.labels, .images, .excludeImages, workloadKinds: How to recognize the controller.
+#   - readiness.crdVersion, .crdFields, .webhooks, .allowNoWorkloads: What readiness requires besides established CRDs and
+#     rolled-out workloads.
+#   - scopeHints.env, .flags: The settings that limit the controller to certain namespaces.
+#   - cleanup.crds: keep (default), or purge to delete the CRDs after an uninstall if no custom resource is left.
 capabilities:
   - id: cert-manager
     release: {name: cert-manager, namespace: cert-manager}

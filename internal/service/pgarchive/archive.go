@@ -18,6 +18,9 @@ import (
 	"zaentrum.io/zae/internal/base/lazy"
 )
 
+// An archive's file zae.json records the database's name, owner, locale, system identifier, version, volume size, recovery
+// parameters and last WAL file; the event ManifestNotWritten reports a failure to write it.
+
 const manifestFile = "/zae.json"
 
 // Manifest holds what a restore on another cluster needs to know about an archive.

@@ -23,6 +23,17 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
+// The status shows the time that the restore reached: the requested time, the last commit, or the end of the base backup if
+// no commit follows it. If 20 seconds of reading the WAL find none of these, it shows the WAL position. The connection is
+// published only after these checks:
+//
+//   - The archive's last WAL file is readable, and not older than the one recorded: ArchiveUnreadable.
+//   - Recovery reaches the requested time, or the last record that the archive had when the restore began: RestoreFailed,
+//     while CloudNativePG retries.
+//   - The system identifier is the archive's: RestoreFailed.
+//   - Without zae.json: the database app has tables, or is the only one: RestoreFailed lists the databases. Pass one to
+//     --restore-database and --restore-owner.
+
 const (
 	// recoveryJob is the role of CloudNativePG's restore Job, and the name of its container.
 	recoveryJob     = "full-recovery"
