@@ -84,7 +84,6 @@ func (s *shell) withExampleNames(output string) string {
 	output = localApplication.ReplaceAllString(output, "https://$1.apps.example.org")
 	return strings.NewReplacer(
 		s.Bed.Registry, "registry.example.org",
-		s.Bed.Issuer, "https://id.example.org",
 		s.URL, "https://zae.example.org",
 		strings.TrimPrefix(s.URL, "http://"), "zae.example.org",
 		s.Namespace, "zaentrum",

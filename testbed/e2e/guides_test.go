@@ -21,8 +21,8 @@ type guide struct {
 	page string
 	// from and until limit the run to the text between two headings.
 	from, until string
-	// fails is a part of the one command that must exit with 1. All others must succeed.
-	fails string
+	// mistake is a part of the one command that must fail as a usage error. All others must succeed.
+	mistake string
 	// apps sets a domain for isolated addons.
 	apps bool
 	// setup creates what the page assumes.
@@ -72,8 +72,8 @@ func (g guide) runCommand(s *shell, command guideCommand) string {
 	s.Helper()
 	text := strings.TrimSpace(command.text)
 	exit := 0
-	if g.fails != "" && strings.Contains(text, g.fails) {
-		exit = 1
+	if g.mistake != "" && strings.Contains(text, g.mistake) {
+		exit = 2
 	}
 	if command.recorded {
 		output := s.runOnTerminal(text, recordedColumns, exit)
@@ -146,13 +146,12 @@ var gettingStarted = guide{page: "docs/start/try-locally.md", until: tryTheInsta
 // addonGuides each start with an operator, an API server and a signed-in admin.
 var addonGuides = []guide{
 	{page: "README.md", apps: true, setup: func(s *shell) {
-		s.zae(0, "logout")
 		s.run("zae addon init notes --image ghcr.io/example/notes:1.0.0 --port 8080")
 		s.write("notes/values.schema.json", `{"type": "object", "required": ["smtpPassword"], "properties": {
   "smtpPassword": {"type": "string", "title": "SMTP password", "minLength": 1, "writeOnly": true}}}`)
 		s.write("notes/templates/smtp.yaml", `{apiVersion: v1, kind: Secret, metadata: {name: notes}, stringData: {password: {{ quote .Values.smtpPassword }} }}`)
 	}, after: steps{"addon add": leaves("zaddon/notes", ".status.phase", "Ready")}},
-	{page: "docs/addons/install.md", apps: true, fails: "worker.replica=", after: steps{
+	{page: "docs/addons/install.md", apps: true, mistake: "worker.replica=", after: steps{
 		"addon add":     workers("2"),
 		"--plan-only":   workers("2"),
 		"addon install": workers("3"),
@@ -258,10 +257,12 @@ func runAddonGuides(t *testing.T, recorded bool) {
 	}
 }
 
-// The command reference is generated, TestThreeCommands runs the tutorial on the real node, and the other exempt pages list
-// the commands that run the tests and benchmarks.
+// The command reference is generated, TestThreeCommands and TestGuides_Backups run their pages on the real node, and the
+// other exempt pages list the commands that run the tests and benchmarks.
 func TestGuides_CoverTheManual(t *testing.T) {
-	covered := []string{"docs/reference/commands.md", "docs/start/tutorial.md", "docs/development/testing.md", "docs/reference/performance.md"}
+	covered := []string{
+		"docs/reference/commands.md", "docs/start/tutorial.md", "docs/addons/backups.md", "docs/development/testing.md", "docs/reference/performance.md",
+	}
 	for _, g := range slices.Concat(addonGuides, installationGuides) {
 		covered = append(covered, g.page)
 	}

@@ -12,13 +12,20 @@ import (
 var (
 	session = regexp.MustCompile("(?ms)^<!-- recorded -->\n```console\n(.*?)^```$")
 	prompt  = regexp.MustCompile(`(?m)^\$ `)
-	// progressLine matches a line that starts with a timestamp. How many of them a command prints depends on timing.
-	progressLine = regexp.MustCompile(`^(\d{4}-\d\d-\d\dT)?\d\d:\d\d:\d\dZ? `)
+	// timedLine matches the lines that a command may or may not print, depending on how fast the server is.
+	timedLine = regexp.MustCompile(strings.Join([]string{
+		`^(\d{4}-\d\d-\d\dT)?\d\d:\d\d:\d\dZ? `, // progress
+		`^waiting for the plan `,
+		`^version \S+ is available: `,
+	}, "|"))
 	// volatile matches the text that differs between two runs.
 	volatile = regexp.MustCompile(strings.Join([]string{
-		`sha256:[0-9a-f…]+`,           // an archive's digest, which depends on Go's compressor
-		`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`, // a device code
-		`\b(\d+[hms])+ ago\b`,
+		`sha256:[0-9a-f…]+`,         // an archive's digest, which depends on Go's compressor
+		`\b[0-9a-f]{8}\b`,           // the ID of a backup or its origin
+		`\d{4}-\d\d-\d\dT[\d:]+Z`,   // a time
+		`\b((\d+[hms])+ ago|now)\b`, // an age
+		`\bdowntime (\d+[hms])+`,
+		`\b\d+\.\d [KM]iB\b`, // a measured size
 	}, "|"))
 )
 
@@ -36,7 +43,7 @@ func Check(file, command, output string, update bool) error {
 	}
 	at := spans[0]
 	recorded := page[at.start:at.end]
-	output = withoutProgress(output)
+	output = withoutTimedLines(output)
 	if normalize(recorded) == normalize(output) {
 		return nil
 	}
@@ -65,10 +72,10 @@ func findOutput(page, command string) (spans []span) {
 	return spans
 }
 
-func withoutProgress(output string) string {
+func withoutTimedLines(output string) string {
 	var kept strings.Builder
 	for line := range strings.Lines(output) {
-		if !progressLine.MatchString(line) {
+		if !timedLine.MatchString(line) {
 			kept.WriteString(strings.TrimRight(line, " \n") + "\n")
 		}
 	}
