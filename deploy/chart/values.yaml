@@ -152,7 +152,7 @@ templates:
   extraArgs: []
   extraEnv: []
 
-# The bundled provider, served at the URL in issuer; see docs/reference/bundled-provider.md.
+# The bundled provider, served at the URL in issuer; see docs/reference/people.md.
 dex:
   enabled: false
   # zae install adds this admin if there is no user yet.

@@ -18,6 +18,9 @@ import (
 	"zaentrum.io/zae/internal/apitype"
 )
 
+// Dex stores each sign-in attempt in Kubernetes. Each API replica therefore allows a burst of about 100 sign-ins and then 10
+// a minute, and half of that for one client address.
+
 const apiVersion = "dex.coreos.com/v1"
 
 // NewList returns an empty list of one of Dex's kinds.

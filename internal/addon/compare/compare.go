@@ -15,6 +15,9 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
+// A plan without a comparison, such as one from an older operator, is not harmless. Differences quote images, mount paths,
+// replicas and defaults, but no other values.
+
 // Version is a chart, rendered with an addon's values.
 type Version struct {
 	Chart v1alpha1.PlanChart

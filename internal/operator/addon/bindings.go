@@ -20,6 +20,8 @@ import (
 	"zaentrum.io/zae/internal/values/inputs"
 )
 
+// A new spec waits up to 30 seconds for the Secret of a new binding before its plan fails.
+
 // bindingGrace is how long a new spec waits for the services controller to create its binding Secrets.
 const bindingGrace = 30 * time.Second
 

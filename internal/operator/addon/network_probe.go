@@ -23,6 +23,17 @@ import (
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
 
+// The condition NetworkIsolated has these states:
+//
+//   - True (Enforced): The connection was blocked, although the Service has a ready pod and the operator can
+//     reach zae's API server. Rechecked hourly.
+//   - False (NotEnforced): Three connections in 30 seconds succeeded, so other pods can claim to be any
+//     user. Records the event NetworkPolicyNotEnforced.
+//   - Unknown (NotChecked, Inconclusive): The message says why, for example that a peer admits the operator,
+//     or that the operator runs outside the cluster.
+//
+// False and Unknown are rechecked at every resync.
+
 // probeRunner runs network probes in the background, and enqueues an addon when its probe has a result.
 type probeRunner struct {
 	prober  *netpol.Prober // nil outside the pod network

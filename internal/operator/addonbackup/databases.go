@@ -20,6 +20,9 @@ import (
 	"zaentrum.io/zae/internal/service/connection"
 )
 
+// On a managed server, postgres has a password only while a task needs it. It creates the missing roles that policies name,
+// and the role zae_reader, which dumps tables with forced row security.
+
 // server is how a Job reaches a database.
 type server struct {
 	conninfo, name, owner string

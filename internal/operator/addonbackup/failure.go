@@ -14,6 +14,21 @@ import (
 
 // A step returns nil when it is done, a waiting error while it makes progress, and a failure if it cannot succeed. Any
 // other error is retried until the phase times out.
+//
+// A failed task has one of these reasons:
+//
+//   - NotConfigured: No repository is set, or the Secret is missing.
+//   - WrongCredentials, WrongPassword: The storage rejects the keys, or restic the password.
+//   - RepositoryLocked: Another restic holds an exclusive lock. zae removes those of its own killed Jobs at once, and other
+//     abandoned ones after 30 minutes.
+//   - RepositoryFull, RepositoryUnreachable: The storage reports that it is full, or has failed for about a minute.
+//   - RepositoryDamaged: Data in the repository is missing or has changed.
+//   - VolumeFull: A volume lacks blocks or inodes. Short holes in sparse files are restored as data.
+//   - AmbiguousOrigin: Several origins have backups, which status.backups lists.
+//   - UnreadableFile, DatabaseFailed, JobFailed: The message names the pod whose log has the details.
+//   - NotFound, Unavailable: The addon, the backup or the repository does not exist, or something else that the task needs.
+//   - TimedOut, Interrupted, Canceled: A deadline passed, the addon was started, changed or removed, or the task was
+//     deleted.
 
 type waiting string
 

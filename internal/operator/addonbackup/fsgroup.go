@@ -11,6 +11,10 @@ import (
 
 // A restore hides its second copy of the files behind a directory with mode 000. When the kubelet applies a pod's fsGroup, it
 // makes every directory readable. The addon controller prevents that where it can, and this file handles the remaining pods.
+//
+// A restore sets fsGroupChangePolicy: OnRootMismatch on Deployments without a policy, until their next stop. After a Job's
+// pod, or one with Always, zae warns and closes the hidden directory again, except on a ReadWriteOncePod volume. Top-level
+// directories that the workload's user cannot write to are renamed beside it, and stay readable.
 
 // HidesFiles reports whether a restore may have a second copy of the files on the addon's volumes.
 func (c *Controller) HidesFiles(a *v1alpha1.ZaentrumAddon) bool {

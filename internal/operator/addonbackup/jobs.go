@@ -22,6 +22,9 @@ import (
 	"zaentrum.io/zae/internal/operator"
 )
 
+// The Jobs pass the restricted Pod Security level and have no service account token. They run no code of the addon, and
+// PostgreSQL's tools run in a container without the repository's credentials.
+
 // job is a Job that a phase needs.
 type job struct {
 	step     string

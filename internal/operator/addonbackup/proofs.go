@@ -8,6 +8,21 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
+// next enters no phase for which unproved finds a proof missing. --allow-unsaved waives only the proofs in brackets. Copies,
+// restores and trials load dumps with operator/pgload.
+//
+//   - Pruning deletes expired snapshots if the new backup's objects exist, and no damage is known.
+//   - Replacing and Applying overwrite the values and the spec [if the safety backup was read back]. Staged data is only
+//     renamed.
+//   - Replacing in place overwrites files and rows if the backup was read and fits [and the safety backup fits, and its dump
+//     has loaded].
+//   - Reverting in place overwrites the restored data. If the addon has run, the safety backup is read again first.
+//   - Cleaning deletes the previous files if the addon has been healthy for ten seconds, or was accepted. It drops the
+//     previous database if its safety dump has also loaded (mayDrop).
+//   - Cleaning after a failure deletes staged data and new PVCs if the switch never began, or was reverted.
+//   - Syncing deletes all but ten snapshots of the users once a new one is saved.
+//   - Deleting removes a backup or a retained database that an admin has named and no task needs.
+
 // prove collects the proofs that deleting data needs: before an overwrite, and again before the replaced databases are dropped.
 // It only records them. The function unproved decides whether they suffice.
 func (r restoreSteps) prove(ctx context.Context) error {

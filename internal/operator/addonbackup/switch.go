@@ -14,6 +14,18 @@ import (
 
 // This file has the phases in which a restore handles data: it stages the backup beside the current data, switches, switches
 // back after a failure, and deletes the copy that is not in use.
+//
+// A restore replaces each kind of data as follows:
+//
+//   - A PVC: The files are restored and verified in .zae-restore-ID on the volume, and switched by renaming. That directory
+//     has mode 000.
+//   - A managed database: The dump is loaded into zae_restore_ID on the same server, if its volume has room. One transaction
+//     renames both databases. The old one is dropped only if its safety dump loads. Otherwise zae addon status lists it
+//     until an admin deletes it.
+//   - Any other database: It is replaced in place, in one transaction. More than about 5,000 large objects can exceed the
+//     server's lock table.
+//   - Anything, with --in-place: Both the backup and the safety backup must be readable and fit, and the safety dump must
+//     load. After a failure, it restores what it has changed from the safety backup.
 
 // jobsFor returns a Job for each volume of a record, and then for each database.
 func jobsFor(rec *record, forVolume func(volume) job, forDatabase func(*services.Service) job) (jobs []job) {

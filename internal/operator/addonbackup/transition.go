@@ -6,6 +6,23 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
+// A task passes through these phases:
+//
+//	Backup    Pending → Preparing → Precopying → Stopping → Saving → Recording → Pruning → Succeeded
+//	                                             └─ addon stopped ─┘
+//
+//	Restore   Reading → Planned → Pending → Provisioning → Staging → Preparing … Recording
+//	                                                                 (safety backup)  │
+//	                                                                              (Proving)
+//	                                                                                  │
+//	     Succeeded or Failed ← Cleaning ← (Proving) ← Starting ← Applying ← Replacing ┘
+//	                                          ↑          ↓          ↑           │ failure
+//	                        healthy, accepted └───── Unhealthy → Reverting ←────┘
+//	                                                       canceled  ⇅
+//	                                                              Blocked
+//
+// A restore keeps the addon stopped from Stopping to Starting.
+
 // maxFailures limits how often a restore tries one phase.
 const maxFailures = 3
 

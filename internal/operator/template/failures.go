@@ -17,12 +17,12 @@ import (
 
 // An object that failed may replace an obsolete one, so a failure postpones pruning as follows:
 //
-//   - A grant. By default: Pruned, unless a grant in its namespace is waiting to be applied. With isolateFailures: Pruned.
-//     The brake still holds a mass removal.
-//   - Data, or a cluster-scoped object. By default: Kept. With isolateFailures: Kept.
-//   - A child instance, with all of its objects. By default: Kept. With isolateFailures: Kept if the failed object is
-//     another child, is cluster-scoped, or is in a namespace where this child has data.
-//   - Any other. By default: Kept. With isolateFailures: Kept if the failed object is in its namespace.
+//   - A grant is pruned, unless a grant in its namespace is waiting to be applied. With isolateFailures it is always pruned,
+//     subject to the brake.
+//   - Data and cluster-scoped objects are kept.
+//   - A child instance is kept. With isolateFailures, that holds only if the failed object is another child, is
+//     cluster-scoped, or is in a namespace where this child has data.
+//   - Any other object is kept. With isolateFailures, that holds only if the failed object is in its namespace.
 
 const (
 	reasonConflict    = "OwnershipConflict"

@@ -15,6 +15,17 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
+// A copy's only state is status.copy, and each phase is stored before it has any effect.
+//
+//	                             ┌─────── addons stopped ───────┐
+//	new datastore ─> Checking ─> Stopping ─> Copying ─> Switching ─> connection Secret written
+//	is verified         │           │           │           │
+//	                    └───────────┴─────┬─────┴───────────┘
+//	                                      └─> Failed ─> a higher spec.copyAttempt starts again
+//
+// The write of the connection Secret is the commit point. Until then, a failure or a change of the target starts the addons
+// with the old database.
+
 // Copier runs the copy of one service.
 type Copier struct {
 	*scope.Scope

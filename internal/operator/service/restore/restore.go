@@ -25,7 +25,7 @@ import (
 
 // The status shows the time that the restore reached: the requested time, the last commit, or the end of the base backup if
 // no commit follows it. If 20 seconds of reading the WAL find none of these, it shows the WAL position. The connection is
-// published only after these checks:
+// published only after these checks, each listed with the reason of its failure:
 //
 //   - The archive's last WAL file is readable, and not older than the one recorded: ArchiveUnreadable.
 //   - Recovery reaches the requested time, or the last record that the archive had when the restore began: RestoreFailed,

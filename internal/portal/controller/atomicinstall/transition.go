@@ -8,6 +8,17 @@ import (
 	"zaentrum.io/zae/internal/portal/api/addons"
 )
 
+// The controller follows a rollout. Any other change to the spec ends it.
+//
+//	           ┌─ healthy ──────────────────────────────────────────> Succeeded
+//	           ├─ failed: restore the revision by digest ──> RollingBack
+//	Pending ───┤                  applied: remove the digest └──────> RolledBack
+//	           ├─ failed first install ──> Removing ────────────────> addon deleted
+//	           └─ cannot be undone, or the rollback is not applied ─> Failed
+//
+// An automatic rollback ends as Failed if it is refused for 30 seconds, or is not applied within the install's timeout, but
+// at least four minutes.
+
 const (
 	// settleTime is how long an addon must stay healthy, or broken, before an atomic install is decided. A container
 	// without a readiness probe is ready for a moment before it crashes.

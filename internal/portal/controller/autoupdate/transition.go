@@ -14,6 +14,16 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
+// The controller goes through the candidate versions from the newest. It shares that list (addons.Candidates) and the
+// verdict on a plan (AddonChart.Hold) with outdated and upgrade --all.
+//
+//	                       ┌─ not harmless ──> Held: try the next candidate
+//	candidate ──> preview ─┼─ too young: try the next candidate        ┌─ Succeeded ───> Installed
+//	                       ├─ window closed: wait                      ├─ RollingBack ─> RolledBack
+//	                       └─ Started, with an atomic install ─────────┼─ Failed ──────> Failed
+//	                                                                   ├─ not applied ─> Withdrawn
+//	                                                                   └─ spec changed > Interrupted
+
 // recheckPeriod is how long a refused or unverified version is planned again. A signature is pushed after its chart, and
 // the operator may have been unable to reach the registry.
 const recheckPeriod = time.Hour

@@ -14,6 +14,10 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 )
 
+// Each identity header fits 8 KiB, and together they fit 12 KiB. If a user has too many groups, zae keeps the admin role and
+// then the first in alphabetical order. It reports the number of the others in the header X-Zaentrum-Groups-Omitted and in
+// the audit log. The user's roles that the access rule names are always included, even if they alone exceed the limits.
+
 const (
 	// HeaderToken holds the addon's token.
 	HeaderToken = "X-Zaentrum-Token"

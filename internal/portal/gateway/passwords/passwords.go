@@ -24,6 +24,11 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 )
 
+// A user can have 20 passwords for each addon. Each starts with zaepw_ and has 130 random bits; zae stores its SHA-256 hash.
+// Clients send it through Basic authentication, with any user name, or as a token. zae removes that Authorization header,
+// also on other addons and on public paths, and sends the identity headers in its place. Clients other than browsers get a
+// Basic challenge.
+
 const (
 	// prefix distinguishes a password from an application's own credentials.
 	prefix = "zaepw_"

@@ -9,6 +9,18 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 )
 
+// During a database outage, requests are answered as follows:
+//
+//   - To a public addon or path: Served.
+//   - With a session or token that the replica has checked: Served for 5 minutes after the last successful check. A block
+//     since that check is not seen.
+//   - Already open: Continues until its session expires.
+//   - A sign-in, or another session or token: 503. No session ends.
+//   - To zae's API: The provider's tokens work, unless the replica knows of a block. Other credentials are treated like
+//     sessions.
+//
+// A replica cannot start without the database.
+
 // maxCacheBytes is enough for 100,000 sessions of 20,000 users.
 const maxCacheBytes = 80 << 20
 

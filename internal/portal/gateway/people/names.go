@@ -12,6 +12,9 @@ import (
 	"zaentrum.io/zae/internal/portal/store"
 )
 
+// A name has at most 256 bytes. Names that differ only in case or Unicode normalization are the same. Former names stay
+// reserved. A person's subjects change only if they --take another account's present name.
+
 func randomSubject() string { return route.SecretHash(rand.Text())[:32] }
 
 // explicitProfile returns a profile whose subjects no longer depend on its name or its account.

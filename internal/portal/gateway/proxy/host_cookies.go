@@ -14,6 +14,14 @@ import (
 	"zaentrum.io/zae/internal/portal/auth"
 )
 
+// Once a browser has signed in, the application receives its cookies only together with that user's session, on public paths
+// too. They are deleted when another user signs in, when the browser loads a public page without a session, and after a
+// block, an admin's sign-out or the loss of a role that the addon can see. With OpenID Connect, a copy of an older cookie is
+// also withheld until the person has signed in to the application again, which reports the loss to it. An application that
+// keeps roles in its sessions, or has pass-through, may still honor such a copy.
+//
+// zae cannot clear the browser's cache or storage, and may miss cookies with a path other than /.
+
 const (
 	// Browsers accept a __Host- cookie only from the host itself, so a sibling cannot set one.
 	ownCookies    = "__Host-zae-"

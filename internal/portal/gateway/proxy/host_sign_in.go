@@ -17,6 +17,9 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
+// A form that is submitted after the session has ended leads to a page that offers a sign-in in a new tab. That page then
+// repeats the request, if the same user signed in. A script's request gets 401.
+
 const (
 	// sessionPath reports whether the browser has a session, and signedInPath ends a sign-in in a second tab.
 	sessionPath  = route.ReservedPrefix + "session"
