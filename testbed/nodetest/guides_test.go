@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/testbed"
+	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/transcript"
 )
 
@@ -15,11 +16,12 @@ var update = flag.Bool("update", false, "record the output that the guides show"
 
 // TestGuides_Backups checks the sessions of the manual that need real pods.
 func TestGuides_Backups(t *testing.T) {
+	tier.Slow(t)
 	const page = "docs/addons/backups.md"
 	b := withBackups(newNode(t), t.TempDir(), "addonBackups.schedule=", "addonBackups.checkSchedule=")
 	b.run(0, "addon add miniflux --create-services --yes --wait --timeout 5m")
 	exampleNames := strings.NewReplacer(
-		b.AddonURL("miniflux"), "https://miniflux.apps.example.org/",
+		b.AddonURL("miniflux"), "https://miniflux.apps.example.org",
 		b.URL, "https://zae.example.org",
 		strings.TrimPrefix(b.URL, "https://"), "zae.example.org",
 	)
