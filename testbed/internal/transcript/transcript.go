@@ -25,7 +25,8 @@ var (
 		`\d{4}-\d\d-\d\dT[\d:]+Z`,   // a time
 		`\b((\d+[hms])+ ago|now)\b`, // an age
 		`\bdowntime (\d+[hms])+`,
-		`\b\d+\.\d [KM]iB\b`, // a measured size
+		`-values-[a-z0-9]{10}\b`, // the random suffix of a values Secret
+		`\b\d+\.\d [KM]iB\b`,     // a measured size
 	}, "|"))
 )
 
