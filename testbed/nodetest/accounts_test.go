@@ -75,7 +75,7 @@ func TestAccounts(t *testing.T) {
 		h.must(os.Symlink(program, link))
 	}
 	released := filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-2146646c", "bin", "zae")
-	use(zae)
+	use(filepath.Join(os.Getenv("ZAE_RELEASES"), "zae-ed07d9c7", "bin", "zae"))
 	var err error
 	h.Real, err = stack.OnNode(h.Node, stack.Options{Zae: link, Namespace: "accounts"})
 	h.must(err)
@@ -87,6 +87,13 @@ func TestAccounts(t *testing.T) {
 	d.loginAsAdmin(admin)
 	guest := dex.Password(d.cli(0, "user add "+dexGuest+" --role zaentrum-admin").Stdout)
 	d.cli(0, "user block guest")
+	earlierToken := strings.TrimSpace(d.cli(0, "token create earlier").Stdout)
+
+	t.Log("an upgrade keeps the sign-in, the token, the passwords and the block")
+	use(zae)
+	d.cli(0, d.installArgs)
+	d.awaitDex()
+	d.script(earlierToken, 0, "whoami", "admin (token earlier)")
 	d.cli(0, "addon add webdav --yes --wait")
 	files, err := d.PushFS(d.ctx, "files", os.DirFS(filepath.Join(testbed.Root(), "catalog/webdav")), "webdav", "files")
 	d.must(err)
