@@ -46,7 +46,7 @@ test('explains a size, and applies its example', async () => {
   expect(await field.innerText()).toContain('Example: 512Mi or 1.5Gi')
   expect(await field.innerText()).not.toMatch(/Matching|empty string/)
   await field.getByRole('textbox').fill('30GB')
-  await waitVisible(field.locator('.field-error'))
+  await waitVisible(field.getByText('Value must look like 512Mi or 1.5Gi'))
   await v.checkPage()
   await v.screenshot('size-error')
   await field.getByRole('textbox').fill('1.5Gi')

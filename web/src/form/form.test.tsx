@@ -467,12 +467,14 @@ it('marks invalid rows', async () => {
     { ...base, path: 'headers', type: 'json' as const, mapOf: 'string' as const, order: 1 },
     { ...base, path: 'ratio', type: 'number' as const, order: 2 },
     { ...base, path: 'name', type: 'string' as const, order: 3 },
+    { ...base, path: 'memory', type: 'string' as const, examples: ['512Mi', '1.5Gi'], order: 4 },
   ]
   const values = { ports: [1, 2], headers: { a: 'x', b: 'y' } }
   const errors = [
     { path: 'ports[1]', message: 'must be at least 1024' },
     { path: 'headers.b', message: 'must not be empty' },
     { path: 'name', message: 'does not match the required pattern (pattern)' },
+    { path: 'memory', message: 'does not match the required pattern (pattern)' },
   ]
   const { user, debounce } = renderForm(addonOf('flat', { inputs, groups: [], values }), { errors })
   const message = (path: string) => control(path).closest('.form-field')?.querySelector('.field-error')?.textContent
@@ -480,6 +482,7 @@ it('marks invalid rows', async () => {
   expect(message('ports')).toBe('Item 2 must be at least 1024')
   expect(message('headers')).toBe('Entry b must not be empty')
   expect(message('name')).toBe('Value does not match the required pattern')
+  expect(message('memory')).toBe('Value must look like 512Mi or 1.5Gi')
   expect(invalid()).toEqual(['item 2', 'name of entry 2', 'entry 2'])
   await user.type(screen.getByLabelText('item 1'), 'x')
   await user.type(control('ratio'), '1,5')

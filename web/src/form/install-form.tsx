@@ -12,7 +12,7 @@ import { ExtraValues } from './extra-values'
 import { SecretField } from './secret-field'
 import { getIn, isObject } from './tree'
 import { UnsavedTracker } from './unsaved'
-import { formatSubpath, formatError } from './messages'
+import { formatSubpath, formatError, withExamples } from './messages'
 import './form.css'
 
 /** The deployed values, which edits are compared with. */
@@ -176,7 +176,9 @@ function isUnfilled(form: Form, { path, missing }: PlanValuesError, before: Depl
 
 function errorsByField(form: Form, errors: PlanValuesError[]): Map<string, string> {
   const out = new Map<string, string>()
-  for (const { path, message, missing } of errors) {
+  for (const error of errors) {
+    const { path, missing } = error
+    const message = withExamples(error, form)
     if (path === '') continue // shown only in the error summary
     const field = fieldAt(form, path)
     const inGroup = field ? undefined : fieldOfGroup(form, path)

@@ -1,7 +1,7 @@
 import { deepEqual } from '../api/json'
-import type { Input, InputState } from '../api/types'
+import type { Input, InputState, PlanValuesError } from '../api/types'
 import { capitalize } from '../ui/text'
-import type { Field } from './fields'
+import type { Field, Form } from './fields'
 import { formatValue } from './validate'
 
 /** Removes the JSON Schema keyword from a validation error. */
@@ -44,9 +44,17 @@ function limitsText(i: Input): string {
 
 const maxExamples = 3
 
+const examplesText = (input: Input | undefined) => input?.examples?.slice(0, maxExamples).map(formatValue).join(' or ')
+
+/** Replaces a pattern error with the examples of the input at its path, if it has any. */
+export function withExamples({ path, message }: PlanValuesError, form: Form): string {
+  const examples = examplesText(form.fields.find((field) => field.input.path === path)?.input)
+  return examples && message.endsWith(' (pattern)') ? `must look like ${examples}` : message
+}
+
 /** Explains an input with its description, constraints and examples. */
 export function helpText({ input }: Field): string {
-  const examples = input.examples?.slice(0, maxExamples).map(formatValue).join(' or ')
+  const examples = examplesText(input)
   const parts = [input.description ?? '', limitsText(input), examples ? `Example: ${examples}` : ''].filter(Boolean)
   return parts.map((part, i) => (i === parts.length - 1 || /[.!?]$/.test(part) ? part : `${part}.`)).join(' ')
 }

@@ -6,7 +6,7 @@ import { chartFailed, valuesErrors, countMissingInputs, countBlockers } from '..
 import { entriesAt } from '../flow/plan-rows'
 import { extraValuesId } from '../form/edit-buffer'
 import { buildForm, fieldAt, type Form } from '../form/fields'
-import { withoutKeyword } from '../form/messages'
+import { withExamples, withoutKeyword } from '../form/messages'
 import { Link } from '../router'
 import { useServices } from '../services'
 import { count, Notice } from '../ui'
@@ -65,7 +65,7 @@ function Blockers({ doc, plan }: { doc: AddonChart; plan: Plan }) {
         {errors.map((e, i) => (
           <li key={`e${i}`}>
             <FieldLink path={e.path} form={form} />
-            {e.path === '' ? sentence(e.message, doc.name) : withoutKeyword(e.message)}
+            {e.path === '' ? sentence(e.message, doc.name) : withoutKeyword(withExamples(e, form))}
           </li>
         ))}
         {doc.planSummary?.violations?.map((v, i) => (
