@@ -55,6 +55,16 @@ describe('the route of a new addon', () => {
     expect((await install()).route).toEqual(suggestedRoute)
   })
 
+  it('follows the suggestion of a warning on request', async () => {
+    const restricted: AddonRoute = { mode: 'Isolated', access: 'Roles', roles: ['staff'] }
+    server.summary = { entries: [{ kind: 'warning', place: 'warning', message: 'a suggestion is not applied', suggestedRoute: restricted }] }
+    await add()
+    await waitFor(() => plan().getByText('/v1'))
+    await click('Use the suggestion')
+    await waitFor(() => plan().getByText('Users with the role staff'))
+    expect((await install()).route).toEqual(restricted)
+  })
+
   it('is omitted on a server without a domain', async () => {
     server.availability = { available: true }
     await add()

@@ -116,6 +116,9 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   const writeBlocker = blockerOf({ deleting: stored?.deleting === true, writing: frozen?.step === 'writing', conflict, undecided })
   const reviewBlocker = planBlocker(review) ?? own.blocker
   const installBlocker = writeBlocker ?? reviewBlocker
+  const locked = stored?.deleting === true || frozen !== undefined || conflict
+  // A suggested route is derived from the planned one, so it would overwrite newer edits.
+  const canSuggest = current && !typing && !locked
   const verb = installVerb(stored, draft, doc)
 
   const waiting = draft ? doc === stored : !doc?.plan && !current
@@ -276,7 +279,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
               services={own.services}
               stale={!current}
               unsaved={unsaved}
-              disabled={stored?.deleting === true || frozen !== undefined || conflict}
+              disabled={locked}
               onChange={edit}
             />
           ) : null}
@@ -284,7 +287,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
         {hasPlan ? (
           <div className={`stack tight ${dimmed}`} aria-busy={!current && !review.error} role="group" aria-label="plan">
             {shown ? (
-              <PlanView doc={shown} diff={review.diff}>
+              <PlanView doc={shown} diff={review.diff} onChange={canSuggest ? edit : undefined}>
                 <ServicePlans own={own} />
               </PlanView>
             ) : review.error ? (

@@ -1,17 +1,31 @@
-import type { PlanEntry } from '../api/types'
+import type { Change, PlanEntry } from '../api/types'
 import { Link } from '../router'
+import { Button } from '../ui'
 import { sentence } from '../ui/text'
 
+interface Props {
+  label: string
+  addon: string
+  entries: PlanEntry[]
+  /** Edits the draft. With it, an entry that suggests a route has a button. */
+  onChange?: ((change: Change) => void) | undefined
+}
+
 /** Lists entries of a plan, with a link to the rule of each guardrail's warning. */
-export function EntryList({ label, addon, entries }: { label: string; addon: string; entries: PlanEntry[] }) {
+export function EntryList({ label, addon, entries, onChange }: Props) {
   if (entries.length === 0) return null
   return (
     <ul className={entries.length > 1 ? 'list-plain bullets' : 'list-plain'} aria-label={label}>
-      {entries.map(({ id, subject, message }, i) => {
+      {entries.map(({ id, subject, message, suggestedRoute }, i) => {
         const rule = id === 'guardrail' ? subject : undefined
         return (
           <li key={i}>
             {sentence(rule ? message.replace(`${rule}: `, '') : message, addon)} <RuleLink id={rule} />
+            {suggestedRoute && onChange ? (
+              <Button small onClick={() => onChange({ route: suggestedRoute })}>
+                Use the suggestion
+              </Button>
+            ) : null}
           </li>
         )
       })}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { AddonChart, ObjectDiff, Plan, Workload } from '../api/types'
+import type { AddonChart, Change, ObjectDiff, Plan, Workload } from '../api/types'
 import { chartFailed, countBlockers } from '../flow/plan-errors'
 import { describeReference } from '../flow/reference'
 import { entriesAt, sortObjects, nameOf, versionChange } from '../flow/plan-rows'
@@ -11,8 +11,16 @@ import { ChangeChart } from './plan-alerts'
 import { ObjectChanges } from './plan-changes'
 import { EntryList } from './plan-entries'
 
+interface Props {
+  doc: AddonChart
+  diff: ObjectDiff[]
+  /** Edits the draft, if it can be edited. */
+  onChange?: ((change: Change) => void) | undefined
+  children?: ReactNode
+}
+
 /** Shows the part of a plan that follows its alerts. The children describe the services that are created with the addon. */
-export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: ObjectDiff[]; children?: ReactNode }) {
+export function PlanView({ doc, diff, onChange, children }: Props) {
   const { plan, planSummary } = doc
   if (!plan) return null
   // The changed fields are all that an edit of values has to show.
@@ -24,7 +32,7 @@ export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: Objec
           <p className="small soft">{sentence(doc.backupWarning)}</p>
         </Notice>
       ) : null}
-      <Overview doc={doc} plan={plan} />
+      <Overview doc={doc} plan={plan} onChange={onChange} />
       {children}
       {planSummary ? <ObjectChanges plan={plan} summary={planSummary} diff={diff} open={isEdit} /> : null}
       <Workloads plan={plan} />
@@ -34,7 +42,7 @@ export function PlanView({ doc, diff, children }: { doc: AddonChart; diff: Objec
 }
 
 /** Describes a new addon, or what is new for a deployed one. */
-function Overview({ doc, plan }: { doc: AddonChart; plan: Plan }) {
+function Overview({ doc, plan, onChange }: { doc: AddonChart; plan: Plan; onChange: Props['onChange'] }) {
   const { chart = {}, route } = plan
   const isNew = !doc.lastAppliedChart
   const appVersion = sanitize(doc.planSummary?.appVersion ?? chart.appVersion ?? '')
@@ -57,7 +65,7 @@ function Overview({ doc, plan }: { doc: AddonChart; plan: Plan }) {
         {warnings.length > 0 ? (
           <div className="stack tight small">
             <h3 className="warn-text">Warnings</h3>
-            <EntryList label="warnings" addon={doc.name} entries={warnings} />
+            <EntryList label="warnings" addon={doc.name} entries={warnings} onChange={onChange} />
           </div>
         ) : null}
         {isNew && !chartFailed(doc) ? <ChangeChart name={doc.name} isNew={doc.generation === 0} /> : null}
